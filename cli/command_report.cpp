@@ -95,7 +95,8 @@ ExitCode command(const ReportArguments& arguments, Streams& streams) {
     ReportArguments asked = arguments;
     if (const std::optional<ExitCode> code = asked.fix ? make_report_fixes(input, asked, streams) : std::nullopt)
       return *code;
-    tell_of_missing_recipes(input, streams);
+    if (tell_of_missing_recipes(input, streams) && !asked.against.empty())
+      throw Error(ExitCode::bad_input, Message("without that file, --against would take the service to be deleted"));
     return print_report(input, asked, streams);
   } catch (const QuorumLost& lost) {
     print_report({{"swarm", lost.said}}, arguments, streams);

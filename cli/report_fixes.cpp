@@ -115,10 +115,12 @@ class FixRun {
 
 }  // namespace
 
-void tell_of_missing_recipes(const JudgedInput& input, Streams& streams) {
-  for (const auto& [moved, holder, stack] : missing_recipes(input))
+bool tell_of_missing_recipes(const JudgedInput& input, Streams& streams) {
+  const auto missing = missing_recipes(input);
+  for (const auto& [moved, holder, stack] : missing)
     tell(streams, "note: {} says that the service {} is in {}. Name that file too, or the report lacks {}.\n", holder,
          moved.service, moved.file, moved.service);
+  return !missing.empty();
 }
 
 ExitCode print_report_fixes(const JudgedInput& input, const ReportArguments& arguments, Streams& streams) {

@@ -16,7 +16,8 @@ void undo_interrupted_fixes(const ReportArguments& arguments);
 /// caller has to print the report on them, because the arguments ask for more than one screen.
 std::optional<ExitCode> make_report_fixes(JudgedInput& input, ReportArguments& arguments, Streams& streams);
 
-/// Tells the user of the recipes that the stack files name and that the command line lacks.
-void tell_of_missing_recipes(const JudgedInput& input, Streams& streams);
+/// Tells the user of the recipes that the stack files name and that the command line lacks. Returns true if there are
+/// any.
+bool tell_of_missing_recipes(const JudgedInput& input, Streams& streams);
 
 }  // namespace cli

@@ -102,12 +102,15 @@ bool leaves_update_order_open(const model::Service& service) {
 
 std::vector<text::Finding> hints_on_only_replicas(const UpdatedStack& stack, const FileAndLayout& in,
                                                   bool (*wanted)(const model::Service&)) {
-  const std::vector<std::size_t> found = find_only_replicas(stack, data_places(in), wanted);
+  const stackfile::DataPlaces places = data_places(in);
+  const std::vector<std::size_t> found = find_only_replicas(stack, places, wanted);
   if (found.empty()) return {};
   const std::map<std::string, StartFirstTrial> trials = try_start_first(in, found);
   std::vector<text::Finding> findings;
   for (const std::size_t index : found) {
     const UpdatedService& each = stack.services[index];
+    // A second task on another node would split its files.
+    if (trials.at(each.service.name).lacks_room && places.of(each.service).may_stay_behind()) continue;
     std::string message = fmt::format(
         "services.{} has 1 replica and updates stop-first: each update stops the only task, and requests fail until "
         "the new one is ready",

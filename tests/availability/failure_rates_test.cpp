@@ -21,7 +21,7 @@ TEST_CASE("the sentence with the figure names each level without a rate, the sto
   const GivenStack given("  web: {image: shop/web:1, volumes: ['/mnt/nfs/a:/a'], environment: [DB_HOST=db.example]}\n",
                          kNodeRate);
   CHECK(has(GivenStack::words({"report", "cluster.toml"}),
-            "a year, which leaves out failures of the region eu, whole zones, the shared storage (/mnt/nfs) and "
+            "a year, which leaves out failures of the region fra, whole zones, the shared storage (/mnt/nfs) and "
             "outside services (such as db.example), as well as bad deploys"));
 }
 
@@ -94,6 +94,8 @@ TEST_CASE("a goal or a rate in another form is refused with the value to write")
   expect("[availability]\nnode = { mtbf = '1y', mttr = '1,5 hours' }", 2, R"(write "1.5h")");
   expect("[availability]\nnode = { mtbf = '6m', mttr = '2h' }", 1, R"(write mtbf = "180d")");
   expect("[availability]\nnode = { mtbf = '30m', mttr = '1y' }", 1, "swap the two values");
+  expect("[availability]\nnode = '99.9%'", 2, "write { p = 0.001 }");
+  expect("[availability]\nnode = { mtbf = '1y', mttr = '30M' }", 2, R"(write "30m")");
   expect("[availability]\nnode = { p = 0.999 }", 1, "write p = 0.001");
 }
 

@@ -22,8 +22,8 @@ TEST_CASE("a file of one machine is a condition in the report and in a simulatio
       "  graphs: {image: grafana/grafana, volumes: ['./grafana.ini:/etc/grafana/grafana.ini:ro']}\n");
   const nlohmann::json application = GivenStack::application();
   CHECK(application["verdict"]["node"] == "recovers");
-  CHECK(application["only_if"] ==
-        nlohmann::json::parse(R"([{"part": "kiosk", "text": "every node has ./kiosk.conf"}])"));
+  CHECK(application["only_if"] == nlohmann::json::parse(R"([{"part": "kiosk", "text": "every node has ./kiosk.conf",
+          "kind": "path-on-each-node", "subject": ["./kiosk.conf"]}])"));
   CHECK(has(report(), "come in through it. This holds only if every node has ./kiosk.conf."));
   CHECK(has(report(), "into a config"));
   CHECK(

@@ -56,7 +56,8 @@ TEST_CASE("a required variable is a condition until it has a value") {
       "  web: {image: shop/web:1, environment: ['KEY=${KEY?}', 'A=${A:?set}', 'B=$${B?}', 'C=$C']}\n");
   for (const char* file : {"stack.yml", "cluster.toml"})
     CHECK(GivenStack::application({file})["only_if"] ==
-          nlohmann::json::parse(R"([{"part": null, "text": "you set A and KEY in the shell that deploys"}])"));
+          nlohmann::json::parse(R"([{"part": null, "text": "you set A and KEY in the shell that deploys",
+          "kind": "required-variables", "subject": ["A", "KEY"]}])"));
   given.folder.write("values.env", "KEY=1\nA=2\n");
   CHECK(GivenStack::application({"stack.yml", "--env-file", "values.env"})["only_if"].empty());
 }

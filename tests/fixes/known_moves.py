@@ -39,6 +39,13 @@ class Moves(InOwnFolder):
         fix("cluster.toml", "--only", "web")
         self.assertIn("no longer comes back empty", one_line(swarmplan("report", "--against", "before.json").stdout))
 
+    def test_a_comparison_needs_the_file_of_the_recipe(self):
+        write("stack.yml", SHOP)
+        pathlib.Path("before.json").write_bytes(swarmplan("report", "stack.yml", "--format", "json").stdout)
+        fix("stack.yml")
+        refused = swarmplan("report", "stack.yml", "--against", "before.json", codes=(2,))
+        self.assertIn("Name that file too", one_line(refused.stderr))
+
     def test_a_pin_in_a_spec_says_first_that_its_node_is_a_guess(self):
         store("rabbitmq:4", "/var/lib/rabbitmq", hostname="db")
         write("cluster.toml", SPEC)

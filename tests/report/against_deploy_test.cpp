@@ -117,8 +117,11 @@ TEST_CASE("another volume, folder, data folder or stack leaves data behind") {
 TEST_CASE("other names for the same data are not worse, and neither is data that is disposable") {
   expect({stack_of({})}, {stack_of({.name = "postgres"})}, 0, "postgres takes the place of db.");
   expect({stack_of({})}, {stack_of({.name = "postgres", .where = "node.hostname == b1"})}, 1, "behind on a1");
-  expect({stack_of({})}, {stack_of({.source = "kept"})}, 0, "Nothing changed.");
-  expect({stack_of({.source = "/srv/db/"})},
+  expect({stack_of({})}, {stack_of({.source = "kept"})}, 1, "only if the stack is called shop");
+  const std::string named = "[cluster]\nname = 'shop'\n" + kZones;
+  expect({stack_of({}), named}, {stack_of({.source = "kept"}), named}, 0, "Nothing changed.");
+  expect({stack_of({})}, {stack_of({.name = "postgres", .source = "other"})}, 1, "leaves the data of postgres behind");
+  expect({stack_of({.source = "/srv//db/"})},
          {stack_of({.volume = "{driver_opts: {type: none, o: bind, device: /srv/db}}"})}, 0, "Nothing changed.");
   expect({stack_of({})}, {stack_of({.source = "other", .labels = "swarmplan.data=disposable"})}, 0,
          "nothing got worse");
@@ -129,6 +132,31 @@ TEST_CASE("a repair that brings a condition is not worse, and names the data to 
   expect({web(mount, "up: {}")}, {web(mount, "up: " + nfs("nas"))}, 0, "The data of web must move");
   expect({web(mount, "up: " + nfs("a1"))}, {web(mount, "up: " + nfs("nas"))}, 0, "holds only if the storage behind");
   expect({web(mount, "up: " + nfs("nas"))}, {web(mount, "up: " + nfs("nas", "/new"))}, 1, "must move");
+}
+
+TEST_CASE("a repair does not hide another export, an empty store or a long delay") {
+  const std::string mount = "volumes: ['up:/uploads']";
+  expect({web(mount, "up: " + nfs("nas"))}, {web(mount + ", deploy: {replicas: 3}", "up: " + nfs("nas", "/new"))}, 1,
+         "must move");
+  expect({stack_of({})}, {stack_of({.where = "", .volume = nfs("nas")})}, 1, "must move");
+  expect({web("deploy: {placement: {constraints: [node.hostname == a1]}}"), kZones + kRates},
+         {web("deploy: {restart_policy: {delay: 48h}}"), kZones + kRates}, 1, "because web may be down for");
+}
+
+TEST_CASE("a mount that moves or that covers another is named") {
+  const std::string volumes = "up: {}, more: {}";
+  const Version before{web("volumes: ['up:/data']", volumes)};
+  expect(before, {web("volumes: ['up:/files']", volumes)}, 0, "at /files, and no longer at /data");
+  expect(before, {web("volumes: ['up:/data', 'more:/data/uploads']", volumes)}, 1, "now covers /data/uploads");
+}
+
+TEST_CASE("a device is compared without its secrets and its further servers") {
+  const auto with_device = [](const std::string& device) {
+    return Version{web("volumes: ['up:/files']", "up: {driver_opts: {type: ceph, device: '" + device + "'}}")};
+  };
+  expect(with_device("m1,m2:/x"), with_device("m1,m2,m3:/x"), 0, "Nothing changed.");
+  expect(with_device("m1:/a/@docker/x"), with_device("m1:/b/@docker/x"), 1, "must move");
+  expect(with_device(":s3,key=secret:a"), with_device(":s3,key=secret:b"), 1, "at :s3:a to the volume up at :s3:b");
 }
 
 TEST_CASE("conditions are compared by what they demand, also with a report that has only their text") {

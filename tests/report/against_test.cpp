@@ -86,7 +86,8 @@ TEST_CASE("0 replicas are worse, also if the service then looks like a job that 
 TEST_CASE("a database that loses its volume is worse, and no removal of data is called better") {
   {
     const PullRequest request(web(3) + kDatabase, web(3) + "  db: {image: 'postgres:16'}\n");
-    CHECK(PullRequest::changes()[0] == R"(["db", null, "left_behind", "task", true])"_json);
+    CHECK(PullRequest::changes()[0] == R"(["db", null, "the stack's volume data", null, true])"_json);
+    CHECK(PullRequest::changes()[1] == R"(["db", null, "left_behind", "task", true])"_json);
   }
   const PullRequest request(web(1, ", volumes: ['data:/files']") + kDatabase, web(1));
   CHECK(has(PullRequest::compare("markdown").out, "The report no longer counts any data of web."));
@@ -169,7 +170,9 @@ TEST_CASE("fewer managers and fewer zones are worse") {
   request.write("cluster.toml", "[stack]\ncompose = [\"stack.yml\"]\n[eu.a]\nmanagers = 1\nworkers = 3\n");
   const std::string words = GivenStack::words({"report", "cluster.toml", "--against", "before.json"});
   CHECK(has(words, "All nodes are now in one zone, whose loss stops everything."));
-  CHECK(has(words, "The managers now survive the loss of 0 nodes. Before, they survived 1."));
+  CHECK(
+      has(words,
+          "The managers now survive the loss of 0 nodes, because there is only one manager. Before, they survived 1."));
   CHECK(PullRequest::compare().code == 1);
 }
 

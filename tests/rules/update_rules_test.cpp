@@ -78,7 +78,8 @@ TEST_CASE("a parallelism that covers all replicas stops the service, unless the 
   CHECK(says(hints("replicas: 2, update_config: {parallelism: 2}"), "stops all 2 tasks"));
   CHECK(says(hints("mode: global, update_config: {parallelism: 0}"), "stops all tasks"));
   CHECK(hints("replicas: 3, update_config: {parallelism: 2}").empty());
-  CHECK(hints("replicas: 2, update_config: {parallelism: 2, order: start-first}").empty());
+  const std::string start_first = "replicas: 2, update_config: {parallelism: 2, order: start-first}";
+  CHECK(says(hints(start_first), "without a health check"));
   CHECK(hints("replicas: 2, update_config: {parallelism: 2}, labels: [swarmplan.optional=true]").empty());
   CHECK(hints("replicas: '${COUNT}', update_config: {parallelism: 2}").empty());
 

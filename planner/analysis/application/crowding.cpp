@@ -8,7 +8,7 @@
 // first and three of the second fill at most three nodes, so a fourth always has room.
 //
 // Cost: for each different service, the different services on each kind of its nodes. Hundreds of sizes on the same
-// nodes are rounded up to a few, which can only find less room. Source: own.
+// nodes are rounded up to a few, which can only find less room, as long as most nodes have room even so. Source: own.
 #include "planner/analysis/application/crowding.hpp"
 
 #include <algorithm>
@@ -27,6 +27,7 @@ using capacity::saturated_sum;
 
 constexpr double kRounding = 1e-9;              // a sum of shares such as 3 × 1/3 must not fall below 1
 constexpr std::size_t kMostExactDemands = 256;  // on one set of hosts
+constexpr int kFewHostsAreOneIn = 3;            // if more may be full, the rounding could decide a verdict
 constexpr std::int64_t kSizesOfNode = 64;       // with more demands, a need is rounded up to this fraction of a node
 
 /// A generic resource that a pool does not state is absent. CPUs and memory that it does not state are unlimited.
@@ -194,7 +195,12 @@ Demand Crowding::rounded_up(const Demand& demand) {
 
 std::optional<Room> Crowding::room_of(const Demand& demand) {
   const bool exact = !rounded_.contains(demand.hosts) || demand.global || !host_port_of(demand.needs).empty();
-  return exact ? find_room(demands_.find(demand)->first) : find_room(rounded_up(demand));
+  if (!exact) {
+    const std::optional<Room> room = find_room(rounded_up(demand));
+    const auto few_hosts = std::ssize(application_.sets[demand.hosts]) / kFewHostsAreOneIn;
+    if (!room || (room->open == demand.hosts && room->full + demand.tasks <= few_hosts)) return room;
+  }
+  return find_room(demands_.find(demand)->first);
 }
 
 std::optional<Room> Crowding::find_room(const Demand& demand) {

@@ -47,6 +47,19 @@ std::string_view branch_of(const docker::NodeAttributes& node, const std::string
   return kind.starts_with("engine.labels.") && node.engine_labels ? docker::label_of(*node.engine_labels, key) : "";
 }
 
+std::vector<const model::Pool*> few_sizes_of(const model::Topology& topology) {
+  constexpr std::size_t kMostSizes = 32;
+  std::vector<const model::Pool*> sizes;
+  for (const model::Pool& pool : topology.pools) {
+    const auto is_same = [&](const model::Pool* other) {
+      return other->cpus == pool.cpus && other->memory == pool.memory && other->generic == pool.generic;
+    };
+    if (std::ranges::none_of(sizes, is_same)) sizes.push_back(&pool);
+    if (sizes.size() > kMostSizes) return {};
+  }
+  return sizes;
+}
+
 }  // namespace
 
 TaskGroups::TaskGroups(const model::Cluster& cluster, const stackfile::Stack& stack, bool as_seen,
@@ -56,6 +69,7 @@ TaskGroups::TaskGroups(const model::Cluster& cluster, const stackfile::Stack& st
       std::ranges::all_of(stack.services, &model::Service::placeholder))
     return;
   nodes_.emplace(cluster.topology);
+  sizes_ = few_sizes_of(cluster.topology);
   if (cluster.as_written)
     for (const model::AskedLabels& asked : cluster.as_written->labels)
       if (!asked.pins) unpinned_.insert(asked.services.begin(), asked.services.end());
@@ -86,8 +100,18 @@ TaskGroups::Placeable TaskGroups::placeable(const model::Service& service) {
   return placed;
 }
 
+/// Needs of which equally many fit on each node have the same number, so that their services share the work.
+std::size_t TaskGroups::class_of(const Needs& needs, int limit) {
+  const auto [found, fresh] = class_of_.try_emplace({needs, limit}, class_of_.size());
+  if (!fresh || sizes_.empty()) return found->second;
+  std::vector<int> tasks;
+  tasks.reserve(sizes_.size());
+  for (const model::Pool* pool : sizes_) tasks.push_back(room_for(needs, *pool, limit));
+  return found->second = classes_.try_emplace(std::move(tasks), found->second).first->second;
+}
+
 const TaskGroups::Usable& TaskGroups::usable_for(const stackfile::Eligible& eligible, const Needs& needs) {
-  const auto [found, fresh] = usable_.try_emplace({&eligible, needs});
+  const auto [found, fresh] = usable_.try_emplace({&eligible, class_of(needs, 1)});
   Usable& usable = found->second;
   if (!fresh) return usable;
   const bool picked = cluster_.topology.as_labelled && std::ranges::any_of(eligible.decided, picks_nodes);
@@ -142,7 +166,7 @@ bool TaskGroups::is_seen(std::size_t service) const {
 }
 
 const TaskGroups::ByRoom& TaskGroups::by_room(const Placeable& placed, SetIndex hosts) {
-  const auto [found, fresh] = by_room_.try_emplace({hosts, placed.needs, placed.limit});
+  const auto [found, fresh] = by_room_.try_emplace({hosts, class_of(placed.needs, placed.limit)});
   if (!fresh) return found->second;
   std::map<int, std::vector<HostIndex>> lists;
   const model::Pool* pool = nullptr;

@@ -4,7 +4,6 @@
 #include <optional>
 #include <set>
 #include <string>
-#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -64,6 +63,7 @@ class TaskGroups {
   using ByRoom = std::map<int, SetIndex>;  // hosts by the number of tasks that each can hold
 
   Placeable placeable(const model::Service& service);
+  std::size_t class_of(const Needs& needs, int limit);
   const Usable& usable_for(const stackfile::Eligible& eligible, const Needs& needs);
   const ByRoom& by_room(const Placeable& placed, SetIndex hosts);
   const Spread& spread_of(const model::Service& service, SetIndex hosts);
@@ -82,10 +82,13 @@ class TaskGroups {
   Application& application_;
   std::optional<stackfile::EligibleNodes> nodes_;        // nullopt without a Swarm or services
   std::map<model::PoolIndex, HostIndex> first_of_pool_;  // of autoscaled pools
-  std::map<std::pair<const stackfile::Eligible*, Needs>, Usable> usable_;
+  std::map<std::pair<const stackfile::Eligible*, std::size_t>, Usable> usable_;
   std::map<std::vector<HostIndex>, SetIndex> sets_;  // those of `usable_`
   std::map<std::pair<SetIndex, std::vector<std::string>>, Spread> spreads_;
-  std::map<std::tuple<SetIndex, Needs, int>, ByRoom> by_room_;
+  std::map<std::pair<SetIndex, std::size_t>, ByRoom> by_room_;
+  std::vector<const model::Pool*> sizes_;                  // a pool of each size; empty if there are many sizes
+  std::map<std::pair<Needs, int>, std::size_t> class_of_;  // by the needs, and the limit on one node
+  std::map<std::vector<int>, std::size_t> classes_;        // by the tasks that fit on each of `sizes_`
   std::vector<Placeable> services_;
   std::map<std::string, int> values_;  // of each spread label, in the whole Swarm
   std::optional<Crowding> crowding_;

@@ -82,7 +82,8 @@ bool RoomLeft::fits_also_without(const Stopped& before, std::span<const model::N
   const auto lacks_room = [&](std::size_t task) { return too_little_room(model_, task, left).has_value(); };
   const auto is_missed = [&](const auto& kind) { return std::ranges::any_of(tasks_of_[at(kind.first)], lacks_room); };
   for (const auto& [kind, count] : taken) left[at(kind)] -= count;
-  const bool all_fit = model_.competing || taken.size() > kFewKinds ? fits(left, true) : std::ranges::none_of(taken, is_missed);
+  const bool all_fit =
+      model_.competing || taken.size() > kFewKinds ? fits(left, true) : std::ranges::none_of(taken, is_missed);
   for (const auto& [kind, count] : taken) left[at(kind)] += count;
   return all_fit;
 }

@@ -134,17 +134,15 @@ void keep_best(StopSearch& plan) {
   plan.best_taken = plan.taken;
 }
 
-/// Returns the most managers up in any one domain that contains this kind. The kind's first manager represents it.
-int crowd(const StopSearch& plan, std::size_t kind) {
-  const std::vector<int>& own = plan.kinds[kind].members.front().managers;
-  if (own.empty()) return 0;
+/// For each manager, the most managers that are up in one of its domains, apart from those that have all.
+std::vector<int> crowds(const StopSearch& plan) {
   const links::StateBefore now = plan.state();
-  int most = 0;
+  std::vector<int> most(plan.managers.size(), 0);
   for (const quorum::Domain& domain : plan.domains) {
-    if (!std::binary_search(domain.managers.begin(), domain.managers.end(), own.front())) continue;
+    if (domain.managers.size() >= plan.managers.size()) continue;
     int up = 0;
     for (const int manager : domain.managers) up += now.up[at(manager)] ? 1 : 0;
-    if (domain.managers.size() < plan.managers.size()) most = std::max(most, up);
+    for (const int manager : domain.managers) most[at(manager)] = std::max(most[at(manager)], up);
   }
   return most;
 }
@@ -153,11 +151,12 @@ void take_one_by_one(StopSearch& plan, bool lightest_first) {
   plan.taken.assign(plan.kinds.size(), 0);
   for (bool more = true; more;) {
     more = false;
+    const std::vector<int> crowd = crowds(plan);
     std::vector<std::pair<std::pair<int, int>, std::size_t>> order;
     for (std::size_t kind = 0; kind < plan.kinds.size(); ++kind) {
       if (plan.taken[kind] == static_cast<int>(plan.kinds[kind].members.size())) continue;
       const auto weight = static_cast<int>(plan.kinds[kind].members.front().managers.size());
-      const int full = -crowd(plan, kind);
+      const int full = weight == 0 ? 0 : -crowd[at(plan.kinds[kind].members.front().managers.front())];
       order.emplace_back(lightest_first ? std::pair(weight, full) : std::pair(full, weight), kind);
     }
     std::ranges::sort(order);

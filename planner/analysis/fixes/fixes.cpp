@@ -243,7 +243,7 @@ class FixSearch {
       for (const auto& [id, known] : fixes_) {
         if (base().losses_of(id).empty() || (!whole && futile_.contains({&recipe, id}))) continue;
         if (!recipe.for_idle && first_.summary().idle.contains(id)) continue;
-        if (trials_ == 0 || batch.size() == most_parts_ || (recipe.one_at_a_time && proposals_ == 0)) {
+        if (trials_ == 0 || batch.size() == most_parts_ || proposals_ == 0) {
           untried_.insert(id);
           continue;
         }
@@ -284,6 +284,13 @@ class FixSearch {
     if (!what_gets_worse(base().summary(), *after).empty()) {
       if (batch.size() == 1) futile_.emplace(&recipe, batch.front().first);
       if (batch.size() == 1) return;
+      // Where many parts harm themselves, halving would take a trial for each.
+      const auto harms_itself = [&](const Proposed& each) {
+        const bool harms = recipe.one_at_a_time && gets_worse(each.first, base().summary(), *after);
+        if (harms) futile_.emplace(&recipe, each.first);
+        return harms;
+      };
+      if (std::erase_if(batch, harms_itself) > 0) return try_batch(recipe, std::move(batch), whole);
       const auto middle = batch.begin() + std::ssize(batch) / 2;
       try_batch(recipe, {batch.begin(), middle}, whole);
       return try_batch(recipe, {middle, batch.end()}, whole);
@@ -327,7 +334,8 @@ class FixSearch {
                              needs_managers && id.first != application::Kind::entry ? ", if the managers do" : "");
     }
     if (base().losses_of(id).empty()) return;
-    say_what_is_left(base().ask(id), fix);
+    const bool is_untried_quorum = untried_.contains(id) && id.first == application::Kind::quorum;
+    if (!is_untried_quorum || base().ask(id).part.basis.hazard) say_what_is_left(base().ask(id), fix);
     if (untried_.contains(id) && !fix.only_copy && !fix.replacement)
       fix.rest = fmt::format("the input is too large to try every change for {}. Make the others, and ask again", name);
   }

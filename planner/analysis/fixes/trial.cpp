@@ -91,6 +91,13 @@ VerdictSummary summary_of(const Judged& judged) {
   return summary;
 }
 
+bool gets_worse(const PartId& id, const VerdictSummary& before, const VerdictSummary& after) {
+  std::vector<std::string> clauses;
+  if (before.parts.contains(id) && after.parts.contains(id))
+    add_worse(id, before.parts.at(id), after.parts.at(id), clauses);
+  return !clauses.empty();
+}
+
 std::vector<std::string> what_gets_worse(const VerdictSummary& before, const VerdictSummary& after) {
   std::vector<std::string> clauses;
   for (const auto& [id, now] : after.parts)

@@ -60,6 +60,9 @@ struct VerdictSummary {
 
 VerdictSummary summary_of(const Judged& judged);
 
+/// True if the part itself survives less afterwards.
+bool gets_worse(const PartId& id, const VerdictSummary& before, const VerdictSummary& after);
+
 /// What is worse afterwards, as clauses: "the loss of one zone can stop web".
 std::vector<std::string> what_gets_worse(const VerdictSummary& before, const VerdictSummary& after);
 

@@ -27,6 +27,7 @@ struct Condition {
 
 inline constexpr const char* kHeartbeatCondition = "heartbeat";
 inline constexpr const char* kStorageCondition = "shared-storage";
+inline constexpr const char* kVariablesCondition = "required-variables";
 
 struct Hazard {
   std::string rule = {};  // empty if the judge finds it by itself

@@ -116,7 +116,7 @@ void add_unset_variables(const stackfile::Stack& stack, model::Cluster& cluster)
     cluster.hazards.push_back(
         {.service = "",
          .harm = model::Harm::start,
-         .condition = {"required-variables", "you set {} in the shell that deploys", std::move(names)}});
+         .condition = {model::kVariablesCondition, "you set {} in the shell that deploys", std::move(names)}});
 }
 
 }  // namespace

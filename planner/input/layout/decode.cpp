@@ -6,6 +6,8 @@
 
 #include "planner/base/text/nearest.hpp"
 #include "planner/base/text/size_limits.hpp"
+#include "planner/base/toml_text/typed_number.hpp"
+#include "planner/input/layout/records.hpp"
 
 namespace planner::layout {
 namespace {
@@ -59,13 +61,22 @@ std::string expected(const Field& field) {
   return fmt::format("{}", fmt::join(forms, " or "));
 }
 
+/// For a failure rate that is written as one number, such as the availability that a provider promises.
+std::string rate_to_write(const Field& field, const toml::node& value) {
+  if (field.extra.record != &kFailureRecord) return "";
+  const std::string typed = value.is_number() ? fmt::format("{}", value.value_or(0.0)) : value.value_or(std::string());
+  const std::string number = toml_text::number_to_write("p", typed);
+  return number.empty() ? "" : fmt::format("write {{ p = {} }}", number);
+}
+
 void decode_one(Decoder& decoder, const Field& field, const Item& item, void* object, const Path& path) {
   decoder.count_record(item.where);
   if (has_shorthand(field, *item.value)) return decode_shorthand(decoder, field, item, object, path);
   const toml::table* table = item.value->as_table();
   if (!table) {
     decoder.error("wrong-type", range_of(*item.value),
-                  fmt::format("{}: expected {}, found {}", path.text(), expected(field), type_of(*item.value)));
+                  fmt::format("{}: expected {}, found {}", path.text(), expected(field), type_of(*item.value)),
+                  rate_to_write(field, *item.value));
     return;
   }
   const text::SourceRange where = item.where;

@@ -140,7 +140,7 @@ bool read_quantity(const Reader& reader, const toml::node& node, bool duration, 
   const std::optional<double> seconds = duration ? parse_spec_duration(text->get()) : std::nullopt;
   const std::optional<std::int64_t> bytes = duration ? std::nullopt : parse_spec_size(text->get());
   if (!seconds && !bytes) {
-    const std::string meant = duration ? duration_to_write(text->get()) : "";
+    const std::string meant = duration ? duration_to_write(text->get(), reader.field.name == "mtbf") : "";
     reader.decoder.error("invalid-value", range_of(node),
                          fmt::format("{}: \"{}\" is not {}", reader.name(), text->get(), example),
                          meant.empty() ? "" : fmt::format("write \"{}\"", meant));

@@ -72,19 +72,19 @@ std::optional<double> parse_spec_duration(std::string_view text) {
   return total;
 }
 
-std::string duration_to_write(std::string_view typed) {
+std::string duration_to_write(std::string_view typed, bool is_long) {
   std::string plain(typed);
   std::erase(plain, ' ');
   // A comma before three digits separates thousands, as in the "100,000 hours" of a data sheet.
   const std::size_t comma = plain.find(',');
-  if (comma != std::string::npos && plain.find_first_not_of("0123456789", comma + 1) == comma + 4)
+  if (comma != std::string::npos && plain[0] != '0' && plain.find_first_not_of("0123456789", comma + 1) == comma + 4)
     std::erase(plain, ',');
   std::ranges::replace(plain, ',', '.');
   std::string written;
   for (std::string_view rest = plain; !rest.empty();) {
     const std::optional<double> number = take_number(rest);
     const std::string_view word = take_word(rest);
-    const std::string wanted = word == "M" && written.empty() ? " month " : " " + text::lower_case(word) + " ";
+    const std::string wanted = word == "M" && is_long ? " month " : " " + text::lower_case(word) + " ";
     const auto spelt = std::ranges::find_if(
         kSpeltUnits, [&](const SpeltUnit& each) { return each.words.find(wanted) != std::string_view::npos; });
     if (!number || spelt == kSpeltUnits.end()) return "";

@@ -34,7 +34,20 @@ constexpr const char* kServerOptions[] = {"device", "share", "sshcmd", "servers"
 std::string remote_device(const StackObject& volume) {
   std::string device;
   for (const char* name : kServerOptions) device = device.empty() ? option_text(volume, name) : device;
-  return device.substr(device.rfind('@') + 1);
+  const std::size_t sign = device.rfind('@', device.find("/@"));  // the name of a folder may begin with one
+  return device.substr(sign + 1);
+}
+
+/// The same in a form that can be compared and shown. Of several servers it has the first, so one more changes nothing.
+/// That also leaves out what rclone has after a comma, which may be a key.
+std::string remote_location(const StackObject& volume) {
+  std::string location = remote_device(volume);
+  if (location == option_text(volume, "servers")) location = option_text(volume, "remote");
+  if (const std::size_t comma = location.find(','); comma != std::string::npos) {
+    const std::size_t colon = location.rfind(':');
+    location.erase(comma, colon != std::string::npos && colon > comma ? colon - comma : std::string::npos);
+  }
+  return location;
 }
 
 /// The shortest part of the path that has the name of network storage: "/mnt/nfs" of "/mnt/nfs/shop".
@@ -66,6 +79,8 @@ MountData on_network(const StackObject& volume, const std::string& name, std::st
   MountData data{Reach::all, name, "", std::move(basis), std::move(server)};
   const std::string type = option_text(volume, "type");
   data.system = data.server;
+  if (const std::string servers = remote_device(volume); data.system.empty())
+    data.system = servers.substr(0, servers.find_first_of(",:"));
   if (data.system.empty()) data.system = type.empty() ? *volume.driver : type;
   return data;
 }
@@ -209,7 +224,10 @@ MountData DataPlaces::of_volume(const model::Mount& mount) const {
     return {Reach::unknown, name, "", fmt::format("the input does not show which nodes reach {}", name)};
   if (catalogue::is_network_file_system(type)) return on_network(volume, name, "its type " + type);
   if (const Reach reach = catalogue::reach_of_driver(*volume.driver); reach == Reach::unknown)
-    return {reach, name, "", fmt::format("swarmplan does not know the driver {} of {}", driver, name)};
+    return {.reach = reach,
+            .name = name,
+            .basis = fmt::format("swarmplan does not know the driver {} of {}", driver, name),
+            .system = "the driver " + driver};
   else if (reach != Reach::node)
     return reach == Reach::all ? on_network(volume, name, "its driver " + driver) : MountData{reach, name};
   if (type == "tmpfs") return {};
@@ -238,13 +256,11 @@ MountSource DataPlaces::identity_of(const model::Mount& mount) const {
   const StackObject volume = found == volumes_.end() ? StackObject() : read_object(*found->second);
   MountSource source{.volume = volume.name.is_given() ? *volume.name : *mount.source,
                      .of_stack = !volume.external && !volume.name.is_given(),
-                     .location = remote_device(volume),
+                     .location = remote_location(volume),
                      .driver = *volume.driver == "local" ? "" : *volume.driver};
   const MountData data = of_volume(mount);
   if (!data.path.empty()) source.location = data.path;
   if (source.location.starts_with(':')) source.location.insert(0, data.server);
-  // A list of servers alone does not say which of their volumes is meant.
-  if (source.location == option_text(volume, "servers")) source.location.clear();
   return source;
 }
 

@@ -16,7 +16,7 @@ struct MeasuredRecipe {
 };
 
 constexpr std::array<MeasuredRecipe, 3> kMeasuredRecipes{{
-    {"postgres", {31, 11}, {"/etc/patroni/after-promotion", " ttl: 20\n", " loop_wait: 2\n"}},
+    {"postgres", {31, 11}, {"/etc/patroni/after-promotion", " ttl: 20\n", " loop_wait: 2\n    retry_timeout: 9\n"}},
     {"redis",
      {8, 1},
      {"swarmplan:writable-seconds", "down-after-milliseconds main 5000\n", "failover-timeout main 10000\n"}},
@@ -26,13 +26,23 @@ constexpr std::array<MeasuredRecipe, 3> kMeasuredRecipes{{
       "--wsrep-provider-options=pc.recovery=false;gcache.size=256M\n"}},
 }};
 
-/// Returns null if the service is not a member of a recipe.
-const MeasuredRecipe* recipe_with_member(const model::Service& service) {
-  if (service.entrypoint.empty()) return nullptr;
+std::string scripts_of(const model::Service& service) {
   std::string text;
   for (const model::Text& word : service.entrypoint) text += *word + "\n";
   for (const model::Text& word : service.command) text += *word + "\n";
   for (const model::Pair& variable : service.env) text += *variable.value + "\n";
+  return text;
+}
+
+/// The proxy of a recipe decides how soon clients reach another member.
+bool is_proxy_with_other_checks(const std::string& text) {
+  return text.find("on-marked-down shutdown-sessions") != std::string::npos &&
+         text.find("/tmp/haproxy.cfg") != std::string::npos &&
+         text.find(" inter 1s fall 3 rise 1 ") == std::string::npos;
+}
+
+/// Returns null if the text is not that of a member of a recipe.
+const MeasuredRecipe* recipe_with_member(const std::string& text) {
   const auto is_there = [&](std::string_view mark) { return text.find(mark) != std::string::npos; };
   for (const MeasuredRecipe& recipe : kMeasuredRecipes)
     if (std::ranges::all_of(recipe.marks, is_there)) return &recipe;
@@ -49,8 +59,12 @@ std::optional<model::Pauses> pauses_of_recipe(std::string_view name) {
 void mark_recipes(std::span<const NamedService> services, std::vector<model::DataQuorum>& quorums) {
   if (quorums.empty()) return;
   std::map<std::string_view, const MeasuredRecipe*> members;
-  for (const NamedService& named : services)
-    if (const MeasuredRecipe* recipe = recipe_with_member(*named.service)) members.emplace(named.service->name, recipe);
+  for (const NamedService& named : services) {
+    if (named.service->entrypoint.empty()) continue;
+    const std::string text = scripts_of(*named.service);
+    if (is_proxy_with_other_checks(text)) return;
+    if (const MeasuredRecipe* recipe = recipe_with_member(text)) members.emplace(named.service->name, recipe);
+  }
   const auto is_member = [&](const std::string& name) { return members.contains(name); };
   for (model::DataQuorum& quorum : quorums)
     if (!quorum.services.empty() && std::ranges::all_of(quorum.services, is_member))

@@ -13,7 +13,8 @@ namespace {
 class KnownConditions {
  public:
   /// Keeps the references.
-  KnownConditions(const ReportPair& reports, const std::vector<ConditionSummary>& conditions) : reports_(reports) {
+  KnownConditions(const ReportPair& reports, const std::vector<ConditionSummary>& conditions, bool only_texts)
+      : reports_(reports), only_texts_(only_texts) {
     for (const ConditionSummary& condition : conditions) {
       by_part_[reports.earlier_name(condition.part)].push_back(&condition);
       texts_.insert(condition.text);
@@ -24,7 +25,7 @@ class KnownConditions {
 
   /// True if they demand all that a condition of the other report does.
   bool imply(const ConditionSummary& condition) const {
-    if (!reports_.before.shows_data) return imply_by_text(condition);
+    if (only_texts_) return imply_by_text(condition);
     return std::ranges::all_of(demands_of(condition), [&](const Demand& demand) {
       const auto found = amounts_.find(demand);
       return found != amounts_.end() && found->second >= condition.amount;
@@ -33,7 +34,7 @@ class KnownConditions {
 
   /// True if they demand anything of one of its subjects.
   bool overlap(const ConditionSummary& condition) const {
-    if (!reports_.before.shows_data) return imply_by_text(condition);
+    if (only_texts_) return imply_by_text(condition);
     return std::ranges::any_of(demands_of(condition), [&](const Demand& demand) { return amounts_.contains(demand); });
   }
 
@@ -62,6 +63,7 @@ class KnownConditions {
   }
 
   const ReportPair& reports_;
+  bool only_texts_;  // the earlier report has no kinds
   std::map<Demand, double> amounts_;
   std::set<std::string_view> texts_;
   std::map<std::string, std::vector<const ConditionSummary*>> by_part_;
@@ -74,13 +76,18 @@ bool managers_survive_more(const ReportPair& reports) {
   });
 }
 
+bool comes_with_repair(const ReportPair& reports, const ConditionSummary& condition) {
+  if (condition.kind == model::kHeartbeatCondition && managers_survive_more(reports)) return true;
+  // This one belongs to no part, and a recipe brings it for its password.
+  if (condition.kind == model::kVariablesCondition) return reports.has_better_part();
+  return reports.is_better(condition.part);
+}
+
 /// A condition is the price of a better state. That includes the other parts that make the same demand.
 std::vector<ConditionSummary> conditions_of_better_parts(const ReportPair& reports) {
   std::vector<ConditionSummary> found;
   for (const ConditionSummary& condition : *reports.after.conditions)
-    if (reports.is_better(condition.part) ||
-        (condition.kind == model::kHeartbeatCondition && managers_survive_more(reports)))
-      found.push_back(condition);
+    if (comes_with_repair(reports, condition)) found.push_back(condition);
   return found;
 }
 
@@ -90,9 +97,10 @@ std::vector<ReportChange> condition_changes(const ReportPair& reports) {
   if (!reports.before.conditions || !reports.after.conditions) return {};
   std::vector<ConditionSummary> accepted = conditions_of_better_parts(reports);
   std::ranges::copy(*reports.before.conditions, std::back_inserter(accepted));
-  const KnownConditions earlier(reports, *reports.before.conditions);
-  const KnownConditions present(reports, *reports.after.conditions);
-  const KnownConditions harmless(reports, accepted);
+  const bool only_texts = std::ranges::count(*reports.before.conditions, "", &ConditionSummary::kind) > 0;
+  const KnownConditions earlier(reports, *reports.before.conditions, only_texts);
+  const KnownConditions present(reports, *reports.after.conditions, only_texts);
+  const KnownConditions harmless(reports, accepted, only_texts);
 
   std::vector<ReportChange> changes;
   for (const ConditionSummary& condition : *reports.after.conditions) {

@@ -1,5 +1,5 @@
-// Small differences follow from the worst placement, and a longer heartbeat that the earlier report demanded slows
-// every restart. Neither is worse.
+// A repair has a price that is not worse: a part that no longer stops may run in more places, a manager that now runs
+// tasks may be lost with them, and the heartbeat that the earlier report demanded slows every restart.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -15,6 +15,42 @@ namespace {
 constexpr double kWorseRestart = 1.5;  // times the earlier bound
 constexpr double kWorseShare = 0.01;   // of the earlier downtime
 constexpr double kWorseMinutes = 1;    // a year
+constexpr double kUsualWaits = 65;     // seconds: Docker's restart delay, and a health check each minute
+
+double demanded_heartbeat(const ReportSummary& before, const ReportSummary& after) {
+  if (!before.conditions) return after.heartbeat_s;
+  for (const ConditionSummary& condition : *before.conditions) {
+    if (condition.kind == model::kHeartbeatCondition) return condition.amount;
+    if (condition.kind.empty() && condition.part.empty() && condition.text.find(" heartbeat ") != std::string::npos)
+      return after.heartbeat_s;
+  }
+  return before.heartbeat_s;
+}
+
+/// What its own settings add to a restart. Returns nullopt if the report shows no restart.
+std::optional<double> own_waits_of(const PartSummary& part) {
+  if (part.restarts.empty()) return std::nullopt;
+  return part.restarts.begin()->second.delay_s + part.restarts.begin()->second.health_check_s;
+}
+
+class Repairs {
+ public:
+  explicit Repairs(const ReportPair& reports)
+      : reports_(reports), too_slow_(reports.after.heartbeat_s > demanded_heartbeat(reports.before, reports.after)) {}
+
+  /// True if the part may take longer because of a repair, and not because of a setting that nothing demanded.
+  bool explain(const PartSummary& part) const {
+    const std::optional<double> waits = own_waits_of(part);
+    if (!waits) return reports_.is_better(part.id);
+    const PartSummary* earlier = reports_.earlier_part(part);
+    if (earlier == nullptr || too_slow_ || *waits > own_waits_of(*earlier).value_or(kUsualWaits)) return false;
+    return reports_.has_better_part() || reports_.after.heartbeat_s > reports_.before.heartbeat_s;
+  }
+
+ private:
+  const ReportPair& reports_;
+  bool too_slow_;  // the heartbeat
+};
 
 std::string why_restart_is_slower(const ReportPair& reports, const RestartBound& earlier, const RestartBound& now) {
   std::vector<std::string> causes;
@@ -29,7 +65,7 @@ std::string why_restart_is_slower(const ReportPair& reports, const RestartBound&
 }
 
 /// The report gives one bound for a part, which is the longest of all levels.
-std::optional<ReportChange> restart_change(const ReportPair& reports, const PartSummary& before,
+std::optional<ReportChange> restart_change(const ReportPair& reports, const Repairs& repairs, const PartSummary& before,
                                            const PartSummary& after) {
   RestartBound earlier;
   RestartBound now;
@@ -45,7 +81,7 @@ std::optional<ReportChange> restart_change(const ReportPair& reports, const Part
                       .kind = after.kind,
                       .before = earlier.seconds,
                       .after = now.seconds,
-                      .worse = now.seconds > kWorseRestart * earlier.seconds * reports.demanded_slowdown(),
+                      .worse = slower && !repairs.explain(after),
                       .why = slower ? why_restart_is_slower(reports, earlier, now) : ""};
 }
 
@@ -54,18 +90,21 @@ double minutes_in(const DowntimeSummary& downtime, const PartKey& part) {
   return found == downtime.by_part.end() ? 0 : found->second;
 }
 
-/// The minutes that a repair adds. A part that no longer stops may count in a place that fails more often.
-double minutes_of_repairs(const ReportPair& reports, const DowntimeSummary& before, const DowntimeSummary& after) {
-  double minutes = 0;
-  for (const PartSummary& part : reports.after.parts) {
-    const double earlier = minutes_in(before, {part.kind, reports.earlier_name(part.id)});
-    const double growth = std::max(0.0, minutes_in(after, {part.kind, part.id}) - earlier);
-    if (reports.is_better(part.id))
-      minutes += growth;
-    else if (!part.restarts.empty())
-      minutes += std::min(growth, earlier * (reports.demanded_slowdown() - 1));
-  }
-  return minutes;
+/// The minutes a year by which the downtime has grown, apart from the price of repairs.
+double unexplained_growth(const ReportPair& reports, const Repairs& repairs, const DowntimeSummary& before,
+                          const DowntimeSummary& after) {
+  std::set<PartKey> explained;
+  for (const PartSummary& part : reports.after.parts)
+    if (repairs.explain(part)) explained.emplace(part.kind, part.id);
+  double of_repairs = 0;
+  double of_another_part = 0;
+  for (const auto& [part, minutes] : after.by_part)
+    if (explained.contains(part))
+      of_repairs += minutes;
+    else
+      of_another_part =
+          std::max(of_another_part, minutes - minutes_in(before, {part.first, reports.earlier_name(part.second)}));
+  return std::max(of_another_part, after.minutes_per_year - before.minutes_per_year - of_repairs);
 }
 
 std::vector<std::string> raised_rates(const DowntimeSummary& before, const DowntimeSummary& after) {
@@ -92,7 +131,7 @@ std::string why_downtime_grows(const ReportPair& reports, const DowntimeSummary&
   return why;
 }
 
-std::optional<ReportChange> availability_change(const ReportPair& reports) {
+std::optional<ReportChange> availability_change(const ReportPair& reports, const Repairs& repairs) {
   const std::optional<DowntimeSummary>&before = reports.before.downtime, &after = reports.after.downtime;
   if (!reports.before.complete || (!before && !after)) return std::nullopt;
   ReportChange change{.aspect = Aspect::availability};
@@ -103,20 +142,23 @@ std::optional<ReportChange> availability_change(const ReportPair& reports) {
   const double growth = after->minutes_per_year - before->minutes_per_year;
   const double noticeable = std::max(kWorseShare * before->minutes_per_year, kWorseMinutes);
   if (std::abs(growth) <= noticeable) return std::nullopt;
-  change.worse = growth - minutes_of_repairs(reports, *before, *after) > noticeable;
-  if (growth > 0) change.why = why_downtime_grows(reports, *before, *after);
+  if (growth < 0) return change;
+  change.worse =
+      !raised_rates(*before, *after).empty() || unexplained_growth(reports, repairs, *before, *after) > noticeable;
+  change.why = why_downtime_grows(reports, *before, *after);
   return change;
 }
 
 }  // namespace
 
 std::vector<ReportChange> downtime_changes(const ReportPair& reports) {
+  const Repairs repairs(reports);
   std::vector<ReportChange> changes;
   for (const PartSummary& part : reports.after.parts)
     if (const PartSummary* earlier = reports.earlier_part(part))
-      if (std::optional<ReportChange> change = restart_change(reports, *earlier, part))
+      if (std::optional<ReportChange> change = restart_change(reports, repairs, *earlier, part))
         changes.push_back(std::move(*change));
-  if (std::optional<ReportChange> change = availability_change(reports)) changes.push_back(std::move(*change));
+  if (std::optional<ReportChange> change = availability_change(reports, repairs)) changes.push_back(std::move(*change));
   return changes;
 }
 

@@ -31,12 +31,22 @@ const StoredMount* mount_with(const StoredData& data, const std::string& path) {
   return innermost;
 }
 
+bool loses_less(const PartSummary& before, const PartSummary& after) {
+  return std::ranges::any_of(after.data_lost, [&](const auto& now) {
+    const auto earlier = before.data_lost.find(now.first);
+    return earlier != before.data_lost.end() && now.second < earlier->second;
+  });
+}
+
 class MountComparer {
  public:
   explicit MountComparer(const ReportPair& reports) : reports_(reports), identity_(reports.before, reports.after) {
     for (const auto& [name, data] : reports.after.stored_data)
       for (const StoredMount& mount : data.mounts)
         if (mount.reach != "none") still_written_.insert(key_of(mount.source));
+    for (const PartSummary& part : reports.after.parts)
+      if (const PartSummary* earlier = reports.earlier_part(part); earlier != nullptr && loses_less(*earlier, part))
+        loses_less_.insert(part.id);
   }
 
   std::vector<ReportChange> compare() {
@@ -48,6 +58,7 @@ class MountComparer {
       if (earlier == reports_.before.stored_data.end() || now.disposable) continue;
       for (const StoredMount& mount : earlier->second.mounts)
         if (mount.reach != "none") compare_mount(name, mount, earlier->second, now);
+      for (const StoredMount& mount : now.mounts) add_if_it_hides(name, mount, earlier->second, now);
     }
     return std::move(changes_);
   }
@@ -67,24 +78,39 @@ class MountComparer {
   void compare_mount(const std::string& name, const StoredMount& earlier, const StoredData& before,
                      const StoredData& now) {
     const StoredMount* mount = successor_of(earlier, before, now);
-    if (mount == nullptr) return add_removed(name, earlier, path_inside(earlier, before.data_folder).has_value());
+    const std::optional<std::string> old_folder = path_inside(earlier, before.data_folder);
+    if (mount == nullptr) return add_removed(name, earlier, old_folder.has_value());
     const bool same_source = identity_.has_same_data(earlier.source, mount->source);
     if (!same_source && !includes_mount(earlier, *mount) && !includes_mount(*mount, earlier))
-      return add_replaced(name, earlier, *mount);
+      return add_replaced(name, earlier, *mount, old_folder.has_value());
 
-    const std::optional<std::string> old_folder = path_inside(earlier, before.data_folder);
+    const std::string source = identity_.words_of(earlier.source, reports_.before);
     const std::optional<std::string> new_folder = path_inside(*mount, now.data_folder);
-    if (!old_folder || !new_folder || earlier.source.location + *old_folder == mount->source.location + *new_folder)
-      return;
-    const auto inside = [](const std::string& folder, const std::string& source) {
-      return folder.empty() ? "the top of " + source : fmt::format("the subfolder {} of {}", folder.substr(1), source);
-    };
-    const std::string from = inside(*old_folder, identity_.words_of(earlier.source, reports_.before));
-    const std::string to = inside(*new_folder, identity_.words_of(mount->source, reports_.after));
+    if (old_folder && new_folder) {
+      if (earlier.source.location + *old_folder != mount->source.location + *new_folder)
+        add(name, before.data_folder, now.data_folder, true,
+            fmt::format("The deploy leaves the data of {0} behind, because {0} now looks for it in another folder of "
+                        "{1}. Move or convert the data before you deploy.",
+                        name, source));
+    } else if (same_source && mount->target != earlier.target) {
+      add(name, earlier.target, mount->target, false,
+          fmt::format("{} now mounts {} at {}, and no longer at {}. Check that it looks for its data there.", name,
+                      source, mount->target, earlier.target));
+    }
+  }
+
+  /// A new mount hides what an earlier one has at that path.
+  void add_if_it_hides(const std::string& name, const StoredMount& mount, const StoredData& before,
+                       const StoredData& now) {
+    const StoredMount* hidden = mount_with(before, mount.target);
+    if (hidden == nullptr || hidden->target == mount.target || hidden->reach == "none" || mount.reach == "none") return;
+    if (includes_mount(*hidden, mount) || successor_of(*hidden, before, now) == &mount) return;
+    const std::string from = identity_.words_of(hidden->source, reports_.before);
+    const std::string to = identity_.words_of(mount.source, reports_.after);
     add(name, from, to, true,
-        fmt::format("The deploy leaves the data of {} behind at {}, because its data folder is now {}. Move or convert "
-                    "the data before you deploy.",
-                    name, from, to));
+        fmt::format("The deploy may leave data of {} behind in {}, because {} now covers {}. Copy that folder before "
+                    "you deploy.",
+                    name, from, to, mount.target));
   }
 
   /// Files on shared storage stay within reach, and so do those that another service still writes.
@@ -98,13 +124,19 @@ class MountComparer {
                     name, from));
   }
 
-  /// New options for the same volume are a repair if the service survives more with them.
-  void add_replaced(const std::string& name, const StoredMount& earlier, const StoredMount& now) {
+  /// New options for the same volume are a repair if they make its files safer. A store must never start empty.
+  void add_replaced(const std::string& name, const StoredMount& earlier, const StoredMount& now, bool of_store) {
     const std::string from = identity_.words_of(earlier.source, reports_.before);
     const std::string to = identity_.words_of(now.source, reports_.after);
+    if (const std::string stack = identity_.stack_that_joins(earlier.source, now.source);
+        !stack.empty() && earlier.source.location == now.source.location)
+      return add(name, from, to, true,
+                 fmt::format("The deploy may leave the data of {0} behind, because {1} is {2} only if the stack is "
+                             "called {3}. If it is, make both reports with --stack {3}=FILE.",
+                             name, from, to, stack));
     if (identity_.is_same_volume(earlier.source, now.source))
       return add(
-          name, from, to, !reports_.is_better(name) || now.reach == "node",
+          name, from, to, of_store || !loses_less_.contains(name),
           fmt::format(
               "The data of {} must move from {} to {}, because the volume has other options. Copy the data before you "
               "deploy, and give the volume a new name: a node that has the old one ignores the new options.",
@@ -128,6 +160,7 @@ class MountComparer {
   const ReportPair& reports_;
   MountIdentity identity_;
   std::set<std::string> still_written_;
+  std::set<std::string> loses_less_;  // ids of parts
   std::vector<ReportChange> changes_;
 };
 

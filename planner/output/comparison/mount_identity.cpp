@@ -15,10 +15,16 @@ std::string name_in_docker(const stackfile::MountSource& source, const ReportSum
 
 bool MountIdentity::is_same_volume(const stackfile::MountSource& earlier, const stackfile::MountSource& now) const {
   if (earlier.volume.empty() || now.volume.empty()) return false;
-  if (knows_stacks()) return name_in_docker(earlier, before_) == name_in_docker(now, after_);
-  if (earlier.of_stack == now.of_stack) return earlier.volume == now.volume;
-  // Whoever writes `name: shop_db` for the volume db has a stack called shop.
-  return earlier.of_stack ? now.volume.ends_with("_" + earlier.volume) : earlier.volume.ends_with("_" + now.volume);
+  if (!knows_stacks() && earlier.of_stack == now.of_stack) return earlier.volume == now.volume;
+  return name_in_docker(earlier, before_) == name_in_docker(now, after_);
+}
+
+std::string MountIdentity::stack_that_joins(const stackfile::MountSource& earlier,
+                                            const stackfile::MountSource& now) const {
+  if (knows_stacks() || earlier.of_stack == now.of_stack) return "";
+  const std::string& whole = earlier.of_stack ? now.volume : earlier.volume;
+  const std::string end = "_" + (earlier.of_stack ? earlier.volume : now.volume);
+  return whole.ends_with(end) ? whole.substr(0, whole.size() - end.size()) : "";
 }
 
 bool MountIdentity::has_same_data(const stackfile::MountSource& earlier, const stackfile::MountSource& now) const {

@@ -15,6 +15,10 @@ class MountIdentity {
   /// True if Docker gives both volumes the same name.
   bool is_same_volume(const stackfile::MountSource& earlier, const stackfile::MountSource& now) const;
 
+  /// The name that the stack must have for that, if the reports do not show it: "shop" for db and shop_db. May be
+  /// empty.
+  std::string stack_that_joins(const stackfile::MountSource& earlier, const stackfile::MountSource& now) const;
+
   /// Also true for different names of one folder or export, and false for one name with other options.
   bool has_same_data(const stackfile::MountSource& earlier, const stackfile::MountSource& now) const;
 

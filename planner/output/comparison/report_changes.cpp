@@ -142,8 +142,10 @@ class ReportComparer {
       if (earlier == before.states.end()) continue;
       const auto [best, worst] = earlier->second;
       const State state = after.states.at(level).worst;
-      const bool only_held = worst == State::may_stop && is_now_pinned(before, after);
+      // The same loss could stop it before. With the pin that the report advises, it is known which one does.
+      const bool only_held = worst == State::may_stop && reports_.is_better(after.id);
       if (state > worst) add_state(after, level, named(worst), !only_held, best == worst);
+      if (state > worst && only_held) changes_.back().why = "it is now known where it runs";
       if (state < best) add_state(after, level, named(best), false, best == worst);
       if (before_.complete) compare_data(before, after, level);
     }

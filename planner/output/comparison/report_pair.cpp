@@ -13,6 +13,10 @@ bool is_promised(const PartSummary& part) {
                              [](const auto& each) { return each.second.worst <= application::State::recovers; });
 }
 
+bool is_now_pinned(const PartSummary& before, const PartSummary& after) {
+  return before.data_place != DataPlace::volume && after.data_place == DataPlace::volume;
+}
+
 bool has_better_state(const PartSummary& before, const PartSummary& after) {
   return std::ranges::any_of(after.states, [&](const auto& now) {
     const auto earlier = before.states.find(now.first);
@@ -30,54 +34,53 @@ std::vector<const PartSummary*> plain_services_only_in(const ReportSummary& repo
   return found;
 }
 
-double slowdown_demanded_by(const ReportSummary& before, const ReportSummary& after) {
-  if (!before.conditions || before.heartbeat_s <= 0) return 1;
-  double demanded_s = before.heartbeat_s;
-  for (const ConditionSummary& condition : *before.conditions) {
-    if (condition.kind == model::kHeartbeatCondition) demanded_s = condition.amount;
-    if (condition.kind.empty() && condition.part.empty() && condition.text.find(" heartbeat ") != std::string::npos)
-      demanded_s = after.heartbeat_s;
-  }
-  return std::max(1.0, std::min(demanded_s, after.heartbeat_s) / before.heartbeat_s);
+std::vector<std::string> sources_of(const StoredData& data) {
+  std::vector<std::string> sources;
+  for (const StoredMount& mount : data.mounts)
+    if (mount.reach != "none") sources.push_back(key_of(mount.source));
+  return sources;
+}
+
+/// Members of a quorum often have one volume name on different nodes.
+std::vector<std::string> sources_on_nodes(const StoredData& data) {
+  std::vector<std::string> sources = sources_of(data);
+  for (std::string& source : sources)
+    for (const std::string& constraint : data.constraints) source += "\n" + constraint;
+  return sources;
+}
+
+/// A store that goes is taken to be replaced by a new one of the same product.
+std::vector<std::string> data_folder_of(const StoredData& data) {
+  if (data.data_folder.empty()) return {};
+  return {data.data_folder};
 }
 
 }  // namespace
 
-bool is_now_pinned(const PartSummary& before, const PartSummary& after) {
-  return before.data_place != DataPlace::volume && after.data_place == DataPlace::volume;
-}
-
-ReportPair::ReportPair(const ReportSummary& earlier, const ReportSummary& present)
-    : before(earlier), after(present), demanded_slowdown_(slowdown_demanded_by(earlier, present)) {
+ReportPair::ReportPair(const ReportSummary& earlier, const ReportSummary& present) : before(earlier), after(present) {
   for (const PartSummary& part : before.parts) earlier_parts_[{part.kind, part.id}] = &part;
   for (const PartSummary& part : after.parts) present_parts_[{part.kind, part.id}] = &part;
-  match_services_by_data();
+  for (const MarksOfData marks_of : {sources_on_nodes, sources_of, data_folder_of}) match_services(marks_of);
   match_quorums_by_members();
   match_last_service();
   find_replacements();
   find_better_parts();
 }
 
-/// Members of a quorum often have one volume name on different nodes, so those with the same constraints come first.
-void ReportPair::match_services_by_data() {
+void ReportPair::match_services(MarksOfData marks_of) {
   std::set<std::string> taken;
-  for (const bool same_constraints : {true, false}) {
-    const auto key = [&](const StoredData& data, const StoredMount& mount) {
-      return std::pair(key_of(mount.source), same_constraints ? data.constraints : std::vector<std::string>());
-    };
-    std::multimap<std::pair<std::string, std::vector<std::string>>, std::string> gone;
-    for (const auto& [name, data] : before.stored_data) {
-      if (after.services.contains(name) || after.without_replicas.contains(name)) continue;
-      for (const StoredMount& mount : data.mounts)
-        if (mount.reach != "none" && !taken.contains(name)) gone.emplace(key(data, mount), name);
-    }
-    for (const auto& [name, data] : after.stored_data)
-      for (const StoredMount& mount : data.mounts) {
-        if (before.services.contains(name) || earlier_names_.contains(name) || mount.reach == "none") continue;
-        const auto found = gone.extract(key(data, mount));
-        if (found && taken.insert(found.mapped()).second) earlier_names_[name] = found.mapped();
-      }
+  for (const auto& [present, earlier] : earlier_names_) taken.insert(earlier);
+  std::multimap<std::string, std::string> gone;
+  for (const auto& [name, data] : before.stored_data) {
+    if (after.services.contains(name) || after.without_replicas.contains(name) || taken.contains(name)) continue;
+    for (std::string& mark : marks_of(data)) gone.emplace(std::move(mark), name);
   }
+  for (const auto& [name, data] : after.stored_data)
+    for (const std::string& mark : marks_of(data)) {
+      if (before.services.contains(name) || earlier_names_.contains(name)) break;
+      const auto found = gone.extract(mark);
+      if (found && taken.insert(found.mapped()).second) earlier_names_[name] = found.mapped();
+    }
 }
 
 void ReportPair::match_quorums_by_members() {

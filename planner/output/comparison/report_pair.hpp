@@ -27,14 +27,16 @@ class ReportPair {
   /// An empty id stands for the verdict on the application.
   bool is_better(const std::string& id) const;
 
-  /// How many times longer the heartbeat is now, as far as the earlier report demanded that. It is at least 1.
-  double demanded_slowdown() const { return demanded_slowdown_; }
+  bool has_better_part() const { return !better_.empty(); }
 
   const ReportSummary& before;
   const ReportSummary& after;
 
  private:
-  void match_services_by_data();
+  using MarksOfData = std::vector<std::string> (*)(const StoredData&);
+
+  /// Takes a new service for one that is gone if they have a mark in common.
+  void match_services(MarksOfData marks_of);
   void match_quorums_by_members();
   void match_last_service();
   void find_replacements();
@@ -44,10 +46,6 @@ class ReportPair {
   std::map<std::string, std::string> earlier_names_;  // by the present name
   std::map<const PartSummary*, const PartSummary*> replaced_;
   std::set<std::string> better_;
-  double demanded_slowdown_ = 1;
 };
-
-/// True if the part no longer starts without its data. The report advises the pin that does this.
-bool is_now_pinned(const PartSummary& before, const PartSummary& after);
 
 }  // namespace planner::comparison

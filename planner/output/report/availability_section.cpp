@@ -51,9 +51,12 @@ std::string left_out_words(const rules::Facts& facts) {
 
 std::string given_rates_words(const model::Cluster& cluster) {
   std::vector<std::string> rates;
-  for (const model::StatedRate& rate : cluster.rates)
-    if (!rate.of.empty())
-      rates.push_back(fmt::format("{} for {}", text::downtime(rate.p * chance::kMinutesPerYear), rate.of));
+  for (const model::StatedRate& rate : cluster.rates) {
+    if (rate.of.empty()) continue;
+    std::string name = rate.of == model::kSharedStorage ? "each shared storage" : rate.of;
+    if (std::ranges::count(cluster.topology.levels, rate.of) > 0) name = "each " + rate.of;
+    rates.push_back(fmt::format("{} for {}", text::downtime(rate.p * chance::kMinutesPerYear), name));
+  }
   return fmt::format(" Your failure rates mean a yearly downtime of {}.", text::enumerate(rates));
 }
 

@@ -16,11 +16,12 @@ namespace {
 
 constexpr std::size_t kMostNodesOfData = 100;  // a service with more has its constraints compared
 
-/// Writes "./db/", "db" and "${PWD}/db" alike.
+/// Writes "./db/", "./db" and "${PWD}/db" alike.
 std::string comparable_path(std::string path) {
   for (const std::string_view here : {"${PWD}/", "$PWD/"})
     if (path.starts_with(here)) path.replace(0, here.size(), "./");
   while (path.size() > 1 && path.ends_with('/')) path.pop_back();
+  if (path.starts_with('/') && !path.starts_with("//")) return text::path_from("", path);
   return path.starts_with("./") ? "./" + text::path_from("", path) : path;
 }
 
@@ -121,7 +122,7 @@ class StoredDataWriter {
 Json json_stored_data(const rules::Facts& facts) {
   const model::Cluster& cluster = facts.cluster;
   // A name that only comes from the file's says nothing, because people compare copies of a spec under other names.
-  const bool is_stated = !cluster.as_written && !cluster.live && cluster.name != layout::name_from_file(facts.file);
+  const bool is_stated = cluster.has_layout() && !cluster.live && cluster.name != layout::name_from_file(facts.file);
   return {{"stack", is_stated ? Json(cluster.name) : Json()}, {"services", StoredDataWriter(facts).services()}};
 }
 

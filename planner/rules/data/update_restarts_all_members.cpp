@@ -40,8 +40,10 @@ std::optional<Members> members_of(const model::DataQuorum& quorum,
   return members;
 }
 
+/// A new task that is healthy may not have joined yet, so this helps only if they are replaced one at a time.
 bool stops_none(const UpdatedService& each) {
-  return each.may_start_first() && stackfile::has_health_check(each.service);
+  return (each.parallelism() == 1 || each.tasks == 1) && each.may_start_first() &&
+         stackfile::has_health_check(each.service);
 }
 
 bool stops_all(const UpdatedService* each) {
@@ -98,7 +100,8 @@ text::Finding hint_on_services(const UpdatedStack& stack, const Members& members
                   "update_config says: {}",
                   cluster_words(members.quorum), members.services.size(), consequence(members, members.services)),
       "change one service in each deploy, or with `docker service update`, and wait until it has joined the others. "
-      "Note that above this line: # swarmplan: allow update-restarts-all-members because we update one at a time");
+      "Then write this comment above the image: # swarmplan: allow update-restarts-all-members because we update one "
+      "at a time");
 }
 
 std::optional<text::Finding> hint_on(const UpdatedStack& stack, const Members& members) {

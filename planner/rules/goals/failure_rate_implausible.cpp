@@ -18,8 +18,9 @@ std::string fix_of_rate(const model::StatedRate& rate) {
            toml_text::number_to_write("p", fmt::format("{}", rate.p));
   const double minutes = *rate.mtbf_s / 60;
   const double repair_s = *rate.mtbf_s * rate.p / (1 - rate.p);
-  const bool is_swapped = *rate.mtbf_s > kSecondsPerHour || repair_s >= 7 * 24 * kSecondsPerHour;
+  const bool is_swapped = *rate.mtbf_s >= kSecondsPerHour || repair_s >= 7 * 24 * kSecondsPerHour;
   if (is_swapped) return "swap the two values: mtbf is the time between failures, and mttr the time until the repair";
+  if (minutes < 1) return R"(mtbf is the time between two failures, such as "180d")";
   return fmt::format(R"(the unit m means minutes; for {:g} months, write mtbf = "{:g}d")", minutes,
                      minutes * kDaysPerMonth);
 }

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "planner/input/stackfile/read_stack.hpp"
+#include "planner/input/stackfile/update_policy.hpp"
 #include "planner/rules/only_replica.hpp"
 #include "planner/rules/quorum_members.hpp"
 
@@ -30,9 +31,10 @@ text::Finding hint_on_parallelism(const UpdatedStack& stack, const UpdatedServic
   std::string help = "set " + each.setting("parallelism", "1");
   if (!each.waits()) help += ", and " + each.setting("delay", "more than a task needs to start");
   return stack.hint(each, each.policy_position(),
-                    fmt::format("services.{} updates stop-first with a parallelism of {}, which stops {} at once: the "
+                    fmt::format("services.{} updates {} with a parallelism of {}, which stops {} at once: the "
                                 "service is down until a new one is ready",
-                                each.service.name, each.parallelism(), tasks),
+                                each.service.name, each.may_start_first() ? "without a health check and" : "stop-first",
+                                each.parallelism(), tasks),
                     std::move(help));
 }
 
@@ -42,7 +44,8 @@ std::vector<text::Finding> hints_on_parallelism(const UpdatedStack& stack) {
   std::vector<text::Finding> findings;
   for (const UpdatedService& each : stack.services) {
     const bool has_several = !each.tasks || *each.tasks > 1;
-    if (!has_several || !each.matters() || each.may_start_first() || !each.replaces_all_at_once()) continue;
+    const bool keeps_old_tasks = each.may_start_first() && stackfile::has_health_check(each.service);
+    if (!has_several || !each.matters() || keeps_old_tasks || !each.replaces_all_at_once()) continue;
     if (covered.insert(each.service.declared_name()).second) findings.push_back(hint_on_parallelism(stack, each));
   }
   return findings;
