@@ -2,6 +2,7 @@
 
 The examples come from the git history. The golden lint.txt of a release says what its own program found in a spec.
 An example may fail only for the rules that one line of CHANGELOG.md names together with its path.
+Nothing in a spec that passes may be worse than in the golden report.json of its release, from 0.4.0 on.
 """
 import json
 import pathlib
@@ -12,11 +13,13 @@ import tempfile
 
 TOP = pathlib.Path(__file__).resolve().parents[2]
 RELEASES = ["6f390538", "c8e4f5af", "ba91772f", "82fd1103", "fd57a379"]
+WITHOUT_VERDICT = RELEASES[:2]
 MEANT_TO_FAIL = "examples/rehearsal/stack.yml"  # its database comes back empty
 
 
 def unpack(release, folder):
-    command = ["git", "-C", TOP, "archive", release, "examples", "tests/golden/*/lint.txt"]
+    command = ["git", "-C", TOP, "archive", release, "examples", "tests/golden/*/lint.txt",
+               "tests/golden/*/report.json"]
     archive = subprocess.run(command, capture_output=True, check=False)
     if archive.returncode != 0:
         print(f"This test needs the git history, with the commit {release}.")
@@ -24,10 +27,19 @@ def unpack(release, folder):
     subprocess.run(["tar", "-x", "-C", folder], input=archive.stdout, check=True)
 
 
+def golden_file(folder, example, name):
+    return folder / "tests/golden" / "-".join(pathlib.Path(example).with_suffix("").parts[1:]) / name
+
+
+def check_comparison(program, folder, example):
+    command = [program, "report", example, "--against", golden_file(folder, example, "report.json")]
+    done = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
+    assert done.returncode == 0, f"{example}: {done.stdout}{done.stderr}"
+
+
 def examples_that_passed(folder):
     for spec in sorted(folder.glob("examples/**/*.toml")):
-        name = "-".join(spec.relative_to(folder / "examples").with_suffix("").parts)
-        found = (folder / "tests/golden" / name / "lint.txt").read_text(encoding="utf-8")
+        found = golden_file(folder, spec.relative_to(folder), "lint.txt").read_text(encoding="utf-8")
         if not re.search(r": (warning|error): ", found):
             yield str(spec.relative_to(folder))
     stacks = {str(path.relative_to(folder)) for path in folder.glob("examples/**/stack.yml")}
@@ -56,6 +68,8 @@ def main():
                 listed = any(all(f"`{word}`" in line for word in {example, *rules}) for line in changelog)
                 result = "passed" if not rules else "corrected" if listed else "failed"
                 counts[result] += 1
+                if result == "passed" and example.endswith(".toml") and release not in WITHOUT_VERDICT:
+                    check_comparison(program, folder, example)
                 if result == "failed":
                     print(f"{release}: {example} now fails for {', '.join(sorted(rules))}")
     print(", ".join(f"{count} {result}" for result, count in counts.items()))

@@ -41,7 +41,7 @@ REQUESTS = [
     ({}, {"app.yml": APP.replace("3", "1")}, 1, "web now is down until it recovers"),
     ({}, {"app.yml": APP.replace("3", "0")}, 1, "web does not work: it has 0 replicas."),
     ({"app.yml": APP.replace("3", "1")}, {}, 0, "nothing got worse"),
-    ({"data.yml": None}, {}, 1, "db, which may stop after the loss of one node or one zone."),
+    ({"data.yml": None}, {}, 1, "db, which may stop after the loss of one node or one zone, because"),
     ({"data.yml": None, "old.yml": DATA}, {"old.yml": None}, 0, "Nothing changed."),
     ({"data.yml": None, 'größe "1".yml': DATA}, {'größe "1".yml': None}, 0, "Nothing changed."),
     ({"cluster.toml": None}, {}, 0, "The base could not be judged"),

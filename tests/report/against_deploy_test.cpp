@@ -177,6 +177,16 @@ TEST_CASE("conditions are compared by what they demand, also with a report that 
   expect(mounting("'up:/files'"), mounting("'up:/files', 'far:/more'"), 1, "because it uses far");
 }
 
+TEST_CASE("the order of services that share an anchor changes nothing") {
+  const auto in_order = [](const char* first, const char* second) {
+    return Version{
+        fmt::format("x-all: &all {{image: shop/web:1, environment: ['URL=${{A:-${{B}}}}']}}\n"
+                    "services:\n  {}: *all\n  {}: *all\n",
+                    first, second)};
+  };
+  expect(in_order("web", "api"), in_order("api", "web"), 0, "Nothing changed.");
+}
+
 TEST_CASE("a condition has a kind and a subject") {
   const GivenStack given("  web: {image: shop/web:1, volumes: ['/mnt/nfs/files:/files']}\n");
   const nlohmann::json condition = GivenStack::application().at("only_if").at(0);

@@ -80,6 +80,7 @@ TEST_CASE("a parallelism that covers all replicas stops the service, unless the 
   CHECK(hints("replicas: 3, update_config: {parallelism: 2}").empty());
   const std::string start_first = "replicas: 2, update_config: {parallelism: 2, order: start-first}";
   CHECK(says(hints(start_first), "without a health check"));
+  CHECK(alone(stack_of(kWeb + kChecked, start_first), kReplicas).empty());
   CHECK(hints("replicas: 2, update_config: {parallelism: 2}, labels: [swarmplan.optional=true]").empty());
   CHECK(hints("replicas: '${COUNT}', update_config: {parallelism: 2}").empty());
 

@@ -51,10 +51,14 @@ RoomLeft::RoomLeft(const model::Topology& topology, const CapacityModel& model)
 
 bool RoomLeft::fits(const std::vector<std::int64_t>& left, bool members_wait) {
   if (!model_.competing) return judge_left(model_, left, kStepsOfOne, members_wait).fits == Fits::yes;
+  // What fits on some nodes also fits on more of the same kinds. Members that wait would add tasks, though.
+  const auto is_no_fewer = [](std::int64_t now, std::int64_t known) { return known == 0 ? now == 0 : now >= known; };
+  if (std::ranges::equal(left, last_enough_, is_no_fewer)) return true;
   const auto [found, fresh] = known_.try_emplace({left, members_wait});
   if (!fresh) return found->second;
   const Fits fits = judge_left(model_, left, kStepsOfOne, members_wait).fits;
   undecided_ = undecided_ || fits == Fits::unknown;
+  if (fits == Fits::yes && std::ranges::count(model_.members, true) == 0) last_enough_ = left;
   return found->second = fits == Fits::yes;
 }
 

@@ -43,6 +43,7 @@ class RoomLeft {
   CapacityModel model_;  // with one kind for tasks that nothing tells apart
   CapacityModel rest_;   // without what is stopped
   std::map<std::pair<std::vector<std::int64_t>, bool>, bool> known_;
+  std::vector<std::int64_t> last_enough_;  // nodes by kind, on which all tasks fit
   // For fits_also_without.
   std::vector<std::int64_t> left_before_;
   std::map<model::NodeIndex, int> kind_of_;         // of the nodes that are left then

@@ -107,11 +107,12 @@ std::vector<ReportChange> condition_changes(const ReportPair& reports) {
     if (earlier.imply(condition)) continue;
     // The text names volumes, and the subject their servers.
     const bool hides_subject = condition.kind == model::kStorageCondition;
-    changes.push_back({.aspect = Aspect::condition,
-                       .part = condition.part,
-                       .after = condition.text,
-                       .worse = !harmless.imply(condition),
-                       .why = hides_subject ? "it uses " + text::enumerate(condition.subject) : ""});
+    changes.push_back(
+        {.aspect = Aspect::condition,
+         .part = condition.part,
+         .after = condition.text,
+         .worse = !harmless.imply(condition) && (reports.before.shows_data || was_looked_for(condition.kind)),
+         .why = hides_subject ? "it uses " + text::enumerate(condition.subject) : ""});
   }
   std::set<std::string> stopped;  // their conditions are gone, and still matter
   for (const PartSummary& part : reports.after.parts)

@@ -174,11 +174,14 @@ std::vector<text::Finding> check_cluster(const Facts& facts) {
   const auto asks = [](const model::Service& service) { return !service.placeholder; };
   if (cluster.control != model::Control::centralized || std::ranges::none_of(cluster.services, asks)) return findings;
   const std::vector<LabelledPool> pools = labelled_pools(cluster.topology);
+  std::set<std::string> met;  // in their usual spelling, so that thousands of pins need no search each
+  for (const LabelledPool& pool : pools)
+    for (const auto& [key, value] : pool.labels) met.insert(fmt::format("node.labels.{} == {}", key, value));
   for (const model::Service& service : cluster.services) {
     if (!asks(service)) continue;
     if (facts.quorum) check_role(cluster.topology, service, findings);
     for (const model::Text& entry : service.constraints)
-      check_constraint(cluster.topology, entry, service, service.where, pools, findings);
+      if (!met.contains(*entry)) check_constraint(cluster.topology, entry, service, service.where, pools, findings);
     if (!service.spread_written) continue;
     for (const model::Text& entry : service.preferences)
       check_spread(cluster.topology, entry, service, service.where, pools, findings);

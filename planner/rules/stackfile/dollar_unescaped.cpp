@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include "planner/base/docker/variables.hpp"
@@ -96,6 +97,24 @@ struct NestedVariables {
   }
 };
 
+using DollarUsers = std::map<text::SourceRange, std::vector<std::string>>;  // by the position of a value
+
+void add_users(const yaml::YamlValue& value, const std::string& service, DollarUsers& users) {
+  if (value.is_scalar() && value.text.find('$') != std::string::npos) users[value.where].push_back(service);
+  for (const yaml::YamlValue& item : value.items) add_users(item, service, users);
+  for (const yaml::YamlField& entry : value.entries) add_users(entry.value, service, users);
+}
+
+/// A value with an anchor has one finding, which bears on every service that uses it.
+void name_all_users(const stackfile::StackFile& stack, std::vector<text::Finding>& findings) {
+  DollarUsers users;
+  for (const yaml::YamlField& service : stackfile::written_services(stack))
+    add_users(service.value, service.key, users);
+  for (text::Finding& finding : findings)
+    if (const auto found = users.find(finding.where); found != users.end() && found->second.size() > 1)
+      finding.bearing.services = found->second;
+}
+
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   std::vector<text::Finding> findings =
       report_troubles(stack,
@@ -104,6 +123,7 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
                        stackfile::StackTrouble::Kind::unasked_variable},
                       word);
   NestedVariables{findings}.find(stack.root);
+  if (!findings.empty()) name_all_users(stack, findings);
   return findings;
 }
 
