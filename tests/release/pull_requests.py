@@ -289,7 +289,7 @@ def check_older_image(work):
 
 def check_by_hand(work):
     before, after = snippet("What does a pull request change?").splitlines()
-    (work / "cluster.toml").write_text(CLUSTER + "[availability]\nnode = { mtbf = '1y', mttr = '2h' }\n")
+    (work / "cluster.toml").write_text(CLUSTER + "[availability]\nnode = { mtbf = '30d', mttr = '2h' }\n")
     (work / "stack.yml").write_text(APP)
     assert shell(before, work).returncode == 0
     (work / "stack.yml").write_text(APP.replace("3", "1"))

@@ -180,7 +180,7 @@ TEST_CASE("conditions are compared by what they demand, also with a report that 
 TEST_CASE("the order of services that share an anchor changes nothing") {
   const auto in_order = [](const char* first, const char* second) {
     return Version{
-        fmt::format("x-all: &all {{image: shop/web:1, environment: ['URL=${{A:-${{B}}}}']}}\n"
+        fmt::format("x-all: &all {{image: shop/web:1, environment: ['URL=${{A:?}}@${{B:-db}}']}}\n"
                     "services:\n  {}: *all\n  {}: *all\n",
                     first, second)};
   };

@@ -64,28 +64,14 @@ constexpr Rewording kRewordings[] = {
     {"Traefik happens to choose a network on which it reaches #", "Traefik picks a network that reaches #"},
 };
 
-constexpr std::string_view kLaterKinds[] = {"data-folder-not-mounted",
-                                            "database-without-password",
-                                            "empty-primary",
-                                            "host-network-combined",
-                                            "local-image",
-                                            "major-version",
-                                            "member-founds-cluster",
-                                            "no-common-network",
-                                            "node-labels",
-                                            "own-node-used",
-                                            "proxy-flag-refused",
-                                            "proxy-name-unresolved",
-                                            "proxy-network-missing",
-                                            "proxy-router-defined-twice",
-                                            "proxy-rule-refused",
-                                            "replicas-not-supported",
-                                            "required-variables",
-                                            "sentinel-wait",
-                                            "settings-left-over",
-                                            "sqlite-on-network-storage",
-                                            "store-turned-off",
-                                            "volume-never-written"};
+constexpr std::string_view kLaterKinds[] = {
+    "data-folder-not-mounted", "database-without-password",
+    "dollar-unescaped",  // in only one of the services that share an anchor
+    "empty-primary",           "host-network-combined",     "local-image",           "major-version",
+    "member-founds-cluster",   "no-common-network",         "node-labels",           "own-node-used",
+    "proxy-flag-refused",      "proxy-name-unresolved",     "proxy-network-missing", "proxy-router-defined-twice",
+    "proxy-rule-refused",      "replicas-not-supported",    "required-variables",    "sentinel-wait",
+    "settings-left-over",      "sqlite-on-network-storage", "store-turned-off",      "volume-never-written"};
 
 /// The texts for which the # of the pattern stand, sorted. Nullopt if the text has another form.
 std::optional<std::vector<std::string_view>> subjects_of(std::string_view text, std::string_view pattern) {
