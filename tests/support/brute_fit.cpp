@@ -1,4 +1,4 @@
-#include "tests/placement/brute_fit.hpp"
+#include "tests/support/brute_fit.hpp"
 
 #include <map>
 #include <set>

@@ -1,10 +1,10 @@
-#include "tests/quorum/brute_force.hpp"
+#include "tests/support/brute_force.hpp"
 
 #include <algorithm>
 #include <bit>
 
 #include "planner/base/text/index.hpp"
-#include "tests/layout.hpp"
+#include "tests/support/layout.hpp"
 
 namespace planner::test {
 namespace {

@@ -1,4 +1,4 @@
-#include "tests/brute_reach.hpp"
+#include "tests/support/brute_reach.hpp"
 
 #include <algorithm>
 #include <map>

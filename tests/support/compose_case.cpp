@@ -1,11 +1,11 @@
-#include "tests/compose/compose_case.hpp"
+#include "tests/support/compose_case.hpp"
 
 #include <doctest/doctest.h>
 
 #include "planner/commands/pipeline/assess.hpp"
 #include "planner/output/deployment/service_files.hpp"
-#include "tests/yaml/reads_back.hpp"
-#include "tests/yaml/yaml_at.hpp"
+#include "tests/support/reads_back.hpp"
+#include "tests/support/yaml_at.hpp"
 
 namespace planner::test {
 ComposeResult run(const ComposeCase& given) {

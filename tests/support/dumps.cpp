@@ -1,4 +1,4 @@
-#include "tests/live/dumps.hpp"
+#include "tests/support/dumps.hpp"
 
 #include <nlohmann/json.hpp>
 

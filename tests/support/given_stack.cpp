@@ -1,4 +1,4 @@
-#include "tests/cli/given_stack.hpp"
+#include "tests/support/given_stack.hpp"
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>

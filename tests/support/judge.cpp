@@ -1,4 +1,4 @@
-#include "tests/rules/judge.hpp"
+#include "tests/support/judge.hpp"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "tests/layout.hpp"
+#include "tests/support/layout.hpp"
 
 #include <algorithm>
 

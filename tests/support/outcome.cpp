@@ -1,4 +1,4 @@
-#include "tests/cli/outcome.hpp"
+#include "tests/support/outcome.hpp"
 
 #include <cstdio>
 #include <cstdlib>
@@ -7,7 +7,7 @@
 #include <stdexcept>
 
 #include "cli/run.hpp"
-#include "tests/updating.hpp"
+#include "tests/support/updating.hpp"
 
 namespace cli::test {
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "tests/repository.hpp"
+#include "tests/support/repository.hpp"
 
 namespace cli::test {
 

@@ -1,5 +1,5 @@
 // Draws the machines and services, writes their spec, and tries every placement.
-#include "tests/application/random_application.hpp"
+#include "tests/support/random_application.hpp"
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>

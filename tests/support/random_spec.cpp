@@ -1,4 +1,4 @@
-#include "tests/random_spec.hpp"
+#include "tests/support/random_spec.hpp"
 
 #include <algorithm>
 #include <map>

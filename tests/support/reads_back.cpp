@@ -1,4 +1,4 @@
-#include "tests/yaml/reads_back.hpp"
+#include "tests/support/reads_back.hpp"
 
 #include "planner/base/yaml/print_yaml.hpp"
 #include "planner/base/yaml/yaml_scalar.hpp"

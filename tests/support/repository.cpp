@@ -1,4 +1,4 @@
-#include "tests/repository.hpp"
+#include "tests/support/repository.hpp"
 
 #include <fstream>
 #include <iterator>

@@ -1,16 +1,16 @@
-#include "tests/layout/spec_corpus.hpp"
+#include "tests/support/spec_corpus.hpp"
 
 #include <doctest/doctest.h>
 
 #include <algorithm>
 #include <filesystem>
 
-#include "tests/repository.hpp"
+#include "tests/support/repository.hpp"
 
 namespace planner::test {
 namespace {
 
-const std::filesystem::path corpus = repository("tests/layout/corpus");
+const std::filesystem::path corpus = repository("tests/data/specs");
 
 }  // namespace
 

@@ -10,10 +10,10 @@ struct CorpusText {
   std::string text;
 };
 
-/// The texts of tests/layout/corpus/NAME.
+/// The texts of tests/data/specs/NAME.
 std::vector<CorpusText> corpus_file(const std::string& name);
 
-/// All of tests/layout/corpus/*.toml, one text for each file, sorted by name.
+/// All of tests/data/specs/*.toml, one text for each file, sorted by name.
 std::vector<CorpusText> corpus_specs();
 
 }  // namespace planner::test

@@ -1,4 +1,4 @@
-#include "tests/placement/swarm_case.hpp"
+#include "tests/support/swarm_case.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,4 +1,4 @@
-#include "tests/layout/toml_generator.hpp"
+#include "tests/support/toml_generator.hpp"
 
 #include <algorithm>
 #include <array>

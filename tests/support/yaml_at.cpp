@@ -1,4 +1,4 @@
-#include "tests/yaml/yaml_at.hpp"
+#include "tests/support/yaml_at.hpp"
 
 #include <algorithm>
 #include <stdexcept>

@@ -6,7 +6,7 @@
 #include <cstdlib>
 #include <string_view>
 
-#include "tests/updating.hpp"
+#include "tests/support/updating.hpp"
 
 namespace {
 bool updating = false;

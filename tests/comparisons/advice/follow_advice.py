@@ -15,11 +15,9 @@ import tempfile
 import tomllib
 
 import yaml
+from spec_files import toml_of
 
-TOP = pathlib.Path(__file__).resolve().parents[2]
-sys.path.insert(0, str(TOP / "tests/distribution"))
-from spec_files import toml_of  # noqa: E402
-
+TOP = pathlib.Path(__file__).resolve().parents[3]
 SWARMPLAN = str(pathlib.Path(sys.argv[1]).resolve())
 MOST_ROUNDS = 3
 RECIPES = ("postgres", "redis", "traefik")

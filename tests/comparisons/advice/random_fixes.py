@@ -14,9 +14,7 @@ import sys
 
 import yaml
 from fix_runs import STATES, application_of, deployed_files, files_in, fix, is_green, swarmplan
-
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "distribution"))
-from spec_files import run_seeds  # noqa: E402
+from spec_files import run_seeds
 
 ASKS_CLIENT = "--client" in sys.argv
 SECRET = "value-of-the-env-file"

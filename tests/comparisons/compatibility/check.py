@@ -49,7 +49,7 @@ def main():
         sys.exit(__doc__)
     binary = os.path.abspath(sys.argv[1])
     passed = failed = 0
-    for promises in sorted(Path(__file__).parent.glob("releases/*/promises.txt")):
+    for promises in sorted(Path(__file__).resolve().parents[2].glob("data/releases/*/promises.txt")):
         with copy_of(promises.parent) as folder:
             for line, promised in read_promises(promises):
                 if code := NEW_CODES.get(f"{promises.parent.name} $ {line}"):

@@ -11,15 +11,15 @@ import subprocess
 import sys
 import tempfile
 
-TOP = pathlib.Path(__file__).resolve().parents[2]
+TOP = pathlib.Path(__file__).resolve().parents[3]
 RELEASES = ["6f390538", "c8e4f5af", "ba91772f", "82fd1103", "fd57a379"]
 WITHOUT_VERDICT = RELEASES[:2]
 MEANT_TO_FAIL = "examples/rehearsal/stack.yml"  # its database comes back empty
 
 
 def unpack(release, folder):
-    command = ["git", "-C", TOP, "archive", release, "examples", "tests/golden/*/lint.txt",
-               "tests/golden/*/report.json"]
+    command = ["git", "-C", TOP, "archive", release, "examples", "tests/*golden/*/lint.txt",
+               "tests/*golden/*/report.json"]
     archive = subprocess.run(command, capture_output=True, check=False)
     if archive.returncode != 0:
         print(f"This test needs the git history, with the commit {release}.")
@@ -28,7 +28,8 @@ def unpack(release, folder):
 
 
 def golden_file(folder, example, name):
-    return folder / "tests/golden" / "-".join(pathlib.Path(example).with_suffix("").parts[1:]) / name
+    (golden,) = folder.glob("tests/**/golden")  # Its path differs between releases.
+    return golden / "-".join(pathlib.Path(example).with_suffix("").parts[1:]) / name
 
 
 def check_comparison(program, folder, example):

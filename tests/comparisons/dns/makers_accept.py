@@ -50,9 +50,9 @@ def install(tool, folder):
 def plans(swarmplan, work):
     """Yields the name, the zone and the folder of each plan."""
     five = (HERE / "providers.toml").read_text(encoding="utf-8")
-    edges = (HERE / "../../examples/edge/network.toml").read_text(encoding="utf-8")
+    edges = (HERE / "../../../examples/edge/network.toml").read_text(encoding="utf-8")
     for name, spec in (("five regions", five), ("edges", edges), ("names", NAMED),
-                       ("both families", (HERE / "world.toml").read_text(encoding="utf-8")),
+                       ("both families", (HERE / "../../engines/dns/world.toml").read_text(encoding="utf-8")),
                        ("a country", five + '[dns.overrides]\nFR = ["ap"]\n'),
                        ("a network", five + '[dns.overrides]\n"203.0.113.0/24" = ["ap"]\n')):
         (work / "cluster.toml").write_text(spec, encoding="utf-8")

@@ -17,6 +17,7 @@ import subprocess
 import sys
 import tempfile
 
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../engines/dns"))
 from continents import CONTINENT_OF
 
 try:
@@ -481,7 +482,7 @@ def check_networks(binary, spec, folder):
 
 def check_edges():
     """The plan of the example with edges: each region has a name of its own."""
-    plan = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../golden/edge-network")
+    plan = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../data/golden/edge-network")
     with open(os.path.join(plan, "octodns.yaml"), encoding="utf-8") as file:
         octodns = yaml.safe_load(file)
     with open(os.path.join(plan, "route53.json"), encoding="utf-8") as file:

@@ -3,7 +3,7 @@
 
 usage: on_client.py SWARMPLAN GOLDEN_FOLDER. Ends with 77, said loudly, where no client has `docker stack config`, or
 without PyYAML. Where Compose and deploy differ in what a file means (planner/input/compose/merge.cpp, template.hpp),
-there is no case here: tests/compose/*.cpp have them.
+there is no case here: tests/unit/input/compose/*.cpp have them.
 """
 import itertools
 import os

@@ -17,8 +17,7 @@ import subprocess
 import sys
 import tempfile
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "stackfile"))
-import lint_against_client as mutants  # noqa: E402
+import lint_against_client as mutants
 
 SPEC = """[cluster]
 name = "shop"

@@ -1,5 +1,5 @@
 """scripts_on_model.py SWARMPLAN SCHEMAS: runs the scripts of migrate and maintain in known cases on swarm_model.py, and
-validates the JSON of both commands. random_scripts.py has random cases, and tests/swarm runs them on real engines."""
+validates the JSON of both commands. random_scripts.py has random cases, and tests/engines/swarm runs them on real engines."""
 import contextlib
 import copy
 import json

@@ -18,10 +18,10 @@ import urllib.parse
 from browser import Browser
 from random_layouts import dumped_nodes, eight_nodes
 
-TOP = pathlib.Path(__file__).resolve().parents[2]
-SHOP = TOP / "tests/page/shop.toml"
-STACK = TOP / "tests/page/stack.yml"
-LAYOUTS = [SHOP, TOP / "tests/page/chain.toml", TOP / "examples/documents/centralized.toml",
+TOP = pathlib.Path(__file__).resolve().parents[3]
+SHOP = TOP / "tests/comparisons/page/shop.toml"
+STACK = TOP / "tests/comparisons/page/stack.yml"
+LAYOUTS = [SHOP, TOP / "tests/comparisons/page/chain.toml", TOP / "examples/documents/centralized.toml",
            TOP / "examples/documents/decentralized.toml", TOP / "examples/edge/network.toml"]
 HOSTILE = ["</script><script>alert(1)</script>", "\"><img src=missing.png onerror=alert(2)>", "'; alert(3); '",
            "<!--<script>", "&lt;b&gt;#%41+&fail=x", "__proto__", "`alert(4)` ${alert(5)}"]

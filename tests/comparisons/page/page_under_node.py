@@ -16,13 +16,13 @@ import tempfile
 
 from random_layouts import eight_nodes, random_dump, random_spec
 
-TOP = pathlib.Path(__file__).resolve().parents[2]
+TOP = pathlib.Path(__file__).resolve().parents[3]
 SOURCES = TOP / "planner/output/page"
 # All but show_failure.js, which needs a browser.
 SCRIPTS = [*sorted(SOURCES.glob("judge_*.js")), *sorted(SOURCES.glob("word_*.js"))]
-LAYOUTS = [*sorted((TOP / "tests/page").glob("*.toml")), TOP / "tests/network/tunnels.toml",
+LAYOUTS = [*sorted((TOP / "tests/comparisons/page").glob("*.toml")), TOP / "tests/engines/network/tunnels.toml",
            TOP / "examples/documents/decentralized.toml", TOP / "examples/edge/network.toml"]
-STACK = TOP / "tests/page/stack.yml"
+STACK = TOP / "tests/comparisons/page/stack.yml"
 SPECS, DUMPS = 60, 8
 SINGLE, JOINT = 10, 8  # failures of each random layout; the others have three times as many
 STATES = ["works", "recovers", "unknown", "may_stop", "stops"]
@@ -78,7 +78,7 @@ def boxes_of(drawing):
 
 def under_node(pages):
     """`pages`: the facts of each page, its failures and its boxes. One process judges all."""
-    texts = [path.read_text(encoding="utf-8") for path in (*SCRIPTS, TOP / "tests/page/judge_cases.js")]
+    texts = [path.read_text(encoding="utf-8") for path in (*SCRIPTS, TOP / "tests/comparisons/page/judge_cases.js")]
     call = f"console.log(JSON.stringify({json.dumps(pages)}.map((page) => judgeCases(...page))));"
     done = subprocess.run(["node", "-"], input="\n".join(['"use strict";', *texts, call]), stdout=subprocess.PIPE,
                           encoding="utf-8", check=True)

@@ -7,7 +7,7 @@ import sys
 
 import yaml
 
-RECIPES = pathlib.Path(__file__).resolve().parents[2] / "examples/recipes"
+RECIPES = pathlib.Path(__file__).resolve().parents[3] / "examples/recipes"
 MOST_LINES_OF_README = 45
 
 

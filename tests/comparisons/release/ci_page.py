@@ -18,7 +18,7 @@ import xml.etree.ElementTree
 
 import yaml
 
-ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
+ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "../../.."))
 CLUSTER = "[eu.fra]\n" + "".join(f"[{zone}] managers = 1, loadbalancer = 1, workers = 2\n" for zone in "abc")
 BROKEN = "services:\n  web:\n    image: nginx:1.27\n    deploy: { replica: 2 }\n"
 

@@ -17,7 +17,7 @@ import threading
 import jsonschema
 import yaml
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
+ROOT = pathlib.Path(__file__).resolve().parents[3]
 CLUSTER = "".join(f"[fra.{zone}]\nmanagers = 1\nworkers = 2\n" for zone in "abc")
 PROXY = "services:\n  proxy: {image: 'nginx:1.27', ports: ['80:80'], deploy: {mode: global}}\n"
 DATA = "services:\n  db: {image: 'postgres:16', volumes: ['db:/var/lib/postgresql/data']}\nvolumes: {db: {}}\n"

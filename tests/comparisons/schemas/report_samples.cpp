@@ -2,7 +2,7 @@
 #include <iostream>
 
 #include "planner/output/report/report_formats.hpp"
-#include "tests/report/report_fixture.hpp"
+#include "tests/support/report_fixture.hpp"
 
 using namespace planner;
 

@@ -15,7 +15,7 @@ except ImportError as missing:
     print(f"SKIPPED: {missing.name} is missing (packages python3 and python3-jsonschema)", file=sys.stderr)
     sys.exit(77)
 
-ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
+ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "../../.."))
 BINARY = sys.argv[1]
 
 GOOD = "[fra.a]\nmanagers = 1\nworkers = { count = 2, cpus = 4, labels = { disk = 'ssd' } }\n"

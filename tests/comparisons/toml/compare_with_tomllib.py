@@ -52,7 +52,7 @@ def difference(text, toml, message, formatted):
 
 
 def corpus(name):
-    path = pathlib.Path(__file__).parent / "corpus" / name
+    path = pathlib.Path(__file__).resolve().parents[2] / "data/specs" / name
     for part in path.read_bytes().split(b"=== ")[1:]:
         title, _, text = part.partition(b"\n")
         yield title.decode(), text

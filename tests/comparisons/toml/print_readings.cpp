@@ -9,7 +9,7 @@
 #include "planner/base/toml_text/notation.hpp"
 #include "planner/base/toml_text/read_toml.hpp"
 #include "planner/input/layout/format_spec.hpp"
-#include "tests/layout/toml_generator.hpp"
+#include "tests/support/toml_generator.hpp"
 
 namespace {
 

@@ -3,7 +3,7 @@
 usage: measure.py STEERED_SWITCH RESULTS ENGINE [PATTERN [AT-ONCE]]
 
 Runs the cases whose names match PATTERN, a regular expression, and adds a line of JSON for each to RESULTS. Skips those
-that RESULTS has for this engine. ENGINE is a folder of tests/swarm/newer_engine, or / for the system's engine.
+that RESULTS has for this engine. ENGINE is a folder of tests/engines/swarm/newer_engine, or / for the system's engine.
 With LOGS=FOLDER in the environment it keeps the logs of the engines.
 """
 import concurrent.futures

@@ -1,7 +1,7 @@
 # Sourced by the scripts that need the names of the recipes' images. Only the stack files know them.
 # shellcheck shell=bash
 
-mapfile -t recipe_images < <(sed -n 's/^ *image: //p' "$(dirname "${BASH_SOURCE[0]}")"/../../examples/recipes/*/stack.yml | sort -u)
+mapfile -t recipe_images < <(sed -n 's/^ *image: //p' "$(dirname "${BASH_SOURCE[0]}")"/../../../examples/recipes/*/stack.yml | sort -u)
 
 # shellcheck disable=SC2034  # for the scripts that source this one
 older_mariadb=mariadb:10.11.18 # what `init` writes for that release series

@@ -1,6 +1,6 @@
 # The recipes and the journey of the guide on real engines, with stand-ins for their images. Each rehearsal runs alone,
 # because a busy machine makes the stores fail over.
-set(RECIPES ${CMAKE_SOURCE_DIR}/tests/recipes)
+set(RECIPES ${CMAKE_SOURCE_DIR}/tests/engines/recipes)
 set(RECIPE_IMAGES ${CMAKE_BINARY_DIR}/recipe_images)
 add_oracle_test(NAME recipe_images ENGINE COST 3000
   COMMAND ${RECIPES}/save_all ${RECIPE_IMAGES} ${CMAKE_SOURCE_DIR}/build/traefik)
@@ -25,7 +25,7 @@ file(STRINGS ${RECIPES}/cases.txt RECIPE_CASES REGEX "^[^#]")
 foreach(line ${RECIPE_CASES})
   separate_arguments(words UNIX_COMMAND ${line})
   list(POP_FRONT words name program)
-  add_recipe_test(${name} ${CMAKE_SOURCE_DIR}/tests/${program} ${words} $<TARGET_FILE:swarmplan> ${RECIPE_IMAGES})
+  add_recipe_test(${name} ${CMAKE_SOURCE_DIR}/tests/engines/${program} ${words} $<TARGET_FILE:swarmplan> ${RECIPE_IMAGES})
 endforeach()
 
 add_oracle_test(NAME recipe_mariadb_founding COMMAND ${PYTHON} ${RECIPES}/mariadb/founding.py)

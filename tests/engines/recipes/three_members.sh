@@ -8,11 +8,11 @@
 # shellcheck shell=bash
 # shellcheck disable=SC2154  # see above
 
-# shellcheck source=tests/swarm/engines.sh
+# shellcheck source=tests/engines/swarm/engines.sh
 . "$here/../../swarm/engines.sh"
-# shellcheck source=tests/swarm/scripted_swarm.sh
+# shellcheck source=tests/engines/swarm/scripted_swarm.sh
 . "$here/../../swarm/scripted_swarm.sh"
-# shellcheck source=tests/recipes/image_names.sh
+# shellcheck source=tests/engines/recipes/image_names.sh
 . "$here/../image_names.sh"
 
 witness=a1

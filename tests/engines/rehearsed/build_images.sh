@@ -2,11 +2,11 @@
 # shellcheck shell=bash
 # shellcheck disable=SC2154  # engines.sh sets engines_home
 
-# shellcheck source=tests/swarm/engines.sh
+# shellcheck source=tests/engines/swarm/engines.sh
 . "$(dirname "${BASH_SOURCE[0]}")/../swarm/engines.sh"
-# shellcheck source=tests/swarm/stand_in_images.sh
+# shellcheck source=tests/engines/swarm/stand_in_images.sh
 . "$(dirname "${BASH_SOURCE[0]}")/../swarm/stand_in_images.sh"
-# shellcheck source=tests/swarm/debian_archive.sh
+# shellcheck source=tests/engines/swarm/debian_archive.sh
 . "$(dirname "${BASH_SOURCE[0]}")/../swarm/debian_archive.sh"
 postgres=$(find /usr/lib/postgresql -maxdepth 2 -name bin 2>/dev/null | sort -V | tail -n 1)
 export PATH=${postgres:-/nowhere}:/usr/sbin:/usr/bin:/sbin:/bin LC_ALL=C

@@ -15,4 +15,4 @@ volumes:
 
 configs:
   table:
-    file: ../../examples/rehearsal/table.sql
+    file: ../../../examples/rehearsal/table.sql

@@ -5,7 +5,7 @@
 inputs=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-# shellcheck source=tests/swarm/engines.sh
+# shellcheck source=tests/engines/swarm/engines.sh
 . "$inputs/../swarm/engines.sh"
 engines_or_skip
 
@@ -28,7 +28,7 @@ rehearse() {
   (cd "$inputs" && exec "$swarmplan" rehearse "${@:2}" --images "$images" ${engine:+--engine "$engine"} --format json) \
     >"$work/result" 2>"$work/said" || code=$?
   ((code == $1)) || fail "rehearse ${*:2} ended with $code, not with $1"
-  /usr/bin/python3 -m jsonschema --instance "$work/result" "$inputs/../../schemas/rehearse.schema.json" 2>>"$work/said" ||
+  /usr/bin/python3 -m jsonschema --instance "$work/result" "$inputs/../../../schemas/rehearse.schema.json" 2>>"$work/said" ||
     fail 'the JSON does not fit its schema'
   jq -r '.never_up // (.drills[] | "\(.drill): \(.application.summary)")' "$work/result"
 }

@@ -1,4 +1,4 @@
-# The application of tests/swarm/application_on_engines. A request passes proxy and web, which asks prices and store.
+# The application of tests/engines/swarm/application_on_engines. A request passes proxy and web, which asks prices and store.
 # Names resolve to tasks, and the port is the host's.
 version: "3.8"
 

@@ -2,7 +2,7 @@
 # one network namespace each. All of it lives in one private mount and PID namespace, with a tmpfs on /run, and ends
 # with it, also by kill -9: no process, mount, namespace, address or file is left.
 #
-#   engines_or_skip            ends the test with 77 where engines cannot run (tests/oracle says what that means)
+#   engines_or_skip            ends the test with 77 where engines cannot run (tests/support/oracle says what that means)
 #   engines_enter "$0" "$@"    starts this script again inside the namespaces; there it returns
 #   engine_start NAME ADDRESS  boots an engine whose host name is NAME; returns at once
 #   engines_wait               until all of them answer

@@ -1,5 +1,5 @@
 """Random small cases for the scheduler: nodes with labels and availability, services, and what happens to them, in the
-form that the driver `foretell` reads (tests/placement/foretell.cpp). The same seed makes the same cases.
+form that the driver `foretell` reads (tests/engines/swarm/foretell.cpp). The same seed makes the same cases.
 """
 import random
 

@@ -1,4 +1,4 @@
-#include "tests/fuzz/choices.hpp"
+#include "tests/support/fuzz/choices.hpp"
 
 #include <vector>
 

@@ -1,10 +1,10 @@
-#include "tests/fuzz/compose_text_properties.hpp"
+#include "tests/support/fuzz/compose_text_properties.hpp"
 
 #include <algorithm>
 
 #include "planner/base/docker/compose_keys.hpp"
 #include "planner/base/yaml/yaml_tree.hpp"
-#include "tests/compose/compose_case.hpp"
+#include "tests/support/compose_case.hpp"
 
 namespace planner::test {
 namespace {

@@ -5,8 +5,8 @@
 #include <iostream>
 #include <string>
 
-#include "tests/fuzz/fuzzers.hpp"
-#include "tests/updating.hpp"
+#include "tests/support/fuzz/fuzzers.hpp"
+#include "tests/support/updating.hpp"
 
 bool updating_goldens() { return false; }
 

@@ -1,16 +1,16 @@
-#include "tests/fuzz/fuzzers.hpp"
+#include "tests/support/fuzz/fuzzers.hpp"
 
-#include "tests/fuzz/command_properties.hpp"
-#include "tests/fuzz/compose_text_properties.hpp"
-#include "tests/fuzz/made_compose.hpp"
-#include "tests/fuzz/made_folder.hpp"
-#include "tests/fuzz/made_inputs.hpp"
-#include "tests/fuzz/made_spec.hpp"
-#include "tests/fuzz/plan_properties.hpp"
-#include "tests/fuzz/side_file_properties.hpp"
-#include "tests/fuzz/spec_text_properties.hpp"
-#include "tests/fuzz/stack_text_properties.hpp"
-#include "tests/fuzz/whole_spec_properties.hpp"
+#include "tests/support/fuzz/command_properties.hpp"
+#include "tests/support/fuzz/compose_text_properties.hpp"
+#include "tests/support/fuzz/made_compose.hpp"
+#include "tests/support/fuzz/made_folder.hpp"
+#include "tests/support/fuzz/made_inputs.hpp"
+#include "tests/support/fuzz/made_spec.hpp"
+#include "tests/support/fuzz/plan_properties.hpp"
+#include "tests/support/fuzz/side_file_properties.hpp"
+#include "tests/support/fuzz/spec_text_properties.hpp"
+#include "tests/support/fuzz/stack_text_properties.hpp"
+#include "tests/support/fuzz/whole_spec_properties.hpp"
 
 namespace planner::test {
 namespace {
@@ -31,7 +31,7 @@ constexpr Fuzzer kFuzzers[] = {
     {"fixes", "*.yml", same_bytes, broken_by_fixes},
     {"dump", "*/live/*.json", same_bytes, broken_dump},
     {"pieces", "*/live/*.json", same_bytes, broken_by_pieces},
-    {"tables", "*/printed/*.txt", same_bytes, broken_by_tables},
+    {"tables", "*/docker_output/*.txt", same_bytes, broken_by_tables},
     {"judged-stack", "*.yml", same_bytes, broken_by_judged_stack},
     {"saved", "*/fuzz/examples/*", same_bytes, broken_by_saved_bytes},
     {"places", "*.csv", same_bytes, broken_by_places},

@@ -1,4 +1,4 @@
-#include "tests/fuzz/made_compose.hpp"
+#include "tests/support/fuzz/made_compose.hpp"
 
 #include <fmt/format.h>
 
@@ -8,8 +8,8 @@
 #include "planner/base/docker/compose_keys.hpp"
 #include "planner/commands/lint/lint.hpp"
 #include "planner/rules/rule.hpp"
-#include "tests/compose/compose_case.hpp"
-#include "tests/fuzz/choices.hpp"
+#include "tests/support/compose_case.hpp"
+#include "tests/support/fuzz/choices.hpp"
 
 namespace planner::test {
 namespace {

@@ -1,4 +1,4 @@
-#include "tests/fuzz/made_folder.hpp"
+#include "tests/support/fuzz/made_folder.hpp"
 
 #include <fmt/format.h>
 #include <unistd.h>
@@ -16,7 +16,7 @@
 #include "planner/base/text/sha1.hpp"
 #include "planner/commands/pipeline/plan.hpp"
 #include "planner/output/emit/emitter.hpp"
-#include "tests/fuzz/choices.hpp"
+#include "tests/support/fuzz/choices.hpp"
 
 namespace planner::test {
 namespace {

@@ -1,4 +1,4 @@
-#include "tests/fuzz/made_inputs.hpp"
+#include "tests/support/fuzz/made_inputs.hpp"
 
 #include <fmt/format.h>
 
@@ -16,8 +16,8 @@
 #include "planner/commands/pipeline/simulate.hpp"
 #include "planner/output/report/report_formats.hpp"
 #include "planner/output/report/snapshot_json.hpp"
-#include "tests/fuzz/choices.hpp"
-#include "tests/repository.hpp"
+#include "tests/support/fuzz/choices.hpp"
+#include "tests/support/repository.hpp"
 
 namespace planner::test {
 namespace {
@@ -109,7 +109,7 @@ std::string made_dump(std::string_view bytes) {
 }
 
 std::string changed_dump(std::string_view bytes) {
-  static const Json kWhole = Json::parse(read_file(repository("tests/fuzz/examples/live/shop.json")));
+  static const Json kWhole = Json::parse(read_file(repository("tests/data/fuzz/examples/live/shop.json")));
   static const Json kValues =
       Json::parse(R"([null, 0, -1, 1, 65536, 2147483648, 9223372036854775807, 1e300, 0.5, true, [], {},
       "", "a", "A", "a.b", "a b", "$x", "{{x}}", "{index}", "\"", "#", "a\nb", "\u001b[2J", "\u202e", "\u00e4", "n1", "s1", "down",

@@ -8,7 +8,7 @@ namespace planner::test {
 /// What docker prints of a Swarm: nodes, services and tasks, with usual and odd values.
 std::string made_dump(std::string_view bytes);
 
-/// tests/fuzz/examples/live/shop.json with up to eight values changed, added or repeated.
+/// tests/data/fuzz/examples/live/shop.json with up to eight values changed, added or repeated.
 std::string changed_dump(std::string_view bytes);
 
 /// A dump is judged without a crash, twice alike, and `import` makes a spec of it that can be read. With `any_values`,

@@ -1,11 +1,11 @@
-#include "tests/fuzz/made_spec.hpp"
+#include "tests/support/fuzz/made_spec.hpp"
 
 #include <fmt/format.h>
 
 #include <array>
 #include <vector>
 
-#include "tests/fuzz/choices.hpp"
+#include "tests/support/fuzz/choices.hpp"
 
 namespace planner::test {
 namespace {

@@ -1,4 +1,4 @@
-#include "tests/fuzz/mutation.hpp"
+#include "tests/support/fuzz/mutation.hpp"
 
 namespace planner::test {
 

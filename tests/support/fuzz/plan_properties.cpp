@@ -1,4 +1,4 @@
-#include "tests/fuzz/plan_properties.hpp"
+#include "tests/support/fuzz/plan_properties.hpp"
 
 #include <unistd.h>
 
@@ -9,8 +9,8 @@
 #include "planner/analysis/links/analyse_quorum.hpp"
 #include "planner/commands/pipeline/plan.hpp"
 #include "planner/input/layout/read_cluster.hpp"
-#include "tests/quorum/brute_force.hpp"
-#include "tests/repository.hpp"
+#include "tests/support/brute_force.hpp"
+#include "tests/support/repository.hpp"
 
 namespace planner::test {
 namespace {
@@ -45,7 +45,7 @@ std::string broken_script(const std::string& script) {
   if (mkdtemp(folder.data()) == nullptr) return "no temporary folder";
   std::ofstream(folder + "/script.sh") << script;
   const std::string alarm = folder + "/alarm";
-  const std::vector<std::string> environment{"PATH=" + repository("tests/fuzz/stubs") + ":/usr/bin:/bin",
+  const std::vector<std::string> environment{"PATH=" + repository("tests/support/fuzz/stubs") + ":/usr/bin:/bin",
                                              "ALARM=" + alarm};
   const std::vector<cli::Outcome> runs =
       cli::run_all({{{"/bin/bash", "-n", "script.sh"}, environment, "", 600, folder},

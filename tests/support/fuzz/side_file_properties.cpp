@@ -1,4 +1,4 @@
-#include "tests/fuzz/side_file_properties.hpp"
+#include "tests/support/fuzz/side_file_properties.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -15,8 +15,8 @@
 #include "planner/input/intake/take_in.hpp"
 #include "planner/input/layout/read_cluster.hpp"
 #include "planner/input/live/moment.hpp"
-#include "tests/compose/compose_case.hpp"
-#include "tests/live/dumps.hpp"
+#include "tests/support/compose_case.hpp"
+#include "tests/support/dumps.hpp"
 
 namespace planner::test {
 namespace {

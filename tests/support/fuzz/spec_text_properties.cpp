@@ -1,4 +1,4 @@
-#include "tests/fuzz/spec_text_properties.hpp"
+#include "tests/support/fuzz/spec_text_properties.hpp"
 
 #include <algorithm>
 #include <sstream>

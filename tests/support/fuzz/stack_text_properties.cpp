@@ -1,4 +1,4 @@
-#include "tests/fuzz/stack_text_properties.hpp"
+#include "tests/support/fuzz/stack_text_properties.hpp"
 
 #include <algorithm>
 #include <vector>

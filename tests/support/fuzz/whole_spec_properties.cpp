@@ -1,4 +1,4 @@
-#include "tests/fuzz/whole_spec_properties.hpp"
+#include "tests/support/fuzz/whole_spec_properties.hpp"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>

@@ -10,10 +10,10 @@ import tempfile
 
 from new_files import new_files
 
-TOP = pathlib.Path(__file__).resolve().parents[2]
+TOP = pathlib.Path(__file__).resolve().parents[3]
 BASE = "6f390538"
 # What the program wrote is data, not source.
-WRITTEN = ("tests/golden/", "tests/compatibility/releases/")
+WRITTEN = ("tests/data/golden/", "tests/data/releases/")
 SUFFIXES = {".cpp": "c++", ".hpp": "c++", ".sh": "shell", ".bash": "shell", ".py": "python", ".js": "javascript"}
 COMPILER_OPTIONS = ["-std=c++20", f"-I{TOP}", f"-I{TOP}/build/release/generated", "-DTOML_HEADER_ONLY=0",
                     '-DSWARMPLAN_VERSION=""', '-DSWARMPLAN_DATE=""', '-DSOURCE_DIR=""']
@@ -66,7 +66,7 @@ def main() -> int:
                    ([sys.executable, "-m", "flake8", "--max-line-length=120"], files["python"]),
                    ([sys.executable, "-m", "mypy", "--strict", "--scripts-are-modules", "--follow-imports=silent",
                      f"--cache-dir={scratch}"], typed),
-                   (["eslint", "--no-eslintrc", "--format=unix", "--config=tests/linters/eslint.json"],
+                   (["eslint", "--no-eslintrc", "--format=unix", "--config=tests/support/linters/eslint.json"],
                     files["javascript"]),
                    (["tsc", "--noEmit", "--allowJs", "--checkJs", "--strict", "--target", "es2020"],
                     files["javascript"])]

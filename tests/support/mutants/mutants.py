@@ -29,7 +29,7 @@ import time
 import xml.etree.ElementTree
 from dataclasses import dataclass
 
-ROOT = pathlib.Path(__file__).resolve().parent.parent
+ROOT = pathlib.Path(__file__).resolve().parents[3]
 JOBS = len(os.sched_getaffinity(0))
 MEMORY = 6 << 30  # bytes: a loop that no longer ends shall not take the machine with it
 
@@ -222,10 +222,10 @@ class Program:
         commands = subprocess.run(["ninja", "-C", self.build, "-t", "commands", "unit_tests"], check=True, text=True,
                                   capture_output=True).stdout.splitlines()
         compiled = [command for line in commands if (command := re.fullmatch(r".* -o (\S+[.]o) -c (\S+)", line))]
-        switch = next(command for command in compiled if command[2].endswith("tests/main.cpp"))
+        switch = next(command for command in compiled if command[2].endswith("tests/unit/main.cpp"))
         with concurrent.futures.ThreadPoolExecutor(JOBS) as pool:
             objects = [made for made in pool.map(self.room, compiled) if made]
-        objects.append(self.compile(switch, ROOT / "tests/mutants.cpp")[0])
+        objects.append(self.compile(switch, ROOT / "tests/support/mutants/mutants.cpp")[0])
         # Before the libraries, which hold the same functions without mutants: the first definition counts.
         link = commands[-1].replace(" -o unit_tests ", f" {' '.join(objects)} -Wl,-z,muldefs -o {self.file} ")
         subprocess.run(link, shell=True, cwd=self.build, check=True)

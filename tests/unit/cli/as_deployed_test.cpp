@@ -1,12 +1,12 @@
 // Stack files mean what docker stack deploy makes of them, for `report` and for `lint`. Expected values come from
-// `docker stack config` 28.2.2; tests/compose/same_report.py asks it about random files.
+// `docker stack config` 28.2.2; tests/comparisons/docker_client/same_report.py asks it about random files.
 #include <doctest/doctest.h>
 
 #include <iterator>
 #include <set>
 #include <sstream>
 
-#include "tests/cli/given_stack.hpp"
+#include "tests/support/given_stack.hpp"
 
 namespace cli::test::as_deployed_test {
 namespace {

@@ -1,10 +1,10 @@
-// Commands that ask a running Swarm. The docker client is a shell script here; tests/swarm/snapshot_on_engines asks
+// Commands that ask a running Swarm. The docker client is a shell script here; tests/engines/swarm/snapshot_on_engines asks
 // real engines.
 #include <doctest/doctest.h>
 
 #include <cstdlib>
 
-#include "tests/cli/outcome.hpp"
+#include "tests/support/outcome.hpp"
 
 namespace cli::test::ask_swarm_test {
 namespace {

@@ -1,7 +1,7 @@
 // What ties a service to one node although its mounts do not: SQLite, a server on that node, and a local image.
 #include <doctest/doctest.h>
 
-#include "tests/cli/given_stack.hpp"
+#include "tests/support/given_stack.hpp"
 
 namespace cli::test::bound_to_one_node_test {
 namespace {

@@ -1,8 +1,8 @@
-// When a route that a proxy does not serve stops the application, and when it is a condition. tests/routes has the
+// When a route that a proxy does not serve stops the application, and when it is a condition. tests/comparisons/routes has the
 // mistakes themselves, on a real Traefik.
 #include <doctest/doctest.h>
 
-#include "tests/cli/given_stack.hpp"
+#include "tests/support/given_stack.hpp"
 
 namespace cli::test::broken_routes_test {
 namespace {

@@ -1,4 +1,4 @@
-// Several of the user's files, written together or printed as a patch. tests/cli/output_failures.cpp injects failures.
+// Several of the user's files, written together or printed as a patch. tests/unit/cli/output_failures.cpp injects failures.
 #include "cli/changed_files.hpp"
 
 #include <doctest/doctest.h>
@@ -16,7 +16,7 @@
 #include "cli/console/error.hpp"
 #include "cli/input_text.hpp"
 #include "planner/base/text/shell_word.hpp"
-#include "tests/cli/outcome.hpp"
+#include "tests/support/outcome.hpp"
 
 namespace cli::test::changed_files_test {
 namespace {

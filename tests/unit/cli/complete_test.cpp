@@ -1,9 +1,9 @@
-// What the completion scripts get to hear. tests/cli/completion_in_shells tries the scripts themselves.
+// What the completion scripts get to hear. tests/comparisons/cli/completion_in_shells tries the scripts themselves.
 #include <doctest/doctest.h>
 
 #include <sstream>
 
-#include "tests/cli/outcome.hpp"
+#include "tests/support/outcome.hpp"
 
 namespace cli::test::complete_test {
 namespace {

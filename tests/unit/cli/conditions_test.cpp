@@ -1,7 +1,7 @@
 // What a promise depends on, what a finding does to it, and the key that would make it better.
 #include <doctest/doctest.h>
 
-#include "tests/cli/given_stack.hpp"
+#include "tests/support/given_stack.hpp"
 
 namespace cli::test::conditions_test {
 namespace {

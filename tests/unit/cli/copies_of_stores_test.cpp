@@ -1,5 +1,5 @@
 // What a declaration, a primary and its replicas, and the founder of a cluster really promise.
-#include "tests/cli/store_members.hpp"
+#include "tests/unit/cli/store_members.hpp"
 
 namespace cli::test::copies_of_stores_test {
 namespace {

@@ -1,7 +1,7 @@
 // What the report says about data that stays on a node: the service waits, comes back empty, or the disk may be shared.
 #include <doctest/doctest.h>
 
-#include "tests/cli/given_stack.hpp"
+#include "tests/support/given_stack.hpp"
 
 namespace cli::test::data_on_one_node_test {
 namespace {

@@ -1,5 +1,5 @@
 // The README, the guide and --help begin with the same spec. These tests save the inputs that the README shows, and run
-// its commands. The case `readme` of tests/rehearsed/cases runs its rehearsal.
+// its commands. The case `readme` of tests/engines/rehearsed/cases runs its rehearsal.
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -7,7 +7,7 @@
 #include <iterator>
 #include <sstream>
 
-#include "tests/cli/given_stack.hpp"
+#include "tests/support/given_stack.hpp"
 
 namespace cli::test::first_screen_test {
 namespace {

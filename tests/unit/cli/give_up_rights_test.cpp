@@ -13,7 +13,7 @@
 #include <sstream>
 
 #include "cli/run.hpp"
-#include "tests/cli/outcome.hpp"
+#include "tests/support/outcome.hpp"
 
 namespace cli::test::give_up_rights_test {
 namespace {

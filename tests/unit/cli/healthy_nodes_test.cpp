@@ -1,10 +1,10 @@
 // A heartbeat that is too short for the managers of one domain: the condition, the finding, and the commands that set
-// it. tests/swarm/heartbeat_on_engines shows the harm and the fix on real engines.
+// it. tests/engines/swarm/heartbeat_on_engines shows the harm and the fix on real engines.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
-#include "tests/cli/given_stack.hpp"
-#include "tests/cli/swarm_dump.hpp"
+#include "tests/support/given_stack.hpp"
+#include "tests/unit/cli/swarm_dump.hpp"
 
 namespace cli::test::healthy_nodes_test {
 namespace {

@@ -9,7 +9,7 @@
 #include <filesystem>
 #include <map>
 
-#include "tests/cli/outcome.hpp"
+#include "tests/support/outcome.hpp"
 
 namespace cli::test::input_test {
 namespace {

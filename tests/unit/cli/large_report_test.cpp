@@ -4,7 +4,7 @@
 #include <string>
 
 #include "planner/base/text/sources.hpp"
-#include "tests/cli/outcome.hpp"
+#include "tests/support/outcome.hpp"
 
 namespace cli::test::large_report_test {
 namespace {

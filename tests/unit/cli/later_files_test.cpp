@@ -6,7 +6,7 @@
 #include <sstream>
 
 #include "planner/output/emit/emitter.hpp"
-#include "tests/cli/outcome.hpp"
+#include "tests/support/outcome.hpp"
 
 namespace cli::test::later_files_test {
 namespace {

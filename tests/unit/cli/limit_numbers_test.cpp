@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "tests/cli/outcome.hpp"
+#include "tests/support/outcome.hpp"
 
 namespace cli::test::limit_numbers_test {
 namespace {

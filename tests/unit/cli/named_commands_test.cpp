@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "cli/arguments.hpp"
-#include "tests/repository.hpp"
+#include "tests/support/repository.hpp"
 
 namespace cli::test::named_commands_test {
 

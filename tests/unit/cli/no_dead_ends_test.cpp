@@ -1,7 +1,7 @@
 // A user who starts in the folder of a compose file, and does what each message says, gets somewhere.
 #include <doctest/doctest.h>
 
-#include "tests/cli/given_stack.hpp"
+#include "tests/support/given_stack.hpp"
 
 namespace cli::test::no_dead_ends_test {
 namespace {

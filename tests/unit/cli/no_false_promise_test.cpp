@@ -1,7 +1,7 @@
 // Sentences that promise something, beside the command that shows whether it is true.
 #include <doctest/doctest.h>
 
-#include "tests/cli/given_stack.hpp"
+#include "tests/support/given_stack.hpp"
 
 namespace cli::test {
 
@@ -47,7 +47,7 @@ TEST_CASE("a report does not deny the links of a spec with WireGuard") {
 }
 
 TEST_CASE("an imported spec that declares where the data is does not drift from its dump") {
-  const std::string dump = repository("tests/fuzz/examples/live/shop.json"), spec = run({"import", dump}).out;
+  const std::string dump = repository("tests/data/fuzz/examples/live/shop.json"), spec = run({"import", dump}).out;
   REQUIRE(has(spec, "\"node\""));
   const Outcome drift = run({"drift", "-", dump}, spec);
   CHECK_MESSAGE(drift.code == 0, drift.out);

@@ -20,7 +20,7 @@
 #include "planner/base/text/sha1.hpp"
 #include "planner/commands/pipeline/plan.hpp"
 #include "planner/output/emit/emitter.hpp"
-#include "tests/cli/outcome.hpp"
+#include "tests/support/outcome.hpp"
 
 namespace cli::test::output_files_test {
 
@@ -327,7 +327,7 @@ TEST_CASE("a folder that cannot be created gives exit code 3") {
 
 TEST_CASE("every file of every golden plan is known as ours, and the user's own under its name is not") {
   std::set<std::string, std::less<>> seen;
-  for (const auto& entry : fs::recursive_directory_iterator(repository("tests/golden"))) {
+  for (const auto& entry : fs::recursive_directory_iterator(repository("tests/data/golden"))) {
     const std::string name = entry.path().filename().string();
     if (!planner::pipeline::is_plan_file(name) || !fs::exists(entry.path().parent_path() / "NEXT.md")) continue;
     CAPTURE(entry.path());

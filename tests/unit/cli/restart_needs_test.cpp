@@ -1,10 +1,10 @@
-// A restart needs its image and its cluster volume. tests/swarm/images_on_engines and cluster_volume_on_engines show
+// A restart needs its image and its cluster volume. tests/engines/swarm/images_on_engines and cluster_volume_on_engines show
 // the same on real engines.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
-#include "tests/cli/given_stack.hpp"
-#include "tests/cli/swarm_dump.hpp"
+#include "tests/support/given_stack.hpp"
+#include "tests/unit/cli/swarm_dump.hpp"
 
 namespace cli::test::restart_needs_test {
 namespace {

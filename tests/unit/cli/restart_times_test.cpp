@@ -1,9 +1,9 @@
-// "Within N seconds": what it counts, and that every command has the same figure. tests/swarm/times_on_engines holds it
+// "Within N seconds": what it counts, and that every command has the same figure. tests/engines/swarm/times_on_engines holds it
 // against real engines.
 #include <doctest/doctest.h>
 
-#include "tests/cli/given_stack.hpp"
-#include "tests/cli/swarm_dump.hpp"
+#include "tests/support/given_stack.hpp"
+#include "tests/unit/cli/swarm_dump.hpp"
 
 namespace cli::test::restart_times_test {
 namespace {

@@ -7,7 +7,7 @@
 #include <sstream>
 
 #include "cli/arguments.hpp"
-#include "tests/cli/outcome.hpp"
+#include "tests/support/outcome.hpp"
 
 namespace cli::test::run_test {
 namespace {

@@ -4,8 +4,8 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "tests/cli/outcome.hpp"
-#include "tests/live/dumps.hpp"
+#include "tests/support/outcome.hpp"
+#include "tests/support/dumps.hpp"
 
 namespace cli::test::same_from_any_folder_test {
 namespace {

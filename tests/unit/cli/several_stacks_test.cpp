@@ -4,7 +4,7 @@
 #include "planner/commands/pipeline/assess.hpp"
 #include "planner/input/stackfile/read_stack.hpp"
 #include "planner/input/stackfile/stack.hpp"
-#include "tests/cli/given_stack.hpp"
+#include "tests/support/given_stack.hpp"
 
 namespace cli::test::several_stacks_test {
 namespace {

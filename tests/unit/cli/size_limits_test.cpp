@@ -13,7 +13,7 @@
 #include "planner/input/live/dump_parts.hpp"
 #include "planner/input/live/read_dump.hpp"
 #include "planner/input/stackfile/read_stack.hpp"
-#include "tests/compose/compose_case.hpp"
+#include "tests/support/compose_case.hpp"
 
 namespace planner::test::size_limits_test {
 namespace {

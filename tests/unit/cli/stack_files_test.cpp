@@ -6,7 +6,7 @@
 #include <iterator>
 #include <sstream>
 
-#include "tests/cli/given_stack.hpp"
+#include "tests/support/given_stack.hpp"
 
 namespace cli::test::stack_files_test {
 namespace {

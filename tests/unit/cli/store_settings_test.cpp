@@ -2,7 +2,7 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
-#include "tests/cli/store_members.hpp"
+#include "tests/unit/cli/store_members.hpp"
 
 namespace cli::test::store_settings_test {
 

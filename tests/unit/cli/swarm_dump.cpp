@@ -1,4 +1,4 @@
-#include "tests/cli/swarm_dump.hpp"
+#include "tests/unit/cli/swarm_dump.hpp"
 
 namespace cli::test {
 namespace {

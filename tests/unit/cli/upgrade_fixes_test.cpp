@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "tests/cli/outcome.hpp"
+#include "tests/support/outcome.hpp"
 
 namespace cli::test::upgrade_fixes_test {
 

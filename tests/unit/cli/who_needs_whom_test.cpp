@@ -4,8 +4,8 @@
 
 #include <random>
 
-#include "tests/cli/given_stack.hpp"
-#include "tests/random_cases.hpp"
+#include "tests/support/given_stack.hpp"
+#include "tests/support/random_cases.hpp"
 
 namespace cli::test::who_needs_whom_test {
 namespace {

@@ -1,5 +1,5 @@
 // What the fuzzers try, on the inputs that they once found and on a few random ones.
-#include "tests/fuzz/fuzzers.hpp"
+#include "tests/support/fuzz/fuzzers.hpp"
 
 #include <doctest/doctest.h>
 
@@ -7,13 +7,13 @@
 #include <random>
 
 #include "planner/input/layout/read_cluster.hpp"
-#include "tests/fuzz/choices.hpp"
-#include "tests/fuzz/made_folder.hpp"
-#include "tests/fuzz/made_inputs.hpp"
-#include "tests/fuzz/made_spec.hpp"
-#include "tests/fuzz/plan_properties.hpp"
-#include "tests/random_cases.hpp"
-#include "tests/repository.hpp"
+#include "tests/support/fuzz/choices.hpp"
+#include "tests/support/fuzz/made_folder.hpp"
+#include "tests/support/fuzz/made_inputs.hpp"
+#include "tests/support/fuzz/made_spec.hpp"
+#include "tests/support/fuzz/plan_properties.hpp"
+#include "tests/support/random_cases.hpp"
+#include "tests/support/repository.hpp"
 
 namespace planner::test::fuzzers_test {
 namespace {
@@ -38,7 +38,7 @@ TEST_CASE("bytes choose among the alternatives of a pattern") {
 }
 
 TEST_CASE("inputs that once broke a property keep all of them") {
-  for (const auto& folder : std::filesystem::directory_iterator(repository("tests/fuzz/found")))
+  for (const auto& folder : std::filesystem::directory_iterator(repository("tests/data/fuzz/found")))
     for (const auto& file : std::filesystem::directory_iterator(folder)) {
       CAPTURE(file.path());
       CHECK(named(folder.path().filename()).broken(read_file(file)) == "");
@@ -55,7 +55,7 @@ TEST_CASE("the examples that fuzzers begin with keep their properties") {
       {"saved", "pasted.toml"},        {"judged-stack", "../../../examples/shop/stack.yml"},
       {"saved", "powershell.txt"},     {"judged-stack", "stores.yml"}};
   for (const auto& [name, file] : examples) {
-    const std::string path = repository("tests/fuzz/examples/") + file;
+    const std::string path = repository("tests/data/fuzz/examples/") + file;
     CAPTURE(path);
     CHECK(named(name).broken(read_file(path)) == "");
   }

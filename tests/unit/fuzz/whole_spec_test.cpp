@@ -5,10 +5,10 @@
 #include <filesystem>
 
 #include "planner/input/layout/read_cluster.hpp"
-#include "tests/fuzz/whole_spec_properties.hpp"
-#include "tests/layout/spec_corpus.hpp"
-#include "tests/layout/toml_generator.hpp"
-#include "tests/repository.hpp"
+#include "tests/support/fuzz/whole_spec_properties.hpp"
+#include "tests/support/spec_corpus.hpp"
+#include "tests/support/toml_generator.hpp"
+#include "tests/support/repository.hpp"
 
 namespace planner::test::whole_spec_test {
 
@@ -23,7 +23,7 @@ struct Seed {
 
 std::vector<Seed> specs() {
   std::vector<Seed> seeds;
-  for (const char* folder : {"examples", "tests/golden/simulate", "tests/layout/corpus"})
+  for (const char* folder : {"examples", "tests/data/golden/simulate", "tests/data/specs"})
     for (const auto& entry : fs::recursive_directory_iterator(repository(folder))) {
       if (entry.path().extension() != ".toml") continue;
       seeds.push_back({read_file(entry.path()), entry.path().parent_path()});

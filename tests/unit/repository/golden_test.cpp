@@ -1,4 +1,4 @@
-// Every example is a golden test: the output of `plan`, `lint` and `report` is committed under tests/golden and
+// Every example is a golden test: the output of `plan`, `lint` and `report` is committed under tests/data/golden and
 // reviewed like code. `./dev update` rewrites it.
 #include <doctest/doctest.h>
 
@@ -16,8 +16,8 @@
 #include "cli/arguments.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/commands/pipeline/plan.hpp"
-#include "tests/cli/outcome.hpp"
-#include "tests/updating.hpp"
+#include "tests/support/outcome.hpp"
+#include "tests/support/updating.hpp"
 
 namespace cli::test::golden_test {
 
@@ -37,7 +37,7 @@ std::vector<std::string> specs_under(const std::string& folder) {
 fs::path golden_folder(std::string name) {
   name = name.substr(name.find('/') + 1, name.rfind('.') - name.find('/') - 1);
   std::replace(name.begin(), name.end(), '/', '-');
-  return fs::path(repository("tests/golden")) / name;
+  return fs::path(repository("tests/data/golden")) / name;
 }
 
 std::string with_exit_code(const Outcome& outcome) {
@@ -113,11 +113,11 @@ std::string output_of(const std::string& command) {
   return printed;
 }
 
-/// The one example whose scripts are kept whole. The others keep only their data: see tests/golden/script_part.
+/// The one example whose scripts are kept whole. The others keep only their data: see tests/comparisons/golden/script_part.
 constexpr char kWholeScripts[] = "examples/edge/network.toml";
 
 std::string script_part(const std::string& part, const fs::path& script) {
-  return output_of(planner::text::shell_word(repository("tests/golden/script_part")) + " " + part + " " +
+  return output_of(planner::text::shell_word(repository("tests/comparisons/golden/script_part")) + " " + part + " " +
                    planner::text::shell_word(script.string()));
 }
 
@@ -180,7 +180,7 @@ TEST_CASE("the plans of the examples are unchanged") {
     CHECK(without_pointer(planned.out) == without_pointer(screen));
     CHECK(same_as_golden(golden / "screen.txt", screen));
     if (spec != kWholeScripts) abridge_scripts(plan);
-    // The page repeats the report, and tests/page tries it in a browser.
+    // The page repeats the report, and tests/comparisons/page tries it in a browser.
     CHECK(planner::pipeline::has_plan_head("report.html", read_file(plan + "/report.html")));
     fs::remove(plan + "/report.html");
     check_files(golden, plan);
@@ -192,7 +192,7 @@ TEST_CASE("the plans of the examples are unchanged") {
 TEST_CASE("the mistakes in Appwrite's manual stack are found, as README says") {
   const InRepository there;
   const Outcome linted = run({"lint", "examples/appwrite/unplanned.yml", "--verbose"});
-  CHECK(same_as_golden(repository("tests/golden/appwrite-unplanned.txt"), with_exit_code(linted)));
+  CHECK(same_as_golden(repository("tests/data/golden/appwrite-unplanned.txt"), with_exit_code(linted)));
   const std::string readme = read_file("examples/appwrite/README.md");
   for (const char* rule : {"volume-left-behind", "hostname-pinned", "docker-socket-unpinned", "proxy-network-unknown",
                            "stack-key-ignored"}) {
@@ -204,7 +204,7 @@ TEST_CASE("the mistakes in Appwrite's manual stack are found, as README says") {
 
 TEST_CASE("the messages on broken specs are unchanged") {
   const InRepository there;
-  const std::vector<std::string> specs = specs_under("tests/golden/errors");
+  const std::vector<std::string> specs = specs_under("tests/data/golden/errors");
   CHECK(specs.size() >= 5);
   for (const std::string& spec : specs) {
     CAPTURE(spec);
@@ -219,7 +219,7 @@ TEST_CASE("the messages on broken specs are unchanged") {
 
 TEST_CASE("the answers to selected what-ifs are unchanged") {
   const InRepository there;
-  const std::vector<std::string> specs = specs_under("tests/golden/simulate");
+  const std::vector<std::string> specs = specs_under("tests/data/golden/simulate");
   CHECK(specs.size() >= 8);
   for (const std::string& spec : specs) {
     CAPTURE(spec);
@@ -239,7 +239,7 @@ TEST_CASE("the answers to selected what-ifs are unchanged") {
 TEST_CASE("running Swarms are judged as before") {
   const InRepository there;
   std::vector<std::string> dumps;
-  for (const auto& entry : fs::directory_iterator("tests/golden/live"))
+  for (const auto& entry : fs::directory_iterator("tests/data/golden/live"))
     if (entry.path().extension() == ".json") dumps.push_back(entry.path().string());
   std::ranges::sort(dumps);
   CHECK(dumps.size() >= 3);
@@ -285,7 +285,7 @@ std::string answer_to(const std::string& command) {
   const std::string program = arguments.front();
   if (program == "swarmplan") return run({arguments.begin() + 1, arguments.end()}).out;
   REQUIRE(program.starts_with("./"));
-  return output_of("bash tests/golden/edge-network/" + command.substr(2));
+  return output_of("bash tests/data/golden/edge-network/" + command.substr(2));
 }
 
 }  // namespace

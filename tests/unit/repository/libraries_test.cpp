@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "tests/repository.hpp"
+#include "tests/support/repository.hpp"
 
 namespace planner::test::libraries_test {
 

@@ -4,7 +4,7 @@
 #include <doctest/doctest.h>
 
 #include "planner/base/text/allowances.hpp"
-#include "tests/rules/judge.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::allow_test {
 namespace {

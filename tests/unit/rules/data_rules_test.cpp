@@ -1,7 +1,7 @@
 // Files and records: in one region, on local disks, on one machine.
 #include <doctest/doctest.h>
 
-#include "tests/rules/judge.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::data_rules_test {
 namespace {

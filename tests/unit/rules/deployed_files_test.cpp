@@ -1,11 +1,11 @@
 // Mistakes of stack files that were deployed somewhere: each passes `docker stack config`. What engines make of them is
-// in tests/swarm/deploy_rows/tasks.yaml.
+// in tests/engines/swarm/deploy_rows/tasks.yaml.
 #include <doctest/doctest.h>
 
 #include <algorithm>
 
 #include "planner/commands/lint/lint.hpp"
-#include "tests/rules/judge.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::deployed_files_test {
 namespace {

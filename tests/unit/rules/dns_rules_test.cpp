@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "tests/rules/judge.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::dns_rules_test {
 namespace {

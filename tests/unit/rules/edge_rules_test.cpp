@@ -1,7 +1,7 @@
 // Cases of the rules on edges that their examples do not show.
 #include <doctest/doctest.h>
 
-#include "tests/rules/judge.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::edge_rules_test {
 namespace {

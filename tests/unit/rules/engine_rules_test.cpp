@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include "planner/commands/lint/lint.hpp"
-#include "tests/rules/judge.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::engine_rules_test {
 namespace {

@@ -9,8 +9,8 @@
 
 #include "planner/rules/explain_rule.hpp"
 #include "planner/rules/form_errors.hpp"
-#include "tests/repository.hpp"
-#include "tests/updating.hpp"
+#include "tests/support/repository.hpp"
+#include "tests/support/updating.hpp"
 
 namespace planner::test::explain_test {
 namespace {

@@ -10,7 +10,7 @@
 #include <set>
 #include <string>
 
-#include "tests/repository.hpp"
+#include "tests/support/repository.hpp"
 
 namespace planner::test::form_errors_test {
 

@@ -4,7 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "planner/rules/run_rules.hpp"
-#include "tests/cli/outcome.hpp"
+#include "tests/support/outcome.hpp"
 
 namespace planner::test::harm_test {
 namespace {

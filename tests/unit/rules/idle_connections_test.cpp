@@ -1,7 +1,7 @@
 // The hint on databases behind a virtual IP, and the settings that silence it.
 #include <doctest/doctest.h>
 
-#include "tests/cli/given_stack.hpp"
+#include "tests/support/given_stack.hpp"
 
 namespace planner::test::idle_connections_test {
 namespace {

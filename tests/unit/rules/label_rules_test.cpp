@@ -1,7 +1,7 @@
 // Compares constraints and spreads of a spec's services with the labels of its nodes.
 #include <doctest/doctest.h>
 
-#include "tests/rules/judge.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::label_rules_test {
 namespace {

@@ -5,8 +5,8 @@
 #include <nlohmann/json.hpp>
 
 #include "planner/commands/lint/lint.hpp"
-#include "tests/live/dumps.hpp"
-#include "tests/rules/judge.hpp"
+#include "tests/support/dumps.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::live_rules_test {
 namespace {

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <vector>
 
-#include "tests/layout.hpp"
-#include "tests/rules/judge.hpp"
+#include "tests/support/layout.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::manager_rules_test {
 namespace {

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "planner/commands/lint/mend_file.hpp"
-#include "tests/rules/judge.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::mend_test {
 namespace {

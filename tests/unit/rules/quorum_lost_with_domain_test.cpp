@@ -1,8 +1,8 @@
 // Severity by level and goals, no finding if a goal reports the loss, and the position of the finding.
 #include <doctest/doctest.h>
 
-#include "tests/layout.hpp"
-#include "tests/rules/judge.hpp"
+#include "tests/support/layout.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::quorum_lost_with_domain_test {
 namespace {

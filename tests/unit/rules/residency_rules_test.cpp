@@ -1,7 +1,7 @@
 // Data of services, buckets and databases outside the places of [residency].
 #include <doctest/doctest.h>
 
-#include "tests/rules/judge.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::residency_rules_test {
 namespace {

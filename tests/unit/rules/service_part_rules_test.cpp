@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "tests/cli/outcome.hpp"
-#include "tests/rules/judge.hpp"
+#include "tests/support/outcome.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::service_part_rules_test {
 namespace {

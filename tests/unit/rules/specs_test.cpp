@@ -1,8 +1,8 @@
 // All findings on complete, realistic specs, in order.
 #include <doctest/doctest.h>
 
-#include "tests/repository.hpp"
-#include "tests/rules/judge.hpp"
+#include "tests/support/repository.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::specs_test {
 namespace {
@@ -29,7 +29,7 @@ TEST_CASE("the documents' two layouts") {
 }
 
 TEST_CASE("six realistic specs") {
-  const std::string corpus = "tests/layout/corpus/";
+  const std::string corpus = "tests/data/specs/";
   // An allow comment on its header silences the finding on zone pve1.
   CHECK(reported(corpus + "1-homelab.toml") == Lines{"1 info two-sites-only"});
   // One manager in each zone: losing a zone and a node outside it leaves 1 of 3. No service states its resources.

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "planner/commands/lint/lint.hpp"
-#include "tests/rules/judge.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::stack_on_layout_test {
 namespace {

@@ -8,8 +8,8 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "tests/cli/outcome.hpp"
-#include "tests/rules/judge.hpp"
+#include "tests/support/outcome.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::stack_rules_test {
 namespace {

@@ -14,7 +14,7 @@
 #include "planner/commands/pipeline/assess.hpp"
 #include "planner/output/deployment/service_files.hpp"
 #include "planner/rules/run_rules.hpp"
-#include "tests/rules/judge.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::three_ways_test {
 namespace {

@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "planner/commands/lint/lint.hpp"
-#include "tests/layout.hpp"
-#include "tests/rules/judge.hpp"
+#include "tests/support/layout.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::traffic_rules_test {
 namespace {

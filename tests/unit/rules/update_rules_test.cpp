@@ -1,11 +1,11 @@
-// The rules on what an update stops. tests/swarm/updates_on_engine has the same cases on a real engine.
+// The rules on what an update stops. tests/engines/swarm/updates_on_engine has the same cases on a real engine.
 #include <doctest/doctest.h>
 
 #include "planner/commands/lint/lint.hpp"
 #include "planner/commands/pipeline/assess.hpp"
 #include "planner/output/deployment/service_files.hpp"
-#include "tests/repository.hpp"
-#include "tests/rules/judge.hpp"
+#include "tests/support/repository.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::update_rules_test {
 namespace {

@@ -2,9 +2,9 @@
 # shellcheck shell=bash
 # shellcheck disable=SC2154  # on_engines sets the paths
 
-recipe=$here/../../../examples/recipes/mariadb
+recipe=$here/../../../../examples/recipes/mariadb
 archives=(haproxy mariadb)
-# shellcheck source=tests/recipes/three_members.sh
+# shellcheck source=tests/engines/recipes/three_members.sh
 . "$here/../three_members.sh"
 
 # shellcheck disable=SC1003,SC2016  # all of it must stay text

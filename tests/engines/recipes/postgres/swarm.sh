@@ -2,9 +2,9 @@
 # shellcheck shell=bash
 # shellcheck disable=SC2154  # on_engines sets the paths
 
-recipe=$here/../../../examples/recipes/postgres
+recipe=$here/../../../../examples/recipes/postgres
 archives=(haproxy postgres postgres_client)
-# shellcheck source=tests/recipes/three_members.sh
+# shellcheck source=tests/engines/recipes/three_members.sh
 . "$here/../three_members.sh"
 
 sql() { within "$1" db-member psql -U shop -d store -X -q -At -v ON_ERROR_STOP=1 -c "$2"; }

@@ -13,7 +13,7 @@ import time
 DEADLINE = 300  # seconds for any condition: only a failure lasts that long
 # Before a server of several processes, so that all of them die with the first, as in a container.
 CONTAINED = ["unshare", "--pid", "--ipc", "--mount-proc", "--fork", "--kill-child"]
-CONDA = pathlib.Path(__file__).resolve().parents[3] / "build/stores"  # as fetch_stores makes it
+CONDA = pathlib.Path(__file__).resolve().parents[4] / "build/stores"  # as fetch_stores makes it
 
 
 def wait_for(what, condition):

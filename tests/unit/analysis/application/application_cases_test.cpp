@@ -8,9 +8,9 @@
 #include "planner/analysis/application/member_hosts.hpp"
 #include "planner/analysis/failure/application_after.hpp"
 #include "planner/commands/pipeline/simulate.hpp"
-#include "tests/application/random_application.hpp"
-#include "tests/live/dumps.hpp"
-#include "tests/rules/judge.hpp"
+#include "tests/support/random_application.hpp"
+#include "tests/support/dumps.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::application_cases_test {
 namespace {

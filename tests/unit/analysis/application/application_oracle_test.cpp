@@ -9,8 +9,8 @@
 #include "planner/commands/pipeline/assess.hpp"
 #include "planner/commands/pipeline/simulate.hpp"
 #include "planner/output/report/report_formats.hpp"
-#include "tests/application/random_application.hpp"
-#include "tests/random_cases.hpp"
+#include "tests/support/random_application.hpp"
+#include "tests/support/random_cases.hpp"
 
 namespace planner::test::application_oracle_test {
 namespace {

@@ -1,4 +1,4 @@
-#include "tests/application/busy_application.hpp"
+#include "tests/unit/analysis/application/busy_application.hpp"
 
 #include <fmt/format.h>
 

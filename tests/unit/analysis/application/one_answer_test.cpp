@@ -12,9 +12,9 @@
 #include "planner/commands/pipeline/simulate.hpp"
 #include "planner/commands/pipeline/swarm_steps.hpp"
 #include "planner/output/report/report_formats.hpp"
-#include "tests/application/busy_application.hpp"
-#include "tests/random_cases.hpp"
-#include "tests/rules/judge.hpp"
+#include "tests/unit/analysis/application/busy_application.hpp"
+#include "tests/support/random_cases.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::one_answer_test {
 namespace {

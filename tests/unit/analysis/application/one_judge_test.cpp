@@ -8,8 +8,8 @@
 #include "planner/commands/pipeline/simulate.hpp"
 #include "planner/commands/pipeline/swarm_steps.hpp"
 #include "planner/output/report/report_formats.hpp"
-#include "tests/live/dumps.hpp"
-#include "tests/rules/judge.hpp"
+#include "tests/support/dumps.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::one_judge_test {
 namespace {

@@ -10,9 +10,9 @@
 #include <sstream>
 
 #include "planner/analysis/failure/application_after.hpp"
-#include "tests/application/random_application.hpp"
-#include "tests/cli/outcome.hpp"
-#include "tests/random_cases.hpp"
+#include "tests/support/random_application.hpp"
+#include "tests/support/outcome.hpp"
+#include "tests/support/random_cases.hpp"
 
 namespace planner::test::outside_stores_test {
 namespace {

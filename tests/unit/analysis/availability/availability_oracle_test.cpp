@@ -3,9 +3,9 @@
 
 #include "planner/analysis/availability/availability.hpp"
 #include "planner/analysis/failure/application_after.hpp"
-#include "tests/application/random_application.hpp"
-#include "tests/availability/small_application.hpp"
-#include "tests/random_cases.hpp"
+#include "tests/support/random_application.hpp"
+#include "tests/unit/analysis/availability/small_application.hpp"
+#include "tests/support/random_cases.hpp"
 
 namespace planner::test::availability_oracle_test {
 namespace {

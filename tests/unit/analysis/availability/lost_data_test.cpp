@@ -4,7 +4,7 @@
 
 #include <regex>
 
-#include "tests/cli/given_stack.hpp"
+#include "tests/support/given_stack.hpp"
 
 namespace cli::test::lost_data_test {
 namespace {

@@ -1,4 +1,4 @@
-#include "tests/availability/small_application.hpp"
+#include "tests/unit/analysis/availability/small_application.hpp"
 
 #include <fmt/format.h>
 

@@ -11,8 +11,8 @@
 #include "planner/analysis/capacity/capacity_words.hpp"
 #include "planner/base/text/index.hpp"
 #include "planner/input/layout/read_cluster.hpp"
-#include "tests/placement/brute_fit.hpp"
-#include "tests/random_cases.hpp"
+#include "tests/support/brute_fit.hpp"
+#include "tests/support/random_cases.hpp"
 
 namespace planner::test::capacity_test {
 namespace {

@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <random>
 
-#include "tests/placement/brute_fit.hpp"
-#include "tests/random_cases.hpp"
+#include "tests/support/brute_fit.hpp"
+#include "tests/support/random_cases.hpp"
 
 namespace planner::test::fit_test {
 namespace {

@@ -1,4 +1,4 @@
-// Addresses of overlay networks. The counts of a /29 are those that real engines have shown: tests/swarm/deploy_rows.
+// Addresses of overlay networks. The counts of a /29 are those that real engines have shown: tests/engines/swarm/deploy_rows.
 #include "planner/analysis/capacity/overlay_networks.hpp"
 
 #include <doctest/doctest.h>
@@ -8,7 +8,7 @@
 
 #include "planner/analysis/capacity/capacity.hpp"
 #include "planner/base/docker/address.hpp"
-#include "tests/rules/judge.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::overlay_networks_test {
 namespace {

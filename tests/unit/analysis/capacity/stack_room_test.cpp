@@ -9,8 +9,8 @@
 
 #include "planner/base/model/node_labels.hpp"
 #include "planner/input/stackfile/read_stack.hpp"
-#include "tests/random_cases.hpp"
-#include "tests/random_spec.hpp"
+#include "tests/support/random_cases.hpp"
+#include "tests/support/random_spec.hpp"
 
 namespace planner::test::stack_room_test {
 namespace {

@@ -1,4 +1,4 @@
-#include "tests/chance/exact_states.hpp"
+#include "tests/unit/analysis/chance/exact_states.hpp"
 
 #include <algorithm>
 #include <cmath>

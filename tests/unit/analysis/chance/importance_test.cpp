@@ -2,8 +2,8 @@
 
 #include <doctest/doctest.h>
 
-#include "tests/chance/exact_states.hpp"
-#include "tests/random_cases.hpp"
+#include "tests/unit/analysis/chance/exact_states.hpp"
+#include "tests/support/random_cases.hpp"
 
 namespace planner::test::importance_test {
 

@@ -8,8 +8,8 @@
 
 #include "planner/analysis/chance/loss_model.hpp"
 #include "planner/base/text/index.hpp"
-#include "tests/chance/exact_states.hpp"
-#include "tests/random_cases.hpp"
+#include "tests/unit/analysis/chance/exact_states.hpp"
+#include "tests/support/random_cases.hpp"
 
 namespace planner::test::loss_probability_test {
 namespace {

@@ -7,7 +7,7 @@
 #include <set>
 #include <sstream>
 
-#include "tests/cli/outcome.hpp"
+#include "tests/support/outcome.hpp"
 
 namespace cli::test {
 namespace {

@@ -11,7 +11,7 @@
 
 #include "planner/analysis/distribution/manager_advice.hpp"
 #include "planner/input/layout/read_cluster.hpp"
-#include "tests/random_cases.hpp"
+#include "tests/support/random_cases.hpp"
 
 namespace planner::distribution {
 namespace {

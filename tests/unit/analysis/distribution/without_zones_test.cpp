@@ -1,7 +1,7 @@
 // Advice for a running Swarm whose nodes have no labels for their zones.
 #include <doctest/doctest.h>
 
-#include "tests/cli/given_stack.hpp"
+#include "tests/support/given_stack.hpp"
 
 namespace cli::test::without_zones_test {
 namespace {

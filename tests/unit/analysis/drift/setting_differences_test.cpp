@@ -1,6 +1,6 @@
 // A stack that runs is written back as a file, which does not differ from it. Then the running service is changed in
 // one setting after the other: each change is found, alone, with the options that mend it.
-// tests/swarm/snapshot_on_engines runs such options.
+// tests/engines/swarm/snapshot_on_engines runs such options.
 #include <doctest/doctest.h>
 
 #include <algorithm>

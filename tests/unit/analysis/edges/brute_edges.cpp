@@ -1,4 +1,4 @@
-#include "tests/edges/brute_edges.hpp"
+#include "tests/unit/analysis/edges/brute_edges.hpp"
 
 #include <algorithm>
 #include <iterator>

@@ -10,8 +10,8 @@
 #include "planner/analysis/edges/edges_after.hpp"
 #include "planner/base/text/index.hpp"
 #include "planner/input/layout/read_cluster.hpp"
-#include "tests/edges/brute_edges.hpp"
-#include "tests/random_cases.hpp"
+#include "tests/unit/analysis/edges/brute_edges.hpp"
+#include "tests/support/random_cases.hpp"
 
 namespace planner::test::judge_edges_test {
 namespace {

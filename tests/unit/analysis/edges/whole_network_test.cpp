@@ -4,8 +4,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "tests/cli/outcome.hpp"
-#include "tests/rules/judge.hpp"
+#include "tests/support/outcome.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::whole_network_test {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <doctest/doctest.h>
 
-#include "tests/layout.hpp"
+#include "tests/support/layout.hpp"
 
 namespace planner::test::losses_test {
 

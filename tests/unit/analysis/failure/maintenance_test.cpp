@@ -6,8 +6,8 @@
 #include <algorithm>
 
 #include "planner/base/text/index.hpp"
-#include "tests/brute_reach.hpp"
-#include "tests/random_spec.hpp"
+#include "tests/support/brute_reach.hpp"
+#include "tests/support/random_spec.hpp"
 
 namespace planner::test::maintenance_test {
 namespace {

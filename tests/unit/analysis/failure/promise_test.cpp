@@ -8,9 +8,9 @@
 #include "planner/analysis/failure/simulation.hpp"
 #include "planner/base/text/index.hpp"
 #include "planner/input/layout/read_cluster.hpp"
-#include "tests/brute_reach.hpp"
-#include "tests/random_cases.hpp"
-#include "tests/random_spec.hpp"
+#include "tests/support/brute_reach.hpp"
+#include "tests/support/random_cases.hpp"
+#include "tests/support/random_spec.hpp"
 
 namespace planner::test::promise_test {
 namespace {

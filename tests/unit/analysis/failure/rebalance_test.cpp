@@ -7,7 +7,7 @@
 
 #include "planner/commands/pipeline/assess.hpp"
 #include "planner/input/stackfile/stack.hpp"
-#include "tests/live/dumps.hpp"
+#include "tests/support/dumps.hpp"
 
 namespace planner::test::rebalance_test {
 namespace {

@@ -13,7 +13,7 @@
 #include "planner/analysis/placement/orchestrator.hpp"
 #include "planner/base/text/index.hpp"
 #include "planner/input/layout/read_cluster.hpp"
-#include "tests/random_cases.hpp"
+#include "tests/support/random_cases.hpp"
 
 namespace planner::test::service_needs_test {
 namespace {

@@ -1,11 +1,11 @@
-// The advice in known cases. tests/distribution/random_advice.py follows it on random ones.
+// The advice in known cases. tests/comparisons/advice/random_advice.py follows it on random ones.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
 #include <nlohmann/json.hpp>
 #include <string>
 
-#include "tests/cli/outcome.hpp"
+#include "tests/support/outcome.hpp"
 
 namespace cli::test::fixes_test {
 namespace {

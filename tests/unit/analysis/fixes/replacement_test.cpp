@@ -1,4 +1,4 @@
-// The advice that replaces a service or its storage. tests/journey follows it to the end.
+// The advice that replaces a service or its storage. tests/engines/journey follows it to the end.
 #include <doctest/doctest.h>
 
 #include <filesystem>
@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "tests/cli/outcome.hpp"
+#include "tests/support/outcome.hpp"
 
 namespace cli::test::replacement_test {
 namespace {

@@ -8,7 +8,7 @@
 #include "planner/analysis/geodns/decision_table.hpp"
 #include "planner/base/catalogue/countries.hpp"
 #include "planner/input/layout/read_cluster.hpp"
-#include "tests/cli/outcome.hpp"
+#include "tests/support/outcome.hpp"
 
 namespace planner::test::nearest_test {
 namespace {

@@ -1,4 +1,4 @@
-#include "tests/links/brute_routing.hpp"
+#include "tests/unit/analysis/links/brute_routing.hpp"
 
 #include <algorithm>
 #include <cstdint>

@@ -9,7 +9,7 @@
 #include "planner/base/docker/timing.hpp"
 #include "planner/commands/pipeline/assess.hpp"
 #include "planner/commands/pipeline/simulate.hpp"
-#include "tests/repository.hpp"
+#include "tests/support/repository.hpp"
 
 namespace planner::test::measured_test {
 namespace {
@@ -17,7 +17,7 @@ namespace {
 using Json = nlohmann::json;
 
 std::vector<Json> runs_of(const std::string& prefix) {
-  std::istringstream lines(read_file(repository("tests/distance/measured.jsonl")));
+  std::istringstream lines(read_file(repository("tests/engines/distance/measured.jsonl")));
   std::vector<Json> runs;
   for (std::string line; std::getline(lines, line);)
     if (Json run = Json::parse(line); run.at("case").get<std::string>().starts_with(prefix))

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "tests/layout.hpp"
+#include "tests/support/layout.hpp"
 
 namespace planner::test::nearest_regions_test {
 namespace {

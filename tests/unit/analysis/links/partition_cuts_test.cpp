@@ -10,8 +10,8 @@
 #include "planner/analysis/links/small_cuts.hpp"
 #include "planner/analysis/quorum/listing.hpp"
 #include "planner/base/text/index.hpp"
-#include "tests/links/brute_routing.hpp"
-#include "tests/random_cases.hpp"
+#include "tests/unit/analysis/links/brute_routing.hpp"
+#include "tests/support/random_cases.hpp"
 
 namespace planner::test::partition_cuts_test {
 namespace {

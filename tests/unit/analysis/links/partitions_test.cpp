@@ -8,8 +8,8 @@
 #include <set>
 
 #include "planner/base/text/index.hpp"
-#include "tests/links/brute_routing.hpp"
-#include "tests/random_cases.hpp"
+#include "tests/unit/analysis/links/brute_routing.hpp"
+#include "tests/support/random_cases.hpp"
 
 namespace planner::test::partitions_test {
 namespace {

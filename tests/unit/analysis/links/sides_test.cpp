@@ -4,8 +4,8 @@
 #include <doctest/doctest.h>
 
 #include "planner/base/text/index.hpp"
-#include "tests/links/brute_routing.hpp"
-#include "tests/random_cases.hpp"
+#include "tests/unit/analysis/links/brute_routing.hpp"
+#include "tests/support/random_cases.hpp"
 
 namespace planner::test::sides_test {
 namespace {

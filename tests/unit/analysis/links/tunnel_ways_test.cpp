@@ -6,8 +6,8 @@
 #include <map>
 #include <random>
 
-#include "tests/layout.hpp"
-#include "tests/random_cases.hpp"
+#include "tests/support/layout.hpp"
+#include "tests/support/random_cases.hpp"
 
 namespace planner::test::tunnel_ways_test {
 namespace {

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "planner/base/text/index.hpp"
-#include "tests/placement/swarm_case.hpp"
+#include "tests/support/swarm_case.hpp"
 
 namespace planner::test::conformance_test {
 

@@ -7,8 +7,8 @@
 #include <random>
 
 #include "planner/analysis/capacity/fit.hpp"
-#include "tests/placement/swarm_case.hpp"
-#include "tests/random_cases.hpp"
+#include "tests/support/swarm_case.hpp"
+#include "tests/support/random_cases.hpp"
 
 namespace planner::test::fit_and_scheduler_test {
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "planner/analysis/placement/orchestrator.hpp"
-#include "tests/placement/swarm_case.hpp"
+#include "tests/support/swarm_case.hpp"
 
 namespace planner::test::scheduler_test {
 

@@ -9,7 +9,7 @@
 #include <set>
 
 #include "planner/base/text/index.hpp"
-#include "tests/placement/swarm_case.hpp"
+#include "tests/support/swarm_case.hpp"
 
 namespace planner::test::split_test {
 

@@ -9,7 +9,7 @@
 #include "planner/analysis/quorum/levels.hpp"
 #include "planner/analysis/quorum/quorum.hpp"
 #include "planner/base/text/index.hpp"
-#include "tests/layout.hpp"
+#include "tests/support/layout.hpp"
 
 namespace planner::test::counting_test {
 namespace {

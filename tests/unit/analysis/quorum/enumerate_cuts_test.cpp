@@ -8,8 +8,8 @@
 #include <set>
 
 #include "planner/analysis/quorum/levels.hpp"
-#include "tests/quorum/brute_force.hpp"
-#include "tests/random_cases.hpp"
+#include "tests/support/brute_force.hpp"
+#include "tests/support/random_cases.hpp"
 
 namespace planner::test::enumerate_cuts_test {
 namespace {

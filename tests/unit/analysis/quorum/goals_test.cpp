@@ -5,8 +5,8 @@
 
 #include "planner/analysis/links/analyse_quorum.hpp"
 #include "planner/analysis/quorum/quorum.hpp"
-#include "tests/layout.hpp"
-#include "tests/quorum/brute_force.hpp"
+#include "tests/support/layout.hpp"
+#include "tests/support/brute_force.hpp"
 
 namespace planner::test::goals_test {
 namespace {

@@ -7,7 +7,7 @@
 #include <functional>
 
 #include "planner/input/layout/read_cluster.hpp"
-#include "tests/brute_reach.hpp"
+#include "tests/support/brute_reach.hpp"
 
 namespace planner::test::impossible_test {
 namespace {

@@ -12,8 +12,8 @@
 #include "planner/analysis/links/round_trips.hpp"
 #include "planner/base/text/index.hpp"
 #include "planner/input/layout/read_cluster.hpp"
-#include "tests/brute_reach.hpp"
-#include "tests/random_spec.hpp"
+#include "tests/support/brute_reach.hpp"
+#include "tests/support/random_spec.hpp"
 
 namespace planner::test::latency_test {
 namespace {

@@ -8,8 +8,8 @@
 #include "planner/analysis/links/analyse_quorum.hpp"
 #include "planner/analysis/quorum/quorum.hpp"
 #include "planner/base/text/index.hpp"
-#include "tests/layout.hpp"
-#include "tests/quorum/brute_force.hpp"
+#include "tests/support/layout.hpp"
+#include "tests/support/brute_force.hpp"
 
 namespace planner::test::listing_test {
 namespace {

@@ -9,9 +9,9 @@
 #include "planner/analysis/links/analyse_quorum.hpp"
 #include "planner/base/text/index.hpp"
 #include "planner/input/layout/read_cluster.hpp"
-#include "tests/brute_reach.hpp"
-#include "tests/random_cases.hpp"
-#include "tests/random_spec.hpp"
+#include "tests/support/brute_reach.hpp"
+#include "tests/support/random_cases.hpp"
+#include "tests/support/random_spec.hpp"
 
 namespace planner::test::one_away_test {
 namespace {

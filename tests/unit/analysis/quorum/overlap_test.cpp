@@ -7,8 +7,8 @@
 
 #include "planner/analysis/quorum/levels.hpp"
 #include "planner/base/text/index.hpp"
-#include "tests/layout.hpp"
-#include "tests/quorum/brute_force.hpp"
+#include "tests/support/layout.hpp"
+#include "tests/support/brute_force.hpp"
 
 namespace planner::test::overlap_test {
 namespace {

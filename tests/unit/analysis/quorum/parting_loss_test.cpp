@@ -10,9 +10,9 @@
 #include "planner/analysis/quorum/quorum.hpp"
 #include "planner/base/text/index.hpp"
 #include "planner/input/layout/read_cluster.hpp"
-#include "tests/brute_reach.hpp"
-#include "tests/random_cases.hpp"
-#include "tests/random_spec.hpp"
+#include "tests/support/brute_reach.hpp"
+#include "tests/support/random_cases.hpp"
+#include "tests/support/random_spec.hpp"
 
 namespace planner::test::parting_loss_test {
 namespace {

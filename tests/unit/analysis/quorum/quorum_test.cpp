@@ -5,9 +5,9 @@
 
 #include "planner/analysis/distribution/manager_advice.hpp"
 #include "planner/analysis/links/analyse_quorum.hpp"
-#include "tests/layout.hpp"
-#include "tests/quorum/brute_force.hpp"
-#include "tests/random_cases.hpp"
+#include "tests/support/layout.hpp"
+#include "tests/support/brute_force.hpp"
+#include "tests/support/random_cases.hpp"
 
 namespace planner::test::quorum_test {
 namespace {

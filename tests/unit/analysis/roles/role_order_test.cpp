@@ -10,7 +10,7 @@
 #include <random>
 #include <set>
 
-#include "tests/random_cases.hpp"
+#include "tests/support/random_cases.hpp"
 
 namespace planner::test::role_order_test {
 namespace {

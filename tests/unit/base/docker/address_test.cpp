@@ -1,4 +1,4 @@
-// Addresses and subnets in node.ip constraints. tests/swarm/deploy_rows/deploy.yaml checks engines
+// Addresses and subnets in node.ip constraints. tests/engines/swarm/deploy_rows/deploy.yaml checks engines
 // (constraint-address-…).
 #include "planner/base/docker/address.hpp"
 

@@ -8,7 +8,7 @@
 
 #include "planner/base/graph/reachable.hpp"
 #include "planner/base/text/index.hpp"
-#include "tests/random_cases.hpp"
+#include "tests/support/random_cases.hpp"
 
 namespace planner::test::forward_order_test {
 

@@ -7,7 +7,7 @@
 #include <random>
 
 #include "planner/base/text/index.hpp"
-#include "tests/random_cases.hpp"
+#include "tests/support/random_cases.hpp"
 
 namespace planner::test::shortest_paths_test {
 namespace {

@@ -5,7 +5,7 @@
 #include <random>
 #include <string>
 
-#include "tests/random_cases.hpp"
+#include "tests/support/random_cases.hpp"
 
 namespace planner::test::text_index_test {
 namespace {

@@ -8,7 +8,7 @@
 #include <random>
 
 #include "planner/base/toml_text/read_toml.hpp"
-#include "tests/random_cases.hpp"
+#include "tests/support/random_cases.hpp"
 
 namespace planner::test::change_toml_test {
 namespace {

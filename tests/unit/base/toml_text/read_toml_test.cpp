@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "tests/fuzz/spec_text_properties.hpp"
-#include "tests/layout/spec_corpus.hpp"
-#include "tests/repository.hpp"
+#include "tests/support/fuzz/spec_text_properties.hpp"
+#include "tests/support/spec_corpus.hpp"
+#include "tests/support/repository.hpp"
 
 namespace planner::test::read_toml_test {
 namespace {

@@ -9,7 +9,7 @@
 #include "planner/base/yaml/yaml_compare.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/base/yaml/yaml_tree.hpp"
-#include "tests/random_cases.hpp"
+#include "tests/support/random_cases.hpp"
 
 namespace planner::test::change_yaml_test {
 namespace {

@@ -4,8 +4,8 @@
 
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/base/yaml/yaml_scalar.hpp"
-#include "tests/languages/hostile_strings.hpp"
-#include "tests/yaml/yaml_at.hpp"
+#include "tests/support/hostile_strings.hpp"
+#include "tests/support/yaml_at.hpp"
 
 namespace planner::test::yaml_test {
 

@@ -7,7 +7,7 @@
 #include "cli/rehearse/stage.hpp"
 #include "cli/run.hpp"
 #include "planner/base/text/visible_text.hpp"
-#include "tests/cli/outcome.hpp"
+#include "tests/support/outcome.hpp"
 
 namespace cli::test::colours_test {
 

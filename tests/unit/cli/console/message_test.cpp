@@ -3,7 +3,7 @@
 
 #include <doctest/doctest.h>
 
-#include "tests/cli/outcome.hpp"
+#include "tests/support/outcome.hpp"
 
 namespace cli::test::message_test {
 

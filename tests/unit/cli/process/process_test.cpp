@@ -8,7 +8,7 @@
 #include <sstream>
 #include <string>
 
-#include "tests/cli/outcome.hpp"
+#include "tests/support/outcome.hpp"
 
 namespace planner::test::process_test {
 

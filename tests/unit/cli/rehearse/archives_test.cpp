@@ -10,7 +10,7 @@
 #include "cli/rehearse/estimate.hpp"
 #include "cli/rehearse/programs.hpp"
 #include "planner/commands/drills/saved_images.hpp"
-#include "tests/cli/given_stack.hpp"
+#include "tests/support/given_stack.hpp"
 
 namespace cli::test::archives_test {
 namespace {

@@ -7,7 +7,7 @@
 #include <array>
 #include <sstream>
 
-#include "tests/drills/engines.hpp"
+#include "tests/support/engines.hpp"
 
 namespace cli::test::messages_test {
 namespace {

@@ -7,7 +7,7 @@
 #include "cli/console/error.hpp"
 #include "cli/rehearse/disk.hpp"
 #include "cli/rehearse/estimate.hpp"
-#include "tests/cli/given_stack.hpp"
+#include "tests/support/given_stack.hpp"
 
 namespace cli::test::own_application_test {
 namespace {

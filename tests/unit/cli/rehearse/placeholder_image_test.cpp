@@ -4,7 +4,7 @@
 #include <doctest/doctest.h>
 
 #include "cli/process/process.hpp"
-#include "tests/cli/outcome.hpp"
+#include "tests/support/outcome.hpp"
 
 namespace cli::test::stand_in_test {
 

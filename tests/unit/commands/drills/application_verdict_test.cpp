@@ -5,7 +5,7 @@
 
 #include "planner/commands/drills/request_log.hpp"
 #include "planner/commands/drills/task_progress.hpp"
-#include "tests/drills/engines.hpp"
+#include "tests/support/engines.hpp"
 
 namespace planner::test::application_verdict_test {
 namespace {

@@ -1,4 +1,4 @@
-// The rules that stand in for IPVS. tests/rehearsed/cases sends requests through them.
+// The rules that stand in for IPVS. tests/engines/rehearsed/cases sends requests through them.
 #include "planner/commands/drills/balancer_rules.hpp"
 
 #include <doctest/doctest.h>

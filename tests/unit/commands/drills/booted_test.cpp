@@ -8,7 +8,7 @@
 
 #include "planner/base/text/index.hpp"
 #include "planner/input/layout/read_cluster.hpp"
-#include "tests/layout.hpp"
+#include "tests/support/layout.hpp"
 
 namespace planner::test::booted_test {
 namespace {

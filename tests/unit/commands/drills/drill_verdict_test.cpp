@@ -6,7 +6,7 @@
 #include <functional>
 
 #include "planner/commands/pipeline/rehearse.hpp"
-#include "tests/drills/engines.hpp"
+#include "tests/support/engines.hpp"
 
 namespace planner::test::drill_verdict_test {
 namespace {

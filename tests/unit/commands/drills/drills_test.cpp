@@ -8,8 +8,8 @@
 #include "planner/analysis/links/analyse_quorum.hpp"
 #include "planner/commands/drills/booted.hpp"
 #include "planner/input/layout/read_cluster.hpp"
-#include "tests/drills/engines.hpp"
-#include "tests/layout.hpp"
+#include "tests/support/engines.hpp"
+#include "tests/support/layout.hpp"
 
 namespace planner::test::drills_test {
 namespace {

@@ -3,7 +3,7 @@
 
 #include "planner/commands/drills/drill_verdict.hpp"
 #include "planner/commands/pipeline/rehearse.hpp"
-#include "tests/drills/engines.hpp"
+#include "tests/support/engines.hpp"
 
 namespace planner::test::poor_link_test {
 namespace {

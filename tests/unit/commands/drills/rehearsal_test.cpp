@@ -5,7 +5,7 @@
 
 #include "planner/commands/drills/drill_verdict.hpp"
 #include "planner/commands/pipeline/rehearse.hpp"
-#include "tests/drills/engines.hpp"
+#include "tests/support/engines.hpp"
 
 namespace planner::test::rehearsal_test {
 namespace {

@@ -6,7 +6,7 @@
 
 #include "planner/output/runbook/quorum_lost.hpp"
 #include "planner/output/runbook/runbook_headings.hpp"
-#include "tests/report/report_fixture.hpp"
+#include "tests/support/report_fixture.hpp"
 
 namespace planner::test::runbook_test {
 namespace {

@@ -40,7 +40,7 @@ TEST_CASE("zones are as far from each other as the spec says") {
 }
 
 // On Docker Engine 20.10.24 over 60, 140 and 100 ms new configs took 72, 124 and 203 ms at best
-// (tests/swarm/distance.toml).
+// (tests/engines/swarm/distance.toml).
 TEST_CASE("a change takes at least the round trip to a majority, and through another manager one more") {
   const auto far = planned(three + "[latency]\nfra = { iad = 100, sgp = 200 }\niad = { sgp = 150 }\n");
   CHECK(quickest_ms(far.plan, 0, 0) == 100);

@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "tests/cli/outcome.hpp"
-#include "tests/fuzz/made_compose.hpp"
-#include "tests/fuzz/made_spec.hpp"
+#include "tests/support/outcome.hpp"
+#include "tests/support/fuzz/made_compose.hpp"
+#include "tests/support/fuzz/made_spec.hpp"
 
 namespace cli::test::lint_before_plan_test {
 namespace {
@@ -46,7 +46,7 @@ const std::vector<std::string> kLayouts{
 
 TEST_CASE("lint fails for each spec of the repository that plan refuses") {
   Tally tally;
-  for (const char* folder : {"examples", "tests/layout/corpus"})
+  for (const char* folder : {"examples", "tests/data/specs"})
     for (const auto& entry : fs::recursive_directory_iterator(repository(folder)))
       if (entry.path().extension() == ".toml") tally.check(entry.path());
   CHECK(tally.planned > 20);

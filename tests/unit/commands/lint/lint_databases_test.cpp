@@ -1,7 +1,7 @@
 // lint warns of a database exactly where the report says that it comes back empty.
 #include <doctest/doctest.h>
 
-#include "tests/cli/given_stack.hpp"
+#include "tests/support/given_stack.hpp"
 
 namespace cli::test::lint_databases_test {
 namespace {

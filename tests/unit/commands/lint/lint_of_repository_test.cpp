@@ -2,7 +2,7 @@
 #include <doctest/doctest.h>
 
 #include "cli/console/links.hpp"
-#include "tests/cli/outcome.hpp"
+#include "tests/support/outcome.hpp"
 
 namespace cli::test::lint_of_repository_test {
 namespace {

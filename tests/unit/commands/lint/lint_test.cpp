@@ -8,7 +8,7 @@
 
 #include "cli/console/colours.hpp"
 #include "cli/today.hpp"
-#include "tests/cli/outcome.hpp"
+#include "tests/support/outcome.hpp"
 
 namespace cli::test::lint_test {
 namespace {

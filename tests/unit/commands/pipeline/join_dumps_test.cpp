@@ -6,7 +6,7 @@
 #include <algorithm>
 
 #include "planner/commands/lint/lint.hpp"
-#include "tests/live/dumps.hpp"
+#include "tests/support/dumps.hpp"
 
 namespace planner::test::join_dumps_test {
 namespace {

@@ -5,7 +5,7 @@
 
 #include "planner/base/yaml/print_yaml.hpp"
 #include "planner/base/yaml/yaml_tree.hpp"
-#include "tests/cli/outcome.hpp"
+#include "tests/support/outcome.hpp"
 
 namespace cli::test::for_hosts_test {
 namespace {

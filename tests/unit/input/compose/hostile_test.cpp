@@ -4,9 +4,9 @@
 #include <array>
 #include <string>
 
-#include "tests/compose/compose_case.hpp"
-#include "tests/fuzz/compose_text_properties.hpp"
-#include "tests/fuzz/mutation.hpp"
+#include "tests/support/compose_case.hpp"
+#include "tests/support/fuzz/compose_text_properties.hpp"
+#include "tests/support/fuzz/mutation.hpp"
 
 namespace planner::test::hostile_test {
 namespace {

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "planner/input/stackfile/swarm_terms.hpp"
-#include "tests/compose/compose_case.hpp"
+#include "tests/support/compose_case.hpp"
 
 namespace planner::test::losses_test {
 namespace {

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "tests/compose/compose_case.hpp"
+#include "tests/support/compose_case.hpp"
 
 namespace planner::test::read_compose_test {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "tests/compose/compose_case.hpp"
+#include "tests/support/compose_case.hpp"
 
 namespace planner::test::real_files_test {
 namespace {

@@ -1,12 +1,12 @@
-// The conversion accepts every file that Docker accepts and lint has no finding on. tests/compose/same_reading.py
+// The conversion accepts every file that Docker accepts and lint has no finding on. tests/comparisons/docker_client/same_reading.py
 // searches for exceptions. Expected values come from `docker stack config` 28.2.2.
 #include <doctest/doctest.h>
 
 #include <string>
 #include <vector>
 
-#include "tests/compose/compose_case.hpp"
-#include "tests/rules/judge.hpp"
+#include "tests/support/compose_case.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::same_reading_test {
 namespace {

@@ -4,7 +4,7 @@
 
 #include "planner/base/text/gitignore.hpp"
 #include "planner/commands/lint/lint.hpp"
-#include "tests/cli/outcome.hpp"
+#include "tests/support/outcome.hpp"
 
 namespace planner::test::file_kind_test {
 namespace {

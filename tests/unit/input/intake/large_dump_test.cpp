@@ -4,7 +4,7 @@
 #include <doctest/doctest.h>
 
 #include "planner/input/live/read_dump.hpp"
-#include "tests/intake/saved_forms.hpp"
+#include "tests/support/saved_forms.hpp"
 
 namespace planner::test::large_dump_test {
 namespace {

@@ -5,8 +5,8 @@
 #include <string>
 
 #include "planner/base/toml_text/read_toml.hpp"
-#include "tests/fuzz/spec_text_properties.hpp"
-#include "tests/layout/spec_corpus.hpp"
+#include "tests/support/fuzz/spec_text_properties.hpp"
+#include "tests/support/spec_corpus.hpp"
 
 namespace planner::test::format_spec_test {
 namespace {

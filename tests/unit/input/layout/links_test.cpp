@@ -8,7 +8,7 @@
 #include <set>
 
 #include "planner/input/layout/read_cluster.hpp"
-#include "tests/random_cases.hpp"
+#include "tests/support/random_cases.hpp"
 
 namespace planner::test::links_test {
 namespace {

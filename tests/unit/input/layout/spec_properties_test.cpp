@@ -6,10 +6,10 @@
 
 #include "planner/base/toml_text/notation.hpp"
 #include "planner/base/toml_text/read_toml.hpp"
-#include "tests/fuzz/spec_text_properties.hpp"
-#include "tests/layout/spec_corpus.hpp"
-#include "tests/layout/toml_generator.hpp"
-#include "tests/random_cases.hpp"
+#include "tests/support/fuzz/spec_text_properties.hpp"
+#include "tests/support/spec_corpus.hpp"
+#include "tests/support/toml_generator.hpp"
+#include "tests/support/random_cases.hpp"
 
 namespace planner::test::spec_properties_test {
 

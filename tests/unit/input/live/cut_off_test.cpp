@@ -1,10 +1,10 @@
-// Nodes that are up and do not reach the managers. The right values are those of tests/swarm/cut_off_on_engines.
+// Nodes that are up and do not reach the managers. The right values are those of tests/engines/swarm/cut_off_on_engines.
 #include <doctest/doctest.h>
 
 #include <nlohmann/json.hpp>
 
-#include "tests/cli/given_stack.hpp"
-#include "tests/live/dumps.hpp"
+#include "tests/support/given_stack.hpp"
+#include "tests/support/dumps.hpp"
 
 namespace planner::test::cut_off_test {
 namespace {

@@ -1,13 +1,13 @@
 // Services on which Swarm has given up, and running tasks that have no restart attempt left. The right values are those
-// of tests/swarm/restart_attempts_on_engine.
+// of tests/engines/swarm/restart_attempts_on_engine.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
 #include <nlohmann/json.hpp>
 
 #include "planner/output/report/snapshot_json.hpp"
-#include "tests/cli/given_stack.hpp"
-#include "tests/live/dumps.hpp"
+#include "tests/support/given_stack.hpp"
+#include "tests/support/dumps.hpp"
 
 namespace planner::test::given_up_test {
 namespace {

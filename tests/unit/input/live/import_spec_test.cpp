@@ -18,10 +18,10 @@
 #include "planner/input/live/live_cluster.hpp"
 #include "planner/input/live/read_dump.hpp"
 #include "planner/input/stackfile/stack.hpp"
-#include "tests/cli/outcome.hpp"
-#include "tests/live/dumps.hpp"
-#include "tests/random_cases.hpp"
-#include "tests/rules/judge.hpp"
+#include "tests/support/outcome.hpp"
+#include "tests/support/dumps.hpp"
+#include "tests/support/random_cases.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::import_spec_test {
 namespace {

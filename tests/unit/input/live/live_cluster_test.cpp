@@ -14,9 +14,9 @@
 #include "planner/commands/pipeline/rehearse.hpp"
 #include "planner/commands/pipeline/rehearse_network.hpp"
 #include "planner/input/live/read_dump.hpp"
-#include "tests/live/dumps.hpp"
-#include "tests/random_cases.hpp"
-#include "tests/rules/judge.hpp"
+#include "tests/support/dumps.hpp"
+#include "tests/support/random_cases.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::live_cluster_test {
 namespace {

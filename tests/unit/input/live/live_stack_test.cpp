@@ -4,8 +4,8 @@
 #include <doctest/doctest.h>
 
 #include "planner/commands/pipeline/import_swarm.hpp"
-#include "tests/live/dumps.hpp"
-#include "tests/rules/judge.hpp"
+#include "tests/support/dumps.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::live_stack_test {
 namespace {

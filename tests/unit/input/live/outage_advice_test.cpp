@@ -1,5 +1,5 @@
 // What the report on an outage must not mistake, and the advice that follows.
-#include "tests/live/outages.hpp"
+#include "tests/unit/input/live/outages.hpp"
 
 namespace planner::test::outages {
 namespace {

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "planner/rules/task_errors.hpp"
-#include "tests/live/outages.hpp"
+#include "tests/unit/input/live/outages.hpp"
 
 namespace planner::test::outages {
 namespace {

@@ -6,8 +6,8 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
-#include "tests/cli/given_stack.hpp"
-#include "tests/live/dumps.hpp"
+#include "tests/support/given_stack.hpp"
+#include "tests/support/dumps.hpp"
 
 namespace planner::test::outages {
 

@@ -2,7 +2,7 @@
 #include <doctest/doctest.h>
 
 #include "planner/input/live/places.hpp"
-#include "tests/repository.hpp"
+#include "tests/support/repository.hpp"
 
 namespace planner::test::place_labels_test {
 

@@ -2,9 +2,9 @@
 #include <doctest/doctest.h>
 
 #include "planner/input/live/read_dump.hpp"
-#include "tests/fuzz/mutation.hpp"
-#include "tests/fuzz/stack_text_properties.hpp"
-#include "tests/random_cases.hpp"
+#include "tests/support/fuzz/mutation.hpp"
+#include "tests/support/fuzz/stack_text_properties.hpp"
+#include "tests/support/random_cases.hpp"
 
 namespace planner::test::read_dump_hostile_test {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <doctest/doctest.h>
 
-#include "tests/rules/judge.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::read_dump_test {
 namespace {

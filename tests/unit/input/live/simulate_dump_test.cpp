@@ -8,8 +8,8 @@
 #include "planner/commands/pipeline/plan.hpp"
 #include "planner/commands/pipeline/rebalance_swarm.hpp"
 #include "planner/commands/pipeline/simulate.hpp"
-#include "tests/live/dumps.hpp"
-#include "tests/rules/judge.hpp"
+#include "tests/support/dumps.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::simulate_dump_test {
 namespace {

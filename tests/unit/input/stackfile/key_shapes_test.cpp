@@ -1,4 +1,4 @@
-// How `docker stack deploy` treats keys and values. tests/stackfile/lint_against_client.py compares with the client.
+// How `docker stack deploy` treats keys and values. tests/comparisons/docker_client/lint_against_client.py compares with the client.
 #include "planner/input/stackfile/key_shapes.hpp"
 
 #include <doctest/doctest.h>
@@ -8,7 +8,7 @@
 #include "planner/base/docker/value_forms.hpp"
 #include "planner/base/docker/variables.hpp"
 #include "planner/input/stackfile/read_stack.hpp"
-#include "tests/rules/judge.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::key_shapes_test {
 namespace {

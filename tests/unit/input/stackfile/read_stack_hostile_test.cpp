@@ -2,10 +2,10 @@
 #include <doctest/doctest.h>
 
 #include "planner/input/stackfile/read_stack.hpp"
-#include "tests/fuzz/mutation.hpp"
-#include "tests/fuzz/stack_text_properties.hpp"
-#include "tests/random_cases.hpp"
-#include "tests/rules/judge.hpp"
+#include "tests/support/fuzz/mutation.hpp"
+#include "tests/support/fuzz/stack_text_properties.hpp"
+#include "tests/support/random_cases.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::read_stack_hostile_test {
 namespace {

@@ -8,7 +8,7 @@
 #include "planner/base/docker/constraint.hpp"
 #include "planner/input/stackfile/placeholder_services.hpp"
 #include "planner/input/stackfile/swarm_terms.hpp"
-#include "tests/layout.hpp"
+#include "tests/support/layout.hpp"
 
 namespace planner::test::stack_test {
 

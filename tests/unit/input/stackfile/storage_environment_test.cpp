@@ -7,7 +7,7 @@
 
 #include "planner/base/catalogue/storage_drivers.hpp"
 #include "planner/base/docker/read_value.hpp"
-#include "tests/layout.hpp"
+#include "tests/support/layout.hpp"
 
 namespace planner::test::storage_environment_test {
 namespace {

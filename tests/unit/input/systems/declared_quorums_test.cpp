@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include "planner/commands/pipeline/assess.hpp"
-#include "tests/rules/judge.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::declared_quorums_test {
 namespace {

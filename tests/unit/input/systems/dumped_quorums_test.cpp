@@ -5,8 +5,8 @@
 
 #include "planner/commands/pipeline/assess.hpp"
 #include "planner/commands/pipeline/import_swarm.hpp"
-#include "tests/live/dumps.hpp"
-#include "tests/rules/judge.hpp"
+#include "tests/support/dumps.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::dumped_quorums_test {
 namespace {

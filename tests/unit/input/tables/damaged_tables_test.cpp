@@ -8,8 +8,8 @@
 #include <random>
 #include <set>
 
-#include "tests/cli/outcome.hpp"
-#include "tests/random_cases.hpp"
+#include "tests/support/outcome.hpp"
+#include "tests/support/random_cases.hpp"
 
 namespace planner::test::damaged_tables_test {
 namespace {

@@ -1,5 +1,5 @@
-// Docker's tables, `docker info` and its errors as input. tests/live/printed has what the clients of three engines
-// printed for tests/swarm/trouble_on_engines: three managers and a worker.
+// Docker's tables, `docker info` and its errors as input. tests/data/docker_output has what the clients of three engines
+// printed for tests/engines/swarm/trouble_on_engines: three managers and a worker.
 #include <doctest/doctest.h>
 
 #include <nlohmann/json.hpp>
@@ -7,7 +7,7 @@
 
 #include "planner/input/live/docker_output.hpp"
 #include "planner/input/live/read_dump.hpp"
-#include "tests/cli/outcome.hpp"
+#include "tests/support/outcome.hpp"
 
 namespace planner::test::docker_tables_test {
 namespace {
@@ -20,7 +20,7 @@ using Names = std::set<std::string>;
 constexpr const char* kEngines[] = {"20.10", "26.1", "28.5"};
 
 std::string printed(const std::string& engine, const std::string& file) {
-  return read_file(repository("tests/live/printed/" + engine + "/" + file));
+  return read_file(repository("tests/data/docker_output/" + engine + "/" + file));
 }
 
 bool has(const std::string& text, const std::string& part) { return text.find(part) != std::string::npos; }

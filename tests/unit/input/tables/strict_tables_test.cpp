@@ -4,7 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "tests/cli/outcome.hpp"
+#include "tests/support/outcome.hpp"
 
 namespace planner::test::strict_tables_test {
 namespace {

@@ -2,7 +2,7 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
-#include "tests/cli/given_stack.hpp"
+#include "tests/support/given_stack.hpp"
 
 namespace cli::test::against_test {
 namespace {
@@ -178,7 +178,7 @@ TEST_CASE("fewer managers and fewer zones are worse") {
 
 TEST_CASE("a report of 0.4.0 is compared as far as it goes") {
   const auto write_old_report = [](const PullRequest& request) {
-    request.write("before.json", read_file(repository("tests/report/report_of_0.4.0.json")));
+    request.write("before.json", read_file(repository("tests/data/report_of_0.4.0.json")));
   };
   {
     const PullRequest request(web(3), web(3));

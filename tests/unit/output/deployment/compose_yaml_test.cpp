@@ -2,9 +2,9 @@
 
 #include "planner/input/stackfile/placeholder_services.hpp"
 #include "planner/output/deployment/service_files.hpp"
-#include "tests/languages/hostile_strings.hpp"
-#include "tests/layout.hpp"
-#include "tests/yaml/yaml_at.hpp"
+#include "tests/support/hostile_strings.hpp"
+#include "tests/support/layout.hpp"
+#include "tests/support/yaml_at.hpp"
 
 namespace planner::test::compose_yaml_test {
 namespace {

@@ -1,7 +1,7 @@
 // `stack --explain`: what the stack has besides the compose file, and for whom.
 #include <doctest/doctest.h>
 
-#include "tests/cli/outcome.hpp"
+#include "tests/support/outcome.hpp"
 
 namespace cli::test::stack_changes_test {
 

@@ -8,10 +8,10 @@
 #include "planner/input/stackfile/placeholder_services.hpp"
 #include "planner/output/deployment/service_files.hpp"
 #include "planner/output/emit/emitter.hpp"
-#include "tests/languages/hostile_strings.hpp"
-#include "tests/layout.hpp"
-#include "tests/yaml/reads_back.hpp"
-#include "tests/yaml/yaml_at.hpp"
+#include "tests/support/hostile_strings.hpp"
+#include "tests/support/layout.hpp"
+#include "tests/support/reads_back.hpp"
+#include "tests/support/yaml_at.hpp"
 
 namespace planner::test::stack_yaml_test {
 namespace {

@@ -3,7 +3,7 @@
 #include "planner/commands/pipeline/draw_diagram.hpp"
 #include "planner/output/diagram/diagram_formats.hpp"
 #include "planner/output/languages/languages.hpp"
-#include "tests/report/report_fixture.hpp"
+#include "tests/support/report_fixture.hpp"
 
 namespace planner::test::diagram_dot_test {
 

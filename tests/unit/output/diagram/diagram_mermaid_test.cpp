@@ -5,7 +5,7 @@
 
 #include "planner/output/emit/emitter.hpp"
 #include "planner/output/languages/languages.hpp"
-#include "tests/report/report_fixture.hpp"
+#include "tests/support/report_fixture.hpp"
 
 namespace planner::test::diagram_mermaid_test {
 

@@ -10,12 +10,12 @@
 #include "planner/output/diagram/part_graph.hpp"
 #include "planner/output/emit/emitter.hpp"
 #include "planner/output/languages/languages.hpp"
-#include "tests/cli/outcome.hpp"
-#include "tests/diagram/svg_boxes.hpp"
-#include "tests/languages/hostile_strings.hpp"
-#include "tests/random_cases.hpp"
-#include "tests/random_spec.hpp"
-#include "tests/report/report_fixture.hpp"
+#include "tests/support/outcome.hpp"
+#include "tests/unit/output/diagram/svg_boxes.hpp"
+#include "tests/support/hostile_strings.hpp"
+#include "tests/support/random_cases.hpp"
+#include "tests/support/random_spec.hpp"
+#include "tests/support/report_fixture.hpp"
 
 namespace planner::test::diagram_svg_test {
 

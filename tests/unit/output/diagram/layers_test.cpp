@@ -5,7 +5,7 @@
 
 #include <random>
 
-#include "tests/random_cases.hpp"
+#include "tests/support/random_cases.hpp"
 
 namespace planner::test::layers_test {
 namespace {

@@ -1,4 +1,4 @@
-#include "tests/diagram/svg_boxes.hpp"
+#include "tests/unit/output/diagram/svg_boxes.hpp"
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>

@@ -1,5 +1,5 @@
 // gdnsd.conf, gdnsd.zone, powerdns.zone, dns.json and dns.csv. What real servers make of them:
-// tests/geodns/dns_on_servers.
+// tests/engines/dns/dns_on_servers.
 #include <doctest/doctest.h>
 
 #include <nlohmann/json.hpp>

@@ -7,8 +7,8 @@
 #include "planner/output/deployment/service_files.hpp"
 #include "planner/output/emit/emitter.hpp"
 #include "planner/output/report/report_formats.hpp"
-#include "tests/report/report_fixture.hpp"
-#include "tests/rules/judge.hpp"
+#include "tests/support/report_fixture.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::next_markdown_test {
 

@@ -6,7 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "planner/commands/lint/findings.hpp"
-#include "tests/languages/hostile_strings.hpp"
+#include "tests/support/hostile_strings.hpp"
 
 namespace planner::test::lint_formats_test {
 namespace {

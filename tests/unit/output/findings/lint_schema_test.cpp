@@ -5,7 +5,7 @@
 
 #include "planner/base/text/text_position.hpp"
 #include "planner/output/findings/lint_formats.hpp"
-#include "tests/repository.hpp"
+#include "tests/support/repository.hpp"
 
 namespace planner::test::lint_schema_test {
 

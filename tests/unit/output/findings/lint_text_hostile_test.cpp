@@ -8,7 +8,7 @@
 #include "planner/base/text/text_position.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/output/findings/lint_text.hpp"
-#include "tests/random_cases.hpp"
+#include "tests/support/random_cases.hpp"
 
 namespace planner::test::lint_text_hostile_test {
 namespace {

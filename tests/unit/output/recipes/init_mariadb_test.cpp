@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "planner/output/recipes/recipe_lines.hpp"
-#include "tests/cli/outcome.hpp"
-#include "tests/cli/written_recipe.hpp"
+#include "tests/support/outcome.hpp"
+#include "tests/unit/output/recipes/written_recipe.hpp"
 
 namespace cli::test::init_mariadb_test {
 namespace {

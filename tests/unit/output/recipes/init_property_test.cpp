@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "tests/cli/outcome.hpp"
-#include "tests/cli/written_recipe.hpp"
-#include "tests/random_cases.hpp"
+#include "tests/support/outcome.hpp"
+#include "tests/unit/output/recipes/written_recipe.hpp"
+#include "tests/support/random_cases.hpp"
 
 namespace cli::test::init_property_test {
 namespace {

@@ -8,8 +8,8 @@
 
 #include "planner/commands/pipeline/merge_stacks.hpp"
 #include "planner/commands/pipeline/start_project.hpp"
-#include "tests/cli/outcome.hpp"
-#include "tests/cli/written_recipe.hpp"
+#include "tests/support/outcome.hpp"
+#include "tests/unit/output/recipes/written_recipe.hpp"
 
 namespace cli::test::init_replacement_test {
 namespace {
@@ -151,7 +151,7 @@ TEST_CASE("the recipe for Redis runs Valkey in place of Valkey") {
 TEST_CASE("the report reads the recipe with Valkey as it reads that with Redis") {
   const auto verdict = [](const std::string& image) {
     const std::string stack = fitted_keys("redis", "image: '" + image + "'").text;
-    const std::string spec = repository("tests/recipes/redis_zones.toml");
+    const std::string spec = repository("tests/engines/recipes/redis_zones.toml");
     return json::parse(run({"report", spec, "-", "--format", "json"}, stack).out).at("application");
   };
   CHECK(verdict("valkey/valkey:9") == verdict("redis:7"));

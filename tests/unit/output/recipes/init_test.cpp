@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "tests/cli/outcome.hpp"
-#include "tests/cli/written_recipe.hpp"
+#include "tests/support/outcome.hpp"
+#include "tests/unit/output/recipes/written_recipe.hpp"
 
 namespace cli::test::init_test {
 namespace {

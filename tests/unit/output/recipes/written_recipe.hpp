@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "planner/base/yaml/yaml_tree.hpp"
-#include "tests/cli/outcome.hpp"
+#include "tests/support/outcome.hpp"
 
 namespace cli::test::written_recipe {
 

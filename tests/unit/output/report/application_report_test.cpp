@@ -8,7 +8,7 @@
 #include "planner/commands/pipeline/plan.hpp"
 #include "planner/commands/pipeline/simulate.hpp"
 #include "planner/output/report/report_formats.hpp"
-#include "tests/report/report_fixture.hpp"
+#include "tests/support/report_fixture.hpp"
 
 namespace planner::test::application_report_test {
 namespace {

@@ -1,7 +1,7 @@
 // What reports say of edges: the worst loss, certificates, and what may be stopped.
 #include <doctest/doctest.h>
 
-#include "tests/cli/outcome.hpp"
+#include "tests/support/outcome.hpp"
 
 namespace planner::test::edges_words_test {
 namespace {

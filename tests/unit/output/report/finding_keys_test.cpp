@@ -10,7 +10,7 @@
 #include "planner/base/yaml/yaml_tree.hpp"
 #include "planner/commands/lint/baseline.hpp"
 #include "planner/commands/lint/lint.hpp"
-#include "tests/random_cases.hpp"
+#include "tests/support/random_cases.hpp"
 
 namespace planner::test::finding_keys_test {
 namespace {

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <sstream>
 
-#include "tests/cli/given_stack.hpp"
+#include "tests/support/given_stack.hpp"
 
 namespace cli::test::one_screen_test {
 namespace {

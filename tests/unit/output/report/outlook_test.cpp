@@ -7,8 +7,8 @@
 
 #include "planner/analysis/links/analyse_quorum.hpp"
 #include "planner/base/docker/address.hpp"
-#include "tests/layout.hpp"
-#include "tests/random_cases.hpp"
+#include "tests/support/layout.hpp"
+#include "tests/support/random_cases.hpp"
 
 namespace planner::test::outlook_test {
 namespace {

@@ -4,8 +4,8 @@
 #include <nlohmann/json.hpp>
 
 #include "planner/output/report/report_formats.hpp"
-#include "tests/quorum/brute_force.hpp"
-#include "tests/report/report_fixture.hpp"
+#include "tests/support/brute_force.hpp"
+#include "tests/support/report_fixture.hpp"
 
 namespace planner::test::report_json_test {
 

@@ -1,7 +1,7 @@
 #include <doctest/doctest.h>
 
 #include "planner/output/report/report_formats.hpp"
-#include "tests/report/report_fixture.hpp"
+#include "tests/support/report_fixture.hpp"
 
 namespace planner::test::report_markdown_test {
 

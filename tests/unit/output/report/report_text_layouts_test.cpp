@@ -5,7 +5,7 @@
 #include <random>
 
 #include "planner/output/report/report_formats.hpp"
-#include "tests/report/report_fixture.hpp"
+#include "tests/support/report_fixture.hpp"
 
 namespace planner::test::report_text_layouts_test {
 

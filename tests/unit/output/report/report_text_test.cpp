@@ -3,7 +3,7 @@
 
 #include "planner/output/report/report_formats.hpp"
 #include "planner/output/report/story.hpp"
-#include "tests/report/report_fixture.hpp"
+#include "tests/support/report_fixture.hpp"
 
 namespace planner::test::report_text_test {
 

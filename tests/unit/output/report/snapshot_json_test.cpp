@@ -8,7 +8,7 @@
 #include "planner/input/live/live_cluster.hpp"
 #include "planner/input/live/read_dump.hpp"
 #include "planner/input/stackfile/stack.hpp"
-#include "tests/live/dumps.hpp"
+#include "tests/support/dumps.hpp"
 
 namespace planner::test::snapshot_json_test {
 namespace {

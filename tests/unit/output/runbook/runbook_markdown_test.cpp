@@ -5,7 +5,7 @@
 #include "planner/commands/pipeline/assess.hpp"
 #include "planner/output/emit/emitter.hpp"
 #include "planner/output/report/report_formats.hpp"
-#include "tests/report/report_fixture.hpp"
+#include "tests/support/report_fixture.hpp"
 
 namespace planner::test::runbook_markdown_test {
 namespace {

@@ -1,10 +1,10 @@
 #include <doctest/doctest.h>
 
 #include "planner/output/scripts/script_files.hpp"
-#include "tests/intake/saved_forms.hpp"
-#include "tests/layout.hpp"
-#include "tests/repository.hpp"
-#include "tests/scripts/fake_swarm.hpp"
+#include "tests/support/saved_forms.hpp"
+#include "tests/support/layout.hpp"
+#include "tests/support/repository.hpp"
+#include "tests/unit/output/scripts/fake_swarm.hpp"
 
 namespace planner::test::bootstrap_refusal_test {
 namespace {
@@ -12,7 +12,7 @@ namespace {
 using test::FakeSwarm;
 using test::Run;
 
-const std::string kOn = "SWARMPLAN_ON=" + repository("tests/scripts/fake_docker/on");
+const std::string kOn = "SWARMPLAN_ON=" + repository("tests/support/fake_docker/on");
 
 bool has(const std::string& text, const std::string& part) { return text.find(part) != std::string::npos; }
 

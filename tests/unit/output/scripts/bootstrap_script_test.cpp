@@ -1,9 +1,9 @@
 #include <doctest/doctest.h>
 
 #include "planner/output/scripts/script_files.hpp"
-#include "tests/layout.hpp"
-#include "tests/repository.hpp"
-#include "tests/scripts/fake_swarm.hpp"
+#include "tests/support/layout.hpp"
+#include "tests/support/repository.hpp"
+#include "tests/unit/output/scripts/fake_swarm.hpp"
 
 namespace planner::test::bootstrap_script_test {
 namespace {
@@ -11,7 +11,7 @@ namespace {
 using test::FakeSwarm;
 using test::Run;
 
-const std::string kOn = "SWARMPLAN_ON=" + repository("tests/scripts/fake_docker/on");
+const std::string kOn = "SWARMPLAN_ON=" + repository("tests/support/fake_docker/on");
 
 bool has(const std::string& text, const std::string& part) { return text.find(part) != std::string::npos; }
 

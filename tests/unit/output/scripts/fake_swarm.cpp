@@ -1,4 +1,4 @@
-#include "tests/scripts/fake_swarm.hpp"
+#include "tests/unit/output/scripts/fake_swarm.hpp"
 
 #include <doctest/doctest.h>
 #include <sys/wait.h>
@@ -8,7 +8,7 @@
 #include <iterator>
 #include <sstream>
 
-#include "tests/repository.hpp"
+#include "tests/support/repository.hpp"
 
 namespace planner::test {
 namespace {
@@ -65,7 +65,7 @@ void FakeSwarm::add_engine(const std::string& host, const std::string& name) {
 Run FakeSwarm::run(const std::string& script, const std::string& arguments, const std::string& environment) const {
   write("script", script);
   const std::string folder = root_.string();
-  const std::string fake = repository("tests/scripts/fake_docker");
+  const std::string fake = repository("tests/support/fake_docker");
   const std::string command = "cd '" + folder + "' && env PATH=\"" + fake + ":$PATH\" FAKE_SWARM='" + folder + "' " +
                               environment + " bash ./script " + arguments + " >output 2>&1";
   const int code = exit_code(command);

@@ -1,5 +1,5 @@
 #pragma once
-// Runs a printed script against tests/scripts/fake_docker, which stores its Swarm in a folder.
+// Runs a printed script against tests/support/fake_docker, which stores its Swarm in a folder.
 #include <filesystem>
 #include <map>
 #include <string>

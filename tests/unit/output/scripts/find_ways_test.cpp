@@ -3,8 +3,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "tests/cli/outcome.hpp"
-#include "tests/scripts/fake_swarm.hpp"
+#include "tests/support/outcome.hpp"
+#include "tests/unit/output/scripts/fake_swarm.hpp"
 
 namespace planner::test::find_ways_test {
 namespace {
@@ -13,7 +13,7 @@ using Json = nlohmann::json;
 
 bool has(const std::string& text, const std::string& part) { return text.find(part) != std::string::npos; }
 
-const std::string kOn = "SWARMPLAN_ON=" + repository("tests/scripts/fake_docker/on");
+const std::string kOn = "SWARMPLAN_ON=" + repository("tests/support/fake_docker/on");
 const std::string kSpec =
     "[eu.a]\nnodes = [{ hostname = \"m\", role = \"manager\" }, { hostname = \"w\", role = \"worker\" }]\n";
 const std::string kAddressed = R"([eu.a]

@@ -4,9 +4,9 @@
 
 #include "planner/output/scripts/firewall_flows.hpp"
 #include "planner/output/scripts/script_files.hpp"
-#include "tests/languages/hostile_strings.hpp"
-#include "tests/layout.hpp"
-#include "tests/scripts/fake_swarm.hpp"
+#include "tests/support/hostile_strings.hpp"
+#include "tests/support/layout.hpp"
+#include "tests/unit/output/scripts/fake_swarm.hpp"
 
 namespace planner::test::firewall_script_test {
 namespace {

@@ -1,9 +1,9 @@
 #include <doctest/doctest.h>
 
 #include "planner/output/scripts/script_files.hpp"
-#include "tests/layout.hpp"
-#include "tests/report/report_fixture.hpp"
-#include "tests/scripts/fake_swarm.hpp"
+#include "tests/support/layout.hpp"
+#include "tests/support/report_fixture.hpp"
+#include "tests/unit/output/scripts/fake_swarm.hpp"
 
 namespace planner::test::haproxy_script_test {
 

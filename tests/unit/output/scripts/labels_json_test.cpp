@@ -3,7 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "planner/output/scripts/script_files.hpp"
-#include "tests/layout.hpp"
+#include "tests/support/layout.hpp"
 
 namespace planner::test::labels_json_test {
 

@@ -1,8 +1,8 @@
 #include <doctest/doctest.h>
 
 #include "planner/output/scripts/script_files.hpp"
-#include "tests/layout.hpp"
-#include "tests/scripts/fake_swarm.hpp"
+#include "tests/support/layout.hpp"
+#include "tests/unit/output/scripts/fake_swarm.hpp"
 
 namespace planner::test::labels_script_test {
 namespace {

@@ -1,10 +1,10 @@
 #include <doctest/doctest.h>
 
 #include "planner/output/scripts/script_files.hpp"
-#include "tests/layout.hpp"
-#include "tests/report/report_fixture.hpp"
-#include "tests/repository.hpp"
-#include "tests/scripts/fake_swarm.hpp"
+#include "tests/support/layout.hpp"
+#include "tests/support/report_fixture.hpp"
+#include "tests/support/repository.hpp"
+#include "tests/unit/output/scripts/fake_swarm.hpp"
 
 namespace planner::test::services_script_test {
 
@@ -13,7 +13,7 @@ using test::contains;
 namespace {
 
 /// All hosts share one home directory.
-const std::string kHere = "SWARMPLAN_ON=" + repository("tests/scripts/fake_docker/on") + " HOME=\"$PWD/home\"";
+const std::string kHere = "SWARMPLAN_ON=" + repository("tests/support/fake_docker/on") + " HOME=\"$PWD/home\"";
 
 std::string services_of(const model::Cluster& cluster) {
   report::Report report;

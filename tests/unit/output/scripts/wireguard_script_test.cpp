@@ -3,8 +3,8 @@
 #include "planner/commands/pipeline/assess.hpp"
 #include "planner/output/emit/emitter.hpp"
 #include "planner/output/scripts/script_files.hpp"
-#include "tests/report/report_fixture.hpp"
-#include "tests/scripts/fake_swarm.hpp"
+#include "tests/support/report_fixture.hpp"
+#include "tests/unit/output/scripts/fake_swarm.hpp"
 
 namespace planner::test::wireguard_script_test {
 namespace {
