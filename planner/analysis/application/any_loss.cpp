@@ -1,13 +1,14 @@
 // Question: does a part survive the loss of any k domains of a level, or of several levels together?
 // Idea: members on known hosts are voters like the managers, and quorum::worst_loss finds their worst loss. Where Swarm
 // chooses the nodes, a loss takes at most the sum of what its domains take alone. The heaviest domains usually reach
-// this bound, or the bound shows that the part survives. Otherwise the choices are tried, heaviest first. So
-// are they if more than the members counts: links, the server of a volume, or nodes whose place is not known.
+// this bound, or the bound shows that the part survives. Otherwise the choices are tried, heaviest first. The choices
+// are also tried if the outcome depends on more than the members: on links, the server of a volume, or nodes whose
+// place is not known.
 //
-// Example: five members, at most one on each node, in zones of two, two and three nodes. Any two zones take at most
-// 3 + 2, and the heaviest two do.
+// Example: there are five members, at most one on each node, in zones of two, two and three nodes. Any two zones take
+// at most 3 + 2, and the heaviest two do.
 //
-// Cost: one visit of the hosts of the part, then at most a fixed number of choices. Source: own.
+// Cost: the search visits the hosts of the part once, and then tries a bounded number of choices. Source: own.
 #include <algorithm>
 #include <array>
 #include <functional>
@@ -27,14 +28,14 @@ namespace planner::application {
 namespace {
 
 constexpr int kQuorumChoices = 50'000;
-constexpr int kServiceChoices = 2'000;  // there may be thousands of services
+constexpr int kServiceChoices = 2'000;  // There may be thousands of services.
 
 int sum_of_largest(std::vector<int> numbers, int count) {
   std::partial_sort(numbers.begin(), numbers.begin() + count, numbers.end(), std::greater<>());
   return std::accumulate(numbers.begin(), numbers.begin() + count, 0);
 }
 
-/// The first domains of a choice as sets of voters, one for each of `ids`. The result refers to these strings.
+/// Returns the first domains of a choice as sets of voters, one for each of `ids`. The result points into `ids`.
 quorum::LevelDomains as_voters(const Application& application, const Choice& choice, std::span<const HostIndex> voters,
                                std::span<const std::string> ids) {
   quorum::LevelDomains level{"", static_cast<int>(choice.among.size()), {}, true};
@@ -54,10 +55,10 @@ quorum::LevelDomains as_voters(const Application& application, const Choice& cho
   return level;
 }
 
-class AnyJudge {
+class AnyLossEvaluator {
  public:
-  AnyJudge(const Application& application, const model::Topology& topology, const Part& part, const AnyLoss& any,
-           const HostLoss& before)
+  AnyLossEvaluator(const Application& application, const model::Topology& topology, const Part& part,
+                   const AnyLoss& any, const HostLoss& before)
       : application_(application),
         topology_(topology),
         part_(part),
@@ -65,7 +66,7 @@ class AnyJudge {
         before_(before),
         choices_(list_choices(application, topology, part, any, before)) {}
 
-  AnyOutcome judge();
+  AnyOutcome evaluate();
 
  private:
   void try_out(const std::vector<Losable>& chosen);
@@ -75,8 +76,8 @@ class AnyJudge {
   bool search_voters();
   bool always_restarts() const;
   std::int64_t most_lost(SetIndex hosts) const;
-  bool always_has_room(const Group& group, int tasks) const;
-  bool only_members_count(Parting parting) const;
+  bool always_has_capacity(const Group& group, int tasks) const;
+  bool only_members_count(Partitioning partitioning) const;
   bool at_floor() const { return result_.least_left <= floor_; }
 
   const Application& application_;
@@ -86,19 +87,19 @@ class AnyJudge {
   const HostLoss& before_;
   std::vector<Choice> choices_;
   AnyOutcome result_;
-  int floor_ = 0;  // no choice leaves fewer members
+  int floor_ = 0;  // No choice leaves fewer members.
   bool tried_ = false, some_survive_ = false;
 };
 
-void AnyJudge::try_out(const std::vector<Losable>& chosen) {
+void AnyLossEvaluator::try_out(const std::vector<Losable>& chosen) {
   const Outcome outcome = outcome_of(application_, part_, loss_of(application_, chosen, before_));
-  const auto gravity = [](const Outcome& one) {
+  const auto severity = [](const Outcome& one) {
     return std::tuple(one.state, -one.left, -one.left_at_best, one.seconds);
   };
   some_survive_ = some_survive_ || !outcome.stops();
   result_.most_left = std::max(result_.most_left, outcome.left);
   result_.least_left = tried_ ? std::min(result_.least_left, outcome.left) : outcome.left;
-  if (std::exchange(tried_, true) && !(gravity(result_.worst) < gravity(outcome))) return;
+  if (std::exchange(tried_, true) && !(severity(result_.worst) < severity(outcome))) return;
   result_.worst = outcome;
   result_.witness = chosen;
   if (!application_.links && (outcome.cause == Cause::too_few || outcome.cause == Cause::data))
@@ -106,7 +107,7 @@ void AnyJudge::try_out(const std::vector<Losable>& chosen) {
 }
 
 /// Tries the heaviest and the lightest domains, and sets the floor.
-void AnyJudge::try_ends() {
+void AnyLossEvaluator::try_ends() {
   std::vector<Losable> heaviest, lightest;
   for (const Choice& choice : choices_) {
     heaviest.insert(heaviest.end(), choice.among.begin(), choice.among.begin() + choice.count);
@@ -119,7 +120,7 @@ void AnyJudge::try_ends() {
 }
 
 /// A restart takes longer if the one machine that is lost may be the leader.
-void AnyJudge::try_leader() {
+void AnyLossEvaluator::try_leader() {
   const Part* swarm = find_part(application_, Kind::swarm);
   if (swarm == nullptr || swarm->members.groups.empty() || choices_.size() != 1 || choices_.front().count != 1) return;
   const auto manager = std::ranges::find_if(choices_.front().among, [&](const Losable& one) {
@@ -129,21 +130,21 @@ void AnyJudge::try_leader() {
 }
 
 /// Returns false if the steps run out first.
-bool AnyJudge::try_all() {
-  std::int64_t singles = 0;  // every single loss is tried
+bool AnyLossEvaluator::try_all() {
+  std::int64_t singles = 0;  // Every single loss is tried.
   for (Choice& choice : choices_) {
     if (choice.machines) drop_alike(application_, part_, before_, choices_.size() > 1, choice);
     singles += std::ssize(choice.among);
   }
   const std::int64_t steps = 2 * std::int64_t{part_.kind == Kind::service ? kServiceChoices : kQuorumChoices};
-  return for_each_way(choices_, std::max(steps, singles), [&](const std::vector<Losable>& chosen) {
+  return for_each_combination(choices_, std::max(steps, singles), [&](const std::vector<Losable>& chosen) {
     try_out(chosen);
     return !(result_.worst.state == State::stops && at_floor() && some_survive_);
   });
 }
 
-/// For a part whose members are on known hosts and stay there. Returns true if it has found the worst loss.
-bool AnyJudge::search_voters() {
+/// Searches for the worst loss of a part whose members stay on known hosts. Returns true if it has found that loss.
+bool AnyLossEvaluator::search_voters() {
   std::vector<HostIndex> voters = member_hosts(application_, part_);
   std::erase_if(voters, [&](HostIndex host) { return contains(before_.without_tasks, host); });
   std::vector<std::vector<std::string>> ids(choices_.size());
@@ -164,7 +165,7 @@ bool AnyJudge::search_voters() {
   for (const std::string& id : worst.ids) chosen.push_back(by_id.at(id));
   const int most_left = result_.most_left;
   const bool some_survive = some_survive_;
-  try_out(chosen);  // it lacks the domains that add nothing, so it may not be a whole choice
+  try_out(chosen);  // `chosen` lacks the domains that add nothing, so it may not be a whole choice.
   std::tie(result_.most_left, some_survive_) = std::pair(most_left, some_survive);
   const int before = outcome_of(application_, part_, before_).left;
   floor_ = std::max(floor_, before - worst.at_most);
@@ -177,8 +178,8 @@ bool AnyJudge::search_voters() {
   return at_floor();
 }
 
-/// An upper bound of the hosts of a set that a choice takes.
-std::int64_t AnyJudge::most_lost(SetIndex hosts) const {
+/// Returns an upper bound of the number of hosts that a choice takes from the set.
+std::int64_t AnyLossEvaluator::most_lost(SetIndex hosts) const {
   const std::vector<HostIndex>& all = application_.sets[hosts];
   std::int64_t most = count_in(all, before_.without_tasks);
   for (const Choice& choice : choices_) {
@@ -190,16 +191,16 @@ std::int64_t AnyJudge::most_lost(SetIndex hosts) const {
   return most;
 }
 
-bool AnyJudge::always_has_room(const Group& group, int tasks) const {
+bool AnyLossEvaluator::always_has_capacity(const Group& group, int tasks) const {
   const auto left = [&](SetIndex hosts) { return std::ssize(application_.sets[hosts]) - most_lost(hosts); };
   return !group.room || std::max(left(group.room->open) - group.room->full, left(group.room->safe)) >= tasks;
 }
 
-/// True if, after every choice, enough members are certain to restart.
-bool AnyJudge::always_restarts() const {
+/// Returns true if, after every choice, enough members are certain to restart.
+bool AnyLossEvaluator::always_restarts() const {
   int safe = 0;
   for (const Group& group : part_.members.groups) {
-    if (safe >= part_.members.needs || !group.restarts_on || !always_has_room(group, 1)) continue;
+    if (safe >= part_.members.needs || !group.restarts_on || !always_has_capacity(group, 1)) continue;
     const std::int64_t lost = most_lost(*group.restarts_on);
     if (lost < std::ssize(application_.sets[*group.restarts_on]) && (group.attempts == 0 || lost <= group.attempts))
       safe += group.count;
@@ -210,33 +211,35 @@ bool AnyJudge::always_restarts() const {
          outcome_of_any(application_, topology_, *swarm, any_, before_).stops == Often::never;
 }
 
-/// True if the weights of the choices bound what they do.
-bool AnyJudge::only_members_count(Parting parting) const {
+/// Returns true if the weights of the choices bound their effect.
+bool AnyLossEvaluator::only_members_count(Partitioning partitioning) const {
   const bool places = !before_.places.empty() || !std::ranges::all_of(choices_, &Choice::machines);
-  return parting != Parting::sometimes && !part_.doubts.unsure && !(places && !application_.maybe_in.empty()) &&
+  return partitioning != Partitioning::sometimes && !part_.doubts.unsure &&
+         !(places && !application_.maybe_in.empty()) &&
          std::ranges::all_of(part_.members.groups, [&](const Group& group) {
            return group.servers.empty() && (!group.room || !group.room->at_deploy ||
-                                            always_has_room(group, std::min(group.count, part_.members.needs)));
+                                            always_has_capacity(group, std::min(group.count, part_.members.needs)));
          });
 }
 
-AnyOutcome AnyJudge::judge() {
+AnyOutcome AnyLossEvaluator::evaluate() {
   try_ends();
-  const Parting parting = parting_of(application_, topology_, any_, before_);
-  const bool bounded = only_members_count(parting);
+  const Partitioning partitioning = partitioning_of(application_, topology_, any_, before_);
+  const bool bounded = only_members_count(partitioning);
   if (!bounded) floor_ = -1;
   const bool moves =
       std::ranges::any_of(part_.members.groups, [](const Group& group) { return group.restarts_on.has_value(); });
   const bool never =
       bounded && (floor_ >= part_.members.needs || (moves && !result_.worst.stops() && always_restarts()));
   const bool settled = floor_ >= part_.members.needs || result_.worst.state != State::works;
-  if ((part_.kind == Kind::service && never && settled) || parting == Parting::too_many_to_try)
-    result_.exact = at_floor() && parting == Parting::never;
+  if ((part_.kind == Kind::service && never && settled) || partitioning == Partitioning::too_many_to_try)
+    result_.exact = at_floor() && partitioning == Partitioning::never;
   else if (bounded && !moves && is_determined(application_, part_))
     result_.exact = search_voters();
   else if (!never || !at_floor())
     result_.exact = try_all();
-  const bool proved = parting != Parting::too_many_to_try && ((never && settled) || floor_ >= part_.members.needs);
+  const bool proved =
+      partitioning != Partitioning::too_many_to_try && ((never && settled) || floor_ >= part_.members.needs);
   if (result_.worst.state == State::recovers) try_leader();
   if (result_.worst.stops()) {
     result_.stops = some_survive_ ? Often::sometimes : Often::always;
@@ -247,7 +250,7 @@ AnyOutcome AnyJudge::judge() {
   return result_;
 }
 
-/// Everything about a part that decides what a loss does to it, as the bytes of numbers.
+/// Returns a binary key of all fields that decide what a loss does to the part.
 std::string shape_of(const Part& part) {
   const auto number = [](const std::optional<SetIndex>& set) { return set ? set->value() : -1; };
   constexpr std::size_t kUsualBytes = 256;
@@ -260,8 +263,8 @@ std::string shape_of(const Part& part) {
   add(part.kind, part.service.restart_blocker, part.basis.coverage, part.service.data.reach, part.members.total,
       part.members.up, part.members.needs, part.members.unseen);
   add(part.members.needs_at_best, part.members.failover);
-  for (const std::optional<Doubt>* doubt : {&part.doubts.if_lost, &part.doubts.if_restarted, &part.doubts.always})
-    add(*doubt ? (*doubt)->cause : Cause::none);
+  for (const std::optional<Doubt>* uncertainty : {&part.doubts.if_lost, &part.doubts.if_restarted, &part.doubts.always})
+    add(*uncertainty ? (*uncertainty)->cause : Cause::none);
   add(number(part.doubts.unsure));
   for (const Group& group : part.members.groups) {
     add(group.count, number(group.restarts_on), group.services.empty(), group.attempts, group.holds_volume);
@@ -281,14 +284,14 @@ AnyOutcome outcome_of_entry(const Application& application, const model::Topolog
                             const AnyLoss& any, const HostLoss& before) {
   const std::vector<std::size_t> includes = std::exchange(entry.dependencies.includes, {});
   AnyOutcome all = entry.members.total == 0 ? AnyOutcome() : outcome_of_any(application, topology, entry, any, before);
-  std::unordered_set<std::string> asked;
+  std::unordered_set<std::string> seen_shapes;
   for (const std::size_t each : includes) {
     const Part& part = application.parts[each];
-    if (!asked.insert(shape_of(part)).second) continue;
-    AnyOutcome its = outcome_of_any(application, topology, part, any, before);
-    if (its.worst.state > all.worst.state) all.witness = std::move(its.witness);
-    include(part, its.worst, all.worst);
-    all.stops = std::max(all.stops, its.stops);
+    if (!seen_shapes.insert(shape_of(part)).second) continue;
+    AnyOutcome included_outcome = outcome_of_any(application, topology, part, any, before);
+    if (included_outcome.worst.state > all.worst.state) all.witness = std::move(included_outcome.witness);
+    include(part, included_outcome.worst, all.worst);
+    all.stops = std::max(all.stops, included_outcome.stops);
   }
   return all;
 }
@@ -299,7 +302,7 @@ AnyOutcome outcome_of_any(const Application& application, const model::Topology&
                           const AnyLoss& any, const HostLoss& before) {
   if (part.checked() && !part.dependencies.includes.empty())
     return outcome_of_entry(application, topology, part, any, before);
-  if (part.checked()) return AnyJudge(application, topology, part, any, before).judge();
+  if (part.checked()) return AnyLossEvaluator(application, topology, part, any, before).evaluate();
   const Outcome outcome = outcome_of(application, part, before);
   return {outcome.stops() ? Often::always : Often::sometimes, outcome, {}, 0, 0, false};
 }

@@ -1,6 +1,9 @@
 #pragma once
-// The parts that must survive for the application to work, and where their members may be. part_outcome.hpp says what a
-// loss does to a part, and verdict.hpp what all single losses do.
+// Defines the model on which swarmplan works out whether an application survives a loss, that is, a failure of nodes or
+// of failure domains such as zones. The application consists of parts: the managers, the entry (load balancers and
+// proxies), each service, each data quorum (a replicated store such as etcd), and the external database and storage. A
+// part works while enough of its members (tasks, managers or servers) are up. part_outcome.hpp evaluates one loss, and
+// verdict.hpp sums up all single losses as the verdict.
 #include <cstddef>
 #include <cstdint>
 #include <memory>
@@ -17,32 +20,37 @@
 
 namespace planner::application {
 
-/// Where a member can run: a node, or a server outside the Swarm. The first hosts are the nodes of the topology, with
-/// the same numbers. Then follow the machines of autoscaled pools, and what is known only by its place.
+/// The index refers to Application::hosts. The first hosts are the nodes of the topology, with the same numbers. The
+/// machines of autoscaled pools follow, and then the hosts of which only the location is known.
 using HostIndex = Index<struct MemberHost>;
 
+/// A host can run members. It is a node, or a server outside the Swarm.
 struct MemberHost {
-  std::optional<model::NodeIndex> node;  // nullopt: it has no name, and fails with its pool or its place
-  std::optional<model::PoolIndex> pool;  // nullopt: outside the layout; it fails when all of `place` does
+  std::optional<model::NodeIndex> node;  // A host without a node has no name, and fails with its pool or its place.
+  /// A pool is a set of identical nodes. A host without a pool is external, and fails when all of `place` fails.
+  std::optional<model::PoolIndex> pool;
+  /// The host is in this region, zone or rack.
   model::PlaceIndex place{};
-  bool machine = true;  // false for a managed service, and for a pool that may be empty: these run no task
-  bool down = false;    // now, in a running Swarm
+  /// The flag is false for a managed service and for a pool that may be empty. Neither runs a task.
+  bool machine = true;
+  bool down = false;  // The host is currently down in a running Swarm.
 };
 
-/// Consecutive hosts, from `first` to before `end`.
+/// A run covers the consecutive hosts in [first, end).
 struct HostRun {
   HostIndex first{}, end{};
 
   friend auto operator<=>(const HostRun&, const HostRun&) = default;
 };
 
-/// Sorted, and without overlaps.
+/// The runs are sorted and do not overlap.
 using HostRuns = std::vector<HostRun>;
 
-/// An index into Application::sets.
+/// The index refers to Application::sets.
 using SetIndex = Index<struct HostSet>;
 
-/// Hosts that hold between `least` and `most` members of a group, and at most `per_host` each.
+/// A branch is a set of hosts, such as one zone of a spread preference. It has between `least` and `most` members of a
+/// Group, and at most `per_host` on each host.
 struct Branch {
   SetIndex hosts{};
   int per_host = 1;
@@ -50,221 +58,242 @@ struct Branch {
   int most = 0;
 };
 
-/// Where the tasks of other services may have taken the room that a task needs. They can fill at most `full` of the
-/// hosts in `open`, and none of those in `safe`.
+/// Describes where a task finds free capacity, given that other services reserve resources too. The task may fit on the
+/// hosts in `open`. Other tasks can fill at most `full` of those hosts, and none of the hosts in `safe`.
 struct Room {
   SetIndex open{}, safe{};
   int full = 0;
-  bool at_deploy = false;  // a task may find no room even before a loss
+  bool at_deploy = false;  // A task may find no free capacity even before a loss.
 };
 
-/// Members that are placed together, such as the tasks of one service. Either `fixed` or `branches` is empty.
+/// A group has members that are placed together, such as the tasks of one service. Either `fixed` or `branches` is
+/// empty.
 ///
 /// A loss takes the `fixed` members on its hosts. Of the others it takes at worst
 ///   sum of min(least, L) + min(count - sum of least, sum of (min(most, L) - min(least, L)))
 /// where the sums are over the branches, and L is `per_host` times the lost hosts of a branch.
 struct Group {
-  std::vector<std::string> services;  // names as in Cluster::services; empty: these members are not tasks
-  int count = 0;                      // members that are up
-  std::vector<HostIndex> fixed;       // sorted; a host is repeated for each member on it
-  std::vector<Branch> branches;       // disjoint; Swarm chooses among them
-  /// Lost members work again on one of these hosts if one is left and the managers keep their quorum. Nullopt: never.
+  /// The names are those in Cluster::services. The list is empty if the members are not tasks.
+  std::vector<std::string> services;
+  int count = 0;  // This many members are up.
+  /// The members are known to be on these hosts. The list is sorted, and repeats a host for each member on it.
+  std::vector<HostIndex> fixed;
+  std::vector<Branch> branches;  // Swarm places the members in these disjoint branches.
+  /// Lost members restart on one of these hosts if one is left and the managers keep their quorum. Without a value,
+  /// they never work again elsewhere.
   std::optional<SetIndex> restarts_on = {};
-  std::optional<Room> room = {};                    // nullopt: every host always has room
-  int attempts = 0;                                 // restarts that its policy still allows; 0: any number
-  RestartWaits waits = {};                          // what its settings add to a restart
-  bool holds_volume = false;                        // a task on a dead node keeps a cluster volume from its replacement
-  std::vector<HostIndex> servers = {};              // of its network storage: all members stop with one of these
-  stackfile::Reach reach = stackfile::Reach::node;  // of the data of its members; `node` also if it is in memory
+  std::optional<Room> room = {};  // Without a value, every host always has enough capacity.
+  int attempts = 0;               // The restart policy still allows this many restarts; 0 means no limit.
+  RestartWaits waits = {};        // The settings of the service add these delays to a restart.
+  bool holds_volume = false;      // A task on a dead node keeps a cluster volume from its replacement.
+  /// These hosts serve the group's network storage. The loss of one stops all members.
+  std::vector<HostIndex> servers = {};
+  /// Says from where the members' data is accessible, such as one node or one zone. Data in memory counts as `node`.
+  stackfile::Reach reach = stackfile::Reach::node;
 };
 
+/// `swarm` stands for the managers, and `quorum` for a data quorum. `database` and `storage` are outside the Swarm.
 enum class Kind { swarm, entry, quorum, service, database, storage };
 
-/// As in the JSON report: "quorum".
+/// Returns the name that the JSON report uses, such as "quorum".
 std::string_view name_of(Kind kind);
 
-/// Why the lost tasks of a service do not work again on another node.
+/// Says why the lost tasks of a service do not work again on another node.
 enum class RestartBlocker {
-  none,        // they do
-  data,        // PartService::data stays on the node
-  global,      // a global service has one task on each node
-  no_restart,  // its restart condition is none
-  used_up,     // its running tasks have used up max_attempts
-  no_swarm,    // in a decentralized plan nothing moves
-  sealed,      // a new task serves only after somebody has unsealed it
-  label,       // the input does not show whether another node has the label that it asks for
+  none,        // Nothing blocks the restart.
+  data,        // PartService::data stays on the node.
+  global,      // A global service has one task on each node.
+  no_restart,  // The restart condition is none.
+  used_up,     // The running tasks have used up max_attempts.
+  no_swarm,    // The plan is decentralized: each host runs the stack without a Swarm, so nothing moves.
+  sealed,      // A new task serves only after somebody has unsealed it, as with Vault.
+  label,       // The input does not show whether another node has the label that the service requires.
 };
 
-/// Whether a part is checked, or why nothing is known about it.
+/// Says whether losses can be evaluated for a part, or else why not.
 enum class Coverage {
   checked,
-  absent,   // the input does not describe it, or not in terms of its own places; the verdict leaves it out
-  idle,     // none of its members runs, or can run
-  unknown,  // it may be anywhere
+  absent,   // The input does not describe the part, or not in its own places. The verdict omits the part.
+  idle,     // No member runs, or no member can run.
+  unknown,  // The members may be anywhere.
 };
 
-/// Why a part stops, or why its state is not known.
+/// Says why a part stops, or why its state is not known.
 enum class Cause {
   none,
-  already,    // it does not work before the loss
-  too_few,    // fewer members are left than it needs; of a service: PartService::restart_blocker says why none replaces
-              // them
-  partition,  // enough members are up, but too few reach each other or the managers
-  pinned,     // no node is left that may run the service
-  data,       // its data is on the lost nodes
-  server,     // the server of its network storage is lost
-  no_managers,  // Swarm would restart it elsewhere, but the managers have lost their quorum
-  room,         // the nodes that are left may be full
-  attempts,     // its restart attempts may be used up on nodes that Swarm has not yet found dead
-  volume,       // its task on a dead node keeps the cluster volume
-  // Only of State::unknown.
-  not_checked,    // PartBasis::not_checked says why
-  place,          // it depends on something whose place is not known
-  cluster,        // it may be a cluster of an unknown system
-  storage,        // it is not known which nodes reach its data
-  placement,      // the input does not show its constraints or mounts
-  addresses,      // an overlay network may have no address for a new task
-  limit,          // there are too many losses to try them all
-  settings,       // its settings or labels may keep it from working as its system should
-  empty_primary,  // its primary may come back empty, and its replicas would copy that
+  already,      // The part does not work even before the loss.
+  too_few,      // Too few members are left. For a service, PartService::restart_blocker says why.
+  partition,    // Enough members are up, but too few reach each other or the managers.
+  pinned,       // No eligible node is left for the service.
+  data,         // The data is on the lost nodes.
+  server,       // The server of the network storage is lost.
+  no_managers,  // Swarm would restart the tasks elsewhere, but the managers have lost their quorum.
+  room,         // The remaining nodes may be full.
+  attempts,     // The restart attempts may be used up on nodes that Swarm has not yet found dead.
+  volume,       // A task on a dead node keeps the cluster volume.
+  // The remaining causes occur only with State::unknown.
+  not_checked,    // PartBasis::not_checked says why.
+  place,          // The part depends on something whose location is not known.
+  cluster,        // The tasks may form a cluster of an unknown system.
+  storage,        // It is not known which nodes reach the data.
+  placement,      // The input does not show the constraints or mounts.
+  addresses,      // An overlay network may have no address for a new task.
+  limit,          // There are too many losses to try them all.
+  settings,       // Settings or labels may keep the part from working as its system should.
+  empty_primary,  // The primary may come back empty, and its replicas would copy the empty state.
 };
 
-/// Which of two parts that the same loss stops matters more, the first one first.
+/// Ranks the parts that the same loss stops. An earlier value matters more.
 enum class Importance { database, store, files, other, cache };
 
+/// An uncertainty is a reason why the state of a part cannot be determined.
 struct Doubt {
   Cause cause = Cause::none;
-  std::string why;  // a clause
+  std::string why;  // Messages quote this clause.
 };
 
-/// What the judgement of a part rests on.
+/// Records the evidence and the assumptions on which the evaluation of a part rests.
 struct PartBasis {
-  Coverage coverage = Coverage::checked;     // any other part has no groups and no fatal domains
-  std::string not_checked;                   // why, as a clause: "the spec has no load balancer"
-  bool assumed = false;                      // a quorum that is recognised or suspected, not declared
-  std::string note;                          // what the verdict takes for granted, a clause; may be empty
-  std::vector<model::Condition> conditions;  // what a promise depends on, and the input cannot show
-  std::optional<model::Hazard> hazard;       // the finding that decides its state, if one does
+  Coverage coverage = Coverage::checked;  // A part that is not checked has no groups and no fatal domains.
+  std::string not_checked;  // The clause says why the part is not checked: "the spec has no load balancer".
+  bool assumed = false;     // The quorum was inferred from settings; the user did not declare it.
+  std::string note;         // The clause says what the verdict takes for granted. It may be empty.
+  std::vector<model::Condition> conditions;  // A guarantee depends on these facts, which the input cannot show.
+  std::optional<model::Hazard> hazard;       // This lint finding, if any, decides the state of the part.
 };
 
-/// The tasks, managers or servers of a part: how many there are, how many it needs, and where they may be.
+/// Says how many tasks, managers or servers a part has, how many it needs, and where they may be.
 struct PartMembers {
-  int total = 0;  // including those that are down or have no node; 0 with `needs` 0: no loss in the layout reaches it
-  int up = 0;     // now; below `needs` it is stopped already, and every loss is fatal
+  /// The total includes members that are down or have no node. If it and `needs` are 0, no loss takes a member.
+  int total = 0;
+  /// This many members are up now. With fewer than `needs`, the part is already stopped and every loss is fatal.
+  int up = 0;
+  /// The part works while this many members are up.
   int needs = 1;
-  int needs_at_best = 0;  // so many may be enough if the right ones are left; 0: `needs`
-  std::string needs_all;  // of a quorum, as in model::DataQuorum
-  /// Members of a quorum that its settings name and the input lacks. They count in `up`, but nobody knows where they
-  /// are. If the quorum needs one of them after a loss, its state is not known.
+  int needs_at_best = 0;  // This many members may be enough if the right ones are left; 0 means the same as `needs`.
+  std::string needs_all;  // If a quorum needs all of its members, this clause may give the reason.
+  /// Counts the members of a quorum that its settings name and the input lacks. They count in `up`, but their location
+  /// is unknown. If the quorum needs one of them after a loss, its state is not known.
   int unseen = 0;
   std::vector<Group> groups;
-  model::Failover failover = model::Failover::unknown;  // of the database
+  model::Failover failover = model::Failover::unknown;  // Says how a standby of the external database takes over.
 };
 
-/// Each of the first four makes a loss that does not stop the part State::unknown.
-struct PartDoubts {
-  std::optional<SetIndex> unsure;     // if the loss takes one of these hosts
-  std::optional<Doubt> if_lost;       // if it takes a member
-  std::optional<Doubt> if_restarted;  // if the part needs a member that Swarm restarts
+/// Each of the first four fields, when it applies, makes the state unknown after a loss that does not stop the part.
+struct PartUncertainties {
+  std::optional<SetIndex> unsure;     // Applies if the loss takes one of these hosts.
+  std::optional<Doubt> if_lost;       // Applies if the loss takes a member.
+  std::optional<Doubt> if_restarted;  // Applies if the part needs a member that Swarm restarts.
   std::optional<Doubt> always;
-  std::optional<std::size_t> suspected;  // index in Cluster::quorums of the cluster that it may be
+  std::optional<std::size_t> suspected;  // The part may be the cluster with this index in Cluster::quorums.
 };
 
-/// What becomes of the tasks of a service, and of their data, after the loss of their node.
+/// Describes what becomes of the tasks of a service, and of their data, after the loss of their node.
 struct PartService {
   RestartBlocker restart_blocker = RestartBlocker::none;
+  /// Describes the mounts that hold the service's data, and which nodes reach them.
   stackfile::KeptData data;
-  bool store = false;           // a database, a cache or a queue
-  bool leaves_data = false;     // Swarm may start a task on a node that lacks its data
-  bool restarts_empty = false;  // after the loss of its node, a new task runs without the data
-  bool held = false;            // its constraints leave it one node, or only nodes that the input does not show
-  bool separate_data = false;   // it has several tasks, and each has data that the others lack
+  bool store = false;           // The service is a database, a cache or a queue.
+  bool leaves_data = false;     // Swarm may start a task on a node that lacks its data.
+  bool restarts_empty = false;  // After the loss of its node, a new task runs without the data.
+  bool held = false;            // The constraints allow one node, or only nodes that the input does not show.
+  bool separate_data = false;   // There are several tasks, and each has data that the others lack.
 };
 
-/// Indices in Application::parts, sorted. They name a quorum in place of its members, and also a member that is the
-/// only one named.
+/// The indices refer to Application::parts, and the lists are sorted. A quorum is listed in place of its member
+/// services. A member is listed too if a client names only that member.
 struct PartDependencies {
-  std::vector<std::size_t> uses;       // it cannot work without these, unless they are optional
-  std::vector<std::size_t> routes;     // of a proxy: it passes requests to these, and works without them
-  std::vector<std::size_t> includes;   // of the entry: the proxies, or else the services that publish ports
-  std::vector<std::size_t> supplies;   // of a registry: the services whose images come from it
-  std::vector<std::size_t> replicas;   // of a primary: the services that copy it, and that nothing promotes
-  std::optional<std::size_t> primary;  // of such a replica
+  std::vector<std::size_t> uses;       // The part cannot work without these parts, unless they are optional.
+  std::vector<std::size_t> routes;     // A proxy passes requests to these parts, and works without them.
+  std::vector<std::size_t> includes;   // The entry includes the proxies, or else the services that publish ports.
+  std::vector<std::size_t> supplies;   // A registry supplies the images of these services.
+  std::vector<std::size_t> replicas;   // These services copy a primary, and nothing promotes them.
+  std::optional<std::size_t> primary;  // Such a replica copies this primary.
 };
 
-/// The loss of any one of these stops the part until it is back. Both lists are sorted.
+/// The loss of any listed domain or node can stop the part until that domain or node is back. Both lists are sorted.
 struct FatalLosses {
   std::vector<model::DomainIndex> domains;
   std::vector<model::NodeIndex> nodes;
 };
 
 struct Part {
-  std::string id;  // "swarm", "entry", "database", "storage", or the name of the quorum or the service
+  std::string id;  // The id is "swarm", "entry", "database", "storage", or the name of the quorum or service.
   Kind kind = Kind::service;
-  /// Index in Cluster::quorums: of a quorum, and of a service that is a member of one.
+  /// A quorum and its member services have this index into Cluster::quorums.
   std::optional<std::size_t> quorum;
-  bool stands_for_all = false;  // for all services: it is their hosts, or they could not be read
+  /// The part represents all services: it is their hosts (see is_hosts), or the services could not be read.
+  bool stands_for_all = false;
 
-  /// False if it is optional, if no loss reaches it, if the input does not describe it, or if another part stands for
-  /// it: a quorum for its members, unless a client names only one, and the hosts of a decentralized plan for their
-  /// services.
+  /// The application works only while its required parts work. A part is not required if it is optional, if no loss
+  /// affects it, if the input does not describe it, or if another part represents it. A quorum represents its members,
+  /// unless a client names only one, and the hosts of a decentralized plan represent their services.
   bool required = true;
-  model::Optional optional = model::Optional::no;  // why the application works without it; also of members
+  /// Says why the application works without the part. A member has the value of its quorum.
+  model::Optional optional = model::Optional::no;
   Importance importance = Importance::other;
 
   PartBasis basis;
   PartMembers members;
-  PartDoubts doubts;
+  PartUncertainties doubts;
   PartService service;
   PartDependencies dependencies;
   FatalLosses fatal;
 
-  /// A finding says that it does not start, or is not reached.
+  /// Returns true if a lint finding says that the part does not start, or that its clients do not reach it.
   bool hindered() const { return basis.hazard && basis.hazard->harm != model::Harm::comeback && !doubts.always; }
   bool checked() const { return basis.coverage == Coverage::checked; }
-  /// A service whose tasks are members of a quorum. The quorum decides whether the application works, not this part.
+  /// Returns true for a service whose tasks are members of a quorum. The quorum, not this part, then decides whether
+  /// the application works.
   bool is_member() const { return kind == Kind::service && quorum.has_value(); }
-  /// Planned stops spare it: it is required, or nobody has said that it may stop.
+  /// Returns true if maintenance must keep the part running: it is required, it is a quorum, or it is a tool (such as a
+  /// dashboard) that the user has not declared optional.
   bool is_guarded() const {
     return required || (!is_member() && (optional == model::Optional::tool ||
                                          (kind == Kind::quorum && optional != model::Optional::no)));
   }
-  /// A cache or a queue without a volume, of which nobody has said that it may start empty.
+  /// Returns true for a cache or a queue without a volume, unless the user has declared that it may start empty.
   bool keeps_data_in_memory() const {
     return kind == Kind::service && (service.store || importance == Importance::store) &&
            service.data.reach == stackfile::Reach::none && service.data.what.empty();
   }
-  /// The service hosts of a decentralized plan.
+  /// Returns true if the part is the hosts of a decentralized plan, each of which runs all services without a Swarm.
   bool is_hosts() const { return stands_for_all && service.restart_blocker == RestartBlocker::no_swarm; }
-  /// The loss of any member interrupts it, for a time that is not known: after one failover each may be the primary.
+  /// Returns true for a database with automatic failover. The loss of any member interrupts it for an unknown time,
+  /// because after one failover any member may be the primary.
   bool fails_over() const { return members.failover == model::Failover::automatic; }
-  /// Its members need each other. Otherwise any one of them that the managers reach is enough.
+  /// Returns true if the members must reach each other. Otherwise any one member that the managers reach is enough.
   bool votes() const { return kind == Kind::swarm || (kind == Kind::quorum && members.needs > 1); }
 };
 
-struct Links;  // links_after.hpp
+struct Links;  // See links_after.hpp.
 
 struct Application {
-  /// In the order of Kind. The Swarm is missing in a decentralized plan; the entry, the database
-  /// and the storage are always there, checked or not. Jobs and stand-ins are left out, and so are services with 0
-  /// replicas that the application does not need.
+  /// The parts are ordered by PartKind. A decentralized plan has no part for the managers; the entry, the database and
+  /// the storage are always there, checked or not. Jobs and placeholder services are left out, and so are services with
+  /// 0 replicas that the application does not need.
   std::vector<Part> parts;
 
   IndexedVector<HostIndex, MemberHost> hosts;
-  IndexedVector<SetIndex, std::vector<HostIndex>>
-      sets;  // each sorted and without hosts that are down; parts share them
+  /// Parts share these sets of hosts. Each set is sorted and omits the hosts that are down.
+  IndexedVector<SetIndex, std::vector<HostIndex>> sets;
+  /// Lists the hosts in each failure domain.
   IndexedVector<model::DomainIndex, HostRuns> in_domain;
-  IndexedVector<model::DomainIndex, std::vector<model::PlaceIndex>> places_of;  // those that it takes as a whole
+  /// Lists the places that fail completely with each domain.
+  IndexedVector<model::DomainIndex, std::vector<model::PlaceIndex>> places_of;
   IndexedVector<HostIndex, std::vector<model::DomainIndex>> domains_of;
-  /// By place: the nodes of a running Swarm that may be in it, because no label says where they are.
+  /// Lists for each place the nodes of a running Swarm that may be in it, because no label says where they are.
   IndexedVector<model::PlaceIndex, std::shared_ptr<const HostRuns>> maybe_in;
-  std::shared_ptr<Links> links;  // null: every place reaches every other
+  /// These network links connect the places. If the pointer is null, every place reaches every other.
+  std::shared_ptr<Links> links;
 
-  bool assumes_quorum = false;  // tasks restart even if the managers lose their quorum; for who counts that loss apart
+  /// Makes tasks restart even without a manager quorum, for callers that count the loss of that quorum separately.
+  bool assumes_quorum = false;
 
-  double restart_s = 0;              // at most, from a loss until its tasks start elsewhere, without Group::waits
-  double restart_new_leader_s = 0;   // the same if the loss takes the leader
-  std::optional<double> failover_s;  // at most, until DNS sends no client to a lost load balancer; nullopt: no [dns]
+  double restart_s = 0;             // Lost tasks start elsewhere within this many seconds, not counting Group::waits.
+  double restart_new_leader_s = 0;  // This time replaces `restart_s` if the loss may take the leader of the managers.
+  /// DNS stops sending clients to a lost load balancer within this many seconds. It is unset if DNS is not configured.
+  std::optional<double> failover_s;
 };
 
 }  // namespace planner::application

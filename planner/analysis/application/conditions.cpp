@@ -11,13 +11,13 @@
 namespace planner::application {
 namespace {
 
-/// If the server of the storage is a node of the layout, the judge counts its loss.
+/// If the server of the storage is a node of the layout, the evaluator counts its loss.
 std::vector<model::Condition> conditions_of(const Part& part) {
   std::vector<model::Condition> conditions = part.basis.conditions;
-  const bool judged = std::ranges::any_of(part.members.groups, [&](const Group& group) {
+  const bool servers_are_nodes = std::ranges::any_of(part.members.groups, [&](const Group& group) {
     return !group.servers.empty() && group.servers.size() >= part.service.data.storage.size();
   });
-  if (!part.service.data.storage.empty() && !judged)
+  if (!part.service.data.storage.empty() && !servers_are_nodes)
     conditions.push_back({model::kStorageCondition, "the storage behind {} outlives the loss",
                           part.service.data.storage, part.service.data.systems});
   if (!part.service.data.condition.empty())
@@ -29,7 +29,7 @@ std::vector<model::Condition> conditions_of(const Part& part) {
   return conditions;
 }
 
-/// Real nodes can be lost in any number, and the judge does not know which of them have the labels.
+/// Real nodes can be lost in any number, and the evaluator does not know which of them have the labels.
 model::Condition condition_on(const model::AskedLabels& asked, bool has_layout) {
   const std::string labels = text::join(asked.labels, " and ");
   if (asked.nodes == 1) return {"node-labels", "you have labelled nodes with {}", {labels}, asked.labels, 1};
@@ -78,7 +78,7 @@ std::vector<OnlyIf> conditions_of(const model::Cluster& cluster, const Applicati
   for (const model::Hazard& hazard : cluster.hazards)
     if (hazard.service.empty()) add("", hazard.condition);
   const std::set<std::size_t> quorums = required_quorums(application);
-  const bool on_hosts = cluster.control == model::Control::decentralized;  // they stand for their services
+  const bool on_hosts = cluster.control == model::Control::decentralized;  // The hosts represent their services.
   for (const Part& part : application.parts)
     if (counts_for_verdict(part, quorums) || (on_hosts && part.kind == Kind::service))
       for (const model::Condition& condition : conditions_of(part)) add(part.id, condition);

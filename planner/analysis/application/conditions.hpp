@@ -1,5 +1,7 @@
 #pragma once
-// What the promises of a verdict depend on: things that a user can break, and that swarmplan cannot see.
+// Collects the conditions under which the verdict (which failures the application survives) holds. A condition is a
+// fact that swarmplan cannot see and a user can break, such as "every node has ./kiosk.conf". Most conditions belong to
+// a part, that is, one thing that the application needs, such as a service or a data quorum (a replicated store).
 #include <optional>
 #include <set>
 #include <string>
@@ -10,31 +12,35 @@
 
 namespace planner::application {
 
+/// The verdict on `part` holds only if `condition` is met.
 struct OnlyIf {
-  std::string part;  // its id; empty: the whole application
+  std::string part;  // The value is a Part::id, or empty for the whole application.
   model::Condition condition;
 };
 
-/// Those of the required parts and of their members, each once, for any single loss.
+/// Returns, without duplicates, the conditions for surviving the loss of any one node or failure domain. They come from
+/// the whole application, from the required parts, and from the member services of required quorums.
 std::vector<OnlyIf> conditions_of(const model::Cluster& cluster, const Application& application);
 
-/// The same for one loss, which has this risk.
+/// Returns the conditions for one specific loss. `risk` is set if Swarm's heartbeat is too short for that loss, which
+/// adds the condition that the user raises it.
 std::vector<OnlyIf> conditions_of(const model::Cluster& cluster, const Application& application,
                                   const std::optional<HeartbeatRisk>& risk);
 
 /// Gives each service the condition that nodes have the labels which it asks for, if the input does not show them.
 void add_label_conditions(const model::Cluster& cluster, Application& application);
 
-/// "every node has ./kiosk.conf"
+/// Returns the text of the condition with its placeholder filled in: "every node has ./kiosk.conf".
 std::string clause_of(const model::Condition& condition);
 
-/// The same conditions for a reader: those with the same clause are one.
+/// Returns the texts of the conditions. Conditions with the same text template are merged into one text.
 std::vector<std::string> clauses_of(const std::vector<OnlyIf>& conditions);
 
-/// True for a required part, and for a member of a required quorum, of which `quorums` has the indices.
+/// Returns true for a required part, and for a member service of a required quorum. `quorums` is the result of
+/// required_quorums.
 bool counts_for_verdict(const Part& part, const std::set<std::size_t>& quorums);
 
-/// The indices in Cluster::quorums of the required ones.
+/// Returns the indices in Cluster::quorums of the data quorums without which the application does not work.
 std::set<std::size_t> required_quorums(const Application& application);
 
 }  // namespace planner::application

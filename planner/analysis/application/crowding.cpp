@@ -1,14 +1,16 @@
-// Question: on how many of the nodes that may run a service can other tasks leave too little room for one of its own?
-// Model: Swarm places tasks one after another, in any order of the services, and never moves one to make room. So a
+// Question: on how many of the nodes that may run a service can other tasks leave too little capacity for one of its
+// own?
+// Model: Swarm places tasks one after another, in any order of the services, and never moves one to free capacity. So a
 // task can find no node although all tasks would fit if they were packed well. Global tasks are on all their nodes.
 // Idea: to fill a node, the other tasks must take more of some resource than the node can spare. Each of them does a
 // share of that, at most all. The sum of these shares bounds the number of full nodes, wherever the tasks go.
 //
-// Example: nodes of 4 CPUs, and a task of 3. Another task of 3 fills a node, and one of 1 does half of that. Two of the
-// first and three of the second fill at most three nodes, so a fourth always has room.
+// Example: nodes have 4 CPUs, and a task needs 3. Another task of 3 fills a node, and one of 1 does half of that. Two
+// of the first and three of the second fill at most three nodes, so a fourth always has enough capacity.
 //
-// Cost: for each different service, the different services on each kind of its nodes. Hundreds of sizes on the same
-// nodes are rounded up to a few, which can only find less room, as long as most nodes have room even so. Source: own.
+// Cost: each distinct service is compared with the distinct services on each kind of its nodes. Hundreds of sizes on
+// the same nodes are rounded up to a few, as long as most nodes have free capacity even so. Rounding can only
+// underestimate the free capacity. Source: own.
 #include "planner/analysis/application/crowding.hpp"
 
 #include <algorithm>
@@ -25,10 +27,10 @@ using capacity::kUnbounded;
 using capacity::saturated_product;
 using capacity::saturated_sum;
 
-constexpr double kRounding = 1e-9;              // a sum of shares such as 3 × 1/3 must not fall below 1
-constexpr std::size_t kMostExactDemands = 256;  // on one set of hosts
-constexpr int kFewHostsAreOneIn = 3;            // if more may be full, the rounding could decide a verdict
-constexpr std::int64_t kSizesOfNode = 64;       // with more demands, a need is rounded up to this fraction of a node
+constexpr double kRounding = 1e-9;              // A sum of shares such as 3 × 1/3 must not fall below 1.
+constexpr std::size_t kMostExactDemands = 256;  // The limit applies to each set of hosts.
+constexpr int kFewHostsAreOneIn = 3;            // If more hosts may be full, the rounding could decide a verdict.
+constexpr std::int64_t kSizesOfNode = 64;       // With more demands, a need is rounded up to this fraction of a node.
 
 /// A generic resource that a pool does not state is absent. CPUs and memory that it does not state are unlimited.
 std::int64_t amount_in(const model::Pool& pool, std::string_view name) {
@@ -61,13 +63,13 @@ std::string host_port_of(const Needs& needs) {
 }
 
 int room_for(const Needs& needs, const model::Pool& pool, int most) {
-  std::int64_t room = most;
+  std::int64_t tasks = most;
   for (const auto& [name, amount] : needs)
-    if (const std::int64_t has = amount_in(pool, name); has != kUnbounded) room = std::min(room, has / amount);
-  return static_cast<int>(room);
+    if (const std::int64_t has = amount_in(pool, name); has != kUnbounded) tasks = std::min(tasks, has / amount);
+  return static_cast<int>(tasks);
 }
 
-/// By the number of a demand: the largest share of filling a node that all its tasks together can have.
+/// Records for each demand, by its number, the most that all its tasks together can contribute to filling nodes.
 class Crowding::Shares {
  public:
   void raise(std::size_t demand, double share) {
@@ -82,7 +84,7 @@ class Crowding::Shares {
     for (const std::size_t demand : demands_) shares_[demand] = 0;
     demands_.clear();
   }
-  /// How many nodes they can fill.
+  /// Returns how many nodes all demands together can fill.
   double nodes() const {
     double sum = 0;
     for (const std::size_t demand : demands_) sum += shares_[demand];
@@ -91,28 +93,28 @@ class Crowding::Shares {
 
  private:
   std::vector<double> shares_;
-  std::vector<std::size_t> demands_;  // those with a share
+  std::vector<std::size_t> demands_;  // These demands have a share.
 };
 
-/// What the other tasks can do to one node.
+/// Describes how far the other tasks can fill one node.
 struct Crowding::Pressure {
-  bool full = false;  // the global tasks alone fill it
-  bool safe = true;   // all that may come to it do not
+  bool full = false;  // The global tasks alone fill the node.
+  bool safe = true;   // Even all tasks that may come to the node do not fill it.
 };
 
-bool Crowding::fits(const Alike& alike, int Demand::*tasks) {
-  return std::ranges::all_of(alike.takers, [&](const auto& resource) {
+bool Crowding::fits(const HostKind& host_kind, int Demand::*tasks) {
+  return std::ranges::all_of(host_kind.consumers, [&](const auto& resource) {
     std::int64_t sum = 0;
-    for (const Taker& each : resource.second)
+    for (const Consumer& each : resource.second)
       sum = saturated_sum(sum, saturated_product(each.need, std::int64_t{each.demand->*tasks} * each.services));
-    return sum <= amount_in(*alike.pool, resource.first);
+    return sum <= amount_in(*host_kind.pool, resource.first);
   });
 }
 
 Crowding::Crowding(const model::Topology& topology, Application& application, const std::vector<Demand>& demands)
     : application_(application) {
   for (const Demand& demand : demands) ++demands_[demand];
-  std::map<SetIndex, std::vector<Taker>> by_set;
+  std::map<SetIndex, std::vector<Consumer>> by_set;
   for (std::size_t number = 0; const auto& [demand, services] : demands_)
     by_set[demand.hosts].push_back({&demand, services, number++});
   for (const auto& [set, own] : by_set)
@@ -126,31 +128,31 @@ Crowding::Crowding(const model::Topology& topology, Application& application, co
     if (sets_of[host].empty()) continue;
     const model::Pool& pool = topology.pools[*application.hosts[host].pool];
     const auto [found, fresh] =
-        kinds.try_emplace({{pool.cpus, pool.memory, pool.generic}, sets_of[host]}, alike_.size());
+        kinds.try_emplace({{pool.cpus, pool.memory, pool.generic}, sets_of[host]}, host_kinds_.size());
     if (fresh) {
-      Alike& alike = alike_.emplace_back(Alike{&pool});
+      HostKind& host_kind = host_kinds_.emplace_back(HostKind{&pool});
       for (const SetIndex set : sets_of[host]) {
-        alike_in_[set].push_back(found->second);
-        for (const Taker& each : by_set[set])
+        kinds_in_[set].push_back(found->second);
+        for (const Consumer& each : by_set[set])
           for (const auto& [name, need] : each.demand->needs)
-            alike.takers[name].push_back({each.demand, each.services, each.number, need});
+            host_kind.consumers[name].push_back({each.demand, each.services, each.number, need});
       }
-      alike.fits_all = fits(alike, &Demand::limit);
-      all_even_ = all_even_ && fits(alike, &Demand::even);
+      host_kind.fits_all = fits(host_kind, &Demand::limit);
+      all_even_ = all_even_ && fits(host_kind, &Demand::even);
     }
-    alike_[found->second].hosts.push_back(host);
+    host_kinds_[found->second].hosts.push_back(host);
   }
 }
 
 /// The tasks of `own` count among the others unless it is a key of `demands_`.
-Crowding::Pressure Crowding::pressure_on(const Alike& alike, const Demand& own, Shares& shares) {
+Crowding::Pressure Crowding::pressure_on(const HostKind& host_kind, const Demand& own, Shares& shares) {
   Pressure pressure;
-  const auto others = [&](const Taker& each) { return each.services - (each.demand == &own ? 1 : 0); };
+  const auto others = [&](const Consumer& each) { return each.services - (each.demand == &own ? 1 : 0); };
   for (const auto& [name, amount] : own.needs) {
-    std::int64_t spare = amount_in(*alike.pool, name), unit = 0, most = 0;
+    std::int64_t spare = amount_in(*host_kind.pool, name), unit = 0, most = 0;
     if (spare == kUnbounded) continue;
-    const std::vector<Taker>& takers = alike.takers.at(name);
-    for (const Taker& each : takers) {
+    const std::vector<Consumer>& consumers = host_kind.consumers.at(name);
+    for (const Consumer& each : consumers) {
       if (others(each) == 0) continue;
       const std::int64_t on_node = saturated_product(each.need, std::int64_t{each.demand->limit} * others(each));
       if (each.demand->global) spare = std::max<std::int64_t>(spare - on_node, 0);
@@ -163,7 +165,7 @@ Crowding::Pressure Crowding::pressure_on(const Alike& alike, const Demand& own, 
     if (spare < 0 || most <= spare) continue;
     pressure.safe = false;
     const std::int64_t fills = (spare / unit + 1) * unit;
-    for (const Taker& each : takers) {
+    for (const Consumer& each : consumers) {
       const double share = std::min(1.0, static_cast<double>(each.need) / static_cast<double>(fills));
       if (!each.demand->global) shares.raise(each.number, share * each.demand->tasks * others(each));
     }
@@ -175,7 +177,8 @@ SetIndex Crowding::set_of(const std::vector<std::size_t>& kinds) {
   const auto [found, fresh] = sets_.try_emplace(kinds, application_.sets.next());
   if (!fresh) return found->second;
   std::vector<HostIndex> hosts;
-  for (const std::size_t kind : kinds) hosts.insert(hosts.end(), alike_[kind].hosts.begin(), alike_[kind].hosts.end());
+  for (const std::size_t kind : kinds)
+    hosts.insert(hosts.end(), host_kinds_[kind].hosts.begin(), host_kinds_[kind].hosts.end());
   std::ranges::sort(hosts);
   return application_.sets.push_back(std::move(hosts));
 }
@@ -185,41 +188,41 @@ Demand Crowding::rounded_up(const Demand& demand) {
   for (auto& [name, amount] : rounded.needs) {
     const auto [smallest, fresh] = smallest_.try_emplace({demand.hosts, name}, kUnbounded);
     if (fresh)
-      for (const std::size_t kind : alike_in_[demand.hosts])
-        smallest->second = std::min(smallest->second, amount_in(*alike_[kind].pool, name));
+      for (const std::size_t kind : kinds_in_[demand.hosts])
+        smallest->second = std::min(smallest->second, amount_in(*host_kinds_[kind].pool, name));
     const std::int64_t step = std::max<std::int64_t>(1, smallest->second / kSizesOfNode);
     amount = std::min(smallest->second, saturated_product((amount - 1) / step + 1, step));
   }
   return rounded;
 }
 
-std::optional<Room> Crowding::room_of(const Demand& demand) {
+std::optional<Room> Crowding::free_capacity_of(const Demand& demand) {
   const bool exact = !rounded_.contains(demand.hosts) || demand.global || !host_port_of(demand.needs).empty();
   if (!exact) {
-    const std::optional<Room> room = find_room(rounded_up(demand));
+    const std::optional<Room> room = find_free_capacity(rounded_up(demand));
     const auto few_hosts = std::ssize(application_.sets[demand.hosts]) / kFewHostsAreOneIn;
     if (!room || (room->open == demand.hosts && room->full + demand.tasks <= few_hosts)) return room;
   }
-  return find_room(demands_.find(demand)->first);
+  return find_free_capacity(demands_.find(demand)->first);
 }
 
-std::optional<Room> Crowding::find_room(const Demand& demand) {
+std::optional<Room> Crowding::find_free_capacity(const Demand& demand) {
   const auto [found, fresh] = known_.try_emplace(demand);
-  const std::vector<std::size_t>& kinds = alike_in_[demand.hosts];
-  if (!fresh || std::ranges::all_of(kinds, [&](std::size_t kind) { return alike_[kind].fits_all; }))
+  const std::vector<std::size_t>& kinds = kinds_in_[demand.hosts];
+  if (!fresh || std::ranges::all_of(kinds, [&](std::size_t kind) { return host_kinds_[kind].fits_all; }))
     return found->second;
-  std::vector<std::size_t> open, safe;  // kinds
-  Shares here, anywhere;                // the second has each on the node where it does most
+  std::vector<std::size_t> open, safe;  // Both lists hold kinds of hosts.
+  Shares here, anywhere;                // `anywhere` counts each task on the node where its share is largest.
   double kind_by_kind = 0;
   for (const std::size_t kind : kinds) {
-    const Alike& alike = alike_[kind];
+    const HostKind& host_kind = host_kinds_[kind];
     here.clear();
-    const Pressure pressure = pressure_on(alike, demand, here);
+    const Pressure pressure = pressure_on(host_kind, demand, here);
     if (pressure.full) continue;
     open.push_back(kind);
     if (pressure.safe) safe.push_back(kind);
     anywhere.raise_to(here);
-    kind_by_kind += std::min(here.nodes(), static_cast<double>(alike.hosts.size()));
+    kind_by_kind += std::min(here.nodes(), static_cast<double>(host_kind.hosts.size()));
   }
   const auto as_set = [&](const std::vector<std::size_t>& some) {
     return some.size() == kinds.size() ? demand.hosts : set_of(some);

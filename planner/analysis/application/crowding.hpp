@@ -1,5 +1,7 @@
 #pragma once
-// How much of the room that a service needs the tasks of other services may take.
+// Works out on how many of a service's eligible nodes the tasks of other services can use up the capacity that it
+// needs. The failure analysis uses this bound to decide whether a new task is certain to find a node, wherever Swarm
+// has placed the other tasks.
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -13,71 +15,79 @@
 
 namespace planner::application {
 
-/// What a task takes from its node, by name: "cpus", "memory", generic resources, and 1 of each host port.
+/// Maps each resource to the amount that one task reserves: "cpus" (in nano-CPUs), "memory" (in bytes), generic
+/// resources, and 1 of each host-mode port, with a key such as ":2379/tcp".
 using Needs = std::map<std::string, std::int64_t>;
 
 Needs needs_of(const model::Service& service);
 
-/// "2379/tcp": a port of the node that the service takes, so that no other task with it runs there. Empty if none.
+/// Returns a port that the service publishes in host mode, such as "2379/tcp", or "" if it has none. Two tasks with the
+/// same such port cannot share a node.
 std::string host_port_of(const Needs& needs);
 inline std::string host_port_of(const model::Service& service) { return host_port_of(needs_of(service)); }
 
-/// How many tasks with these needs fit on an empty node of the pool; at most `most`.
+/// Returns how many tasks with these needs fit on an empty node of the pool (a set of identical nodes), up to `most`.
 int room_for(const Needs& needs, const model::Pool& pool, int most);
 
-/// The tasks of a service that needs something.
+/// A demand describes the tasks of one service that reserves resources or host ports.
 struct Demand {
-  SetIndex hosts{};  // that may run it
+  SetIndex hosts{};  // This entry of Application::sets lists the eligible hosts.
   Needs needs;
   bool global = false;
   int tasks = 0;
-  int limit = 0;  // on one node, by its own settings
-  int even = 0;   // on one node, as long as every task finds room where Swarm wants it
+  int limit = 0;  // The service's own settings allow this many tasks on one node.
+  int even = 0;   // A node gets at most this many tasks if every task fits where Swarm first wants to put it.
 
   friend auto operator<=>(const Demand&, const Demand&) = default;
 };
 
 class Crowding {
  public:
-  /// Keeps both references, and adds sets to `application`.
+  /// `topology` and `application` must outlive this object, which adds host sets to `application`.
   Crowding(const model::Topology& topology, Application& application, const std::vector<Demand>& demands);
 
-  /// `demand` is one of those. Nullopt if all tasks that may come to its nodes fit on each of them at once.
-  std::optional<Room> room_of(const Demand& demand);
+  /// Returns the hosts on which a task of `demand` may fit, and how many of them other tasks can fill. Returns nullopt
+  /// if each host can hold all tasks that may come to it. `demand` must be one of those given to the constructor.
+  std::optional<Room> free_capacity_of(const Demand& demand);
 
  private:
-  /// The services with one demand, and how much each of their tasks takes of a resource.
-  struct Taker {
+  /// A consumer stands for all services with the same demand. Each of their tasks takes `need` of one resource.
+  struct Consumer {
     const Demand* demand = nullptr;
     int services = 0;
-    std::size_t number = 0;  // of the demand
+    std::size_t number = 0;  // The demand has this position in `demands_`.
     std::int64_t need = 0;
   };
-  /// Hosts of one size that the same services may use.
-  struct Alike {
+  /// The hosts of one kind have the same size and are eligible for the same services.
+  struct HostKind {
     const model::Pool* pool = nullptr;
     std::vector<HostIndex> hosts = {};
-    std::map<std::string_view, std::vector<Taker>> takers = {};  // by resource
-    bool fits_all = false;                                       // wherever Swarm puts the tasks
+    std::map<std::string_view, std::vector<Consumer>> consumers = {};  // The key is the name of a resource.
+    bool fits_all = false;                                             // All tasks fit, wherever Swarm puts them.
   };
   class Shares;
   struct Pressure;
 
-  static bool fits(const Alike& alike, int Demand::*tasks);
-  static Pressure pressure_on(const Alike& alike, const Demand& own, Shares& shares);
+  /// Returns true if one such host can hold `tasks` tasks of every service at once.
+  static bool fits(const HostKind& host_kind, int Demand::*tasks);
+  /// Finds whether other tasks can leave such a host too full for `own`, and records their contributions in `shares`.
+  static Pressure pressure_on(const HostKind& host_kind, const Demand& own, Shares& shares);
   Demand rounded_up(const Demand& demand);
-  std::optional<Room> find_room(const Demand& demand);
+  std::optional<Room> find_free_capacity(const Demand& demand);
+  /// Returns the set of all hosts of the kinds, which are indices into `host_kinds_`.
   SetIndex set_of(const std::vector<std::size_t>& kinds);
 
   Application& application_;
-  std::map<Demand, int> demands_;  // with the number of services that have it
-  std::vector<Alike> alike_;
-  std::map<SetIndex, std::vector<std::size_t>> alike_in_;
-  std::set<SetIndex> rounded_;  // hosts with so many different demands that these are rounded
-  std::map<std::pair<SetIndex, std::string>, std::int64_t> smallest_;  // of those hosts, by resource
+  std::map<Demand, int> demands_;  // Counts the services that have each demand.
+  std::vector<HostKind> host_kinds_;
+  std::map<SetIndex, std::vector<std::size_t>> kinds_in_;
+  std::set<SetIndex> rounded_;  // These host sets have so many different demands that the needs are rounded up.
+  /// Caches the smallest amount of each resource that a host of such a set has.
+  std::map<std::pair<SetIndex, std::string>, std::int64_t> smallest_;
+  /// Caches the results of find_free_capacity.
   std::map<Demand, std::optional<Room>> known_;
-  std::map<std::vector<std::size_t>, SetIndex> sets_;  // by their kinds
-  bool all_even_ = true;                               // no task is ever turned away at a deploy
+  std::map<std::vector<std::size_t>, SetIndex> sets_;  // Caches the results of set_of.
+  bool all_even_ = true;                               // No node ever turns a task away when the stack is deployed.
 };
 
 }  // namespace planner::application

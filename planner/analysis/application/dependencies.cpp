@@ -6,7 +6,8 @@
 // Example: traefik routes to web and grafana, web uses db, and grafana uses prometheus. traefik, web and db are
 // required. If db stops, web runs but cannot work, and traefik is not affected.
 //
-// Cost: linear in parts and uses, for the second question once for each part that stops. Source: own.
+// Cost: a search is linear in parts and uses. The second question takes one search for each part that stops. Source:
+// own.
 #include "planner/analysis/application/dependencies.hpp"
 
 #include <fmt/format.h>
@@ -29,7 +30,7 @@ void sort_without(std::vector<std::size_t>& parts, std::size_t own) {
   std::erase(parts, own);
 }
 
-/// Nobody stops with a part that is declared optional.
+/// A part that is declared optional stops none of its users, so the edges to it are left out.
 graph::Graph graph_of_uses(const Application& application, bool reversed) {
   graph::Graph uses{static_cast<int>(application.parts.size()), {}};
   for (int user = 0; user < uses.vertices; ++user)
@@ -41,7 +42,8 @@ graph::Graph graph_of_uses(const Application& application, bool reversed) {
   return uses;
 }
 
-/// `part` is the service, or the quorum that stands for it. Others build on a quorum that votes, as on a database.
+/// `part` is the service, or the quorum that stands for it. A voting quorum ranks as a database, because other parts
+/// build on it.
 Importance importance_of(const Part& part, const Part& service, const model::ServiceRole& role) {
   if (service.importance == Importance::database || (part.votes() && !role.cache)) return Importance::database;
   if (role.store || role.server) return role.cache ? Importance::cache : Importance::store;
@@ -80,9 +82,9 @@ class PartLinker {
   const model::Cluster& cluster_;
   Application& application_;
   std::vector<Part>& parts_;
-  std::vector<const model::ServiceRole*> roles_;  // by part; null unless it is a service
+  std::vector<const model::ServiceRole*> roles_;  // Each part has an entry, which is null unless it is a service.
   std::unordered_map<std::string_view, std::size_t> services_, others_;
-  std::map<std::size_t, std::size_t> of_quorum_;  // by the index in Cluster::quorums
+  std::map<std::size_t, std::size_t> of_quorum_;  // Maps an index in Cluster::quorums to the quorum's part.
 };
 
 void PartLinker::name_parts() {
@@ -173,13 +175,13 @@ void PartLinker::choose_optional() {
   const std::vector<int> user = graph::DirectedGraph(graph_of_uses(application_, false)).search_from(needed);
   for (std::size_t i = 0; i < parts_.size(); ++i) {
     if (user[i] >= 0) parts_[i].optional = Optional::no;
-    if (user[i] >= 0 && parts_[i].is_member()) parts_[i].required = true;  // a client knows no other member
+    if (user[i] >= 0 && parts_[i].is_member()) parts_[i].required = true;  // A client knows no other member.
     if (parts_[i].optional != Optional::no) parts_[i].required = false;
-    parts_[i].optional = parts_[standing_for(i)].optional;  // quorums come before services
+    parts_[i].optional = parts_[standing_for(i)].optional;  // Quorums come before services.
   }
 }
 
-/// Such a port is open only on the nodes that run a task.
+/// A port in host mode is open only on the nodes that run a task.
 bool PartLinker::moves_with_host_port(std::size_t part) const {
   const model::Service& service = service_of(part);
   return !service.is_global() && !parts_[part].service.held &&
@@ -200,7 +202,7 @@ void PartLinker::add_entry() {
   entry.dependencies.includes = !proxies.empty() ? proxies : !servers.empty() ? servers : stores;
   sort_without(entry.dependencies.includes, index);
   entry.dependencies.uses = entry.dependencies.includes;
-  std::map<std::size_t, std::vector<std::size_t>> published;  // members, by their quorum
+  std::map<std::size_t, std::vector<std::size_t>> published;  // Lists for each quorum the members that publish ports.
   for (std::size_t i = 0; i < parts_.size(); ++i)
     if (roles_[i] != nullptr && roles_[i]->published && parts_[i].is_member()) published[standing_for(i)].push_back(i);
   for (const auto& [quorum, members] : published)

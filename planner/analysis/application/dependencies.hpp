@@ -1,5 +1,7 @@
 #pragma once
-// Who needs whom among the parts: which ones are required, what the entry includes, and what fails with a part.
+// Builds and searches the dependency graph of the parts of an application. A part is one thing that the application
+// needs, such as a service, a data quorum (a replicated store) or the entry (load balancers and proxies). The graph
+// decides which parts are required, and which parts fail when another one stops.
 #include <span>
 #include <vector>
 
@@ -12,21 +14,21 @@ namespace planner::application {
 /// Fills in Part::dependencies and Part::optional, and corrects Part::required.
 void link_parts(const model::Cluster& cluster, Application& application);
 
-/// The parts that cannot work without a part.
+/// Finds the users of a part, that is, the other parts that cannot work without it.
 class Users {
  public:
-  /// Keeps the reference.
+  /// `application` must outlive this object.
   explicit Users(const Application& application);
 
-  /// Those that use it themselves, and those that use it through others; each in their order. A quorum stands for its
-  /// members, and the entry is left out.
+  /// The `direct` users depend on the part themselves, and the `further` users through other parts. Both lists are in
+  /// the order of Application::parts. A quorum represents its member services, and the entry is left out.
   struct Of {
     std::vector<const Part*> direct, further;
   };
   Of of(const Part& part) const;
 
-  /// For each part, the others that it cannot work without and that stop or may stop. `outcomes` are those of all
-  /// parts.
+  /// Returns for each part its direct and indirect dependencies that stop or may stop after a failure. `outcomes` has
+  /// the state of every part after that failure, in the order of Application::parts.
   std::vector<std::vector<const Part*>> blocked_by(std::span<const Outcome> outcomes) const;
 
  private:
@@ -34,7 +36,7 @@ class Users {
   graph::DirectedGraph used_by_;
 };
 
-/// By part: how many others use it themselves.
+/// Returns for each part how many required parts, other than the entry, use it directly.
 std::vector<int> count_users(const Application& application);
 
 }  // namespace planner::application

@@ -57,7 +57,8 @@ class PartFinder {
   stackfile::KeptData data_of(const model::Service& service, const Part& part);
   const std::vector<model::Hazard>& hazards_of(const std::string& service) const;
   std::vector<HostIndex> servers_of(const stackfile::KeptData& data);
-  void add_doubts(const model::Service& service, const stackfile::KeptData& data, const Tasks& tasks, Part& part) const;
+  void add_uncertainties(const model::Service& service, const stackfile::KeptData& data, const Tasks& tasks,
+                         Part& part) const;
 
   void add_tasks(const model::Service& service, Tasks tasks, bool votes, Part& part);
   void add_scaled_to_zero(const model::Service& declared);
@@ -73,19 +74,20 @@ class PartFinder {
   stackfile::StorageServers servers_;
   HazardsByService hazards_;
   std::map<const model::Service*, capacity::AddressRisk> addresses_;
-  // By the declared name.
-  std::unordered_map<std::string_view, std::vector<std::size_t>> deployed_;  // numbers in the stack
+  // The string keys below are the declared names of services.
+  std::unordered_map<std::string_view, std::vector<std::size_t>> deployed_;  // The indices refer to Stack::services.
   std::unordered_map<std::string_view, std::size_t> quorum_of_, suspected_;
   std::unordered_map<std::string_view, model::Sealed> sealed_;
-  std::set<std::string_view> used_;                                             // by another service
-  std::unordered_map<const model::Service*, stackfile::KeptData> member_data_;  // until the member's own part takes it
+  std::set<std::string_view> used_;  // Other services use these services.
+  // Caches the data of a quorum member until the member's own part takes it.
+  std::unordered_map<const model::Service*, stackfile::KeptData> member_data_;
 
-  // Of the part that is being made.
+  // These flags describe the part that is being built.
   bool may_grow_ = false;
-  bool seen_ = false;  // the input shows where its tasks are
+  bool seen_ = false;  // The input shows where the tasks are.
 };
 
-/// True if every node that may run the service reaches its data.
+/// Returns true if every node that may run the service reaches its data.
 bool PartFinder::stays_with_data(SetIndex set, stackfile::Reach reach) const {
   if (reach <= stackfile::Reach::unknown) return true;
   const std::vector<HostIndex>& hosts = application_.sets[set];
@@ -128,8 +130,8 @@ std::vector<HostIndex> PartFinder::servers_of(const stackfile::KeptData& data) {
   return hosts;
 }
 
-void PartFinder::add_doubts(const model::Service& service, const stackfile::KeptData& data, const Tasks& tasks,
-                            Part& part) const {
+void PartFinder::add_uncertainties(const model::Service& service, const stackfile::KeptData& data, const Tasks& tasks,
+                                   Part& part) const {
   const std::string undecided =
       fmt::format("it is not known which nodes meet the constraint {} of {}", tasks.unknown, service.declared_name());
   if (const auto risk = addresses_.find(&service); risk != addresses_.end()) {
@@ -145,7 +147,7 @@ void PartFinder::add_doubts(const model::Service& service, const stackfile::Kept
     part.doubts.if_restarted = {Cause::placement, "the input does not show which nodes may run the tasks"};
   if (service.listed && part.kind == Kind::service) part.doubts.if_lost = part.doubts.if_restarted;
   if (!tasks.unknown.empty()) part.doubts.if_restarted = {Cause::placement, undecided};
-  const bool placed = tasks.seen && application_.parts.front().checked();  // and the managers are known
+  const bool placed = tasks.seen && application_.parts.front().checked();  // The managers must be known too.
   if (placed || (tasks.unknown.empty() && !service.placement_unknown)) return;
   part.basis.coverage = Coverage::unknown;
   part.basis.not_checked = part.doubts.if_restarted->why;
@@ -163,8 +165,8 @@ void PartFinder::add_tasks(const model::Service& service, Tasks tasks, bool vote
   if (blocker == RestartBlocker::none && (!votes || keeps_its_vote)) tasks.group.restarts_on = tasks.eligible;
   tasks.group.servers = servers_of(data);
   if (data.reach != stackfile::Reach::none) tasks.group.reach = data.reach;
-  add_held_volume(data.held, tasks);
-  add_doubts(service, data, tasks, part);
+  add_exclusive_volume(data.held, tasks);
+  add_uncertainties(service, data, tasks, part);
   if (hazard != nullptr) apply_hazard(*hazard, tasks.seen, tasks.group, part);
   may_grow_ = may_grow_ || tasks.may_grow;
   seen_ = tasks.seen;
@@ -195,7 +197,8 @@ void PartFinder::finish(Part part, std::string_view members) {
   application_.parts.push_back(std::move(part));
 }
 
-/// Adds the labels of a member to those of the members before it. False if a node with the one may have the other.
+/// Returns true, and adds a member's labels to `before`, unless they are empty or are a subset or superset of an
+/// earlier member's labels. In that case one node may satisfy both members.
 bool is_apart(const std::set<std::string>& labels, std::vector<std::set<std::string>>& before) {
   const bool apart = !labels.empty() && std::ranges::none_of(before, [&](const std::set<std::string>& other) {
     return std::ranges::includes(labels, other) || std::ranges::includes(other, labels);
@@ -230,7 +233,7 @@ void PartFinder::add_voting_services(const model::DataQuorum& quorum, Part& part
           group.services.push_back(name);
           group.branches.front().most = group.count += more;
           group.restarts_on.reset();
-          group.room.reset();  // what it counts as other tasks are members of this group
+          group.room.reset();  // The tasks that were counted as competitors are members of this group.
           part.members.up += more;
           tasks.group.count = 0;
         }
@@ -259,7 +262,7 @@ void PartFinder::add_outside_members(const model::DataQuorum& quorum, Part& part
   add_fixed(application_, std::move(fixed), part);
 }
 
-Doubt doubt_of(const model::DataQuorum& suspected) {
+Doubt uncertainty_of(const model::DataQuorum& suspected) {
   return {Cause::cluster, suspected.evidence +
                               ", so they may be a cluster, and swarmplan does not know how many of them "
                               "must stay up"};
@@ -267,7 +270,7 @@ Doubt doubt_of(const model::DataQuorum& suspected) {
 
 void PartFinder::add_quorum(std::size_t index) {
   const model::DataQuorum& quorum = cluster_.quorums[index];
-  if (quorum.suspected && quorum.services.size() == 1) {  // the service is the part
+  if (quorum.suspected && quorum.services.size() == 1) {  // The service itself is the part.
     suspected_.emplace(quorum.services.front(), index);
     return;
   }
@@ -276,7 +279,7 @@ void PartFinder::add_quorum(std::size_t index) {
   part.basis.assumed = quorum.assumed;
   part.members.needs_all = quorum.needs_all;
   if (quorum.suspected) part.doubts.suspected = index;
-  if (quorum.suspected) part.doubts.if_lost = doubt_of(quorum);
+  if (quorum.suspected) part.doubts.if_lost = uncertainty_of(quorum);
   if (!quorum.doubt.empty()) part.doubts.if_lost = {Cause::settings, quorum.doubt};
   add_voting_services(quorum, part);
   add_outside_members(quorum, part);
@@ -333,14 +336,14 @@ void PartFinder::add_service(const model::Service& declared) {
     add_tasks(stack_.services[number], tasks_.of(number, votes), false, part);
   if (const auto found = suspected_.find(declared.name); found != suspected_.end() && part.members.total > 1) {
     part.doubts.suspected = found->second;
-    part.doubts.if_lost = doubt_of(cluster_.quorums[found->second]);
+    part.doubts.if_lost = uncertainty_of(cluster_.quorums[found->second]);
   }
   part.required = !part.is_member() && (!on_hosts() || part.doubts.suspected);
-  // Nothing is promised of a service that is seen not to run.
+  // A service that is seen not to run has no guarantee, so it needs no conditions.
   if (part.members.up > 0 || !seen_ || part.is_member()) add_conditions(hazards_of(declared.name), part);
   add_attempts_in_window(declared, part);
   if (!on_hosts()) add_local_image(declared, part);
-  if (!part.service.held && !declared.is_global() && has_open_waits(declared))
+  if (!part.service.held && !declared.is_global() && has_unresolved_waits(declared))
     part.basis.conditions.push_back(
         {"restart-variables",
          "the variables in the restart delay and the health check interval of {} are at most Docker's defaults",
@@ -364,7 +367,7 @@ Application find_parts(const model::Cluster& cluster, const stackfile::Stack& st
   application.parts.reserve(cluster.quorums.size() + cluster.services.size() + kOtherParts);
   add_machines(cluster.topology, application);
   if (cluster.control == model::Control::centralized) application.parts.push_back(swarm_part(cluster, application));
-  if (!cluster.has_layout()) application.parts.front().required = false;  // its managers are made up
+  if (!cluster.has_layout()) application.parts.front().required = false;  // The managers are only assumed.
   application.parts.push_back(entry_part(cluster, application));
   PartFinder finder(cluster, stack, placed, application);
   for (std::size_t quorum = 0; quorum < cluster.quorums.size(); ++quorum) finder.add_quorum(quorum);
@@ -377,7 +380,7 @@ Application find_parts(const model::Cluster& cluster, const stackfile::Stack& st
   index_domains(cluster, application);
   link_parts(cluster, application);
   for (Part& part : application.parts) need_separate_data(cluster, application, part);
-  doubt_empty_primaries(cluster, application);
+  flag_empty_primaries(cluster, application);
   add_label_conditions(cluster, application);
   return application;
 }

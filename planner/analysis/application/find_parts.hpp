@@ -1,15 +1,19 @@
 #pragma once
-// Finds the parts of the application and where their members may be.
+// Builds the model for the failure analysis from a cluster (nodes and services) and its stack. The model lists the
+// parts that the application needs, such as the managers, each service and the database, and the hosts on which their
+// tasks or servers may be.
 #include "planner/analysis/application/application.hpp"
 #include "planner/base/model/cluster.hpp"
 #include "planner/input/stackfile/stack.hpp"
 
 namespace planner::application {
 
-/// Where the tasks of a running Swarm are taken to be.
+/// Says where the tasks of a running Swarm are assumed to be: on the nodes that the input shows (`as_seen`), or
+/// wherever a new deployment could put them (`anew`).
 enum class Placed { as_seen, anew };
 
-/// Leaves out the times and the links: commands call failure::find_application. `stack` must be the cluster's own.
+/// Returns the model without restart times and network links. Commands call failure::find_application, which adds both.
+/// `stack` must have been built from `cluster`.
 Application find_parts(const model::Cluster& cluster, const stackfile::Stack& stack, Placed placed = Placed::as_seen);
 
 }  // namespace planner::application

@@ -15,7 +15,7 @@
 namespace planner::application {
 namespace {
 
-/// The nodes that are up and depend on a manager elsewhere.
+/// Returns the nodes that are up and depend on a manager elsewhere.
 std::vector<HostIndex> workers_of(const model::Topology& topology, const Application& application) {
   std::vector<HostIndex> workers;
   for (const HostIndex index : application.hosts.indices()) {
@@ -26,20 +26,20 @@ std::vector<HostIndex> workers_of(const model::Topology& topology, const Applica
   return workers;
 }
 
-/// Null if the input shows no managers.
+/// Returns null if the input shows no managers.
 const Part* managers_in(const model::Cluster& cluster, const Application& application) {
   const Part* swarm = find_part(application, Kind::swarm);
   return swarm != nullptr && swarm->checked() && cluster.has_layout() ? swarm : nullptr;
 }
 
-/// The most managers that the losses of a goal take, as far as the Swarm survives that.
+/// Returns the most managers that a loss named by the goal takes, up to the number that the Swarm tolerates.
 int most_lost_in(const model::SurvivalGoal& goal, const std::map<std::string_view, std::vector<int>>& by_level,
                  const Part& swarm) {
   int lost = 0;
   for (const auto& [level, count] : goal.losses) {
     const auto found = by_level.find(level);
     if (found == by_level.end()) {
-      lost += std::min(count, swarm.members.up);  // nodes
+      lost += std::min(count, swarm.members.up);  // The goal counts nodes.
       continue;
     }
     std::vector<int> managers = found->second;
@@ -59,8 +59,8 @@ std::optional<HeartbeatRisk> find_heartbeat_risk(const model::Cluster& cluster, 
   const std::vector<HostIndex> workers = workers_of(cluster.topology, application);
   if (workers.empty()) return std::nullopt;
   HeartbeatRisk worst;
-  bool has_rate = false;                                  // some loss with this risk counts in the availability
-  std::map<std::string_view, std::vector<int>> by_level;  // the managers of each domain
+  bool has_rate = false;                                  // Some loss with this risk counts in the availability.
+  std::map<std::string_view, std::vector<int>> by_level;  // Counts the managers in each domain of each level.
   for (const model::DomainIndex domain : cluster.topology.domains.indices()) {
     const HostRuns& inside = application.in_domain[domain];
     const int lost = count_in(managers, inside);

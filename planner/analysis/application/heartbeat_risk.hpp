@@ -1,5 +1,8 @@
 #pragma once
-// Losses that the managers survive, but after which Swarm can mark healthy nodes Down and restart their tasks.
+// Detects when Swarm's dispatcher heartbeat is too short for the loss of several managers at once. The managers keep
+// their quorum, but a healthy worker may not find a live manager in time, so Swarm marks it Down and restarts its
+// tasks. Reports and lint findings use the result to recommend a longer heartbeat. A goal is a requirement in the
+// user's TOML spec, such as "survive the loss of any two zones".
 #include <optional>
 #include <string>
 
@@ -10,27 +13,33 @@
 namespace planner::application {
 
 struct HeartbeatRisk {
-  int managers = 0;                               // that are lost at once
-  double needed_s = 0;                            // a heartbeat that is long enough for that
-  std::optional<model::DomainIndex> domain = {};  // that holds them
-  text::SourceRange where = {};                   // of that domain, or else of the goal that names the loss
-  bool endangers_goal = false;                    // a goal on the application covers such a loss
+  int managers = 0;     // This many managers are lost at once.
+  double needed_s = 0;  // A heartbeat of this many seconds is long enough for that loss.
+  /// If the loss is one failure domain, such as a zone, this domain holds the lost managers.
+  std::optional<model::DomainIndex> domain = {};
+  text::SourceRange where = {};  // The input declares that domain here, or else the goal that names the loss.
+  /// A goal for the survival or the availability of the application covers a loss with this risk.
+  bool endangers_goal = false;
 };
 
-/// For the single domain, or the loss that a goal names, with the most managers. Nullopt if the heartbeat is long
-/// enough for all of these. Needs Part::fatal.
+/// Returns the risk of the survivable loss that takes the most managers, among single failure domains and the losses
+/// that goals name. Returns nullopt if the heartbeat is long enough for all of them. find_verdict must have run on
+/// `application`, because it records which domains the managers do not survive (Part::fatal).
 std::optional<HeartbeatRisk> find_heartbeat_risk(const model::Cluster& cluster, const Application& application);
 
-/// The same for one loss.
+/// Returns the risk of one given loss. Returns nullopt if the heartbeat is long enough, if the managers are unknown or
+/// lose their quorum, or if no worker is left.
 std::optional<HeartbeatRisk> heartbeat_risk_of(const model::Cluster& cluster, const Application& application,
                                                const HostLoss& loss);
 
-/// "the loss of eu may also restart tasks on healthy nodes"
+/// Describes the consequence for a message: "the loss of eu may also restart tasks on healthy nodes".
 std::string heartbeat_harm(const model::Cluster& cluster, const HeartbeatRisk& risk);
 
+/// Returns the condition that a report attaches to its guarantees: "you set the heartbeat to 20 s: ...".
 model::Condition condition_of(const model::Cluster& cluster, const HeartbeatRisk& risk);
 
-/// What to set, as a clause: the key of a spec, or the command for a running Swarm.
+/// Returns a clause that tells the user how to raise the heartbeat: with a key of the spec, or with a command for a
+/// running Swarm.
 std::string heartbeat_fix(const model::Cluster& cluster, const HeartbeatRisk& risk);
 
 }  // namespace planner::application

@@ -3,10 +3,10 @@
 // Idea: the worst placement has as many members as possible on lost hosts. Only the number of the others in each class
 // of places matters, so try those numbers, and end a branch as soon as one side is as large as in the worst so far.
 //
-// Example: three members that may be anywhere, and two sides. Some side always has two, so the quorum is kept.
+// Example: three members may be anywhere, and there are two sides. Some side always has two, so the quorum is kept.
 //
-// Cost: exponential in the members whose place is not fixed, so the steps are limited; at the limit only the fixed
-// members count. Source: Ongaro and Ousterhout, 2014, 5.2.
+// Cost: the search is exponential in the members whose place is not fixed, so the steps are limited; at the limit only
+// the fixed members count. Source: Ongaro and Ousterhout, 2014, 5.2.
 #include "planner/analysis/application/largest_side.hpp"
 
 #include <algorithm>
@@ -18,15 +18,15 @@ namespace {
 
 constexpr int kSideSteps = 200'000;
 
-/// Members of a group that are not on lost hosts.
+/// Describes the surviving members of a group, which the search has yet to place.
 struct Undecided {
   int count = 0;
-  std::vector<int> room;  // by class
+  std::vector<int> slots;  // Each class of places can hold this many members.
 };
 
 struct SideSearch {
   const Partition& partition;
-  std::vector<int> members;  // by class
+  std::vector<int> members;  // Counts the members in each class of places.
   std::vector<Undecided> groups = {};
   int smallest = 0;
   int steps = kSideSteps;
@@ -54,7 +54,7 @@ void SideSearch::place(std::size_t group, std::size_t from, int left) {
   }
   if (left == 0) return place(group + 1, 0, groups[group + 1].count);
   for (std::size_t into = from; into < members.size(); ++into)
-    for (int count = 1; count <= std::min(left, groups[group].room[into]) && steps >= 0; ++count) {
+    for (int count = 1; count <= std::min(left, groups[group].slots[into]) && steps >= 0; ++count) {
       members[into] += count;
       place(group, into + 1, left - count);
       members[into] -= count;
@@ -66,7 +66,7 @@ void SideSearch::place(std::size_t group, std::size_t from, int left) {
 LargestSide largest_side(const Application& application, const Part& part, const HostLoss& loss) {
   const Partition& partition = *loss.partition;
   SideSearch search{partition, std::vector<int>(partition.reaches.size(), 0)};
-  std::vector<int> at_best(search.members.size(), 0);  // by the class of the leader
+  std::vector<int> at_best(search.members.size(), 0);  // The index is the class of the leader's place.
   for (const Group& group : part.members.groups) {
     const auto class_of = [&](HostIndex host) {
       const HostRuns& lost = group.services.empty() ? loss.down : loss.without_tasks;
@@ -80,10 +80,10 @@ LargestSide largest_side(const Application& application, const Part& part, const
       for (const HostIndex host : application.sets[branch.hosts]) {
         const int own = class_of(host);
         if (own < 0) open.count = std::max(0, open.count - branch.per_host);
-        if (own >= 0) open.room[at(own)] = std::min(group.count, open.room[at(own)] + branch.per_host);
+        if (own >= 0) open.slots[at(own)] = std::min(group.count, open.slots[at(own)] + branch.per_host);
       }
     for (std::size_t from = 0; from < at_best.size(); ++from)
-      at_best[from] += std::min(group.count, search.reached(from, open.room));
+      at_best[from] += std::min(group.count, search.reached(from, open.slots));
     search.groups.push_back(std::move(open));
   }
   const int fixed = search.largest();
@@ -93,8 +93,8 @@ LargestSide largest_side(const Application& application, const Part& part, const
   const int worst = search.steps < 0 ? fixed : search.smallest;
   int best = worst;
   for (std::size_t from = 0; from < at_best.size(); ++from) {
-    const auto has_room = [&](const Undecided& group) { return group.room[from] > 0; };
-    if (search.members[from] > 0 || std::ranges::any_of(search.groups, has_room))
+    const auto has_slots = [&](const Undecided& group) { return group.slots[from] > 0; };
+    if (search.members[from] > 0 || std::ranges::any_of(search.groups, has_slots))
       best = std::max(best, at_best[from] + search.reached(from, search.members));
   }
   return {worst, best};

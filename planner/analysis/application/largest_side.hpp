@@ -1,16 +1,19 @@
 #pragma once
-// How many members of a quorum still reach each other after a partition.
+// Counts how many members of a quorum (the managers, or a replicated store such as etcd) remain connected after a
+// network partition. The failure analysis compares that count with the number of members that the quorum needs.
 #include "planner/analysis/application/part_outcome.hpp"
 
 namespace planner::application {
 
+/// The size of the largest side depends on where Swarm has placed the members. The fields give that size for the worst
+/// and for the best placement.
 struct LargestSide {
   int at_worst = 0;
   int at_best = 0;
 };
 
-/// Over the placements: the most members that one member reaches, itself included. `loss` must have a partition.
-/// Leaves out members that have no host.
+/// Returns the most members of the quorum `part` that any one surviving member reaches, itself included. Members
+/// without a known host are not counted. `loss` describes the failed hosts, and its `partition` must be set.
 LargestSide largest_side(const Application& application, const Part& part, const HostLoss& loss);
 
 }  // namespace planner::application

@@ -1,4 +1,4 @@
-// The leader marks a node down that it does not reach, and Swarm replaces its tasks. Which manager leads is chance.
+// The leader marks a node down that it does not reach, and Swarm replaces its tasks. Any manager may lead.
 #include "planner/analysis/application/links_after.hpp"
 
 #include <algorithm>
@@ -13,7 +13,7 @@ std::shared_ptr<const Partition> seen_by_leaders(const Application& application,
                                                  Partition partition, bool cut) {
   const Part* swarm = find_part(application, Kind::swarm);
   const auto class_of = [&](HostIndex host) { return partition.class_of_place[application.hosts[host].place]; };
-  std::map<int, int> managers;  // by class
+  std::map<int, int> managers;  // Counts the managers in each class.
   if (swarm != nullptr && swarm->members.up > 0)
     for (const HostIndex host : swarm->members.groups.front().fixed)
       if (!contains(loss.down, host) && class_of(host) >= 0) ++managers[class_of(host)];
@@ -41,7 +41,8 @@ std::shared_ptr<const Partition> seen_by_leaders(const Application& application,
 
 HostLoss with_links(const Application& application, HostLoss loss) {
   if (!application.links) return loss;
-  if (!application.links->parted && loss.places.empty() && count_in(application.links->relays, loss.down) == 0)
+  if (!application.links->already_partitioned && loss.places.empty() &&
+      count_in(application.links->relays, loss.down) == 0)
     return loss;
   const auto [found, fresh] = application.links->known.try_emplace({loss.down, loss.places});
   if (std::optional<Partition> partition = fresh ? application.links->find(application, loss) : std::nullopt)

@@ -1,5 +1,7 @@
 #pragma once
-// Which places still reach each other after a loss, and which hosts the leader of the managers no longer reaches.
+// Describes a loss (hosts that fail at the same moment) and the network partition that it causes when traffic was
+// routed through the lost hosts or places. A place is a region, a zone or a rack. The failure analysis uses the
+// partition to find the hosts that the leader of the managers no longer reaches, and whose tasks Swarm replaces.
 #include <functional>
 #include <map>
 #include <memory>
@@ -12,44 +14,52 @@
 
 namespace planner::application {
 
+/// A partition groups the places into numbered classes with the same connectivity.
 struct Partition {
-  IndexedVector<model::PlaceIndex, int> class_of_place;  // -1: it reaches nothing
-  std::vector<std::vector<bool>> reaches;                // class by class
-  /// For each manager that may lead, the hosts that it does not reach; each list once. Empty without a quorum.
+  IndexedVector<model::PlaceIndex, int> class_of_place;  // A place with the class -1 reaches nothing.
+  std::vector<std::vector<bool>> reaches;                // `reaches[a][b]` is true if class a reaches class b.
+  /// Lists, for each manager that may become the leader, the hosts that it does not reach. Managers that reach the same
+  /// classes share a list. There are no lists if the managers have no quorum.
   std::vector<HostRuns> unreached = {};
-  /// After a cut: the hosts that no manager of the quorum reaches. The others may find a manager that the leader
-  /// reaches.
+  /// Lists the hosts that no manager of the quorum reaches; it is set only after links were cut. Any other host may
+  /// connect to a manager that the leader reaches.
   std::optional<HostRuns> apart = {};
 };
 
-/// Everything that is lost at the same moment.
+/// Describes everything that is lost at the same moment. HostRuns are sorted ranges of host indices.
 struct HostLoss {
   HostRuns down;
-  HostRuns without_tasks;                           // down or drained
-  std::vector<model::PlaceIndex> places = {};       // that are down as a whole
-  std::shared_ptr<const Partition> partition = {};  // null: what is left reaches each other
+  HostRuns without_tasks;                           // These hosts are down or drained.
+  std::vector<model::PlaceIndex> places = {};       // These places are down as a whole.
+  std::shared_ptr<const Partition> partition = {};  // The pointer is null if all remaining hosts reach each other.
 };
 
-/// Any so many domains of each level together, as in model::SurvivalGoal: {{"zone", 2}}, {{"node", 1}}.
+/// Describes a family of losses by level and count, as model::SurvivalGoal does. For example, {{"zone", 2}, {"node",
+/// 1}} means any two zones together with any one node.
 using AnyLoss = std::vector<std::pair<std::string, int>>;
 
-enum class Parting { never, sometimes, too_many_to_try };
+/// Says whether some loss of an AnyLoss partitions the network.
+enum class Partitioning { never, sometimes, too_many_to_try };
 
-/// The links of a layout. The room that knows the routing provides `find`; the rest remembers its answers.
+/// Represents the network links between the places, and caches the partitions that losses cause.
 struct Links {
+  /// Computes the partition after a loss, or nullopt if there is none. The `failure` module provides the function.
   std::function<std::optional<Partition>(const Application&, const HostLoss&)> find;
-  std::vector<HostIndex> relays;  // nodes that pass on the packets of tunnels between other regions; sorted
-  bool parted = false;            // some places do not reach each other even before a loss
-  std::size_t cost = 1;           // of one answer: hosts and links
+  /// These nodes forward the packets of tunnels between other regions. The list is sorted.
+  std::vector<HostIndex> relays;
+  bool already_partitioned = false;  // Some places do not reach each other even before a loss.
+  std::size_t cost = 1;              // Estimates the work of one call of `find`, as the number of hosts and links.
+  /// Caches the partitions by the hosts and places that are down.
   std::map<std::pair<HostRuns, std::vector<model::PlaceIndex>>, std::shared_ptr<const Partition>> known = {};
-  std::map<AnyLoss, Parting> parting = {};
+  std::map<AnyLoss, Partitioning> partitioning = {};
 };
 
-/// Fills in Partition::unreached, and after a `cut` Partition::apart.
+/// Returns `partition` with Partition::unreached filled in. If `cut` says that links were cut, it also fills in
+/// Partition::apart.
 std::shared_ptr<const Partition> seen_by_leaders(const Application& application, const HostLoss& loss,
                                                  Partition partition, bool cut = false);
 
-/// The same loss with the partition that it causes.
+/// Returns `loss` with the partition that it causes, if any.
 HostLoss with_links(const Application& application, HostLoss loss);
 
 }  // namespace planner::application

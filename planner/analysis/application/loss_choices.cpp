@@ -13,10 +13,12 @@
 namespace planner::application {
 namespace {
 
-constexpr std::size_t kPartingSteps = 400'000;  // hosts and links, over all losses that are tried
+constexpr std::size_t kPartitioningSteps =
+    400'000;  // The limit counts hosts and links, over all losses that are tried.
 
-/// Leaves out lists of more than `largest` hosts that only a restart depends on: the loss cannot take them. If it is
-/// `single`, one machine and nothing else, a restart follows only the loss of a member, so the room does not count.
+/// Leaves out lists of more than `largest` hosts that only a restart depends on: the loss cannot take them. If the loss
+/// is `single` (one machine and nothing else), a restart follows only the loss of a member, so free capacity does not
+/// count.
 std::vector<const std::vector<HostIndex>*> hosts_that_matter(const Application& application, const Part& part,
                                                              std::size_t largest, bool single) {
   std::vector<const std::vector<HostIndex>*> lists = hosts_of(application, part);
@@ -56,7 +58,8 @@ std::vector<Losable> machines_for(const Application& application, const Part& pa
     if (fresh) machines.push_back({std::nullopt, host, 0});
     return fresh;
   };
-  std::set<const std::vector<HostIndex>*> visited;  // those of the branches hold members, so they add nothing
+  // The hosts of the branches hold members, so they are listed already.
+  std::set<const std::vector<HostIndex>*> visited;
   for (const Group& group : part.members.groups)
     for (const Branch& branch : group.branches) visited.insert(&application.sets[branch.hosts]);
   for (const std::vector<HostIndex>* set :
@@ -71,7 +74,7 @@ std::vector<Losable> machines_for(const Application& application, const Part& pa
 
 using Traits = std::map<HostIndex, std::vector<int>>;
 
-/// Once for each time that `hosts` has a machine. It goes through the shorter of the two.
+/// Gives each machine the trait once for each time that `hosts` lists it. Iterates over the smaller container.
 void add_trait(const std::vector<HostIndex>& hosts, int trait, Traits& traits) {
   if (hosts.size() > traits.size()) {
     for (auto& [host, own] : traits) {
@@ -115,7 +118,7 @@ void drop_alike(const Application& application, const Part& part, const HostLoss
   Traits traits;
   for (const Losable& one : choice.among) traits[one.host] = {contains(before.without_tasks, one.host) ? 1 : 0};
   for (std::size_t set = 0; set < sets.size(); ++set) add_trait(*sets[set], static_cast<int>(set), traits);
-  if (application.links)  // each relay serves other regions
+  if (application.links)  // Each relay serves different regions.
     for (const HostIndex relay : application.links->relays) traits[relay].push_back(-1 - relay.value());
   joint = joint || (application.links && !application.links->relays.empty());
   std::map<std::pair<std::vector<int>, std::vector<model::DomainIndex>>, int> seen;
@@ -127,9 +130,10 @@ void drop_alike(const Application& application, const Part& part, const HostLoss
   choice.among = std::move(kept);
 }
 
-bool for_each_way(const std::vector<Choice>& choices, std::int64_t steps,
-                  const std::function<bool(const std::vector<Losable>&)>& visit) {
-  std::vector<std::pair<const Choice*, int>> picks;  // an odometer: ascending positions within each choice
+bool for_each_combination(const std::vector<Choice>& choices, std::int64_t steps,
+                          const std::function<bool(const std::vector<Losable>&)>& visit) {
+  // The picks work like an odometer, with ascending positions within each choice.
+  std::vector<std::pair<const Choice*, int>> picks;
   std::vector<int> last;
   for (const Choice& choice : choices)
     for (int i = 0; i < choice.count; ++i) {
@@ -149,29 +153,31 @@ bool for_each_way(const std::vector<Choice>& choices, std::int64_t steps,
   return false;
 }
 
-Parting parting_of(const Application& application, const model::Topology& topology, const AnyLoss& any,
-                   const HostLoss& before) {
-  if (!application.links) return Parting::never;
+Partitioning partitioning_of(const Application& application, const model::Topology& topology, const AnyLoss& any,
+                             const HostLoss& before) {
+  if (!application.links) return Partitioning::never;
   Links& links = *application.links;
-  if (links.parted) return Parting::sometimes;
+  if (links.already_partitioned) return Partitioning::sometimes;
   const bool plain = before.places.empty() && count_in(links.relays, before.down) == 0;
-  if (const auto known = links.parting.find(any); plain && known != links.parting.end()) return known->second;
+  if (const auto known = links.partitioning.find(any); plain && known != links.partitioning.end()) return known->second;
   std::vector<Choice> choices = list_choices(application, topology, {}, any, before);
-  bool parts =
+  bool partitions =
       std::erase_if(choices, [](const Choice& choice) { return choice.machines; }) > 0 && !links.relays.empty();
-  std::int64_t domains = 0, ways = 1;
-  const auto most = static_cast<std::int64_t>(std::max(kPartingSteps / links.cost, topology.domains.size()));
+  std::int64_t domains = 0, combinations = 1;
+  const auto most = static_cast<std::int64_t>(std::max(kPartitioningSteps / links.cost, topology.domains.size()));
   for (const Choice& choice : choices)
     for (int i = 0; i < choice.count; ++i, ++domains)
-      ways = std::min(ways * (std::ssize(choice.among) - i) / (i + 1), most * most);
-  if (ways <= most && !parts)
-    for_each_way(choices, (domains + 1) * most, [&](const std::vector<Losable>& chosen) {
-      parts = loss_of(application, chosen, before).partition != nullptr;
-      return !parts;
+      combinations = std::min(combinations * (std::ssize(choice.among) - i) / (i + 1), most * most);
+  if (combinations <= most && !partitions)
+    for_each_combination(choices, (domains + 1) * most, [&](const std::vector<Losable>& chosen) {
+      partitions = loss_of(application, chosen, before).partition != nullptr;
+      return !partitions;
     });
-  const Parting parting = ways > most ? Parting::too_many_to_try : parts ? Parting::sometimes : Parting::never;
-  if (plain) links.parting.emplace(any, parting);
-  return parting;
+  const Partitioning partitioning = combinations > most ? Partitioning::too_many_to_try
+                                    : partitions        ? Partitioning::sometimes
+                                                        : Partitioning::never;
+  if (plain) links.partitioning.emplace(any, partitioning);
+  return partitioning;
 }
 
 }  // namespace planner::application

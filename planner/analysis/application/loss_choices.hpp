@@ -1,5 +1,7 @@
 #pragma once
-// Lists the domains or machines among which a loss chooses, with how much each takes from a part.
+// Enumerates the concrete losses that match a pattern such as "any two zones and one node" (an AnyLoss). The failure
+// analysis uses them to find the worst loss for a part, that is, for one thing that the application needs, such as a
+// service or the managers. In all functions, `before` has the hosts that are already lost.
 #include <cstdint>
 #include <functional>
 #include <vector>
@@ -8,28 +10,31 @@
 
 namespace planner::application {
 
+/// A choice stands for the loss of any `count` of the candidates of one level, such as any two zones.
 struct Choice {
-  std::vector<Losable> among;  // heaviest first
-  int count = 0;               // at least 1, and at most all
+  /// The candidates are sorted by how many tasks or servers their loss can take from the part, the most first.
+  std::vector<Losable> among;
+  int count = 0;  // The count is at least 1 and at most the number of candidates.
+  /// The candidates are single machines, not failure domains.
   bool machines = false;
 };
 
-/// One for each level of `any` that the layout has. Of the machines that do not matter to the part it lists only as
-/// many as are chosen. The loss comes on top of `before`.
+/// Returns a choice for each level of `any` that the topology has. Of the machines that do not affect the part, it
+/// lists only as many as are lost at once.
 std::vector<Choice> list_choices(const Application& application, const model::Topology& topology, const Part& part,
                                  const AnyLoss& any, const HostLoss& before);
 
-/// Keeps only `choice.count` of the machines that are interchangeable for the part after `before`. With `joint` they
-/// must also be in the same domains.
+/// Shrinks the search by keeping only `choice.count` of each set of machines that are interchangeable for the part.
+/// `joint` says that the choice is combined with others; machines must then also share their failure domains.
 void drop_alike(const Application& application, const Part& part, const HostLoss& before, bool joint, Choice& choice);
 
-/// Calls `visit` for each way to choose, until it returns false. Returns false if the steps run out first; a way takes
-/// a step for each of its domains.
-bool for_each_way(const std::vector<Choice>& choices, std::int64_t steps,
-                  const std::function<bool(const std::vector<Losable>&)>& visit);
+/// Calls `visit` for each combination of candidates from all choices, until `visit` returns false. Each combination
+/// uses up one of `steps` for each candidate in it. Returns false if the steps run out first.
+bool for_each_combination(const std::vector<Choice>& choices, std::int64_t steps,
+                          const std::function<bool(const std::vector<Losable>&)>& visit);
 
-/// Whether some such loss, on top of `before`, leaves places that do not reach each other.
-Parting parting_of(const Application& application, const model::Topology& topology, const AnyLoss& any,
-                   const HostLoss& before);
+/// Returns whether some loss that matches `any`, on top of `before`, partitions the network.
+Partitioning partitioning_of(const Application& application, const model::Topology& topology, const AnyLoss& any,
+                             const HostLoss& before);
 
 }  // namespace planner::application

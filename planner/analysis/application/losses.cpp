@@ -14,7 +14,7 @@ std::string id_of(const Application& application, const model::Topology& topolog
 
 HostLoss loss_of(const Application& application, std::span<const Losable> together, HostLoss before) {
   if (together.size() == 1 && !together.front().domain && before.without_tasks.empty() && before.places.empty()) {
-    const HostRuns one{{together.front().host, together.front().host + 1}};  // the question that is asked most
+    const HostRuns one{{together.front().host, together.front().host + 1}};  // This case is the most frequent.
     return with_links(application, {one, one});
   }
   HostRuns runs;

@@ -1,5 +1,5 @@
-// The judge counts the members that a loss leaves. What the others took with them depends on where a service keeps its
-// data, and on how many members of a quorum have a write before a client is told so.
+// The evaluator counts the members that survive a loss. How much data is gone with the lost members depends on where a
+// service keeps its data, and on how many members of a quorum have a write before it is acknowledged.
 #include "planner/analysis/application/lost_data.hpp"
 
 #include <algorithm>
@@ -14,7 +14,7 @@ namespace {
 using model::Replication;
 using stackfile::Reach;
 
-/// True if the loss takes the whole zone or region in which some task of the part may have its volume.
+/// Returns true if the loss takes the whole zone or region in which some task of the part may have its volume.
 bool takes_place_of_volume(const model::Topology& topology, const Application& application, const Part& part,
                            Reach reach, const HostLoss& loss) {
   if (loss.places.empty()) return false;
@@ -25,7 +25,7 @@ bool takes_place_of_volume(const model::Topology& topology, const Application& a
   });
 }
 
-/// What is gone if the loss takes `taken` of its tasks, were there no other copy.
+/// Returns how much data is gone if the loss takes `taken` tasks of the part, assuming that there is no other copy.
 DataLost lost_of_volumes(const model::Topology& topology, const Application& application, const Part& part,
                          const HostLoss& loss, int taken) {
   const auto loses_server = [&](const Group& group) { return count_in(group.servers, loss.down) > 0; };
@@ -54,14 +54,14 @@ bool keeps_a_replica(const Application& application, const Part& primary, const 
   });
 }
 
-/// For members that keep each piece of the data on only some of them.
+/// Returns the lost data of a sharded quorum, which keeps each piece of the data on only some members.
 DataLost lost_of_pieces(const model::DataQuorum& quorum, const Part& part, int left) {
   if (left < part.members.needs) return quorum.copies == 1 ? DataLost::all : DataLost::unknown;
   if (quorum.rests_on_it || quorum.replication == Replication::unknown) return DataLost::unknown;
   return quorum.replication == Replication::asynchronous ? DataLost::recent : DataLost::none;
 }
 
-/// The members that are left, and are not arbiters.
+/// Counts the surviving members that are not arbiters.
 int holders_left(const Application& application, const model::DataQuorum& quorum, Part part, const HostLoss& loss) {
   const auto is_arbiter = [&](const std::string& name) { return std::ranges::count(quorum.arbiters, name) > 0; };
   const auto has_arbiter = [&](const Group& group) { return std::ranges::any_of(group.services, is_arbiter); };
@@ -95,7 +95,7 @@ DataLost lost_outside(const model::Cluster& cluster, const Part& part, const Out
   return votes && outcome.promised() ? DataLost::none : DataLost::unknown;
 }
 
-/// The machines of the part that differ in what their loss takes: a server of its storage, or the fullest one.
+/// Returns the losses of one machine that may be worst for the part, such as its storage server and its fullest host.
 std::vector<HostLoss> worst_machines(const Application& application, const Part& part) {
   std::vector<HostLoss> losses;
   const auto add = [&](HostIndex host) { losses.push_back(loss_of(application, Losable{std::nullopt, host})); };
@@ -127,7 +127,7 @@ bool has_data(const model::Cluster& cluster, const Part& part) {
 
 DataLost data_lost(const model::Cluster& cluster, const Application& application, const Part& part,
                    const HostLoss& loss) {
-  const HostLoss gone{loss.down, loss.down, loss.places};  // a drain or a partition destroys nothing
+  const HostLoss gone{loss.down, loss.down, loss.places};  // A drain or a partition destroys nothing.
   const Outcome outcome = outcome_of(application, part, gone);
   if (part.kind == Kind::database || part.kind == Kind::storage) return lost_outside(cluster, part, outcome);
 

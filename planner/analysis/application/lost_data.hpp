@@ -1,5 +1,7 @@
 #pragma once
-// What is gone of the data of a part if the lost nodes and places never return. Backups change nothing.
+// Works out how much data is gone if failed nodes or failure domains never return; backups are not taken into account.
+// Reports show the result for each part of the application that keeps data: a service, a data quorum (a replicated
+// store such as etcd), or the external database or storage.
 #include <string>
 #include <string_view>
 #include <utility>
@@ -9,30 +11,34 @@
 
 namespace planner::application {
 
-/// From the best to the worst.
+/// The values are ordered from the best to the worst.
 enum class DataLost {
   none,
-  recent,   // the last writes
-  unknown,  // the input does not show how the data is copied
-  all,      // of a part whose tasks have different data: all that the lost ones had
+  recent,   // The last writes may be gone.
+  unknown,  // The input does not show how the data is replicated.
+  all,      // All data is gone or, if each task has different data, all data of the lost tasks.
 };
 
-/// As in JSON: "recent".
+/// Returns the name that the JSON report uses, such as "recent".
 std::string_view name_of(DataLost lost);
 
-/// False for the members of a quorum and for the replicas of a primary. The quorum or the primary stands for them.
+/// Returns true if the part keeps data and can be evaluated. Returns false for the member services of a quorum and for
+/// the replicas of a primary, because the quorum or the primary represents them.
 bool has_data(const model::Cluster& cluster, const Part& part);
 
-/// With the worst placement. The part must have data.
+/// Returns how much data the loss destroys, with the worst placement of tasks. has_data must be true for the part.
 DataLost data_lost(const model::Cluster& cluster, const Application& application, const Part& part,
                    const HostLoss& loss);
 
 struct DataLostByLevel {
   const Part* part = nullptr;
-  std::vector<std::pair<std::string, DataLost>> levels;  // those of Verdict::states: the worst loss of one domain
+  /// Pairs each level of Verdict::states, such as "node" or "zone", with the worst result of losing one node or domain
+  /// of that level.
+  std::vector<std::pair<std::string, DataLost>> levels;
 };
 
-/// For each part with data, in their order.
+/// Returns an entry for each part with data, in the order of Application::parts. `verdict`, the summary of all single
+/// failures, supplies the levels.
 std::vector<DataLostByLevel> find_lost_data(const model::Cluster& cluster, const Application& application,
                                             const Verdict& verdict);
 

@@ -12,24 +12,24 @@ namespace {
 
 using Domains = std::vector<model::DomainIndex>;
 
-/// The domains that take a place or an autoscaled pool with them.
-struct Takers {
+/// Lists, for each place and each autoscaled pool, the domains with which it fails.
+struct EnclosingDomains {
   IndexedVector<model::PlaceIndex, Domains> of_place, declared_of_place;
   IndexedVector<model::PoolIndex, Domains> of_pool;
 };
 
-Takers find_takers(const model::Topology& topology) {
-  Takers takers;
-  takers.of_place.resize(topology.places.size());
-  takers.declared_of_place.resize(topology.places.size());
-  takers.of_pool.resize(topology.pools.size());
+EnclosingDomains find_enclosing_domains(const model::Topology& topology) {
+  EnclosingDomains enclosing;
+  enclosing.of_place.resize(topology.places.size());
+  enclosing.declared_of_place.resize(topology.places.size());
+  enclosing.of_pool.resize(topology.pools.size());
   for (const model::DomainIndex index : topology.domains.indices()) {
     const model::FailureDomain& domain = topology.domains[index];
-    if (domain.place) takers.of_place[*domain.place].push_back(index);
-    for (const model::PlaceIndex place : domain.whole_places) takers.declared_of_place[place].push_back(index);
-    for (const model::PoolIndex pool : domain.pools) takers.of_pool[pool].push_back(index);
+    if (domain.place) enclosing.of_place[*domain.place].push_back(index);
+    for (const model::PlaceIndex place : domain.whole_places) enclosing.declared_of_place[place].push_back(index);
+    for (const model::PoolIndex pool : domain.pools) enclosing.of_pool[pool].push_back(index);
   }
-  return takers;
+  return enclosing;
 }
 
 void add_all(Domains& to, const Domains& more) { to.insert(to.end(), more.begin(), more.end()); }
@@ -79,7 +79,7 @@ void index_domains(const model::Cluster& cluster, Application& application) {
   for (const model::FailureDomain& domain : topology.domains)
     application.places_of.push_back(domain.place ? std::vector{*domain.place} : domain.whole_places);
   if (cluster.live) find_unplaced(cluster, application);
-  const Takers takers = find_takers(topology);
+  const EnclosingDomains enclosing = find_enclosing_domains(topology);
   application.domains_of.resize(application.hosts.size());
   application.in_domain.resize(topology.domains.size());
   for (const model::DomainIndex domain : topology.domains.indices())
@@ -88,10 +88,10 @@ void index_domains(const model::Cluster& cluster, Application& application) {
   for (const HostIndex index : application.hosts.indices()) {
     const MemberHost& host = application.hosts[index];
     Domains& domains = application.domains_of[index];
-    if (host.pool && !host.node) add_all(domains, takers.of_pool[*host.pool]);
+    if (host.pool && !host.node) add_all(domains, enclosing.of_pool[*host.pool]);
     for (std::optional<model::PlaceIndex> place = host.place; place; place = topology.places[*place].parent) {
-      add_all(domains, takers.of_place[*place]);
-      if (!host.pool) add_all(domains, takers.declared_of_place[*place]);
+      add_all(domains, enclosing.of_place[*place]);
+      if (!host.pool) add_all(domains, enclosing.declared_of_place[*place]);
     }
     std::ranges::sort(domains);
     domains.erase(std::unique(domains.begin(), domains.end()), domains.end());
@@ -161,7 +161,7 @@ IndexedVector<model::DomainIndex, int> most_in_domains(const Application& applic
 
 std::vector<std::pair<HostIndex, int>> most_on_hosts(const Application& application, const Part& part) {
   std::vector<std::pair<HostIndex, int>> each, sums;
-  std::map<SetIndex, int> of_set;  // the members of a quorum often share one
+  std::map<SetIndex, int> of_set;  // The members of a quorum often share a set.
   for (const Group& group : part.members.groups) {
     for (const HostIndex host : group.fixed) each.emplace_back(host, 1);
     for (const Branch& branch : group.branches) of_set[branch.hosts] += std::min(branch.per_host, branch.most);

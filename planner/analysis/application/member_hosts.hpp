@@ -1,5 +1,8 @@
 #pragma once
-// Numbers the hosts of a layout, and counts those that a loss takes.
+// Builds the numbered list of hosts (nodes and external servers) of an Application, and counts the hosts that a failure
+// takes. Sets of failed hosts are HostRuns, which are sorted ranges of host indices. A part is one thing that the
+// application needs, such as a service, and its members are its tasks or servers. A place is a rack, a zone, a region
+// or a group of regions.
 #include <map>
 #include <span>
 #include <vector>
@@ -11,33 +14,35 @@ namespace planner::application {
 
 inline HostIndex host_of(model::NodeIndex node) { return HostIndex(node.value()); }
 
-/// Adds the nodes and the machines of autoscaled pools. Such a pool has its minimum; for a minimum of 0 it has one
-/// host that is not a machine.
+/// Adds a host for each node and for each machine that an autoscaled pool has at its minimum size. A pool with a
+/// minimum of 0 gets one placeholder host that is not a machine.
 void add_machines(const model::Topology& topology, Application& application);
 
-/// Adds a host outside the layout.
+/// Adds an external host in `place`. `machine` is true for a single server, which can fail by itself, and false for a
+/// managed service, which fails only with its place.
 HostIndex add_host(model::PlaceIndex place, bool machine, Application& application);
 
-/// The zones inside a group or a region; a zone or a rack itself.
+/// Returns the zones inside a group or a region. For a zone, a rack or a place without children, it returns `place`.
 std::vector<model::PlaceIndex> zones_in(const model::Topology& topology, model::PlaceIndex place);
 
-/// Fills in which hosts and places belong to which domains, once all hosts are there.
+/// Records which hosts and places belong to which failure domains. All hosts must have been added.
 void index_domains(const model::Cluster& cluster, Application& application);
 
-/// `host` must be behind all of `runs`.
+/// Adds `host`, whose index must be greater than all indices in `runs`.
 void append(HostRuns& runs, HostIndex host);
 
 HostRuns united(const HostRuns& a, const HostRuns& b);
 
 bool contains(const HostRuns& runs, HostIndex host);
 
-/// How many of `hosts`, which are sorted, lie in `runs`.
+/// Returns how many of `hosts`, which must be sorted, lie in `runs`.
 int count_in(std::span<const HostIndex> hosts, const HostRuns& runs);
 
-/// Lost hosts, with the number that each large set has among them. Many parts share such a set.
+/// Counts the lost and the remaining hosts of the sets in Application::sets. It caches the counts of large sets,
+/// because many parts share them.
 class LostHosts {
  public:
-  /// Keeps the references.
+  /// `runs` has the lost hosts. Both arguments must outlive this object.
   LostHosts(const Application& application, const HostRuns& runs) : application_(application), runs_(runs) {}
 
   const HostRuns& runs() const { return runs_; }
@@ -50,14 +55,14 @@ class LostHosts {
   mutable std::map<SetIndex, int> known_;
 };
 
-/// By domain: an upper bound of the members that its loss takes.
+/// Returns for each failure domain an upper bound of the number of the part's members in it.
 IndexedVector<model::DomainIndex, int> most_in_domains(const Application& application, const Part& part);
 
-/// Each host that may hold members, with an upper bound of their number; sorted.
+/// Returns each host that may hold members of the part, with an upper bound of their number. The list is sorted.
 std::vector<std::pair<HostIndex, int>> most_on_hosts(const Application& application, const Part& part);
 
-/// The sets and lists of hosts that can decide what a loss does to the part, apart from those of the managers. Hosts
-/// that are in the same ones are interchangeable. Some may be listed twice.
+/// Returns the lists of hosts whose failure can affect the part, not counting its dependence on the managers. Hosts
+/// that are in the same lists are interchangeable. A list may occur twice.
 std::vector<const std::vector<HostIndex>*> hosts_of(const Application& application, const Part& part);
 
 }  // namespace planner::application

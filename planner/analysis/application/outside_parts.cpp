@@ -64,7 +64,7 @@ Part unread_part() {
   return unchecked(std::move(part), Coverage::unknown, "their compose files have errors");
 }
 
-/// An edge only passes requests on to the load balancers of a home, so it is no entry by itself.
+/// An edge only forwards requests to the load balancers of its home regions, so it is not an entry by itself.
 Part entry_part(const model::Cluster& cluster, Application& application) {
   const model::Topology& topology = cluster.topology;
   Part part = new_part("entry", Kind::entry);

@@ -18,7 +18,8 @@ void add_data(const model::Cluster& cluster, const Application& application, con
   const bool has_other_node = application.sets[tasks.eligible].size() > 1 || tasks.may_grow;
   const bool replaced =
       !service.is_global() && cluster.control == model::Control::centralized && service.restart_condition() != "none";
-  const bool guessed = !cluster.has_layout() || !tasks.unseen_labels.empty();  // how many nodes have its labels
+  // The number of nodes with the service's labels may be a guess.
+  const bool guessed = !cluster.has_layout() || !tasks.unseen_labels.empty();
   part.service.held = !service.is_global() && (!has_other_node || !tasks.unseen_labels.empty()) &&
                       !(guessed && stackfile::asks_only_for_places(service));
   part.service.leaves_data =
@@ -56,7 +57,7 @@ void need_separate_data(const model::Cluster& cluster, const Application& applic
 
 bool may_start_empty(const Part& part) { return part.service.restarts_empty || part.keeps_data_in_memory(); }
 
-void doubt_empty_primaries(const model::Cluster& cluster, Application& application) {
+void flag_empty_primaries(const model::Cluster& cluster, Application& application) {
   std::set<std::string_view> empty;
   for (const Part& part : application.parts)
     if (part.is_member() && may_start_empty(part)) empty.insert(part.id);
@@ -84,7 +85,7 @@ void doubt_empty_primaries(const model::Cluster& cluster, Application& applicati
   }
 }
 
-void add_held_volume(const std::optional<stackfile::HeldVolume>& volume, Tasks& tasks) {
+void add_exclusive_volume(const std::optional<stackfile::HeldVolume>& volume, Tasks& tasks) {
   if (!volume) return;
   Group& group = tasks.group;
   group.holds_volume = true;

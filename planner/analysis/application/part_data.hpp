@@ -1,29 +1,35 @@
 #pragma once
-// What becomes of the data of a service whose node is lost: it waits, it comes back empty, or a part of it is missing.
+// Records what the loss of a node means for a service with data: the service waits for the node, restarts empty
+// elsewhere, or lacks some of its data. find_parts calls these functions while it builds the Part of each service,
+// which is the service's model for the failure analysis.
 #include "planner/analysis/application/application.hpp"
 #include "planner/analysis/application/task_groups.hpp"
 
 namespace planner::application {
 
-/// Fills in PartService::data, held, leaves_data and restarts_empty of a service. PartService::restart_blocker must be
-/// set.
+/// Stores `data`, which describes the service's mounts, in `part.service`. Derives from the eligible nodes in `tasks`
+/// whether the service is pinned, may leave its data behind, or restarts empty. PartService::restart_blocker must
+/// already be set.
 void add_data(const model::Cluster& cluster, const Application& application, const model::Service& service,
               stackfile::KeptData data, const Tasks& tasks, Part& part);
 
-/// True if a task of the service that stops may leave data on its node.
+/// Returns true if a task of the service that stops may leave data on its node.
 bool may_leave_data(const Part& part);
 
-/// Tasks that each have data of their own are all needed. What a tool does with its data is left open, so
+/// Handles a service whose replicas are independent databases and not a cluster. With node-local data, all replicas
+/// become necessary; with shared files, the result of losing one becomes unknown. Optional services are skipped, so
 /// Part::required must be final.
 void need_separate_data(const model::Cluster& cluster, const Application& application, Part& part);
 
-/// True if a new task of the service may start without the data of the old one.
+/// Returns true if a new task of the service may start without the data of the old one.
 bool may_start_empty(const Part& part);
 
-/// Promises nothing for a cluster whose primary may come back empty before a replica is promoted.
-void doubt_empty_primaries(const model::Cluster& cluster, Application& application);
+/// Finds the primaries, such as that of Redis, that may restart empty before a replica is promoted, and then wipe their
+/// replicas. Marks the result of losing a member as unknown, or adds a condition that the report states.
+void flag_empty_primaries(const model::Cluster& cluster, Application& application);
 
-/// The tasks that share a cluster volume which only one node may use are all on that node.
-void add_held_volume(const std::optional<stackfile::HeldVolume>& volume, Tasks& tasks);
+/// Records that the tasks use a cluster volume (CSI) that only one node may use at a time, if `volume` is set. Tasks
+/// that share one such volume are all on the same node.
+void add_exclusive_volume(const std::optional<stackfile::HeldVolume>& volume, Tasks& tasks);
 
 }  // namespace planner::application

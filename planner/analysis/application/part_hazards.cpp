@@ -11,7 +11,8 @@
 namespace planner::application {
 namespace {
 
-/// Stores, and the services that others than a proxy use. They have clients that need no route and no published port.
+/// Returns the stores, and the services that a service other than a proxy uses. Their clients need no route and no
+/// published port.
 std::set<std::string_view> used_inside(const model::Cluster& cluster) {
   std::set<std::string_view> names;
   for (std::size_t i = 0; i < cluster.roles.size(); ++i) {
@@ -22,7 +23,8 @@ std::set<std::string_view> used_inside(const model::Cluster& cluster) {
   return names;
 }
 
-/// True if it asks a proxy to pass it the requests for a name or a path, on the service or on its containers.
+/// Returns true if the service asks a proxy to pass it the requests for a name or a path, on the service or on its
+/// containers.
 bool has_public_route(const model::Service& service) {
   const auto is_route = [](const model::Pair& pair) {
     return (catalogue::label_names_hosts(*pair.name) || pair.name == "VIRTUAL_HOST") &&
@@ -32,7 +34,8 @@ bool has_public_route(const model::Service& service) {
          std::ranges::any_of(stackfile::read_pairs(service.other_keys.get("labels")), is_route);
 }
 
-/// Their route has clients of its own, whoever else uses them. The route of a store leads only to its console.
+/// Returns the services with a public route, which has clients of its own even if other services use them too. Stores
+/// are left out, because the route of a store leads only to its console.
 std::set<std::string_view> used_through_proxy(const model::Cluster& cluster) {
   std::set<std::string_view> names;
   for (std::size_t i = 0; i < cluster.roles.size(); ++i)
@@ -78,7 +81,7 @@ void apply_hazard(const model::Hazard& hazard, bool seen, Group& group, Part& pa
   const bool comeback = hazard.harm == model::Harm::comeback;
   if (!part.basis.hazard && (!comeback || part.kind == Kind::service)) part.basis.hazard = hazard;
   if (comeback) {
-    // Its other tasks keep it working through one loss.
+    // The other tasks keep the service working through one loss.
     if (part.kind == Kind::service && (group.count > 1 || part.is_member()))
       part.basis.conditions.push_back(
           {hazard.rule, "you restore the data and the membership of a lost task of {} yourself", {hazard.service}});
@@ -89,7 +92,7 @@ void apply_hazard(const model::Hazard& hazard, bool seen, Group& group, Part& pa
   }
 }
 
-/// How a service would come back on another node does not matter if it has none.
+/// Conditions on recovery at another node do not apply to a pinned service.
 void add_conditions(const std::vector<model::Hazard>& hazards, Part& part) {
   const bool waits = part.service.held && !part.is_member();
   for (const model::Hazard& hazard : hazards)

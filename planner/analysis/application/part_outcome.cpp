@@ -1,12 +1,13 @@
 // Question: does a part work after a loss, wherever Swarm has put its members?
 // Model: a part works while `needs` members are up and reach the leader of the managers. Lost members count again if
-// Swarm is certain to restart them with all they need: a quorum of managers, a node with room, and their data.
+// Swarm is certain to restart them with all they need: a quorum of managers, a node with free capacity, and their data.
 // Idea: groups are placed independently, so the worst placement of the part is the worst of each group: it fills the
 // lost hosts first. The best one fills the others first.
 //
-// Example: three members, at most one on each of a1, a2, b1, c1. The loss of zone a takes two at worst and one at best.
+// Example: there are three members, at most one on each of a1, a2, b1, c1. The loss of zone a takes two at worst and
+// one at best.
 //
-// Cost: a binary search for each branch and each run of lost hosts. Source: own.
+// Cost: each branch takes a binary search for each run of lost hosts. Source: own.
 #include "planner/analysis/application/part_outcome.hpp"
 
 #include <algorithm>
@@ -19,7 +20,7 @@
 namespace planner::application {
 namespace {
 
-/// The most members of a group on some of the hosts of its branches.
+/// Computes the most members of a group that can be on a subset of the hosts of its branches.
 class MostOn {
  public:
   explicit MostOn(int members) : free_(members) {}
@@ -56,21 +57,21 @@ Taken taken_from(const Application& application, const Group& group, const LostH
   return {lost.members(), group.count - left.members()};
 }
 
-/// How many of the hosts that are left are certain to have room for a task.
-int hosts_with_room(const Group& group, const LostHosts& gone) {
+/// Returns how many of the remaining hosts are certain to have capacity for a task.
+int hosts_with_capacity(const Group& group, const LostHosts& gone) {
   if (!group.room) return std::numeric_limits<int>::max();
   return std::max(gone.left_of(group.room->open) - group.room->full, gone.left_of(group.room->safe));
 }
 
-/// What a loss takes from all groups of a part.
+/// Counts the members that a loss takes from all groups of a part.
 struct Count {
   Taken lost;
-  Taken movable;                 // of those: a node is left that may run them
-  int restarted = 0;             // of the movable ones at worst: nothing but the managers can prevent it
-  int waiting = 0;               // members that are not lost, but may never have found room
-  Cause obstacle = Cause::none;  // to a restart or a start
-  bool touched = false;          // the loss takes a host that the part may use
-  double wait_s = 0;             // the longest that the settings of a movable group add to its restart
+  Taken movable;                 // These lost members still have an eligible node.
+  int restarted = 0;             // This many of `movable.at_worst` restart if the managers have a quorum.
+  int waiting = 0;               // These members are not lost, but may never have found free capacity.
+  Cause obstacle = Cause::none;  // This cause prevents a restart or a start.
+  bool touched = false;          // The loss takes a host that the part may use.
+  double wait_s = 0;             // The settings of a movable group add at most this time to its restart.
 
   void add(const Application& application, const Group& group, const LostHosts& gone, const LostHosts& down);
 };
@@ -85,21 +86,22 @@ void Count::add(const Application& application, const Group& group, const LostHo
   const Taken taken = taken_from(application, group, gone);
   lost.add(taken);
   touched = touched || taken.at_worst > 0;
-  const int with_room = hosts_with_room(group, gone);
-  if (group.room && group.room->at_deploy && with_room < group.count - taken.at_worst) {
-    waiting += group.count - taken.at_worst - with_room;
+  const int with_capacity = hosts_with_capacity(group, gone);
+  if (group.room && group.room->at_deploy && with_capacity < group.count - taken.at_worst) {
+    waiting += group.count - taken.at_worst - with_capacity;
     obstacle = std::max(obstacle, Cause::room);
   }
   if (!group.restarts_on || taken.at_worst == 0) return;
   const int nodes_lost = gone.lost_of(*group.restarts_on);
   if (nodes_lost == std::ssize(application.sets[*group.restarts_on])) return;
   const int dead = down.lost_of(*group.restarts_on);
-  const bool held = group.holds_volume && taken_from(application, group, down).at_worst > 0;  // a drain releases it
-  movable.add({taken.at_worst, held ? 0 : taken.at_best});
+  // A drain releases the volume.
+  const bool volume_blocked = group.holds_volume && taken_from(application, group, down).at_worst > 0;
+  movable.add({taken.at_worst, volume_blocked ? 0 : taken.at_best});
   wait_s = std::max(wait_s, group.waits.after(dead, nodes_lost > dead));
-  if (held)
+  if (volume_blocked)
     obstacle = std::max(obstacle, Cause::volume);
-  else if (with_room == 0)
+  else if (with_capacity == 0)
     obstacle = std::max(obstacle, Cause::room);
   else if (group.attempts > 0 && nodes_lost > group.attempts)
     obstacle = std::max(obstacle, Cause::attempts);
@@ -121,13 +123,13 @@ Cause cause_of(const Part& part, const Count& count, bool managers) {
              : Cause::too_few;
 }
 
-/// Judges one part. Each step adds one thing that is uncertain to the step before it.
-struct PartJudge {
+/// Evaluates one part. Each step adds one source of uncertainty to the step that it calls.
+struct PartEvaluator {
   const Application& application;
   const Part& part;
   const HostLoss& loss;
-  const LostHosts& loss_down;           // HostLoss::down
-  const LostHosts& loss_without_tasks;  // HostLoss::without_tasks
+  const LostHosts& loss_down;
+  const LostHosts& loss_without_tasks;
 
   Outcome with_unplaced_nodes() const;
   Outcome with_any_leader() const;
@@ -135,20 +137,20 @@ struct PartJudge {
   Outcome without(const LostHosts& down, const LostHosts& without_tasks, bool restarts = true) const;
   Outcome also_without(const HostRuns& more) const;
   std::optional<double> restart_time() const;
-  Cause doubt_of(const Count& count, int left, int back, const LostHosts& down) const;
+  Cause uncertainty_of(const Count& count, int left, int back, const LostHosts& down) const;
 };
 
-/// Nullopt if the managers have no quorum.
-std::optional<double> PartJudge::restart_time() const {
+/// Returns nullopt if the managers have no quorum.
+std::optional<double> PartEvaluator::restart_time() const {
   const Part* swarm = find_part(application, Kind::swarm);
   if (swarm == nullptr) return std::nullopt;
-  const Outcome managers = PartJudge{application, *swarm, loss, loss_down, loss_without_tasks}.with_any_leader();
+  const Outcome managers = PartEvaluator{application, *swarm, loss, loss_down, loss_without_tasks}.with_any_leader();
   if (managers.stops() && !application.assumes_quorum) return std::nullopt;
   const bool same_leader = managers.left == swarm->members.up && !loss.partition;
   return same_leader ? application.restart_s : application.restart_new_leader_s;
 }
 
-Cause PartJudge::doubt_of(const Count& count, int left, int back, const LostHosts& down) const {
+Cause PartEvaluator::uncertainty_of(const Count& count, int left, int back, const LostHosts& down) const {
   if (part.doubts.always) return part.doubts.always->cause;
   if (part.doubts.if_lost && count.lost.at_worst > 0) return part.doubts.if_lost->cause;
   if (part.doubts.if_restarted && left < part.members.needs) return part.doubts.if_restarted->cause;
@@ -156,9 +158,9 @@ Cause PartJudge::doubt_of(const Count& count, int left, int back, const LostHost
   return part.doubts.unsure && down.lost_of(*part.doubts.unsure) > 0 ? Cause::place : Cause::none;
 }
 
-Outcome PartJudge::without(const LostHosts& down, const LostHosts& without_tasks, bool restarts) const {
+Outcome PartEvaluator::without(const LostHosts& down, const LostHosts& without_tasks, bool restarts) const {
   Count count;
-  for (const Group& group : part.members.groups)  // a drain stops tasks, and a drained load balancer serves no clients
+  for (const Group& group : part.members.groups)  // A drain stops tasks, and a drained load balancer serves no clients.
     count.add(application, group, group.services.empty() && part.kind != Kind::entry ? down : without_tasks, down);
   Outcome outcome{State::works, Cause::none, part.members.up - count.lost.at_worst,
                   part.members.up - count.lost.at_best};
@@ -177,7 +179,7 @@ Outcome PartJudge::without(const LostHosts& down, const LostHosts& without_tasks
                                                                    : State::stops;
     return outcome;
   }
-  outcome.cause = doubt_of(count, running, back, down);
+  outcome.cause = uncertainty_of(count, running, back, down);
   const bool interrupted = running < part.members.needs || (part.fails_over() && count.lost.at_worst > 0);
   outcome.state = outcome.cause != Cause::none ? State::unknown : interrupted ? State::recovers : State::works;
   if (back > 0 && outcome.promised() && !part.doubts.if_restarted) outcome.seconds = *time + count.wait_s;
@@ -185,14 +187,14 @@ Outcome PartJudge::without(const LostHosts& down, const LostHosts& without_tasks
   return outcome;
 }
 
-Outcome PartJudge::also_without(const HostRuns& more) const {
+Outcome PartEvaluator::also_without(const HostRuns& more) const {
   const HostRuns down = united(loss.down, more);
   const HostRuns without_tasks = united(loss.without_tasks, more);
   return without({application, down}, {application, without_tasks});
 }
 
 /// Voters need each other, not the leader. It is not known on which side a member restarts, so none counts.
-Outcome PartJudge::among_themselves() const {
+Outcome PartEvaluator::among_themselves() const {
   Outcome outcome = without(loss_down, loss_without_tasks, false);
   if (outcome.cause == Cause::no_managers) outcome.cause = Cause::too_few;
   if (outcome.cause == Cause::server) return outcome;
@@ -205,21 +207,21 @@ Outcome PartJudge::among_themselves() const {
   return outcome;
 }
 
-Outcome PartJudge::with_any_leader() const {
+Outcome PartEvaluator::with_any_leader() const {
   if (!loss.partition) return without(loss_down, loss_without_tasks);
   const Outcome own = part.votes() ? among_themselves() : without(loss_down, loss_without_tasks);
   if (part.kind == Kind::swarm || loss.partition->unreached.empty() || (part.votes() && !own.promised())) return own;
   std::vector<Outcome> views;
   for (const HostRuns& unreached : loss.partition->unreached) views.push_back(also_without(unreached));
   Outcome worst = std::ranges::max(views, {}, [](const Outcome& each) { return std::tuple(each.state, -each.left); });
-  const Outcome in_doubt{State::unknown, Cause::partition, own.left, own.left_at_best};
+  const Outcome uncertain{State::unknown, Cause::partition, own.left, own.left_at_best};
   // The voters may go on by themselves, on a side that the services do not reach.
-  if (part.votes()) return worst.promised() ? own : in_doubt;
-  // So may a primary, which then has no reason to fail over.
+  if (part.votes()) return worst.promised() ? own : uncertain;
+  // A primary may also go on by itself, and then has no reason to fail over.
   const auto reaches_fewer = [&](const Outcome& view) {
     return view.left < own.left || view.left_at_best < own.left_at_best;
   };
-  if (part.fails_over() && worst.promised() && std::ranges::any_of(views, reaches_fewer)) return in_doubt;
+  if (part.fails_over() && worst.promised() && std::ranges::any_of(views, reaches_fewer)) return uncertain;
   for (const Outcome& view : views) {
     worst.left_at_best = std::max(worst.left_at_best, view.left_at_best);
     if (worst.state == State::stops && view.state != State::stops) worst.state = State::may_stop;
@@ -232,7 +234,7 @@ Outcome PartJudge::with_any_leader() const {
   return worst;
 }
 
-Outcome PartJudge::with_unplaced_nodes() const {
+Outcome PartEvaluator::with_unplaced_nodes() const {
   Outcome outcome = with_any_leader();
   HostRuns unplaced;
   for (const model::PlaceIndex place : loss.places)
@@ -241,7 +243,7 @@ Outcome PartJudge::with_unplaced_nodes() const {
   const HostLoss more{united(loss.down, unplaced), united(loss.without_tasks, unplaced), loss.places, loss.partition};
   const LostHosts down(application, more.down);
   const LostHosts without_tasks(application, more.without_tasks);
-  const Outcome worst = PartJudge{application, part, more, down, without_tasks}.with_any_leader();
+  const Outcome worst = PartEvaluator{application, part, more, down, without_tasks}.with_any_leader();
   outcome.state = std::min(worst.state, State::unknown);
   outcome.cause = worst.stops() ? Cause::place : worst.cause;
   outcome.seconds = worst.seconds;
@@ -262,23 +264,25 @@ Outcome outcome_of(const Application& application, const Part& part, const HostL
 Outcome LossJudge::outcome_of(const Part& part) const {
   if (part.basis.coverage == Coverage::idle) return {State::stops, Cause::already};
   if (!part.checked()) return {State::unknown, Cause::not_checked};
-  Outcome outcome = PartJudge{application_, part, loss_, down_, without_tasks_}.with_unplaced_nodes();
+  Outcome outcome = PartEvaluator{application_, part, loss_, down_, without_tasks_}.with_unplaced_nodes();
   for (const std::size_t each : part.dependencies.includes)
     include(application_.parts[each], outcome_of(application_.parts[each]), outcome);
   return outcome;
 }
 
-void include(const Part& included, const Outcome& its, Outcome& entry) {
-  const bool longer = its.state == State::recovers && entry.state == State::recovers && its.seconds > entry.seconds;
-  if (its.state > entry.state || longer)
-    entry = {its.state, its.cause, entry.left, entry.left_at_best, its.seconds, &included};
+void include(const Part& included, const Outcome& included_outcome, Outcome& entry) {
+  const bool longer = included_outcome.state == State::recovers && entry.state == State::recovers &&
+                      included_outcome.seconds > entry.seconds;
+  if (included_outcome.state > entry.state || longer)
+    entry = {included_outcome.state, included_outcome.cause,   entry.left,
+             entry.left_at_best,     included_outcome.seconds, &included};
 }
 
 bool is_determined(const Application& application, const Part& part) {
   return std::ranges::all_of(part.members.groups, [&](const Group& group) {
-    std::int64_t room = 0;
-    for (const Branch& branch : group.branches) room += branch.per_host * std::ssize(application.sets[branch.hosts]);
-    return room <= group.count;
+    std::int64_t slots = 0;
+    for (const Branch& branch : group.branches) slots += branch.per_host * std::ssize(application.sets[branch.hosts]);
+    return slots <= group.count;
   });
 }
 

@@ -1,6 +1,8 @@
 #pragma once
-// The judge: what a loss does to a part of the application. Every command asks it. Where Swarm chooses the nodes, the
-// worst choice counts.
+// Provides the evaluator, which all commands use to find out what a loss (hosts that fail together) does to a part. A
+// part is one thing that the application needs, such as a service, the managers or the entry (load balancers and
+// proxies). It works while enough of its members (tasks, managers or servers) are up. Where Swarm chooses the nodes,
+// the worst placement counts.
 #include <optional>
 #include <span>
 #include <string>
@@ -13,63 +15,69 @@
 
 namespace planner::application {
 
-/// A domain, or else a machine.
+/// Names one thing that can fail: the failure domain `domain`, such as a zone, or else the machine `host`.
 struct Losable {
   std::optional<model::DomainIndex> domain;
   HostIndex host{};
-  int weight = 0;  // upper bound of the members that it takes
+  int weight = 0;  // Its loss takes at most this many members of the part that is being evaluated.
 };
 
-/// "eu.a", "db-3", or "a machine in eu.a" for one without a name.
+/// Returns a name for messages: "eu.a", "db-3", or "a machine in eu.a" for a machine without a name.
 std::string id_of(const Application& application, const model::Topology& topology, const Losable& one);
 
-// These have the partition that the loss causes.
+// These overloads return the hosts that fail with the given domains or machines, in addition to `before`. The result
+// includes the network partition that the loss causes.
 HostLoss loss_of(const Application& application, const Losable& one);
 HostLoss loss_of(const Application& application, model::DomainIndex domain);
 HostLoss loss_of(const Application& application, model::NodeIndex node);
 HostLoss loss_of(const Application& application, std::span<const Losable> together, HostLoss before = {});
 
-/// These nodes, these autoscaled pools (both by index; may be empty), and whatever is outside the layout in `places`.
-/// The nodes of `places` must be in `nodes`.
+/// Returns the loss of the flagged nodes, of the flagged autoscaled pools, and of the external hosts in `places`
+/// (regions, zones or racks), without a partition. Both vectors may be empty. The nodes in `places` must be flagged.
 HostLoss loss_of(const Application& application, const model::Topology& topology,
                  const IndexedVector<model::NodeIndex, bool>& nodes, const IndexedVector<model::PoolIndex, bool>& pools,
                  std::span<const model::PlaceIndex> places);
 
-/// From the best to the worst. The first two are promises: they hold for every placement that Swarm may choose.
+/// The states are ordered from the best to the worst. The first two are guarantees: they hold for every placement that
+/// Swarm may choose.
 enum class State {
-  works,     // without interruption
-  recovers,  // it stops, and works again by itself: after Outcome::seconds, unless it fails over
-  unknown,   // neither a promise nor a stop can be shown
-  may_stop,  // with some placements
-  stops,     // until what is lost is back
+  works,     // The part works without interruption.
+  recovers,  // The part stops and works again by itself, within Outcome::seconds or after a failover.
+  unknown,   // Neither a guarantee nor a stop can be shown.
+  may_stop,  // The part stops with some placements.
+  stops,     // The part stops until the lost hosts are back.
 };
 
-/// As in JSON: "may_stop".
+/// Returns the name that the JSON report uses, such as "may_stop".
 std::string_view name_of(State state);
 
 struct Outcome {
   State state = State::works;
-  Cause cause = Cause::none;  // from State::unknown on
-  int left = 0;               // of PartMembers::total, at the moment of the loss, with the worst placement
-  int left_at_best = 0;       // with the best placement
-  /// At most this long until the lost tasks work elsewhere, or until DNS leaves out the lost load balancers. Also set
-  /// with State::works. Nullopt if nothing is lost, no replacement is certain, or no figure is known.
+  Cause cause = Cause::none;  // The cause is set for State::unknown and worse states.
+  int left = 0;               // This many members are up right after the loss, with the worst placement.
+  int left_at_best = 0;       // This many members are up with the best placement.
+  /// The lost tasks work elsewhere, or DNS omits the lost load balancers, within this time. It may be set with
+  /// State::works too. It is nullopt if nothing is lost, no replacement is certain, or no figure is known.
   std::optional<double> seconds = {};
-  const Part* through = nullptr;  // of the entry: the state and the cause are those of this part, which it includes
-  bool cut_off = false;  // it counts as stopped only because the managers do not reach it, and serves those who do
+  /// If set, the entry takes its state and cause from this part that it includes, such as a proxy.
+  const Part* through = nullptr;
+  /// The part counts as stopped only because the managers do not reach it. It still serves clients that reach it.
+  bool cut_off = false;
 
   bool stops() const { return state >= State::may_stop; }
+  /// Returns true if Swarm's choice of nodes decides whether the part stops.
   bool by_choice() const { return state == State::may_stop; }
   bool promised() const { return state <= State::recovers; }
 };
 
-/// Costs a binary search for each fixed member and branch of the part, and of the Swarm if the part depends on it.
+/// Evaluates one loss for one part. It costs a binary search for each member on a known host and for each set of
+/// candidate hosts, including those of the managers if the part depends on them.
 Outcome outcome_of(const Application& application, const Part& part, const HostLoss& loss);
 
-/// The same for many parts and one loss. What the loss takes of the nodes that they share is counted once.
+/// Evaluates one loss for many parts. The lost hosts of a set that several parts share are counted only once.
 class LossJudge {
  public:
-  /// Keeps the references.
+  /// Both arguments must outlive this object.
   LossJudge(const Application& application, const HostLoss& loss)
       : application_(application),
         loss_(loss),
@@ -84,42 +92,47 @@ class LossJudge {
   LostHosts down_, without_tasks_;
 };
 
-/// Makes the outcome of a part that the entry includes its own, if it is worse.
-void include(const Part& included, const Outcome& its, Outcome& entry);
+/// Gives `entry`, the outcome of the entry, the state, cause and time of `included_outcome` if that is worse.
+/// `included` is a service through which requests come in.
+void include(const Part& included, const Outcome& included_outcome, Outcome& entry);
 
 enum class Often { never, sometimes, always };
 
+/// Sums up the outcomes of all losses that match a pattern such as "any two zones" (an AnyLoss).
 struct AnyOutcome {
-  Often stops = Often::never;    // over the choices of domains, each with its worst placement
-  Outcome worst;                 // of the choice that is worst
-  std::vector<Losable> witness;  // that choice; leaves out what adds nothing
-  int least_left = 0;            // after any choice
-  int most_left = 0;             // after the mildest choice
-  /// False if the search ended at its limit. Then `never` is not claimed unless it is proved: `worst.state` is
-  /// State::unknown and `stops` is `sometimes`. Otherwise only the numbers may be too favourable.
+  /// Says whether none, some or all of the losses stop the part, each with its worst placement.
+  Often stops = Often::never;
+  Outcome worst;  // The worst loss has this outcome.
+  /// The worst loss takes these domains or machines. Those that make no difference may be omitted.
+  std::vector<Losable> witness;
+  int least_left = 0;  // Every loss leaves at least this many members.
+  int most_left = 0;   // The mildest loss leaves this many members.
+  /// The flag is false if the search ended at its limit, so the numbers may be too favourable. If it has then neither
+  /// found a stop nor proved survival, `worst.state` is State::unknown and `stops` is `sometimes`.
   bool exact = true;
 };
 
-/// In addition to `before`.
+/// Evaluates the losses that match `any`, each in addition to the hosts that are already lost in `before`.
 AnyOutcome outcome_of_any(const Application& application, const model::Topology& topology, const Part& part,
                           const AnyLoss& any, const HostLoss& before = {});
 
-/// The same for all parts, in their order. Services that are placed alike are judged once.
+/// Returns outcome_of_any for all parts, in their order. Equivalent parts are evaluated once. `alike` is the result of
+/// first_alike, for callers that already have it.
 std::vector<AnyOutcome> outcomes_of_any(const Application& application, const model::Topology& topology,
                                         const AnyLoss& any);
 std::vector<AnyOutcome> outcomes_of_any(const Application& application, const model::Topology& topology,
-                                        const AnyLoss& any, std::span<const std::size_t> alike);  // from first_alike
+                                        const AnyLoss& any, std::span<const std::size_t> alike);
 
-/// For each part, the number of the first one to which every loss does the same.
+/// Returns for each part the index of the first equivalent part. Equivalent parts have the same outcome for every loss.
 std::vector<std::size_t> first_alike(const Application& application);
 
-/// True if the places of all members are known: Swarm has no choice.
+/// Returns true if the hosts of all members are known, so that Swarm has no choice.
 bool is_determined(const Application& application, const Part& part);
 
-/// The host of each member that is up, sorted. The part must be determined.
+/// Returns the host of each member that is up, in ascending order. is_determined must be true for the part.
 std::vector<HostIndex> member_hosts(const Application& application, const Part& part);
 
-/// Null if there is none. Of quorums and services it returns the first.
+/// Returns the first part of that kind, or null if there is none.
 const Part* find_part(const Application& application, Kind kind);
 
 }  // namespace planner::application

@@ -85,8 +85,8 @@ std::string why_a_store_stops(const PartOutcome& hit, std::string_view where) {
 std::string why_it_is_unknown(const PartOutcome& hit) {
   const Part& part = *hit.part;
   const Cause cause = hit.outcome.cause;
-  for (const std::optional<Doubt>* doubt : {&part.doubts.always, &part.doubts.if_lost, &part.doubts.if_restarted})
-    if (*doubt && (*doubt)->cause == cause) return (*doubt)->why;
+  for (const std::optional<Doubt>* uncertainty : {&part.doubts.always, &part.doubts.if_lost, &part.doubts.if_restarted})
+    if (*uncertainty && (*uncertainty)->cause == cause) return (*uncertainty)->why;
   switch (cause) {
     case Cause::not_checked: return part.basis.not_checked;
     case Cause::limit: return "there are too many such losses to try them all";

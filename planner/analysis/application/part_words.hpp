@@ -1,5 +1,7 @@
 #pragma once
-// The words for a part of the application, and for the reason why it is not promised to work. All commands share them.
+// Provides the wording that all commands use to name a part and to explain why a failure stops it. A part is one thing
+// that the application needs, such as a service, the managers or the entry (load balancers and proxies). Its members
+// are its tasks or servers. A PartOutcome pairs a part with its state after a failure.
 #include <string>
 #include <string_view>
 #include <vector>
@@ -8,29 +10,31 @@
 
 namespace planner::application {
 
-/// "the entry", "etcd"
+/// Returns the name for use in a sentence, such as "the entry" or "etcd".
 std::string part_name(const Part& part);
 
-/// For a headline: "THE ENTRY", "etcd"
+/// Returns the name for a headline. Only generic names are in capitals: "THE ENTRY", but "etcd".
 std::string loud_name(const Part& part);
 
-/// "the managers, the entry and 3 services"
+/// Returns a short enumeration, such as "the managers, the load balancers and 3 services".
 std::string parts_in_short(const std::vector<const Part*>& parts);
 
-/// Why several services stop, as a clause.
+/// Returns a clause that explains why several services stop: "no other node meets their constraints".
 std::string why_services_stop(Cause cause);
 
-/// Why the part stops, or why that is not known, as a clause: "1 of its 3 members is left, and 2 are needed". `where`
-/// is the lost place.
+/// Returns a clause that explains why the part stops, or why its state is unknown: "1 of its 3 members is left, and 2
+/// are needed". `where` is the phrase for the failed location, as in "its primary is there".
 std::string why_it_stops(const PartOutcome& hit, std::string_view where = "there");
 
-/// True if the part counts as stopped only because the managers do not reach it. It still serves those who do.
+/// Returns true if the part counts as stopped only because the managers do not reach it. It still serves the clients
+/// that reach it.
 bool is_cut_off(const PartOutcome& hit);
 
-/// "1 of 3 managers is left, and 2 are needed"
+/// Returns a clause such as "1 of 3 managers is left, and 2 are needed". `noun` is in the plural.
 std::string left_and_needed(int left, int members, int needs, std::string_view noun);
 
-/// "a, b or c" for " or ". Of many names, the first ones and the number of the others.
+/// Joins the names, with `last` as the final separator: " or " gives "a, b or c". Of more than five names, it lists the
+/// first four and counts the others.
 std::string any_of_names(std::vector<std::string> names, std::string_view last);
 
 }  // namespace planner::application

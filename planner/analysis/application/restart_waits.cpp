@@ -55,7 +55,7 @@ RestartWaits restart_waits_of(const model::Service& service, std::span<const mod
           .check_s = first_check_after(service, engines)};
 }
 
-bool has_open_waits(const model::Service& service) {
+bool has_unresolved_waits(const model::Service& service) {
   const auto is_open = [](const model::Text& duration) { return duration.how() == model::Given::at_deploy; };
   return (service.restart && is_open(service.restart->delay)) ||
          (service.healthcheck && is_open(service.healthcheck->interval));

@@ -1,5 +1,6 @@
 #pragma once
-// What the settings of a service add to the time until its lost tasks work again.
+// Computes the delays that a service's own settings add when Swarm replaces a task after a node fails or is drained.
+// The failure analysis adds them to the time that Swarm itself needs, to bound the length of an outage.
 #include <span>
 
 #include "planner/base/model/engine_group.hpp"
@@ -7,19 +8,23 @@
 
 namespace planner::application {
 
-/// All in seconds.
+/// All times are in seconds.
 struct RestartWaits {
-  double delay_s = 0;  // of its restart policy
-  double stop_s = 0;   // at most, until a task on a drained node has stopped
-  double check_s = 0;  // until its first health check; before that a task gets no request
+  double delay_s = 0;  // The restart policy has this delay.
+  double stop_s = 0;   // Swarm waits at most this long for a task on a drained node to stop.
+  double check_s = 0;  // The first health check runs after this time. Until then a task gets no request.
 
-  /// At most, after a loss that takes `dead_nodes` of the nodes that may run it, and has `drained` others.
+  /// Returns the longest total delay if `dead_nodes` of the service's eligible nodes fail. `drained` says that other
+  /// eligible nodes are drained.
   double after(int dead_nodes, bool drained) const;
 };
 
+/// Reads the delays from the service. `engines` has the Docker versions in use, on which the time of the first health
+/// check depends.
 RestartWaits restart_waits_of(const model::Service& service, std::span<const model::EngineGroup> engines);
 
-/// True if a variable without a value gives one of them. Docker's default then stands in for it.
-bool has_open_waits(const model::Service& service);
+/// Returns true if the restart delay or the health check interval is a variable whose value is not known until the
+/// stack is deployed. restart_waits_of then uses Docker's default.
+bool has_unresolved_waits(const model::Service& service);
 
 }  // namespace planner::application

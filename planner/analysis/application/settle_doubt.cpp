@@ -43,7 +43,7 @@ std::vector<std::string> quorum_lines(const model::Cluster& cluster, const Part&
 }
 
 bool has_open_constraint(const model::Cluster& cluster, const Part& part) {
-  if (cluster.live && !cluster.as_written) return false;  // a running service has no variables
+  if (cluster.live && !cluster.as_written) return false;  // A running service has no variables.
   const std::vector<std::string> names =
       part.kind == Kind::quorum ? cluster.quorums[*part.quorum].services : std::vector{part.id};
   return std::ranges::any_of(cluster.services, [&](const model::Service& service) {
@@ -52,7 +52,7 @@ bool has_open_constraint(const model::Cluster& cluster, const Part& part) {
   });
 }
 
-/// True for a database with a primary, of which the spec does not say how it fails over.
+/// Returns true for a database with a primary, of which the spec does not say how it fails over.
 bool lacks_failover(const Part& part, Cause cause) {
   return part.kind == Kind::database && cause == Cause::place && part.doubts.unsure && part.members.needs == 1;
 }

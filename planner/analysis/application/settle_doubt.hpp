@@ -1,5 +1,7 @@
 #pragma once
-// What a user writes down so that a part whose state is not known gets a verdict.
+// Tells the user what to add to the input when swarmplan cannot determine whether a part survives a failure. A part is
+// one thing that the application needs, such as a service or a replicated store. In these functions, `cause` is the
+// reason why the state of the part is unknown.
 #include <string>
 #include <vector>
 
@@ -8,14 +10,14 @@
 
 namespace planner::application {
 
-/// True for a recognised cluster whose settings may change the rule of its system.
+/// Returns true for a recognised replicated store whose settings may change how many of its members must stay up.
 bool has_doubted_rule(const Part& part);
 
-/// What the input must say so that the state of the part is known, as a clause that starts in lower case.
+/// Returns the advice that resolves the uncertainty, starting in lower case: "label every node with its zone".
 std::string words_to_settle(const model::Cluster& cluster, const Part& part, Cause cause);
 
-/// The lines that settle it, with the most likely values: for a spec, or the commands for a running Swarm. May be
-/// empty.
+/// Returns lines that the user can copy to follow that advice, with the most likely values. Depending on the input,
+/// they are TOML for the spec, labels for a stack file, or commands for a running Swarm. The list may be empty.
 std::vector<std::string> lines_to_settle(const model::Cluster& cluster, const Part& part, Cause cause);
 
 }  // namespace planner::application

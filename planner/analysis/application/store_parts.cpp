@@ -20,12 +20,12 @@
 namespace planner::application {
 namespace {
 
-/// What `regions` names, each once and in its order.
+/// Holds the entries of `regions`, in their order and without duplicates.
 struct CopyPlaces {
   std::vector<model::PlaceIndex> places;
-  std::vector<std::string> elsewhere;  // names that are not places of the spec
-  std::string hint;                    // "; did you mean eu.a?" for the first of these; may be empty
-  std::vector<std::string> mistyped;   // of `elsewhere`, those that were meant to be places of the spec
+  std::vector<std::string> elsewhere;  // These names are not places of the spec.
+  std::string hint;                    // The hint, if any, is for the first such name: "; did you mean eu.a?".
+  std::vector<std::string> mistyped;   // These names of `elsewhere` were meant to be places of the spec.
 
   int count() const { return static_cast<int>(places.size() + elsewhere.size()); }
 };
@@ -80,7 +80,7 @@ Part without_places(Part part, const CopyPlaces& copies) {
   return unchecked(std::move(part), copies.mistyped.empty() ? Coverage::absent : Coverage::unknown, std::move(why));
 }
 
-/// No loss takes these, which the input cannot show.
+/// Adds the copies outside the places of the spec, with the condition that no loss takes them.
 void add_copies_elsewhere(const CopyPlaces& copies, Part& part) {
   if (copies.elsewhere.empty()) return;
   part.members.total += static_cast<int>(copies.elsewhere.size());
@@ -91,7 +91,7 @@ void add_copies_elsewhere(const CopyPlaces& copies, Part& part) {
        copies.elsewhere});
 }
 
-/// Each is lost only with all of its place.
+/// Adds a copy in each place. A copy is lost only with its whole place.
 void add_copies(const CopyPlaces& copies, Application& application, Part& part) {
   std::vector<HostIndex> hosts;
   for (const model::PlaceIndex place : copies.places) hosts.push_back(add_host(place, false, application));
@@ -100,8 +100,8 @@ void add_copies(const CopyPlaces& copies, Application& application, Part& part) 
 }
 
 /// The loss of any zone of the places may take a copy, and what follows from that is not known.
-void add_doubted_zones(const model::Topology& topology, const CopyPlaces& copies, Application& application,
-                       Part& part) {
+void add_uncertain_zones(const model::Topology& topology, const CopyPlaces& copies, Application& application,
+                         Part& part) {
   std::vector<HostIndex> zones;
   for (const model::PlaceIndex place : copies.places)
     for (const model::PlaceIndex zone : zones_in(topology, place)) zones.push_back(add_host(zone, false, application));
@@ -131,7 +131,7 @@ void add_voters(const model::Topology& topology, const CopyPlaces& copies, Appli
   part.members.needs = quorum::majority_of(part.members.total);
   const auto is_divided = [&](model::PlaceIndex place) { return has_zones(topology, place); };
   if (part.members.needs < part.members.total || std::ranges::none_of(copies.places, is_divided)) return;
-  add_doubted_zones(topology, copies, application, part);
+  add_uncertain_zones(topology, copies, application, part);
   part.basis.note = "[database] does not say in which zones it runs";
 }
 
@@ -153,11 +153,12 @@ void add_standbys(const model::Cluster& cluster, const CopyPlaces& copies, Appli
         {"own-failover", "whatever promotes a standby of the database survives the loss too"});
 }
 
-/// It stops when all its places are lost, and works while none is touched.
+/// Models a database whose failover is not declared. It stops when all its places are lost, and works while none is
+/// touched.
 void add_undeclared(const model::Topology& topology, const CopyPlaces& copies, Application& application, Part& part) {
   add_copies(copies, application, part);
   if (copies.count() == 1 && !has_zones(topology, copies.places.front())) return;
-  add_doubted_zones(topology, copies, application, part);
+  add_uncertain_zones(topology, copies, application, part);
   part.basis.note = "[database] does not say whether a standby takes over by itself";
 }
 

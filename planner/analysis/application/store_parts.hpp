@@ -1,5 +1,8 @@
 #pragma once
-// The parts for [database] and [storage]. Both add the hosts that they need to `application`.
+// Models the external database and the file storage for the failure analysis, from the tables [database] and [storage]
+// of the user's TOML spec. Each becomes a Part: one thing that the application needs, with the locations of its copies
+// and the number that must survive. Both functions add hosts for those copies to `application`. If the spec lacks the
+// table, they return a part that is marked as absent.
 #include "planner/analysis/application/application.hpp"
 #include "planner/base/model/cluster.hpp"
 

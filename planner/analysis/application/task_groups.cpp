@@ -3,13 +3,13 @@
 // spread is a preference: it holds at a deploy, but the tasks of a node or zone that is away start elsewhere and never
 // move back. So the members of a quorum, which cannot be spread again without risk, may be anywhere within the hard
 // limits. Other services are taken as deployed: evenly over the values of their outermost spread, as far as there is
-// room. Below that they are even over the nodes only without a further spread, because Swarm divides what a branch gets
-// in a second round as if it had got nothing in the first.
+// capacity. Below that they are even over the nodes only without a further spread, because Swarm divides what a branch
+// gets in a second round as if it had got nothing in the first.
 //
-// Example: three replicas, spread over zones a, b and c with two nodes each, max_replicas_per_node 1. A service has one
-// task in each zone. A quorum has two in b for good once a has been down.
+// Example: three replicas are spread over zones a, b and c with two nodes each, with max_replicas_per_node 1. A service
+// has one task in each zone. A quorum has two in b for good once a has been down.
 //
-// Cost: linear in the branches, once the eligible nodes are known. Source: swarmkit, docs/placement.md.
+// Cost: the work is linear in the branches, once the eligible nodes are known. Source: swarmkit, docs/placement.md.
 #include "planner/analysis/application/task_groups.hpp"
 
 #include <algorithm>
@@ -29,17 +29,17 @@ int most_per_node(const model::Service& service, const Needs& needs) {
   return limit > 0 ? std::min(limit, service.count()) : service.count();
 }
 
-/// The product, but not more than `most`.
+/// Returns the product, but not more than `most`.
 int times_up_to(int each, int nodes, int most) {
   return static_cast<int>(std::min<std::int64_t>(most, std::int64_t{each} * nodes));
 }
 
-/// True if it chooses nodes that were prepared for the service.
+/// Returns true if the constraint chooses nodes that were prepared for the service.
 bool picks_nodes(const docker::Constraint& constraint) {
   return constraint.equal && (constraint.key == "node.hostname" || constraint.key.starts_with("node.labels."));
 }
 
-/// The branch of a node under a preference, such as "node.labels.zone".
+/// Returns the branch of a node under a preference such as "node.labels.zone".
 std::string_view branch_of(const docker::NodeAttributes& node, const std::string& preference) {
   const std::string_view key = std::string_view(preference).substr(preference.find('.', preference.find('.') + 1) + 1);
   const std::string kind = text::lower_case(preference);
@@ -82,7 +82,7 @@ TaskGroups::TaskGroups(const model::Cluster& cluster, const stackfile::Stack& st
       demands.push_back(*placed.demand);
   crowding_.emplace(cluster.topology, application, demands);
   if (!as_seen || !cluster.live || !cluster.live->shows_tasks) return;
-  seen_.resize(stack.services.size());  // no service of a running Swarm is split
+  seen_.resize(stack.services.size());  // No service of a running Swarm is split.
   for (const model::RunningTask& task : cluster.live->tasks) {
     if (application.hosts[host_of(task.node)].down) continue;
     seen_[task.service].push_back(host_of(task.node));
@@ -100,7 +100,7 @@ TaskGroups::Placeable TaskGroups::placeable(const model::Service& service) {
   return placed;
 }
 
-/// Needs of which equally many fit on each node have the same number, so that their services share the work.
+/// Services with the same key share the cached work.
 std::size_t TaskGroups::class_of(const Needs& needs, int limit) {
   const auto [found, fresh] = class_of_.try_emplace({needs, limit}, class_of_.size());
   if (!fresh || sizes_.empty()) return found->second;
@@ -165,8 +165,8 @@ bool TaskGroups::is_seen(std::size_t service) const {
   return !seen_.empty() && !std::ranges::binary_search(cluster_.live->not_shown, service);
 }
 
-const TaskGroups::ByRoom& TaskGroups::by_room(const Placeable& placed, SetIndex hosts) {
-  const auto [found, fresh] = by_room_.try_emplace({hosts, class_of(placed.needs, placed.limit)});
+const TaskGroups::HostsByCapacity& TaskGroups::by_capacity(const Placeable& placed, SetIndex hosts) {
+  const auto [found, fresh] = by_capacity_.try_emplace({hosts, class_of(placed.needs, placed.limit)});
   if (!fresh) return found->second;
   std::map<int, std::vector<HostIndex>> lists;
   const model::Pool* pool = nullptr;
@@ -176,8 +176,8 @@ const TaskGroups::ByRoom& TaskGroups::by_room(const Placeable& placed, SetIndex 
       of_pool = &lists[room_for(placed.needs, *pool, placed.limit)];
     of_pool->push_back(host);
   }
-  for (auto& [room, list] : lists)
-    found->second[room] = lists.size() == 1 ? hosts : application_.sets.push_back(std::move(list));
+  for (auto& [per_host, list] : lists)
+    found->second[per_host] = lists.size() == 1 ? hosts : application_.sets.push_back(std::move(list));
   return found->second;
 }
 
@@ -210,12 +210,12 @@ Tasks TaskGroups::on_hosts() {
   return tasks;
 }
 
-/// One branch for each number of tasks that a node can hold.
+/// Makes one branch for each number of tasks that a node can hold.
 void TaskGroups::place_anywhere(const Placeable& placed, Tasks& tasks) {
   Group& group = tasks.group;
-  for (const auto& [room, set] : by_room(placed, tasks.eligible)) {
-    const int most = times_up_to(room, size_of(set), tasks.wanted);
-    group.branches.push_back({set, room, 0, most});
+  for (const auto& [per_host, set] : by_capacity(placed, tasks.eligible)) {
+    const int most = times_up_to(per_host, size_of(set), tasks.wanted);
+    group.branches.push_back({set, per_host, 0, most});
     group.count += std::min(most, tasks.wanted - group.count);
   }
 }
@@ -227,7 +227,7 @@ void TaskGroups::place_evenly(const Placeable& placed, Tasks& tasks) {
   const Spread& spread = spread_of(placed.service, tasks.eligible);
   const int share = count / spread.values;
   int most = share + (count % spread.values == 0 ? 0 : 1), rest = count;
-  // The share of a branch without room goes to any other.
+  // The share of a branch without capacity goes to any other.
   bool even = std::ssize(spread.branches) == spread.values;
   for (const SetIndex hosts : spread.branches) {
     even = even && times_up_to(limit, size_of(hosts), most) == most;
@@ -241,18 +241,19 @@ void TaskGroups::place_evenly(const Placeable& placed, Tasks& tasks) {
   }
 }
 
-/// Some nodes may be full. Swarm still uses every branch that has room before it uses one twice, if there are as many
-/// tasks as values, and within a branch every node.
+/// Some nodes may be full. Swarm still uses every branch that has capacity before it uses one twice, if there are as
+/// many tasks as values, and within a branch every node.
 void TaskGroups::place_crowded(const Placeable& placed, Tasks& tasks) {
   const Room& room = *tasks.group.room;
   const Spread& spread = spread_of(placed.service, tasks.eligible);
-  const int nodes = std::max(size_of(room.open) - room.full, size_of(room.safe));  // that are certain to have room
+  // This many nodes are certain to have capacity.
+  const int nodes = std::max(size_of(room.open) - room.full, size_of(room.safe));
   std::vector<std::int64_t> sizes;
   std::int64_t all = 0;
   for (const SetIndex hosts : spread.branches) {
     Branch& branch = tasks.group.branches.emplace_back(Branch{hosts, 0, 0, 0});
     std::int64_t holds = 0;
-    for (const auto& [each, set] : by_room(placed, hosts)) {
+    for (const auto& [each, set] : by_capacity(placed, hosts)) {
       branch.per_host = std::max(branch.per_host, each);
       holds += std::int64_t{each} * size_of(set);
     }
@@ -261,11 +262,11 @@ void TaskGroups::place_crowded(const Placeable& placed, Tasks& tasks) {
     sizes.push_back(size_of(hosts));
   }
   std::ranges::sort(sizes, std::greater<>());
-  int branches = 0;  // that are certain to have room
+  int branches = 0;  // This many branches are certain to have capacity.
   for (std::int64_t rest = nodes; rest > 0; ++branches) rest -= sizes[at(branches)];
   const int count = tasks.group.count = std::min(tasks.wanted, model::bounded(all));
   if (count < spread.values && std::ssize(sizes) < spread.values) branches = std::min(branches, 1);
-  const int apart = spread.values == 1 ? nodes : branches;  // nodes that get a task each
+  const int apart = spread.values == 1 ? nodes : branches;  // This many nodes get a task each.
   for (Branch& branch : tasks.group.branches) {
     branch.most = std::min(branch.most, count - std::clamp(branches, 1, std::max(count, 1)) + 1);
     const int others = std::max(apart, spread.nested ? 1 : std::min(nodes, 2));
@@ -290,11 +291,12 @@ Tasks TaskGroups::of(std::size_t service, bool votes) {
               usable.may_grow,
               placed.eligible.unseen};
   tasks.seen = is_seen(service);
-  if (!tasks.seen && unpinned_.contains(spec.name)) tasks.unseen_labels.clear();  // a condition stands for them
+  // A condition on the verdict replaces the unseen labels.
+  if (!tasks.seen && unpinned_.contains(spec.name)) tasks.unseen_labels.clear();
   Group& group = tasks.group;
   if (spec.restart) group.attempts = model::bounded(spec.restart->max_attempts.value_or(0));
   group.waits = restart_waits_of(spec, cluster_.engines);
-  if (placed.demand && tasks.wanted > 0) group.room = crowding_->room_of(*placed.demand);
+  if (placed.demand && tasks.wanted > 0) group.room = crowding_->free_capacity_of(*placed.demand);
   if (tasks.seen) {
     group.fixed = seen_[service];
     group.count = static_cast<int>(group.fixed.size());

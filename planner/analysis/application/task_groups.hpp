@@ -1,5 +1,7 @@
 #pragma once
-// Turns the tasks of a service into a group of members: where they are, or where Swarm may put them.
+// Works out on which hosts the tasks of each service are, or where Swarm's scheduler may put them. The result is a
+// Group, which has either the known hosts or bounds on the number of tasks in each set of hosts. The failure analysis
+// uses it to count the tasks that a failure takes at worst. A SetIndex refers to a list of hosts in Application::sets.
 #include <map>
 #include <optional>
 #include <set>
@@ -14,61 +16,69 @@
 
 namespace planner::application {
 
+/// Describes the placement of the tasks of one service.
 struct Tasks {
-  Group group;     // `restarts_on` and `servers` are not set
-  int wanted = 0;  // including those that are down or have no node
+  Group group;     // Group::restarts_on and Group::servers are left for the caller to set.
+  int wanted = 0;  // The desired number of tasks includes those that are down or have no node.
   SetIndex eligible{};
-  std::string unknown;    // a constraint because of which nothing is known about their nodes
-  bool may_grow = false;  // an autoscaled pool may run them once it has a machine
-  std::set<std::string> unseen_labels =
-      {};                // as Eligible::unseen: any nodes may have these, as many as there are tasks
-  bool used_up = false;  // none of those that run has a restart attempt left
-  bool seen = false;     // the input shows where they are
+  std::string unknown;    // If not empty, this constraint cannot be evaluated, so the eligible nodes are unknown.
+  bool may_grow = false;  // An autoscaled pool may run the tasks once it has a machine.
+  /// The constraints require these labels, which the input does not show. Any nodes may have them, as many as there are
+  /// tasks.
+  std::set<std::string> unseen_labels = {};
+  bool used_up = false;  // No running task has a restart attempt left.
+  bool seen = false;     // The input shows where the tasks are.
 };
 
 class TaskGroups {
  public:
-  /// Keeps the references. With `as_seen` the tasks of a dump that has any are where they are.
+  /// The arguments must outlive this object. With `as_seen`, the tasks that a snapshot of a running Swarm shows stay on
+  /// their nodes; otherwise all tasks are placed anew.
   TaskGroups(const model::Cluster& cluster, const stackfile::Stack& stack, bool as_seen, Application& application);
 
-  /// `service` is one of the stack, by its number. With `votes` only hard limits keep its tasks apart.
+  /// Returns the placement of the service with this index in the stack. `votes` says that its tasks are voting members
+  /// of a replicated store. Spread preferences are then ignored, and only hard limits keep the tasks apart.
   Tasks of(std::size_t service, bool votes);
 
-  /// Null without a Swarm or services.
+  /// Returns the look-up of eligible nodes, or null if there is no Swarm or no service.
   stackfile::EligibleNodes* nodes() { return nodes_ ? &*nodes_ : nullptr; }
 
  private:
   struct Usable {
-    SetIndex hosts{};  // up, active and large enough
-    int away = 0;      // further nodes of a running Swarm that are meant for the service: down, drained or paused
+    SetIndex hosts{};  // These eligible hosts are up, active and large enough.
+    int away = 0;      // This many more nodes are meant for the service, but are down, drained or paused.
     bool may_grow = false;
-    std::optional<SetIndex> with_paused;  // of a dump without tasks: a paused node keeps those that it has
+    /// This set adds the paused nodes, which keep their tasks. It is set only if a snapshot does not show the tasks.
+    std::optional<SetIndex> with_paused;
   };
-  /// The usable hosts by the value of the outermost label of a spread that has several.
+  /// Divides the usable hosts into branches, one for each value of the first spread label that has several values.
   struct Spread {
     std::vector<SetIndex> branches;
-    int values = 1;       // in the whole Swarm, with those of branches that have no usable host
-    bool nested = false;  // a further label divides the branches
+    int values = 1;       // The label has this many values in the whole Swarm, including those without a usable host.
+    bool nested = false;  // A further label divides the branches.
   };
 
-  /// What the placement of a service starts from.
+  /// Holds the inputs for the placement of one service.
   struct Placeable {
     const model::Service& service;
     const stackfile::Eligible& eligible;
     const Usable& usable;
+    /// Each task reserves these resources and host ports.
     Needs needs;
-    int limit = 0;                      // of its tasks on one node
-    std::optional<Demand> demand = {};  // nullopt if it needs nothing, or has no task
+    int limit = 0;                      // One node may run at most this many tasks of the service.
+    std::optional<Demand> demand = {};  // The demand is unset if the service reserves nothing or has no task.
   };
-  using ByRoom = std::map<int, SetIndex>;  // hosts by the number of tasks that each can hold
+  using HostsByCapacity = std::map<int, SetIndex>;  // Groups hosts by the number of tasks that each can hold.
 
   Placeable placeable(const model::Service& service);
+  /// Returns a cache key that is shared by needs of which equally many tasks fit on each node.
   std::size_t class_of(const Needs& needs, int limit);
   const Usable& usable_for(const stackfile::Eligible& eligible, const Needs& needs);
-  const ByRoom& by_room(const Placeable& placed, SetIndex hosts);
+  const HostsByCapacity& by_capacity(const Placeable& placed, SetIndex hosts);
   const Spread& spread_of(const model::Service& service, SetIndex hosts);
   bool is_seen(std::size_t service) const;
   Demand demand_of(const Placeable& placed);
+  /// Places one task on each service host of a decentralized plan, which has no Swarm.
   Tasks on_hosts();
   void place_anywhere(const Placeable& placed, Tasks& tasks);
   void place_evenly(const Placeable& placed, Tasks& tasks);
@@ -80,22 +90,25 @@ class TaskGroups {
   const model::Cluster& cluster_;
   const stackfile::Stack& stack_;
   Application& application_;
-  std::optional<stackfile::EligibleNodes> nodes_;        // nullopt without a Swarm or services
-  std::map<model::PoolIndex, HostIndex> first_of_pool_;  // of autoscaled pools
+  std::optional<stackfile::EligibleNodes> nodes_;        // The look-up is unset if there is no Swarm or no service.
+  std::map<model::PoolIndex, HostIndex> first_of_pool_;  // Maps each autoscaled pool to its first host.
   std::map<std::pair<const stackfile::Eligible*, std::size_t>, Usable> usable_;
-  std::map<std::vector<HostIndex>, SetIndex> sets_;  // those of `usable_`
+  std::map<std::vector<HostIndex>, SetIndex> sets_;  // Deduplicates the host sets of `usable_`.
   std::map<std::pair<SetIndex, std::vector<std::string>>, Spread> spreads_;
-  std::map<std::pair<SetIndex, std::size_t>, ByRoom> by_room_;
-  std::vector<const model::Pool*> sizes_;                  // a pool of each size; empty if there are many sizes
-  std::map<std::pair<Needs, int>, std::size_t> class_of_;  // by the needs, and the limit on one node
-  std::map<std::vector<int>, std::size_t> classes_;        // by the tasks that fit on each of `sizes_`
+  std::map<std::pair<SetIndex, std::size_t>, HostsByCapacity> by_capacity_;
+  /// The list has one pool for each node size. It is empty if there are many sizes.
+  std::vector<const model::Pool*> sizes_;
+  std::map<std::pair<Needs, int>, std::size_t> class_of_;  // Caches the results of class_of.
+  std::map<std::vector<int>, std::size_t> classes_;  // The key has the number of tasks that fit on each of `sizes_`.
   std::vector<Placeable> services_;
-  std::map<std::string, int> values_;  // of each spread label, in the whole Swarm
+  std::map<std::string, int> values_;  // Counts the values of each spread label in the whole Swarm.
   std::optional<Crowding> crowding_;
-  std::vector<std::vector<HostIndex>> seen_;  // by service: the nodes of its tasks that are up
-  std::map<std::size_t, int> restarts_;       // by service: the fewest restarts that one of those tasks has used
-  std::set<std::string_view> unpinned_;       // services that may move among the nodes with their unseen labels
-  std::optional<SetIndex> service_hosts_;     // of a decentralized plan
+  std::vector<std::vector<HostIndex>> seen_;  // Lists for each service the nodes of its tasks that are up.
+  /// Maps each service to the fewest restarts that one of its running tasks has used.
+  std::map<std::size_t, int> restarts_;
+  /// These services may move among the nodes that have their Tasks::unseen_labels.
+  std::set<std::string_view> unpinned_;
+  std::optional<SetIndex> service_hosts_;  // Caches the hosts for on_hosts.
 };
 
 }  // namespace planner::application

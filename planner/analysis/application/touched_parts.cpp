@@ -1,5 +1,6 @@
-// The nodes on which a task may restart, their room and the managers matter only once a member is lost. So a part is
-// touched only through its members, its storage and the hosts in doubt, unless its tasks may lack room from the start.
+// The nodes on which a task may restart, their capacity and the managers matter only once a member is lost. So a loss
+// affects a part only through its members, its storage and PartUncertainties::unsure, unless its tasks may lack
+// capacity from the start.
 #include "planner/analysis/application/touched_parts.hpp"
 
 #include <algorithm>
@@ -22,7 +23,8 @@ std::vector<const std::vector<HostIndex>*> hosts_that_touch(const Application& a
   return lists;
 }
 
-/// The tasks that are seen are in the input, so listing them costs no more than reading it.
+/// Returns true if the part counts as affected by every loss. Known hosts of tasks are never too many, because listing
+/// them costs no more than reading the input.
 bool is_wide(const Application& application, const Part& part) {
   const auto is_large = [&](SetIndex set) { return application.sets[set].size() > kMostListedHosts; };
   const auto may_be_anywhere = [&](const Group& group) {

@@ -1,5 +1,6 @@
 #pragma once
-// Finds the parts to which a loss can make a difference, so that the judge need not be asked about the others.
+// Provides an index from hosts to the parts that their failure can affect. A part is one thing that the application
+// needs, such as a service or the managers. Callers that evaluate many failures use the index to skip unaffected parts.
 #include <cstddef>
 #include <vector>
 
@@ -12,13 +13,16 @@ class TouchedParts {
   /// Parts are numbered from 0, in the order in which they are added.
   void add(const Application& application, const Part& part);
 
-  /// Sorted. Every other part has the outcome that it has without any loss.
+  /// Returns the sorted numbers of the parts that the loss may affect. Every other part has the same state as without
+  /// the loss.
   std::vector<std::size_t> by(const HostLoss& loss) const;
 
  private:
   std::size_t parts_ = 0;
-  std::vector<std::size_t> always_;                             // those that depend on too many hosts to list
-  IndexedVector<HostIndex, std::vector<std::size_t>> on_host_;  // the others
+  /// These parts count as affected by every loss, mostly because they depend on too many hosts to list.
+  std::vector<std::size_t> always_;
+  /// Lists for each host the other parts that depend on it.
+  IndexedVector<HostIndex, std::vector<std::size_t>> on_host_;
 };
 
 }  // namespace planner::application

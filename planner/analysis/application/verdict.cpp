@@ -1,4 +1,4 @@
-// Asks the judge about each single loss and each goal, and orders the parts from the weakest.
+// Asks the evaluator about each single loss and each goal, and orders the parts from the weakest.
 #include "planner/analysis/application/verdict.hpp"
 
 #include <algorithm>
@@ -13,9 +13,10 @@
 namespace planner::application {
 namespace {
 
-constexpr std::size_t kFatalNodesTried = 100;  // beyond a few, the verdict does not name them
+constexpr std::size_t kFatalNodesTried = 100;  // The verdict names only a few fatal nodes.
 
-/// From the smallest loss to the largest. Declared domains, such as providers, come between regions and groups.
+/// Ranks the levels from the smallest loss to the largest. Declared domains, such as providers, come between regions
+/// and groups.
 int size_of_level(std::string_view level) {
   int size = 0;
   for (const std::string_view known : {"node", "rack", "zone", "region"}) {
@@ -44,21 +45,21 @@ PartOutcomes hits_of(const Application& application, const std::vector<AnyOutcom
   return hits;
 }
 
-class Surveyor {
+class VerdictBuilder {
  public:
-  Surveyor(const model::Cluster& cluster, Application& application)
+  VerdictBuilder(const model::Cluster& cluster, Application& application)
       : cluster_(cluster), topology_(cluster.topology), application_(application), alike_(first_alike(application)) {}
 
-  Verdict survey();
+  Verdict build();
 
  private:
   void note(const Part& part, const Outcome& outcome, const std::string& level, const Losable& lost);
   using Machines = std::vector<std::pair<Losable, Outcome>>;
   Machines fatal_machines(const Part& part, Often stops) const;
   void add_states(const std::string& level, std::vector<State> of_parts);
-  void survey_nodes();
-  void survey_level(const std::string& level, const IndexedVector<model::DomainIndex, int>& machines, int all);
-  void survey_domains();
+  void evaluate_nodes();
+  void evaluate_level(const std::string& level, const IndexedVector<model::DomainIndex, int>& machines, int all);
+  void evaluate_domains();
   std::vector<MissedGoal> missed(const std::vector<model::SurvivalGoal>& goals, bool (*covers)(const Part&)) const;
   std::vector<int> ranks(const std::vector<int>& users) const;
   void order();
@@ -71,10 +72,9 @@ class Surveyor {
   std::map<const Part*, Weakness> weaknesses_;
 };
 
-/// Keeps the losses that are worst for the part, and of those that stop it the smallest. One that stops it only because
-/// the managers stop is theirs, and one that stops the entry with a proxy is the proxy's. The levels must come from
-/// small to large.
-void Surveyor::note(const Part& part, const Outcome& outcome, const std::string& level, const Losable& lost) {
+/// Keeps the losses that are worst for the part, and the smallest of those that stop it. A stop that is only due to the
+/// managers or to a proxy counts as their weakness instead. The levels must come from small to large.
+void VerdictBuilder::note(const Part& part, const Outcome& outcome, const std::string& level, const Losable& lost) {
   if (!works_now(part) || outcome.promised() || outcome.cause == Cause::no_managers || outcome.through) return;
   const auto [found, fresh] = weaknesses_.try_emplace(&part);
   Weakness& known = found->second;
@@ -90,7 +90,7 @@ void Surveyor::note(const Part& part, const Outcome& outcome, const std::string&
   }
 }
 
-Surveyor::Machines Surveyor::fatal_machines(const Part& part, Often stops) const {
+VerdictBuilder::Machines VerdictBuilder::fatal_machines(const Part& part, Often stops) const {
   const int count = stops == Often::always ? static_cast<int>(application_.hosts.size()) : 1;
   Machines fatal;
   for (Choice& choice : list_choices(application_, topology_, part, {{"node", count}}, {})) {
@@ -102,7 +102,7 @@ Surveyor::Machines Surveyor::fatal_machines(const Part& part, Often stops) const
   return fatal;
 }
 
-void Surveyor::add_states(const std::string& level, std::vector<State> of_parts) {
+void VerdictBuilder::add_states(const std::string& level, std::vector<State> of_parts) {
   State worst = State::works;
   for (std::size_t i = 0; i < of_parts.size(); ++i)
     if (application_.parts[i].required) worst = std::max(worst, of_parts[i]);
@@ -110,7 +110,7 @@ void Surveyor::add_states(const std::string& level, std::vector<State> of_parts)
   verdict_.states_of_parts.push_back(std::move(of_parts));
 }
 
-void Surveyor::survey_nodes() {
+void VerdictBuilder::evaluate_nodes() {
   const std::string level(model::name_of(model::Level::node));
   const std::vector<AnyOutcome> outcomes = outcomes_of_any(application_, topology_, {{level, 1}}, alike_);
   std::map<std::size_t, Machines> fatal;
@@ -144,7 +144,8 @@ void Surveyor::survey_nodes() {
 }
 
 /// `machines` is -1 for a domain without any host.
-void Surveyor::survey_level(const std::string& level, const IndexedVector<model::DomainIndex, int>& machines, int all) {
+void VerdictBuilder::evaluate_level(const std::string& level, const IndexedVector<model::DomainIndex, int>& machines,
+                                    int all) {
   LevelLosses losses{level, {}};
   std::vector<State> worst(application_.parts.size(), State::works);
   int domains = 0;
@@ -158,10 +159,10 @@ void Surveyor::survey_level(const std::string& level, const IndexedVector<model:
     domains += counts ? 1 : 0;
     if (whole) verdict_.whole.push_back(index);
     if (counts && !whole) losses.domains.emplace_back(index, PartOutcomes());
-    const LossJudge judge(application_, loss);
+    const LossJudge evaluator(application_, loss);
     for (std::size_t i = 0; i < worst.size(); ++i) {
       Part& part = application_.parts[i];
-      const Outcome outcome = judge.outcome_of(part);
+      const Outcome outcome = evaluator.outcome_of(part);
       if (part.checked() && outcome.stops()) part.fatal.domains.push_back(index);
       if (counts) worst[i] = std::max(worst[i], outcome.state);
       if (!counts || whole) continue;
@@ -173,7 +174,7 @@ void Surveyor::survey_level(const std::string& level, const IndexedVector<model:
   if (!losses.domains.empty()) verdict_.levels.push_back(std::move(losses));
 }
 
-void Surveyor::survey_domains() {
+void VerdictBuilder::evaluate_domains() {
   IndexedVector<model::DomainIndex, int> machines(topology_.domains.size(), -1);
   int all = 0;
   for (const HostIndex host : application_.hosts.indices()) {
@@ -185,14 +186,15 @@ void Surveyor::survey_domains() {
   }
   std::vector<std::string> levels = topology_.levels;
   std::ranges::stable_sort(levels, {}, size_of_level);
-  for (const std::string& level : levels) survey_level(level, machines, all);
+  for (const std::string& level : levels) evaluate_level(level, machines, all);
   std::ranges::sort(verdict_.whole);
   for (Part& part : application_.parts) std::ranges::sort(part.fatal.domains);
 }
 
-/// The loss that a goal names, and with links each single domain of it, whose loss may do more than a larger one.
-std::vector<MissedGoal> Surveyor::missed(const std::vector<model::SurvivalGoal>& goals,
-                                         bool (*covers)(const Part&)) const {
+/// Evaluates the loss that each goal names. With links it also tries single domains, whose loss may do more harm than a
+/// larger loss.
+std::vector<MissedGoal> VerdictBuilder::missed(const std::vector<model::SurvivalGoal>& goals,
+                                               bool (*covers)(const Part&)) const {
   std::vector<MissedGoal> result;
   for (std::size_t goal = 0; goal < goals.size() && std::ranges::any_of(application_.parts, covers); ++goal) {
     std::vector<AnyOutcome> outcomes = outcomes_of_any(application_, topology_, goals[goal].losses, alike_);
@@ -213,8 +215,8 @@ std::vector<MissedGoal> Surveyor::missed(const std::vector<model::SurvivalGoal>&
   return result;
 }
 
-/// Among parts that are equally weak: first the databases and the stores that others use, then the proxies.
-std::vector<int> Surveyor::ranks(const std::vector<int>& users) const {
+/// Ranks equally weak parts: databases and stores that other parts use come first, and then proxies.
+std::vector<int> VerdictBuilder::ranks(const std::vector<int>& users) const {
   std::set<std::string_view> proxies;
   for (std::size_t i = 0; i < cluster_.roles.size(); ++i)
     if (cluster_.roles[i].proxy) proxies.insert(cluster_.services[i].name);
@@ -227,7 +229,7 @@ std::vector<int> Surveyor::ranks(const std::vector<int>& users) const {
   return ranks;
 }
 
-void Surveyor::order() {
+void VerdictBuilder::order() {
   for (const Part& part : application_.parts) {
     if (!part.required) continue;
     const bool stopped =
@@ -249,18 +251,19 @@ void Surveyor::order() {
     std::ranges::sort(*parts, {}, [&](const Part* part) {
       return std::tie(part->kind, rank[index_of(*part)], part->importance, part->id);
     });
-  const auto promised = [](const auto& each) { return each.second <= State::recovers; };
+  const auto is_guaranteed = [](const auto& each) { return each.second <= State::recovers; };
   if (!verdict_.stopped.empty())
     verdict_.weakest = verdict_.stopped.front();
   else if (!verdict_.weaknesses.empty())
     verdict_.weakest = verdict_.weaknesses.front().hit.part;
-  else if (!std::ranges::all_of(verdict_.states, promised))  // else a domain that holds all nodes has others beside it
+  // Either a part is unchecked, or a domain that holds all nodes has others beside it.
+  else if (!std::ranges::all_of(verdict_.states, is_guaranteed))
     verdict_.weakest = verdict_.unchecked.empty() ? verdict_.parts.front() : verdict_.unchecked.front();
 }
 
-Verdict Surveyor::survey() {
-  survey_nodes();
-  survey_domains();
+Verdict VerdictBuilder::build() {
+  evaluate_nodes();
+  evaluate_domains();
   order();
   verdict_.missed_survival =
       missed(cluster_.goals.survive, [](const Part& part) { return part.kind == Kind::quorum && !part.basis.assumed; });
@@ -271,7 +274,7 @@ Verdict Surveyor::survey() {
 }  // namespace
 
 Verdict find_verdict(const model::Cluster& cluster, Application& application) {
-  return Surveyor(cluster, application).survey();
+  return VerdictBuilder(cluster, application).build();
 }
 
 PartOutcomes hits_of_any(const Application& application, const model::Topology& topology, const std::string& level,

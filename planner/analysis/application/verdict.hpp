@@ -1,5 +1,7 @@
 #pragma once
-// What all single losses do to the application: its state for each level, its weakest parts, and the goals it misses.
+// Computes the verdict, the main result of a report: what the loss of any one node or failure domain does to the
+// application, which parts are weakest, and which of the user's survival goals are missed. A part is one thing that the
+// application needs, such as a service or the managers. A level is a kind of loss, such as "node", "zone" or "region".
 #include <algorithm>
 #include <map>
 #include <optional>
@@ -12,85 +14,95 @@
 
 namespace planner::application {
 
-/// What a loss, or the worst of several, does to one part.
+/// Pairs a part with its outcome after one loss, or after the worst of several.
 struct PartOutcome {
   const Part* part = nullptr;
   Outcome outcome;
 };
 
-/// Has every part of Verdict::parts, except the services that keep working.
+/// The list has every part of Verdict::parts, except the services that keep working.
 using PartOutcomes = std::vector<PartOutcome>;
 
 struct LevelLosses {
   std::string level;
-  std::vector<std::pair<model::DomainIndex, PartOutcomes>>
-      domains;  // without edges, and without those that hold all nodes
+  /// Pairs each domain of the level with the outcomes of its loss. Edge locations, which are outside the Swarm, and
+  /// domains that hold all nodes are left out.
+  std::vector<std::pair<model::DomainIndex, PartOutcomes>> domains;
 };
 
-/// A part with the smallest losses that stop it. If none does, those for which it is not known.
+/// A weakness is a part with the smallest losses that stop it or, if none does, the losses that make its state unknown.
 struct Weakness {
-  PartOutcome hit;                // the worst of these losses
-  std::string level;              // "node", "zone"
-  std::vector<std::string> lost;  // ids
-  Losable worst;                  // the loss of `hit`
+  PartOutcome hit;                // The outcome is that of the worst such loss.
+  std::string level;              // All these losses have this level.
+  std::vector<std::string> lost;  // Each id names a node or domain whose loss alone has that effect.
+  Losable worst;                  // The loss of this node or domain causes `hit`.
 };
 
-/// A part that a loss named by a goal stops, or for which that is not known.
+/// Records that a loss which a goal covers stops a part, or makes its state unknown.
 struct MissedGoal {
-  std::size_t goal = 0;           // index in Goals::survive or Goals::application
-  PartOutcome hit;                // of the worst such loss
-  std::vector<Losable> witness;   // that loss; empty if the part is stopped already
-  std::vector<std::string> lost;  // its ids, sorted
+  std::size_t goal = 0;  // The index refers to Goals::survive or Goals::application.
+  PartOutcome hit;       // The outcome is that of the worst such loss.
+  /// That loss takes these nodes or domains. The list is empty if the part is already stopped.
+  std::vector<Losable> witness;
+  std::vector<std::string> lost;  // The list has the sorted ids of `witness`.
 };
 
-/// It points into the parts of its application, so the two may move together, but not be copied.
+/// A verdict points into Application::parts, so it may be moved together with its application, but not copied.
 struct Verdict {
   Verdict() = default;
   Verdict(Verdict&&) = default;
   Verdict& operator=(Verdict&&) = default;
 
-  /// The worst state of any required part after one loss: of a node, and of each level that has several domains.
+  /// Pairs each level with the worst state of any required part after one loss. It covers "node" and each level that
+  /// has several domains.
   std::vector<std::pair<std::string, State>> states;
-  std::vector<std::vector<State>> states_of_parts;  // for each of `states`, the same for each part
-  const Part* weakest = nullptr;                    // null if nothing is worse than State::recovers
+  /// Element [i][j] is the worst state of Application::parts[j] on the level of `states[i]`.
+  std::vector<std::vector<State>> states_of_parts;
+  const Part* weakest = nullptr;  // The pointer is null if no state is worse than State::recovers.
 
-  // Each required part is in one of these.
-  std::vector<const Part*> stopped;    // even before a loss
-  std::vector<const Part*> unchecked;  // nothing is known
-  std::vector<const Part*> parts;      // those that the rest is about
+  // Each required part is in exactly one of these three lists.
+  std::vector<const Part*> stopped;    // These parts do not work even before a loss.
+  std::vector<const Part*> unchecked;  // The input says too little to evaluate these parts.
+  std::vector<const Part*> parts;      // These parts work now, and the losses below describe them.
 
+  /// Each part has the outcome of the single node loss that is worst for it.
   PartOutcomes any_node;
-  std::vector<LevelLosses> levels;        // from small to large
-  std::vector<model::DomainIndex> whole;  // the domains that hold all nodes
-  std::vector<Weakness> weaknesses;       // the weakest first
+  std::vector<LevelLosses> levels;        // The levels are ordered from small to large.
+  std::vector<model::DomainIndex> whole;  // Each of these domains holds all nodes.
+  std::vector<Weakness> weaknesses;       // The weakest part comes first.
 
-  std::vector<MissedGoal> missed_survival;     // by declared quorums
-  std::vector<MissedGoal> missed_application;  // by required parts
+  /// Replicated stores that the user has declared as quorums miss these goals of Goals::survive.
+  std::vector<MissedGoal> missed_survival;
+  std::vector<MissedGoal> missed_application;  // Required parts miss these goals of Goals::application.
 };
 
-/// Also fills in Part::fatal.
+/// Computes the verdict, and records in Part::fatal which nodes and domains stop each part.
 Verdict find_verdict(const model::Cluster& cluster, Application& application);
 
-/// The worst loss of any `count` domains of the level. A part that only some of them stop has State::may_stop.
+/// Returns each part's worst outcome after the loss of any `count` domains of the level. A part that only some of those
+/// losses stop has State::may_stop.
 PartOutcomes hits_of_any(const Application& application, const model::Topology& topology, const std::string& level,
                          int count);
 
-/// The parts that some single loss interrupts until Swarm has restarted them, each with the longest time.
+/// Returns the parts that some single loss interrupts until Swarm has restarted them, each with the longest
+/// interruption in seconds.
 std::map<const Part*, double> interrupted_parts(const Verdict& verdict);
 
-/// True if some single loss interrupts the database until it has failed over. That time is not known.
+/// Returns true if some single loss interrupts the database until it has failed over. That time is not known.
 bool database_fails_over(const Verdict& verdict);
 
-/// What one loss does to the whole application.
+/// Describes the state of the whole application after one loss.
 struct ApplicationAfter {
-  State state = State::works;        // the worst of the required parts
-  std::vector<const Part*> because;  // those in that state; empty if it is State::works
-  bool tool_stops = false;           // a tool is left without a replica, and nobody has declared it optional
+  State state = State::works;        // The state is the worst among the required parts.
+  std::vector<const Part*> because;  // These parts are in that state. The list is empty for State::works.
+  /// An auxiliary service, such as a dashboard, has no replica left, and the user has not declared it optional.
+  bool tool_stops = false;
 
+  /// Returns true unless a required part may stop or such a service stops. An unknown state does not count as a stop.
   bool holds() const { return state < State::may_stop && !tool_stops; }
 };
 
-/// `outcomes` are those of all parts, in their order.
+/// Sums up `outcomes`, which has one outcome for each of Application::parts, in the same order.
 ApplicationAfter application_after(const Application& application, std::span<const Outcome> outcomes);
 
 }  // namespace planner::application
