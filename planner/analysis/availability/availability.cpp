@@ -1,6 +1,6 @@
 // Question: which share of the time is some required part down, with the placement that is worst?
-// Model: domains and machines fail independently, as for the loss of the quorum. A part is down while the judge does
-// not promise that it works or recovers, and for the time of the restart or failover after each single failure.
+// Model: domains and machines fail independently, as for the loss of the quorum. A part is down while the evaluator
+// does not guarantee that it works or recovers, and for the time of the restart or failover after each single failure.
 // Idea: single failures cause nearly all of that time, and are counted place by place (single_failures.cpp). Of several
 // failures at once, the states are searched where the placement does not matter and the machines are few
 // (state_search.cpp), and bounded elsewhere (several_failures.cpp).
@@ -8,7 +8,7 @@
 // Example: nodes are down for 120 minutes a year, and so are zones. A database with one task is down for 240 minutes.
 // Three managers in three zones add a third of a minute.
 //
-// Cost: about that of the verdict, and a limited number of questions for the search. Source: own.
+// Cost: the work is about that of the verdict, plus a limited number of evaluations for the search. Source: own.
 #include "planner/analysis/availability/availability.hpp"
 
 #include <algorithm>
@@ -27,13 +27,14 @@ namespace {
 
 using application::Part;
 
-constexpr std::int64_t kMostQuestions = 400'000;
-constexpr std::int64_t kFewestQuestions = 1'000;
-constexpr std::ptrdiff_t kMostSearchedForRestarts = 8;  // machines; all must fail, which is negligible for more
+constexpr std::int64_t kMostEvaluations = 400'000;
+constexpr std::int64_t kFewestEvaluations = 1'000;
+/// The limit counts machines. All of them must fail, which is negligibly rare for a larger number.
+constexpr std::ptrdiff_t kMostSearchedForRestarts = 8;
 
-/// A part, for all to which every loss does the same.
-struct Studied {
-  PartAtRisk at_risk;  // without the risks that are certain to stop it alone
+/// Holds the results for one representative of a set of equivalent parts.
+struct PartEstimate {
+  PartAtRisk at_risk;  // The risks that alone are certain to stop the part are left out.
   SingleFailures single;
   bool searched = false;
   chance::LossProbability several = {};
@@ -55,15 +56,16 @@ class DowntimeFinder {
   }
 
   Availability find() {
-    Availability found{set_aside_parts_never_promised()};
+    Availability found{set_aside_parts_never_guaranteed()};
     const std::vector<std::vector<Part*>> alike = required_parts();
-    const std::int64_t questions = std::max(kFewestQuestions, kMostQuestions / (std::ssize(alike) + 1));
-    std::vector<Studied> all;
+    const std::int64_t evaluations = std::max(kFewestEvaluations, kMostEvaluations / (std::ssize(alike) + 1));
+    std::vector<PartEstimate> all;
     for (const std::vector<Part*>& parts : alike) {
-      const Studied& studied = all.emplace_back(study(*parts.front(), static_cast<int>(parts.size()), questions));
-      if (const double minutes = minutes_of_one(studied); minutes > 0)
+      const PartEstimate& estimate =
+          all.emplace_back(estimate_part(*parts.front(), static_cast<int>(parts.size()), evaluations));
+      if (const double minutes = minutes_of_one(estimate); minutes > 0)
         for (const Part* part : parts) found.by_part.push_back({part->kind, part->id, minutes});
-      found.counts_failovers = found.counts_failovers || studied.single.fails_over;
+      found.counts_failovers = found.counts_failovers || estimate.single.fails_over;
     }
     found.minutes_per_year = minutes_of_all(all, alike);
     add_shared_storage(found);
@@ -72,23 +74,23 @@ class DowntimeFinder {
   }
 
  private:
-  std::vector<PartDowntime> set_aside_parts_never_promised() {
+  std::vector<PartDowntime> set_aside_parts_never_guaranteed() {
     std::vector<PartDowntime> found;
     const application::HostLoss none = application::with_links(application_, {});
-    const auto is_promised = [&](const Part& part) { return outcome_of(application_, part, none).promised(); };
+    const auto is_guaranteed = [&](const Part& part) { return outcome_of(application_, part, none).promised(); };
     for (Part& part : application_.parts) {
-      if (!part.required || is_promised(part)) continue;
+      if (!part.required || is_guaranteed(part)) continue;
       found.push_back({part.kind, part.id, chance::kMinutesPerYear});
       part.doubts.always.reset();
-      part.required = is_promised(part);
+      part.required = is_guaranteed(part);
     }
     return found;
   }
 
-  /// Each one fails independently of the layout, and stops the application.
+  /// Each storage system fails independently of the layout, and its failure stops the application.
   void add_shared_storage(Availability& found) const {
     const std::set<std::size_t> quorums = application::required_quorums(application_);
-    const bool on_hosts = cluster_.control == model::Control::decentralized;  // they stand for their services
+    const bool on_hosts = cluster_.control == model::Control::decentralized;  // The hosts represent their services.
     stackfile::StorageServers servers(cluster_.topology);
     std::set<std::string> systems;
     for (const Part& part : application_.parts)
@@ -106,7 +108,7 @@ class DowntimeFinder {
     found.minutes_per_year += share * (chance::kMinutesPerYear - found.minutes_per_year);
   }
 
-  /// Those that are alike stand together. A quorum stands alone, because its system matters too.
+  /// Returns the required parts in sets of equivalent ones. A quorum has its own set, because its system matters too.
   std::vector<std::vector<Part*>> required_parts() {
     const std::vector<std::size_t> first = application::first_alike(application_);
     std::map<std::size_t, std::vector<Part*>> by_first;
@@ -119,48 +121,47 @@ class DowntimeFinder {
     return alike;
   }
 
-  bool can_be_searched(const Studied& studied) const {
+  bool can_be_searched(const PartEstimate& estimate) const {
     const auto is_machine = [&](RiskIndex index) { return !risks_[index].what.domain; };
-    const std::ptrdiff_t machines = std::ranges::count_if(studied.at_risk.risks, is_machine);
-    const Part& part = *studied.at_risk.part;
+    const std::ptrdiff_t machines = std::ranges::count_if(estimate.at_risk.risks, is_machine);
+    const Part& part = *estimate.at_risk.part;
     if (application::is_determined(application_, part)) return at(machines) <= kMostSearchedMachines;
-    return all_restart(part) && studied.single.stops.chosen.empty() && machines <= kMostSearchedForRestarts;
+    return all_restart(part) && estimate.single.stops.chosen.empty() && machines <= kMostSearchedForRestarts;
   }
 
-  Studied study(Part& part, int alike, std::int64_t questions) const {
+  PartEstimate estimate_part(Part& part, int alike, std::int64_t evaluations) const {
     std::vector<RiskIndex> risks = risks_.of(part);
     SingleFailures single = single_failures_of(cluster_, application_, risks_, part, risks, alike);
     std::erase_if(risks, [&](RiskIndex index) { return single.stops.certain.contains(index); });
-    // Whatever takes the server of its storage is counted now.
+    // The single failures already count every loss of the part's storage server.
     if (part.members.groups.size() == 1) part.members.groups.front().servers.clear();
 
-    Studied studied{{&part, std::move(risks)}, std::move(single)};
-    studied.searched = can_be_searched(studied);
-    if (studied.searched)
-      studied.several = search_states(application_, risks_, std::span(&studied.at_risk, 1), questions);
-    else if (const auto counted = count_manager_failures(application_, risks_, studied.at_risk))
-      studied.several.probability = upper_bound_of(*counted);
+    PartEstimate estimate{{&part, std::move(risks)}, std::move(single)};
+    estimate.searched = can_be_searched(estimate);
+    if (estimate.searched)
+      estimate.several = search_states(application_, risks_, std::span(&estimate.at_risk, 1), evaluations);
+    else if (const auto counted = count_manager_failures(application_, risks_, estimate.at_risk))
+      estimate.several.probability = upper_bound_of(*counted);
     else
-      studied.several.probability = bound_several_failures(cluster_.topology, application_, risks_, studied.at_risk);
-    return studied;
+      estimate.several.probability = bound_several_failures(cluster_.topology, application_, risks_, estimate.at_risk);
+    return estimate;
   }
 
-  double minutes_of_one(const Studied& studied) const {
-    SingleFailures single = studied.single;
+  double minutes_of_one(const PartEstimate& estimate) const {
+    SingleFailures single = estimate.single;
     for (SingleCosts* costs : {&single.stops, &single.pauses})
       for (ChosenCosts& chosen : costs->chosen) chosen.parts = 1;
-    return share_of(single, risks_, studied.several.probability) * chance::kMinutesPerYear;
+    return share_of(single, risks_, estimate.several.probability) * chance::kMinutesPerYear;
   }
 
-  double minutes_of_all(const std::vector<Studied>& all, const std::vector<std::vector<Part*>>& alike) const {
+  double minutes_of_all(const std::vector<PartEstimate>& all, const std::vector<std::vector<Part*>>& alike) const {
     SingleFailures single;
-    for (const Studied& studied : all) merge(single, studied.single);
+    for (const PartEstimate& estimate : all) merge(single, estimate.single);
 
-    // The joint search only finds what the parts have in common, which is not worth the time for one that adds so
-    // little.
+    // The joint search only removes the overlap between parts, so it skips a part that adds less than this share.
     const double negligible =
         std::max(kShareLeftOut * share_of(single, risks_, 0), kMinutesLeftOut / chance::kMinutesPerYear) /
-        static_cast<double>(std::ranges::count_if(all, &Studied::searched) + 1);
+        static_cast<double>(std::ranges::count_if(all, &PartEstimate::searched) + 1);
     std::vector<PartAtRisk> searched;
     double searched_one_by_one = 0, bounded = 0;
     for (std::size_t i = 0; i < all.size(); ++i) {
@@ -182,7 +183,7 @@ class DowntimeFinder {
     }
     const double together = searched.size() < 2 && single.stops.certain.empty()
                                 ? searched_one_by_one
-                                : upper_bound_of(search_states(application_, risks_, searched, kMostQuestions));
+                                : upper_bound_of(search_states(application_, risks_, searched, kMostEvaluations));
     return share_of(single, risks_, std::min(searched_one_by_one, together) + bounded) * chance::kMinutesPerYear;
   }
 

@@ -1,5 +1,7 @@
 #pragma once
-// How many minutes a year the application is down, from the failure rates of the spec and the answers of the judge.
+// Estimates for how many minutes a year the application is down, from the failure rates of nodes and failure domains in
+// the user's TOML spec. The application is down while any required part is down. A part is one thing that the
+// application needs, such as a service, the managers or the database.
 #include <optional>
 #include <string>
 #include <vector>
@@ -9,18 +11,19 @@
 
 namespace planner::availability {
 
-/// What a failover of a database counts if it was not measured. Amazon RDS typically takes 60 to 120 s:
+/// A database failover that was not measured counts as this long. Amazon RDS typically takes 60 to 120 s:
 /// https://docs.aws.amazon.com/AmazonRDS/latest/UserGuide/Concepts.MultiAZ.Failover.html
 inline constexpr double kFailoverSeconds = 120;
 
-/// The measured pauses of a recipe count so many times, because other machines and more data may be slower.
+/// The measured failover times of a recipe (a tested stack that swarmplan ships) are multiplied by this factor, because
+/// other machines and more data may be slower.
 inline constexpr double kMarginOnMeasured = 1.5;
 
-/// The id in Availability::by_part of all shared storage that is not on a node. Its kind is Kind::storage.
+/// Availability::by_part lists all shared storage that is not on a node under this id, with PartKind::storage.
 inline constexpr std::string_view kSharedStorageId = "shared storage";
 
-/// The figure counts states that were not tried as down. Unless the input is very large, they are less than this share
-/// of it, or than these minutes a year.
+/// The search skips unlikely combinations of failures, and counts them as downtime. Unless the input is very large,
+/// they add less than this share of the result, or less than this many minutes a year.
 inline constexpr double kShareLeftOut = 1e-3;
 inline constexpr double kMinutesLeftOut = 1.0 / 60;
 
@@ -31,38 +34,41 @@ struct PartDowntime {
 };
 
 struct Availability {
-  /// Required parts that stop or are not known even without a failure. The other members take them to work.
+  /// These required parts are stopped, or in an unknown state, even without a failure. The other fields assume that
+  /// they work.
   std::vector<PartDowntime> never_promised = {};
-  double minutes_per_year = 0;  // no placement that Swarm may choose gives more
-  /// Each required part by itself, while the managers have a quorum; the longest first, and none with 0. One failure
-  /// may take several parts down, so the sum may exceed `minutes_per_year`.
+  double minutes_per_year = 0;  // No placement that Swarm may choose gives more downtime.
+  /// Lists the downtime of each required part by itself, assuming that the managers can restart tasks. The longest
+  /// comes first, and parts with none are omitted. One failure may take several parts down, so the sum may exceed
+  /// `minutes_per_year`.
   std::vector<PartDowntime> by_part = {};
-  bool counts_failovers = false;  // with kFailoverSeconds
-  /// The file servers and storage clusters that required parts use, and that are not nodes; sorted. Each counts with
-  /// Cluster::shared_storage_p, if there is one.
+  bool counts_failovers = false;  // The result includes failovers that are estimated with kFailoverSeconds.
+  /// Lists, in sorted order, the file servers and storage clusters that required parts use and that are not nodes. Each
+  /// is down with the probability Cluster::shared_storage_p, if that is set.
   std::vector<std::string> shared_storage = {};
 
-  /// All of the year if a part is never promised.
+  /// Returns `minutes_per_year`, or the whole year if `never_guaranteed` has a part.
   double promised_minutes() const;
-  /// The part that causes most of these; null if none causes any.
+  /// Returns the part that causes the most downtime, or null if no part causes any.
   const PartDowntime* main_cause() const;
-  /// 0 for a part that `by_part` lacks.
+  /// Returns the yearly downtime of one part, or 0 if `by_part` lacks it.
   double minutes_of(application::Kind kind, const std::string& id) const;
 };
 
-/// False also for an [availability] that is empty, or that names only levels which the layout lacks.
+/// Returns true if the spec gives a failure rate for the nodes, the shared storage or an existing failure domain. An
+/// [availability] table that is empty, or names only levels (such as racks) that the cluster lacks, does not count.
 bool has_failure_rates(const model::Cluster& cluster);
 
-/// What has no failure rate in the spec never fails.
+/// Computes the downtime. Anything without a failure rate in the spec is assumed never to fail.
 Availability find_availability(const model::Cluster& cluster, application::Application application);
 
-/// The share of the year that is left after so many minutes.
+/// Converts minutes of downtime a year to a percentage of availability.
 double percent_without(double minutes);
 
-/// The minutes a year that a percentage allows.
+/// Converts a percentage of availability to minutes of downtime a year.
 double minutes_allowed_by(double percent);
 
-/// False also without a figure.
+/// Returns true if `availability` has a value and reaches the percentage of the goal.
 bool meets(const std::optional<Availability>& availability, const model::AvailabilityGoal& goal);
 
 }  // namespace planner::availability

@@ -34,7 +34,7 @@ std::optional<chance::LossProbability> count_manager_failures(const application:
 
 double probability_of_at_least(int fatal, int machines, double p) {
   double sum = 0;
-  double choices = 1;  // of `down` among the machines
+  double choices = 1;  // There are this many sets of `down` machines.
   for (int down = machines; down >= fatal; --down) {
     sum += choices * std::pow(p, down) * std::pow(1 - p, machines - down);
     choices = choices * down / (machines - down + 1);

@@ -1,16 +1,20 @@
 #pragma once
-// The probability that too many managers are down. It needs no search, because only their number matters.
+// Computes the probability that the managers lose their quorum, for the estimate of yearly downtime. Only the number of
+// failed managers matters, so this is faster than the general search over combinations of failures.
 #include <optional>
 
 #include "planner/analysis/availability/state_search.hpp"
 
 namespace planner::availability {
 
-/// Returns nullopt for another part than the Swarm, if links can partition it, or if too many domains cross.
+/// Returns the probability that too many managers are down at once. `risks` has the failure rates of all machines and
+/// failure domains, and `at_risk` names a part of the application and the risks to consider. Returns nullopt if that
+/// part is not the managers, if network links can partition them, or if too many domains overlap for a precise result.
 std::optional<chance::LossProbability> count_manager_failures(const application::Application& application,
                                                               const Risks& risks, const PartAtRisk& at_risk);
 
-/// The probability that `fatal` or more of so many machines are down, each with the probability `p`.
+/// Returns the probability that at least `fatal` of `machines` machines are down, each independently with the
+/// probability `p`.
 double probability_of_at_least(int fatal, int machines, double p);
 
 }  // namespace planner::availability

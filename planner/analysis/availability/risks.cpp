@@ -48,7 +48,7 @@ void Risks::measure_depths() {
   }
 }
 
-/// With links, any domain may lie on the way between two others.
+/// With links, any domain may lie on the route between two others.
 std::vector<RiskIndex> Risks::of(const application::Part& part) const {
   const std::vector<const std::vector<HostIndex>*> listed = application::hosts_of(application_, part);
   std::set<const std::vector<HostIndex>*> lists(listed.begin(), listed.end());

@@ -1,5 +1,6 @@
 #pragma once
-// What can fail by itself, and how often: the domains and the machines for which the spec has a figure.
+// Lists the risks from which the yearly downtime is estimated. A risk is a machine or a failure domain, such as a zone,
+// for which the user's TOML spec gives a failure rate. Risks fail independently of each other.
 #include <cstddef>
 #include <string>
 #include <vector>
@@ -12,26 +13,29 @@ namespace planner::availability {
 using RiskIndex = Index<struct Risk>;
 
 struct Risk {
+  /// Names the domain or machine that fails.
   application::Losable what;
-  std::size_t level = 0;         // index in Risks::levels
-  double p = 0;                  // the share of the time that it is down
-  double failures_per_year = 0;  // 0: the spec does not say
+  std::size_t level = 0;         // The index refers to Risks::levels.
+  double p = 0;                  // The domain or machine is down for this share of the time.
+  double failures_per_year = 0;  // The value is 0 if the spec does not give it.
 };
 
+/// A level is a kind of risk, such as "node", "zone" or "provider".
 struct RiskLevel {
   std::string name;
-  int depth = 1;  // the most domains of this level that one machine is in
+  int depth = 1;  // One machine is in at most this many domains of the level, which may overlap.
 };
 
 class Risks {
  public:
-  /// Keeps the reference to `application`.
+  /// `application` must outlive this object.
   Risks(const model::Cluster& cluster, const application::Application& application);
 
   const Risk& operator[](RiskIndex index) const { return risks_[index]; }
   const std::vector<RiskLevel>& levels() const { return levels_; }
 
-  /// Those whose loss can make a difference to the part; sorted, so domains come before machines.
+  /// Returns the risks that can affect one part of the application, such as a service. The indices are sorted, so
+  /// domains come before machines.
   std::vector<RiskIndex> of(const application::Part& part) const;
 
  private:

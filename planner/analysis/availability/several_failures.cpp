@@ -1,13 +1,13 @@
 // Question: how probable is it, with the worst placement, that several failures together take a part down?
-// Idea: the judge says whether any so many domains of each level and so many machines may stop the part. For each
-// smallest such combination, the probability of that many failures counts. Two facts lower it. If the tasks stay where
-// they are, each failure that matters takes a member that no other takes, so m members give m!/(m-k)! ways to have k
-// failures. If they restart, at least one of the failures takes a member.
+// Idea: the evaluator says whether the loss of a given number of machines and of domains of each level may stop the
+// part. For each smallest such combination, the probability of that many failures counts. Two facts lower it. If the
+// tasks stay where they are, each failure that matters takes a member that no other takes, so m members give m!/(m-k)!
+// ways to have k failures. If they restart, at least one of the failures takes a member.
 //
-// Example: three members, of which two are needed, each in another of five zones. Any two zones may stop them, but only
-// three pairs do: 3 p² counts, and not 10 p².
+// Example: three members, of which two are needed, are each in a different one of five zones. Any two zones may stop
+// them, but only three pairs do: 3 p² counts, and not 10 p².
 //
-// Cost: a few questions about "any k" for each combination of domains that is not negligible. Source: own.
+// Cost: each combination of domains that is not negligible takes a few calls of outcome_of_any. Source: own.
 #include "planner/analysis/availability/several_failures.hpp"
 
 #include <algorithm>
@@ -18,18 +18,19 @@
 namespace planner::availability {
 namespace {
 
-constexpr double kNegligible = 1e-11;  // less than a millisecond a year; it counts as down without a question
+/// This share is less than a millisecond a year. Anything rarer counts as down without being evaluated.
+constexpr double kNegligible = 1e-11;
 constexpr int kMostCombinations = 300;
 
 struct LevelAtRisk {
   std::string name;
-  std::vector<double> p = {};  // of each of its risks
+  std::vector<double> p = {};  // Each risk of the level has its probability here.
   bool machines = false;
-  bool by_members = true;    // a failure matters only through the members that it takes, or the nodes left for them
-  double of_one_member = 0;  // at most, the probability that a given member is lost on this level
-  std::map<int, double> at_least = {};  // known answers of `probability_of`
+  bool by_members = true;    // A failure matters only through the members that it takes, or the nodes left for them.
+  double of_one_member = 0;  // A given member is lost on this level with at most this probability.
+  std::map<int, double> at_least = {};  // Caches the results of `probability_of`.
 
-  /// That `count` or more fail at once. All machines fail equally often.
+  /// Returns the probability that `count` or more risks fail at once. All machines fail equally often.
   double probability_of(int count) {
     const auto [found, fresh] = at_least.try_emplace(count, count <= std::ssize(p) ? 1 : 0);
     if (!fresh || count == 0 || found->second == 0) return found->second;
@@ -45,11 +46,11 @@ class SeveralFailures {
   SeveralFailures(const model::Topology& topology, const application::Application& application, const Risks& risks,
                   const PartAtRisk& at_risk)
       : topology_(topology), application_(application), part_(*at_risk.part), members_(part_.members.up) {
-    bool may_lack_room = false;
+    bool may_lack_capacity = false;
     for (const application::Group& group : part_.members.groups) {
       members_ += static_cast<int>(group.servers.size());
       stays_ = stays_ && !restarts_elsewhere(part_, group);
-      may_lack_room = may_lack_room || (group.room && group.room->at_deploy);
+      may_lack_capacity = may_lack_capacity || (group.room && group.room->at_deploy);
     }
     if (application.links) members_ += static_cast<int>(application.links->relays.size());
     const bool places_matter = application.links || part_.doubts.unsure || part_.members.unseen > 0;
@@ -61,7 +62,7 @@ class SeveralFailures {
       if (level == levels_.end()) level = levels_.insert(level, {of_risk.name});
       level->p.push_back(risk.p);
       level->machines = !risk.what.domain;
-      level->by_members = !may_lack_room && (level->machines || !places_matter);
+      level->by_members = !may_lack_capacity && (level->machines || !places_matter);
       level->of_one_member = std::max(level->of_one_member, of_risk.depth * risk.p);
     }
     counts_.assign(levels_.size(), 0);
@@ -102,13 +103,13 @@ class SeveralFailures {
     return probability;
   }
 
-  /// That the failures of `counts_`, or more, happen in places where they matter.
+  /// Returns the probability that the failures of `counts_`, or more, happen in places where they matter.
   double probability() { return std::min(of_any_places(), stays_ ? with_a_member_each() : with_one_member()); }
 
   bool counts_as_down() { return failures() > 1 && (probability() < kNegligible || may_stop()); }
 
   bool may_stop() {
-    if (++questions_ > kMostCombinations) return true;
+    if (++evaluations_ > kMostCombinations) return true;
     application::AnyLoss any;
     for (std::size_t i = 0; i < levels_.size(); ++i)
       if (counts_[i] > 0) any.emplace_back(levels_[i].name, counts_[i]);
@@ -125,10 +126,10 @@ class SeveralFailures {
     return sum;
   }
 
-  /// It may have thousands of machines. Most parts survive as many failures of them as are not negligible.
+  /// The last level may have thousands of machines. Most parts survive as many failures of them as are not negligible.
   double of_last_level() {
     int& count = counts_.back();
-    int survived = failures() == 0 ? 1 : 0;  // single failures are counted elsewhere
+    int survived = failures() == 0 ? 1 : 0;  // Single failures are counted elsewhere.
     count = survived + 1;
     while (probability() >= kNegligible) ++count;
     int fatal = count;
@@ -142,11 +143,11 @@ class SeveralFailures {
   const model::Topology& topology_;
   const application::Application& application_;
   const application::Part& part_;
-  int members_;  // with the servers of their storage, and the nodes that pass on packets
+  int members_;  // The count includes the members' storage servers and the nodes that forward packets.
   bool stays_ = true;
-  std::vector<LevelAtRisk> levels_;  // machines last
-  std::vector<int> counts_;          // failures, by level
-  int questions_ = 0;
+  std::vector<LevelAtRisk> levels_;  // The machines come last.
+  std::vector<int> counts_;          // Counts the failures on each level.
+  int evaluations_ = 0;
 };
 
 }  // namespace

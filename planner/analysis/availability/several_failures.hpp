@@ -1,14 +1,18 @@
 #pragma once
-// An upper bound of the probability that two or more failures together take a part down, for a part with too many
-// states or placements to search.
+// Bounds the probability that two or more simultaneous failures take down a part of the application, such as a service
+// or a replicated store. The estimate of yearly downtime uses this bound where there are too many combinations of
+// failures, or too many possible placements of tasks, to search them.
 #include "planner/analysis/availability/state_search.hpp"
 
 namespace planner::availability {
 
+/// Returns an upper bound of that probability, which holds for every placement. `risks` has the failure rates of all
+/// machines and failure domains, and `at_risk` names the part and the risks that can affect it.
 double bound_several_failures(const model::Topology& topology, const application::Application& application,
                               const Risks& risks, const PartAtRisk& at_risk);
 
-/// True if each task that is lost starts again on another node, as long as one with room is left.
+/// Returns true if each lost task of `group` (tasks of the part that are placed together) is certain to work again on
+/// another node, as long as a node with free capacity is left.
 bool restarts_elsewhere(const application::Part& part, const application::Group& group);
 
 }  // namespace planner::availability

@@ -1,13 +1,13 @@
 // Question: how long do single failures take the application down, with the worst placement?
-// Idea: the judge says of each domain and machine whether its loss may stop or interrupt a part. If Swarm chooses the
-// nodes, they cannot all do so at once: a part with m members, of which f must be lost, has at most m / f such places
-// on each level. The costliest ones count. Parts add up, but no place counts twice.
+// Idea: the evaluator says of each domain and machine whether its loss may stop or interrupt a part. If Swarm chooses
+// the nodes, they cannot all do so at once: a part with m members, of which f must be lost, has at most m / f such
+// places on each level. The costliest ones count. Parts add up, but no place counts twice.
 //
 // Example: a database with one task may be on any of four nodes. One node counts. Two such databases count two nodes,
 // and six count four.
 //
-// Cost: one question for each domain of a part, and for each of its machines if the loss of one does anything.
-// Source: own.
+// Cost: the evaluator runs once for each domain of a part, and for each of its machines if the loss of one does
+// anything. Source: own.
 #include "planner/analysis/availability/single_failures.hpp"
 
 #include <algorithm>
@@ -33,7 +33,7 @@ bool is_measured(const model::Cluster& cluster, const Part& part) {
   return part.quorum && cluster.quorums[*part.quorum].measured;
 }
 
-/// What the loss of a member costs a store that survives it.
+/// Returns how long a store pauses when it survives the loss of a member.
 model::Pauses pauses_of(const model::Cluster& cluster, const Part& part) {
   if (part.fails_over()) return {kFailoverSeconds, 0};
   if (!part.quorum) return {};
@@ -42,7 +42,8 @@ model::Pauses pauses_of(const model::Cluster& cluster, const Part& part) {
   return {kMarginOnMeasured * quorum.measured->primary_s, kMarginOnMeasured * quorum.measured->other_s};
 }
 
-/// What the restart delay and the health check cost wherever a task starts again, also on the node that has returned.
+/// Returns the seconds that the restart delay and the health check add to any restart, also on a node that has
+/// returned.
 double own_waits_of(const Part& part) {
   double seconds = 0;
   for (const application::Group& group : part.members.groups) seconds = std::max(seconds, group.waits.after(1, false));
@@ -53,33 +54,34 @@ double share_of_seconds(const Risk& risk, double seconds) {
   return std::min(1.0, risk.failures_per_year * seconds / kSecondsPerYear);
 }
 
-/// False if the part may be hit although the loss takes none of its members.
+/// Returns false if the part may be hit although the loss takes none of its members.
 bool hits_only_members(const application::Application& application, const Part& part,
                        const application::HostLoss& loss) {
   const auto is_hit_otherwise = [&](const application::Group& group) {
     return application::count_in(group.servers, loss.down) > 0 || (group.room && group.room->at_deploy);
   };
-  const bool in_doubt =
+  const bool uncertain =
       part.doubts.unsure && application::count_in(application.sets[*part.doubts.unsure], loss.down) > 0;
   const bool relies_on_unseen = !loss.places.empty() && part.members.up - part.members.unseen < part.members.needs;
-  return !loss.partition && !in_doubt && !relies_on_unseen &&
+  return !loss.partition && !uncertain && !relies_on_unseen &&
          std::ranges::none_of(part.members.groups, is_hit_otherwise);
 }
 
-/// How many places of one level can each hold enough members to stop or to interrupt the part.
+/// Returns how many places of one level can each hold enough members to stop or to interrupt the part.
 int fatal_places(const Part& part) {
   const int must_be_lost =
       part.doubts.if_lost ? 1 : std::max(1, part.members.up - part.members.unseen - part.members.needs + 1);
   return std::max(1, part.members.up / must_be_lost);
 }
 
-/// 0 if the part is not interrupted, or only by a failover.
+/// Returns 0 if the part is not interrupted, or only by a failover.
 double seconds_of_pause(const Part& part, const Outcome& outcome) {
   if (outcome.state == State::recovers) return outcome.seconds.value_or(0);
   return part.kind == application::Kind::entry ? outcome.seconds.value_or(0) : 0;
 }
 
-/// Asks once for all machines, of which there may be thousands.
+/// Returns true if no loss of one machine interrupts the part. One evaluation covers all machines, of which there may
+/// be thousands.
 bool ignores_machines(const model::Cluster& cluster, const application::Application& application, const Part& part) {
   if (pauses_of(cluster, part).primary_s > 0) return false;
   const application::AnyLoss one_machine{{std::string(model::name_of(model::Level::node)), 1}};
@@ -98,7 +100,7 @@ double sum_of_largest(std::vector<double> numbers, std::int64_t count) {
   return std::accumulate(numbers.begin(), end, 0.0);
 }
 
-/// What the chosen costs of one level add to the certain ones. The risks in `counted` add nothing.
+/// Returns the share that the chosen costs of one level add to the certain ones. The risks in `counted` add nothing.
 double chosen_share(const SingleCosts& costs, const Costs& counted, const Risks& risks, std::size_t level) {
   const std::int64_t depth = risks.levels()[level].depth;
   double part_by_part = 0;
@@ -144,7 +146,7 @@ SingleFailures single_failures_of(const model::Cluster& cluster, const applicati
   SingleFailures failures;
   ChosenCosts stops{{}, fatal_places(part), alike};
   ChosenCosts restarts = stops;
-  ChosenCosts failovers{{}, 1, alike};  // only one member is the primary
+  ChosenCosts failovers{{}, 1, alike};  // Only one member is the primary.
   ChosenCosts other_members{{}, part.members.up - 1, alike};
   const model::Pauses pauses = pauses_of(cluster, part);
   const double own_waits = own_waits_of(part);

@@ -1,5 +1,7 @@
 #pragma once
-// How much of the year the parts are down because one domain or one machine fails.
+// Computes the share of the year in which the application is down because of a single failure, which is most of its
+// downtime. A risk is a machine or a failure domain with a failure rate, and its cost is the downtime that it causes. A
+// part is one thing that the application needs, such as a service or the managers.
 #include <map>
 #include <span>
 #include <vector>
@@ -8,36 +10,39 @@
 
 namespace planner::availability {
 
-/// By risk, the share of the year that it costs a part.
+/// Maps each risk to the share of the year for which it takes a part down.
 using Costs = std::map<RiskIndex, double>;
 
-/// Costs of which only a few apply at once, because they depend on where the members are.
+/// These costs depend on the nodes that Swarm chooses, so only a few apply at once. For example, a single task may be
+/// on any of four nodes, but only one of those nodes can take it down.
 struct ChosenCosts {
   Costs costs;
-  int places = 0;  // of the risks of one level, at most so many apply
-  int parts = 1;   // that are alike, and placed independently
+  int places = 0;  // At most this many risks of one level, such as nodes or zones, apply to a part.
+  int parts = 1;   // This many equivalent parts have these costs, and are placed independently.
 };
 
 struct SingleCosts {
-  Costs certain;  // wherever Swarm puts the tasks
+  Costs certain;  // These costs apply wherever Swarm puts the tasks.
   std::vector<ChosenCosts> chosen;
 };
 
 struct SingleFailures {
-  SingleCosts stops;        // until what has failed is back
-  SingleCosts pauses;       // until a restart or a failover has ended
-  bool fails_over = false;  // some pause is counted with kFailoverSeconds
+  SingleCosts stops;        // These outages last until the failed machine or domain is back.
+  SingleCosts pauses;       // These outages last until a restart or a failover has ended.
+  bool fails_over = false;  // Some pause is a failover whose length is estimated with kFailoverSeconds.
 };
 
-/// `risks_of_part` as from Risks::of. The part stands for `alike` parts to which every loss does the same.
+/// Returns the costs of single failures for the part, which represents `alike` equivalent parts. `risks_of_part` is the
+/// result of Risks::of.
 SingleFailures single_failures_of(const model::Cluster& cluster, const application::Application& application,
                                   const Risks& risks, const application::Part& part,
                                   std::span<const RiskIndex> risks_of_part, int alike);
 
-/// Adds those of other parts. What one failure does to several parts counts once.
+/// Adds the costs of other parts, `more`, to `failures`. A failure that takes several parts down counts once.
 void merge(SingleFailures& failures, const SingleFailures& more);
 
-/// An upper bound for every placement. It is exact if nothing depends on the placement.
+/// Returns the total share of the year that is downtime, including `share_of_several`, which simultaneous failures
+/// cause. The result is an upper bound for every placement, and is exact if nothing depends on the placement.
 double share_of(const SingleFailures& failures, const Risks& risks, double share_of_several);
 
 }  // namespace planner::availability

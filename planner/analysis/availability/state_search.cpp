@@ -5,9 +5,9 @@
 // such group has a search of its own. A group that would be too large is divided, which can only raise the result:
 // failures make all parts worse, never one better (Harris, 1960).
 //
-// Example: three members on a1, a2 and b1, of which two are needed. {a} ends its branch; {b} goes on to {b, a1}.
+// Example: three members are on a1, a2 and b1, and two are needed. {a} ends its branch; {b} goes on to {b, a1}.
 //
-// Cost: one question for each part and each state above the threshold. Source: own.
+// Cost: the evaluator runs once for each part and each state above the threshold. Source: own.
 #include "planner/analysis/availability/state_search.hpp"
 
 #include <algorithm>
@@ -28,11 +28,12 @@ using application::HostLoss;
 constexpr double kFirstThreshold = 1e-6;
 constexpr double kThresholdFactor = 1e-3;
 constexpr double kShareOfFewRisks = 1e-6;
-constexpr std::size_t kMostSearchedManagers = 7;  // more are a group of their own, which is counted and not searched
+/// More managers than this form a group of their own, which is counted and not searched.
+constexpr std::size_t kMostSearchedManagers = 7;
 
 struct PartGroup {
   std::vector<const application::Part*> parts;
-  std::vector<RiskIndex> risks;  // sorted
+  std::vector<RiskIndex> risks;  // The list is sorted.
 };
 
 std::vector<RiskIndex> machines_among(const std::vector<RiskIndex>& all, const Risks& risks) {
@@ -40,7 +41,7 @@ std::vector<RiskIndex> machines_among(const std::vector<RiskIndex>& all, const R
   return {std::ranges::find_if(all, is_machine), all.end()};
 }
 
-/// Parts that share machines, with these machines.
+/// Groups the parts that share machines. The risks of each group are its machines.
 std::vector<PartGroup> groups_by_machines(std::span<const PartAtRisk> parts, const Risks& risks) {
   std::vector<PartGroup> groups;
   std::map<RiskIndex, std::size_t> group_of;
@@ -81,7 +82,7 @@ PartGroup group_of_domains(std::span<const PartAtRisk> parts, const Risks& risks
   return all;
 }
 
-/// Probabilities of the states in which a part is down, and of those that were left out.
+/// Sums the probabilities of the states in which a part is down, and of those that were left out.
 struct Sums {
   double down = 0, left_out = 0;
 
@@ -94,16 +95,16 @@ struct Sums {
 class StateSearch {
  public:
   StateSearch(const application::Application& application, const Risks& risks, std::span<const PartAtRisk> parts,
-              std::int64_t questions)
+              std::int64_t evaluations)
       : application_(application),
         risks_(risks),
         domains_(group_of_domains(parts, risks)),
         machines_(groups_by_machines(parts, risks)),
-        most_questions_(questions) {}
+        most_evaluations_(evaluations) {}
 
   chance::LossProbability run() {
     Sums best{0, 1};
-    for (threshold_ = kFirstThreshold; questions_ < most_questions_ && !is_enough(best);
+    for (threshold_ = kFirstThreshold; evaluations_ < most_evaluations_ && !is_enough(best);
          threshold_ *= kThresholdFactor) {
       const Sums sums = follow(domains_, {}, 0, 1);
       if (sums.left_out < best.left_out) best = sums;
@@ -120,14 +121,14 @@ class StateSearch {
   }
 
   bool is_down(const PartGroup& group, const HostLoss& loss) {
-    const application::LossJudge judge(application_, loss);
+    const application::LossJudge evaluator(application_, loss);
     return std::ranges::any_of(group.parts, [&](const application::Part* part) {
-      ++questions_;
-      return !judge.outcome_of(*part).promised();
+      ++evaluations_;
+      return !evaluator.outcome_of(*part).promised();
     });
   }
 
-  /// A machine changes who reaches whom only if it passes on packets.
+  /// The failure of a machine changes the connectivity only if the machine forwards packets.
   HostLoss with_failure(const HostLoss& before, const application::Losable& failed) const {
     if (failed.domain || (application_.links && std::ranges::binary_search(application_.links->relays, failed.host)))
       return application::loss_of(application_, std::span(&failed, 1), before);
@@ -135,7 +136,8 @@ class StateSearch {
     return {down, down, before.places, before.partition};
   }
 
-  /// Given `loss`, which has the probability `mass` and leaves all parts up. The risks before `next` are decided.
+  /// Returns the probabilities conditional on `loss`, which has the probability `mass` and leaves all parts up. The
+  /// risks before `next` are decided.
   Sums follow(const PartGroup& group, const HostLoss& loss, std::size_t next, double mass) {
     Sums sums;
     double none_failed = 1;
@@ -144,11 +146,11 @@ class StateSearch {
       if (!risk.what.domain && application::contains(loss.down, risk.what.host)) continue;
       const double first_to_fail = none_failed * risk.p;
       none_failed *= 1 - risk.p;
-      if (mass * first_to_fail <= threshold_ || questions_ >= most_questions_) {
+      if (mass * first_to_fail <= threshold_ || evaluations_ >= most_evaluations_) {
         sums.left_out += first_to_fail;
         continue;
       }
-      if (risk.what.domain && application_.links) questions_ += static_cast<std::int64_t>(application_.links->cost);
+      if (risk.what.domain && application_.links) evaluations_ += static_cast<std::int64_t>(application_.links->cost);
       const HostLoss more = with_failure(loss, risk.what);
       sums.add(is_down(group, more) ? Sums{1, 0} : follow(group, more, i + 1, mass * first_to_fail), first_to_fail);
     }
@@ -156,7 +158,7 @@ class StateSearch {
     return sums;
   }
 
-  /// True if the group has only the managers, and all that are up reach each other whichever of them fail.
+  /// Returns true if the group has only the managers, and all that are up reach each other whichever of them fail.
   bool is_counted(const PartGroup& group, const HostLoss& loss) const {
     const bool has_relays = application_.links && !application_.links->relays.empty();
     return group.parts.size() == 1 && group.parts.front()->kind == application::Kind::swarm && !loss.partition &&
@@ -183,19 +185,19 @@ class StateSearch {
 
   const application::Application& application_;
   const Risks& risks_;
-  PartGroup domains_;                // all parts
-  std::vector<PartGroup> machines_;  // independent of each other
-  std::int64_t most_questions_, questions_ = 0;
+  PartGroup domains_;                // This group has all parts.
+  std::vector<PartGroup> machines_;  // These groups are independent of each other.
+  std::int64_t most_evaluations_, evaluations_ = 0;
   double threshold_ = kFirstThreshold;
 };
 
 }  // namespace
 
 chance::LossProbability search_states(const application::Application& application, const Risks& risks,
-                                      std::span<const PartAtRisk> parts, std::int64_t questions) {
+                                      std::span<const PartAtRisk> parts, std::int64_t evaluations) {
   if (parts.size() == 1)
     if (const auto counted = count_manager_failures(application, risks, parts.front())) return *counted;
-  return StateSearch(application, risks, parts, questions).run();
+  return StateSearch(application, risks, parts, evaluations).run();
 }
 
 }  // namespace planner::availability

@@ -1,5 +1,7 @@
 #pragma once
-// The probability that some of these parts is down, by asking the judge about the states of their domains and machines.
+// Computes the probability that at least one of the given parts of the application (services, the managers and so on)
+// is down, for the estimate of yearly downtime. A risk is a machine or a failure domain with a failure rate, and a
+// state is a set of risks that have failed at once. The search evaluates all states that are not too unlikely.
 #include <cstdint>
 #include <span>
 #include <vector>
@@ -11,17 +13,19 @@ namespace planner::availability {
 
 struct PartAtRisk {
   const application::Part* part = nullptr;
-  std::vector<RiskIndex> risks;  // sorted; all others are taken to be up
+  /// The search lets these risks fail, and assumes that all others are up. The list is sorted.
+  std::vector<RiskIndex> risks;
 };
 
-/// The most machines of parts that are searched together.
+/// Parts that share machines are searched together only if they have at most this many machines in all.
 inline constexpr std::size_t kMostSearchedMachines = 24;
 
-/// So few domains and machines have so few states that more digits cost little.
+/// With at most this many risks there are few states, so the search aims at a higher precision.
 inline constexpr std::size_t kFewRisks = 14;
 
-/// Asks the judge about `questions` times at most. Each state counts with the placement that is worst for it.
+/// Returns that probability, with the probability of the skipped states as its error bound. The search ends after about
+/// `evaluations` evaluations of a part. Each state counts with the placement of tasks that is worst for it.
 chance::LossProbability search_states(const application::Application& application, const Risks& risks,
-                                      std::span<const PartAtRisk> parts, std::int64_t questions);
+                                      std::span<const PartAtRisk> parts, std::int64_t evaluations);
 
 }  // namespace planner::availability
