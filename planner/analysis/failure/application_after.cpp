@@ -18,7 +18,7 @@
 namespace planner::failure {
 namespace {
 
-/// Nullopt if all places that are up reach each other.
+/// Returns nullopt if all places that are up reach each other.
 std::optional<application::Partition> partition_after(const model::Cluster& cluster, const links::SiteMap& map,
                                                       const application::Application& parts, const Failure& failure) {
   std::vector<model::PlaceIndex> also;
@@ -56,19 +56,19 @@ std::shared_ptr<application::Links> links_of(const model::Cluster& cluster, cons
       }
     return partition_after(*layout, map, all, failure);
   };
-  links->parted = links->find(parts, {}).has_value();
+  links->already_partitioned = links->find(parts, {}).has_value();
   if (!links::has_tunnels(cluster)) return links;
   const links::TunnelWays ways = links::tunnel_ways(cluster);
   std::set<int> passed;
-  for (const links::TunnelWay& way : ways.ways)
-    if (way.to.size() > 1) passed.insert(way.through);
+  for (const links::TunnelWay& route : ways.ways)
+    if (route.to.size() > 1) passed.insert(route.through);
   for (const int region : passed)
     if (const std::optional<model::NodeIndex> relay = links::relay_of(cluster.topology, ways.regions[at(region)]))
       links->relays.push_back(application::host_of(*relay));
   return links;
 }
 
-/// True if the goal names a loss that has all of the failure.
+/// Returns true if the goal names a loss that has all of the failure.
 bool is_covered(const model::Topology& topology, const model::SurvivalGoal& goal, const Failure& failure) {
   std::vector<model::NodeIndex> nodes;
   for (const model::NodeIndex node : topology.nodes.indices())
@@ -103,7 +103,7 @@ void break_goals(const model::Cluster& cluster, const application::Application& 
     if (!is_covered(cluster.topology, goal, failure)) continue;
     if (!simulation.quorum)
       simulation.goals.push_back({name_of(goal), false, quorum_lost});
-    else if (simulation.goals[i].met)  // the survival goals come first
+    else if (simulation.goals[i].met)  // The survival goals come first.
       simulation.goals[i] = {name_of(goal), false, quorum_lost};
   }
   for (const model::SurvivalGoal& goal : cluster.goals.application) {
@@ -134,8 +134,9 @@ application::HostLoss loss_of(const model::Cluster& cluster, const application::
       application::loss_of(application, topology, failure.drained, failure.drained_pools, {});
   loss.without_tasks = application::united(loss.down, drained.down);
   if (failure.cuts.empty()) return application::with_links(application, std::move(loss));
-  if (std::optional<application::Partition> parted = partition_after(cluster, sites_of(cluster), application, failure))
-    loss.partition = application::seen_by_leaders(application, loss, std::move(*parted), true);
+  if (std::optional<application::Partition> already_partitioned =
+          partition_after(cluster, sites_of(cluster), application, failure))
+    loss.partition = application::seen_by_leaders(application, loss, std::move(*already_partitioned), true);
   return loss;
 }
 

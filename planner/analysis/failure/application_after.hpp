@@ -1,20 +1,24 @@
 #pragma once
-// Gives the judge of the application the links, the times and the failures that this room knows.
+// Connects the simulation of a failure (nodes that are down or drained, and links that are cut) to the `application`
+// module. That module evaluates whether each part of the application, such as a service or the managers, keeps working.
+// This file supplies it with the network links, Swarm's restart times and the lost hosts.
 #include "planner/analysis/application/find_parts.hpp"
 #include "planner/analysis/application/part_outcome.hpp"
 #include "planner/analysis/failure/simulation.hpp"
 
 namespace planner::failure {
 
-/// The parts with their times and links. `stack` must be the cluster's own.
+/// Returns the complete model of the application: its parts, restart times and network links. `stack` must have been
+/// built from `cluster`. `placed` says whether the tasks of a running Swarm stay on their nodes or are placed anew.
 application::Application find_application(const model::Cluster& cluster, const stackfile::Stack& stack,
                                           application::Placed placed = application::Placed::as_seen);
 
-/// With the partition that the failure causes.
+/// Converts the failure to the hosts that are down or drained, with the network partition that it causes.
 application::HostLoss loss_of(const model::Cluster& cluster, const application::Application& application,
                               const Failure& failure);
 
-/// Fills in what the simulation says about the application, and breaks the goals that cover the loss.
+/// Records in `simulation` the state and the lost data of each part after the failure. A survival goal of the user is
+/// marked as missed if it covers this failure and a part to which it applies does not survive.
 void add_application(const model::Cluster& cluster, const application::Application& application, const Failure& failure,
                      Simulation& simulation);
 

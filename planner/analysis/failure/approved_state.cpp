@@ -1,5 +1,5 @@
-// Turns what the judge knows of each part into facts that a script can see in a Swarm: mounts, constraints, the number
-// of nodes with a label, and the nodes on which members run.
+// Turns what the evaluator knows of each part into facts that a script can see in a Swarm: mounts, constraints, the
+// number of nodes with a label, and the nodes on which members run.
 #include "planner/analysis/failure/approved_state.hpp"
 
 #include <fmt/format.h>
@@ -24,7 +24,7 @@ namespace {
 
 using application::Part;
 
-/// `docker node ls` or the labels of a node show whether it is met.
+/// Returns true if `docker node ls` or the labels of a node show whether the constraint is met.
 bool is_visible(const docker::Constraint& constraint) {
   const std::string key = text::lower_case(constraint.key);
   return key == "node.id" || key == "node.hostname" || key == "node.role" || key.starts_with("node.labels.");
@@ -34,12 +34,12 @@ std::string setting_of(const docker::Constraint& constraint) {
   return constraint.key + (constraint.equal ? "==" : "!=") + constraint.value;
 }
 
-/// 0: any number.
+/// Returns 0 if there is no limit.
 int tasks_per_node(const model::Service& service) {
   return application::host_port_of(service).empty() ? model::bounded(service.max_per_node.value_or(0)) : 1;
 }
 
-bool has_room_on(const model::Service& service, int nodes) {
+bool has_spare_slot_on(const model::Service& service, int nodes) {
   const int limit = tasks_per_node(service);
   return nodes > 1 && (limit == 0 || std::int64_t{limit} * nodes > service.count());
 }
@@ -85,9 +85,10 @@ class StateFinder {
   const stackfile::Stack& stack_;
   const application::Application& application_;
   stackfile::EligibleNodes nodes_;
-  std::map<std::string, const Part*> parts_;                    // by the declared name
-  std::map<std::string, std::vector<ApprovedMember>> members_;  // the same
-  std::set<std::string> suspected_, sealed_;                    // the same
+  // The keys of these containers are the declared names of services, as the spec has them.
+  std::map<std::string, const Part*> parts_;
+  std::map<std::string, std::vector<ApprovedMember>> members_;
+  std::set<std::string> suspected_, sealed_;
 };
 
 /// Labels that the input does not show are taken to be on as many nodes as there are replicas. The script counts them.
@@ -109,7 +110,7 @@ std::optional<PinnedPlacement> StateFinder::pinning_by(const model::Service& ser
     if (pool.availability != model::Availability::drain) pinning.nodes += run.count;
   }
   if (!eligible.unseen.empty()) pinning.nodes = std::min(pinning.nodes, service.count());
-  if (has_room_on(service, pinning.nodes)) return std::nullopt;
+  if (has_spare_slot_on(service, pinning.nodes)) return std::nullopt;
   if (pinning.nodes > 1) pinning.settings.push_back(fmt::format("replicas={}", service.count()));
   if (pinning.nodes > 1 && application::host_port_of(service).empty())
     pinning.settings.push_back(fmt::format("max={}", tasks_per_node(service)));
@@ -141,7 +142,7 @@ bool StateFinder::finds_other_node(const model::Service& service, const Part& pa
       open = std::min(open, static_cast<int>(std::max(std::ssize(application_.sets[room->open]) - room->full,
                                                       std::ssize(application_.sets[room->safe]))));
   return eligible.undecided.empty() && eligible.unseen.empty() && !service.placement_unknown &&
-         has_room_on(service, open);
+         has_spare_slot_on(service, open);
 }
 
 /// Only the stack of a plan gets swarmplan's defaults. Two tasks of a store must not have its files open at once.
@@ -197,7 +198,7 @@ void StateFinder::add_members(const ApprovedService& service, const Part& part, 
                                                     : unplaced);
 }
 
-/// If its settings leave a doubt, no member may stop.
+/// If the quorum's settings make the number of needed members uncertain, no member may stop.
 ApprovedQuorum StateFinder::approve(const Part& quorum) {
   const model::DataQuorum& declared = cluster_.quorums[*quorum.quorum];
   ApprovedQuorum approved{

@@ -1,6 +1,8 @@
 #pragma once
-// The state of a Swarm for which a step of a script is approved. The scripts compare the Swarm with it and judge
-// nothing.
+// Describes the state that a Swarm must be in before a generated maintenance or migration script takes a step, such as
+// draining a node. swarmplan approves the steps in advance for this state, and writes it into the script as facts that
+// Docker shows. The script only compares the running Swarm with those facts. A quorum here is a replicated store, such
+// as etcd, of which a minimum number of members must stay up.
 #include <optional>
 #include <string>
 #include <vector>
@@ -11,66 +13,74 @@
 
 namespace planner::failure {
 
-/// What a step must leave of a service.
+/// Says how much of a service must keep running through a step.
 enum class ServiceRequirement {
-  needed,    // a running replica, and all of them before and after
-  member,    // all of its tasks before and after; its quorum says how many meanwhile
-  job,       // a task that runs now
-  optional,  // nothing
+  needed,    // One replica must run during the step, and all replicas before and after it.
+  member,    // All tasks must run before and after the step. Their quorum says how many must run during it.
+  job,       // A task that is running now must not be stopped.
+  optional,  // The service may stop.
 };
 
-/// Why the tasks of a service wait for their node: at most `nodes` nodes meet its settings, and these are full.
+/// Shows that the tasks of a service cannot move, and wait for their node: at most `nodes` nodes meet its settings, and
+/// none of them can take another of its tasks.
 struct PinnedPlacement {
   int nodes = 1;
-  std::vector<std::string> settings;  // "node.labels.db==true", "max=1", "replicas=3"
+  std::vector<std::string> settings;  // Examples are "node.labels.db==true", "max=1" and "replicas=3".
 };
 
 struct ApprovedService {
-  std::string name;  // in the stack
+  std::string name;  // The service has this name in the stack.
   ServiceRequirement requirement = ServiceRequirement::needed;
-  int replicas = 0;  // 0 for a global service
-  /// Its writable mounts, as "volume:/data", if a task may move with them. Nullopt if it would leave its data behind,
-  /// or its place in a quorum.
+  int replicas = 0;  // The count is 0 for a global service.
+  /// Lists the writable mounts, such as "volume:/data", if a task can safely move with them. The value is nullopt if a
+  /// task that moves would lose its data or its membership in a quorum.
   std::optional<std::vector<std::string>> mounts = {};
-  std::optional<PinnedPlacement> pinning = {};  // only if it may not move
+  std::optional<PinnedPlacement> pinning = {};  // The value is set only if the tasks must not move, and are pinned.
   bool global = false;
-  bool has_data = false;         // that stays on its node, or may
-  bool interchangeable = false;  // a forced update may replace its tasks
-  bool updatable = false;        // and another node can take them
-  bool no_restarts = false;      // its restart condition is none
-  bool few_restarts = false;     // its restart policy may leave a task that a drain stops without a replacement
-  bool starts_first = false;     // it is updatable, has one replica, and its update starts the new task first
-  bool checked = false;          // it has a health check
-  int delay_s = 0;               // of its update, between two tasks
+  bool has_data = false;         // The service has data that stays, or may stay, on its node.
+  bool interchangeable = false;  // A forced update (`docker service update --force`) may replace the tasks.
+  bool updatable = false;        // The tasks are interchangeable, and another node can take them.
+  bool no_restarts = false;      // The restart condition is none.
+  bool few_restarts = false;     // The restart policy may fail to replace a task that a drain stops.
+  bool starts_first = false;     // The service is updatable, has one replica, and updates with start-first.
+  bool checked = false;          // The service has a health check.
+  int delay_s = 0;               // An update waits this many seconds between two tasks.
 
-  /// A forced update waits until a new task serves before it stops another. A delay does nothing for one replica.
+  /// Returns true if a forced update lets a new task begin to serve before it stops another. A delay does nothing for
+  /// one replica.
   bool waits_for_tasks() const { return checked || (delay_s > 0 && replicas > 1); }
 
-  /// A drain may start a task on a node where it lacks something.
+  /// Returns true if a drain may move a task to a node where it lacks its data or its membership in a quorum.
   bool strays() const { return !mounts && !pinning && !global; }
 };
 
-/// Where a member counts.
+/// Says where a member must run to count towards its quorum.
 struct ApprovedMember {
-  std::string service;                        // in the stack; empty: the member runs on the node itself
-  std::optional<model::NodeIndex> node = {};  // it counts only there
-  /// Without `node`: whether it counts on any node. If not, it has one node that is not known, so it never counts.
+  /// The name is that in the stack. It is empty if the member runs directly on the node, not as a task.
+  std::string service;
+  std::optional<model::NodeIndex> node = {};  // If a node is set, the member counts only on that node.
+  /// Applies if `node` is unset. If true, the member counts on any node. If false, it belongs on one node that is not
+  /// known, so it never counts.
   bool anywhere = false;
 };
 
 struct ApprovedQuorum {
   std::string id;
-  int keep = 0;  // of `members`; members outside the Swarm are taken to be up
+  /// This many of `members` must stay up. Members outside the Swarm are assumed to be up, and are already subtracted.
+  int keep = 0;
   std::vector<ApprovedMember> members = {};
-  bool unwatched = false;  // Swarm does not show when a member works again: it runs on a host, or starts sealed
+  /// Swarm does not show when a member works again, because it runs directly on a node, or starts sealed as Vault does.
+  bool unwatched = false;
 };
 
 struct ApprovedState {
   std::vector<ApprovedService> services;
-  std::vector<ApprovedQuorum> quorums;  // also the parts of a service that is split into zones
+  /// A service that is deployed as one service for each zone is listed as a quorum too, which needs one member.
+  std::vector<ApprovedQuorum> quorums;
 };
 
-/// `application` must be that of the cluster and its stack, with the tasks as they are seen.
+/// Derives the state from `application`, the model of the failure analysis. The model must have been built from
+/// `cluster` and `stack`, with running tasks on their current nodes (Placed::as_seen).
 ApprovedState approved_state(const model::Cluster& cluster, const stackfile::Stack& stack,
                              const application::Application& application);
 

@@ -9,10 +9,10 @@
 namespace planner::failure {
 namespace {
 
-/// The lost nodes on which services may run. Other nodes do not affect capacity goals.
+/// Lists the lost nodes on which services may run. Other nodes do not affect capacity goals.
 struct LostCapacity {
   std::vector<model::NodeIndex> nodes;
-  std::vector<model::PlaceIndex> places;  // of pools that scale by themselves
+  std::vector<model::PlaceIndex> places;  // The lost autoscaled pools are in these places.
 };
 
 LostCapacity taken_by(const model::Topology& topology, const capacity::CapacityModel& model,
@@ -29,7 +29,7 @@ LostCapacity taken_by(const model::Topology& topology, const capacity::CapacityM
   return taken;
 }
 
-/// As the spec names them: a service that is split into zones is several of the stack.
+/// Returns the names that the spec gives the services. A service that is split into zones has several deployed names.
 std::set<std::string> names_of(const stackfile::Stack& stack, const std::vector<std::string>& deployed) {
   std::set<std::string> names;
   for (const model::Service& each : stack.services)
@@ -37,7 +37,7 @@ std::set<std::string> names_of(const stackfile::Stack& stack, const std::vector<
   return names;
 }
 
-/// Lowers the least to `least`, and the most by `missing`.
+/// Lowers the minimum of running tasks to `least`, and the maximum by `missing`.
 void correct(Moment& moment, int least, int missing) {
   moment.running.min = std::min(moment.running.min, least);
   moment.running.max = std::max(moment.running.max - missing, moment.running.min);

@@ -1,6 +1,7 @@
 #pragma once
-// What a failure leaves of the capacity: whether its goals are met, which services have no node, and which tasks find a
-// node but get no address.
+// Checks the capacity that is left after a simulated failure: whether all tasks still fit, which services have no
+// eligible node, and which tasks get no address on an overlay network. A capacity goal is the user's requirement that
+// all services still fit after a given loss, such as that of one zone.
 #include <string>
 #include <vector>
 
@@ -12,21 +13,24 @@
 namespace planner::failure {
 
 struct CapacityGoalAfter {
-  std::string goal;  // "capacity.zone"
-  bool met = true;   // the goal does not cover this failure, or all services still fit
+  std::string goal;  // The goal has a name such as "capacity.zone".
+  bool met = true;   // A goal is met if all services still fit, or if it does not cover this failure.
+  /// Says whether the tasks fit on the remaining nodes.
   capacity::CapacityAfter after;
 };
 
-/// Returns the goals that could be decided. Drained nodes count as lost, because they take no tasks. Cuts are ignored.
+/// Returns the result of each capacity goal, or nothing if it cannot be decided whether the tasks fit. Drained nodes
+/// count as lost, because they take no tasks. Cut network links are ignored.
 std::vector<CapacityGoalAfter> capacity_goals_after(const model::Cluster& cluster, const stackfile::Stack& stack,
                                                     const Failure& failure);
 
-/// Returns the names, as deployed, of the services whose constraints only nodes that are down meet.
+/// Returns the names, as deployed, of the services whose eligible nodes are all down.
 std::vector<std::string> stranded_services(const model::Cluster& cluster, const stackfile::Stack& stack,
                                            const Failure& failure);
 
-/// Networks that lack addresses after the failure. Fewer tasks of the services on them run than the forecast has: its
-/// counts of running tasks are corrected, those of single zones are not.
+/// Returns the overlay networks that have too few addresses after the failure. Also lowers the numbers of running tasks
+/// that `forecast`, the result of the simulated scheduling, has for the services on those networks. Its numbers for
+/// single zones are not corrected.
 std::vector<capacity::Bottleneck> withhold_addresses(const model::Cluster& cluster, const stackfile::Stack& stack,
                                                      const Failure& failure, Forecast& forecast);
 
