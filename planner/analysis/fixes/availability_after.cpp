@@ -1,5 +1,5 @@
-// The changes that were tried are made on a copy of the cluster. The others are given to the judge as what they lead
-// to: a store with three members, a Traefik on every manager, data that all nodes reach, managers in other zones.
+// The changes that were tried are made on a copy of the cluster. The others are given to the evaluator as what they
+// lead to: a store with three members, a Traefik on every manager, data that all nodes reach, managers in other zones.
 #include "planner/analysis/fixes/availability_after.hpp"
 
 #include <algorithm>
@@ -29,7 +29,7 @@ void move_to_storage(model::Service& service) {
   std::erase_if(service.constraints, stackfile::picks_nodes);
 }
 
-/// Three nodes that run tasks and share as few domains as they can; fewer if the layout lacks them.
+/// Returns three active nodes that share as few domains as possible, or fewer nodes if the layout lacks them.
 std::vector<HostIndex> nodes_for_members(const model::Topology& topology, const application::Application& application) {
   std::vector<HostIndex> candidates, chosen;
   for (const model::NodeIndex node : topology.nodes.indices())
@@ -59,7 +59,7 @@ model::DataQuorum quorum_in_place_of(const Replacement& replacement) {
   return quorum;
 }
 
-/// Keeps the name and the kind, by which its figure is looked up.
+/// Rebuilds the part with members on `hosts`. Keeps its name and kind, by which its downtime is looked up.
 void put_members_on(std::vector<HostIndex> hosts, const application::Application& application, Part& part) {
   Part placed = application::new_part(part.id, part.kind);
   placed.required = part.required;
@@ -68,9 +68,9 @@ void put_members_on(std::vector<HostIndex> hosts, const application::Application
   part = std::move(placed);
 }
 
-/// Any machines of a zone stand for its managers. Empty if a zone has too few.
+/// Any machines of a zone stand for its managers. Returns nothing if a zone has too few.
 std::vector<HostIndex> nodes_for_managers(const model::Topology& topology, const distribution::ByZone& zones) {
-  std::map<std::string_view, std::vector<HostIndex>> machines;  // by place; today's managers first
+  std::map<std::string_view, std::vector<HostIndex>> machines;  // The key is a place. The current managers come first.
   for (const bool managers : {true, false})
     for (const model::NodeIndex node : topology.nodes.indices())
       if ((model::role_of(topology, node) == model::Role::manager) == managers)
@@ -85,7 +85,7 @@ std::vector<HostIndex> nodes_for_managers(const model::Topology& topology, const
   return hosts;
 }
 
-/// Holding a service to its data changes no figure, and the steps after it undo that.
+/// Leaves out the fixes that only pin a service to its data. A pin changes no downtime, and later steps undo it.
 Edit tried_changes(const Fixes& fixes) {
   Edit all;
   for (const auto& [id, fix] : fixes)
@@ -106,21 +106,22 @@ std::set<PartId> move_only_copies(const Fixes& fixes, model::Cluster& cluster) {
 
 }  // namespace
 
-std::optional<AvailabilityAfter> availability_after(const Judged& judged, const Fixes& fixes,
+std::optional<AvailabilityAfter> availability_after(const Judged& evaluated, const Fixes& fixes,
                                                     const std::optional<distribution::Advice>& managers) {
   const bool moves_managers = managers && managers->best.seat_changes > 0;
-  const std::optional<Replacement> proxy = replacement_of_proxy(judged);
+  const std::optional<Replacement> proxy = replacement_of_proxy(evaluated);
   if (fixes.empty() && !moves_managers && !proxy) return std::nullopt;
 
   AvailabilityAfter after;
   const Edit edit = tried_changes(fixes);
-  model::Cluster cluster = edited(judged.cluster, edit);
+  model::Cluster cluster = edited(evaluated.cluster, edit);
   after.on_storage = move_only_copies(fixes, cluster);
   if (proxy)
     std::erase_if(cluster.hazards, [&](const model::Hazard& each) { return goes_with_proxy(cluster, *proxy, each); });
   application::Application application = failure::find_application(cluster, stackfile::stack_to_judge(cluster));
   const bool same_network = !moves_managers && edit.nodes.empty() && edit.links.empty() && edit.members.empty();
-  if (same_network) application.links = judged.application.links;  // it knows the partitions already
+  if (same_network)
+    application.links = evaluated.application.links;  // The old links have already cached the partitions.
   Part& swarm = application.parts.front();
   if (moves_managers)
     if (std::vector<HostIndex> hosts = nodes_for_managers(cluster.topology, managers->best.zones); !hosts.empty())

@@ -1,5 +1,6 @@
 #pragma once
-// What the availability becomes if the user follows the advice.
+// Estimates the yearly downtime that remains if the user applies all fixes that the report recommends, so that the
+// report can show the gain. A PartId names one thing that the application needs, such as a service.
 #include <optional>
 #include <set>
 
@@ -10,13 +11,16 @@
 namespace planner::fixes {
 
 struct AvailabilityAfter {
-  availability::Availability availability;  // with all changes together
-  std::set<PartId> replicated = {};         // counted as three members, of which two are needed, in different places
-  std::set<PartId> on_storage = {};         // counted with their data on storage that never fails
+  availability::Availability availability;  // The estimate includes all changes together.
+  /// The estimate assumes that each of these stores becomes three members on different nodes, of which two are needed.
+  std::set<PartId> replicated = {};
+  /// The estimate assumes that these services move their data to shared storage that never fails.
+  std::set<PartId> on_storage = {};
 };
 
-/// Nullopt if there is no advice that could change the figure. The cluster must have a layout.
-std::optional<AvailabilityAfter> availability_after(const Judged& judged, const Fixes& fixes,
+/// Returns the estimate after `fixes` and after the redistribution of the managers that `managers` recommends. Returns
+/// nullopt if no advice could change the downtime. The input must describe the nodes (Cluster::has_layout).
+std::optional<AvailabilityAfter> availability_after(const Judged& evaluated, const Fixes& fixes,
                                                     const std::optional<distribution::Advice>& managers);
 
 }  // namespace planner::fixes

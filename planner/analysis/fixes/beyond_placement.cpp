@@ -17,13 +17,13 @@ namespace {
 using application::Cause;
 using application::Kind;
 
-std::string on_store(const Asked& asked, Fix& fix) {
-  const application::Part& part = asked.part;
-  fix.replacement = replacement_of_store(asked.cluster(), asked.index, *asked.service,
+std::string on_store(const ProposalContext& context, Fix& fix) {
+  const application::Part& part = context.part;
+  fix.replacement = replacement_of_store(context.cluster(), context.index, *context.service,
                                          part.importance == application::Importance::database);
   std::vector<std::string> replicas;
   for (const std::size_t replica : part.dependencies.replicas)
-    replicas.push_back(asked.now.application.parts[replica].id);
+    replicas.push_back(context.now.application.parts[replica].id);
   if (!replicas.empty())
     return fmt::format(
         "nothing promotes {}, so after the loss of {} a person must do that, and give the clients the new address. The "
@@ -33,13 +33,13 @@ std::string on_store(const Asked& asked, Fix& fix) {
     return fmt::format("to keep the application up, {} needs standbys", part.id);
   return fmt::format(
       "if {0} is only a cache that may start empty, set {1}, and do not pin it to a node. Otherwise {0} needs standbys",
-      part.id, how_to_declare(asked.cluster(), "disposable"));
+      part.id, how_to_declare(context.cluster(), "disposable"));
 }
 
-/// For a service that stops because its data stays behind; empty if its tasks may be a cluster.
-std::string on_data(const Asked& asked, Fix& fix) {
-  const application::Part& part = asked.part;
-  if (part.basis.hazard && part.service.data.staying.empty()) return "";  // the finding has the fix
+/// Returns the advice for a service that stops because its data stays behind, or "" if its tasks may be a cluster.
+std::string on_data(const ProposalContext& context, Fix& fix) {
+  const application::Part& part = context.part;
+  if (part.basis.hazard && part.service.data.staying.empty()) return "";  // The finding has the fix.
   if (part.members.total > 1 && part.members.needs == 1) return "";
   if (!part.dependencies.supplies.empty())
     return fmt::format(
@@ -53,24 +53,24 @@ std::string on_data(const Asked& asked, Fix& fix) {
     return then(
         fmt::format("the tasks of {0} are different databases. Run one replica of {0}, on the node that has the data",
                     part.id),
-        then(volume, on_store(asked, fix)));
-  if (part.service.store) return then(volume, on_store(asked, fix));
-  if (const std::string why = why_not_on_network(asked.cluster().services[*asked.service]); !why.empty())
+        then(volume, on_store(context, fix)));
+  if (part.service.store) return then(volume, on_store(context, fix));
+  if (const std::string why = why_not_on_network(context.cluster().services[*context.service]); !why.empty())
     return then(volume, fmt::format("move the data of {0} to a server that replicates it, as the manual of its image "
                                     "describes, because {1}. Until then, make backups",
                                     part.id, why));
   fix.only_copy = fix.words.empty() && volume.empty();
-  return then(volume, shared_storage_words(asked.cluster(), {part.id}));
+  return then(volume, shared_storage_words(context.cluster(), {part.id}));
 }
 
-std::string on_held_volume(const Asked& asked, const stackfile::HeldVolume& volume) {
+std::string on_exclusive_volume(const ProposalContext& context, const stackfile::HeldVolume& volume) {
   const std::string by_hand = fmt::format(
       "after the loss of its node, {} needs you: make sure that the node is off, and run `docker node rm --force "
       "NODE`, which releases the cluster volume {}. Swarm does not detach it from that machine, so your storage may "
       "need that too",
-      asked.part.id, volume.name);
+      context.part.id, volume.name);
   if (volume.access_known) return by_hand;
-  const model::Cluster& cluster = asked.cluster();
+  const model::Cluster& cluster = context.cluster();
   return then(by_hand, fmt::format("if the volume was created with `--scope multi --sharing all`, {}",
                                    cluster.live && !cluster.as_written
                                        ? "take a new snapshot, which shows that"
@@ -78,9 +78,9 @@ std::string on_held_volume(const Asked& asked, const stackfile::HeldVolume& volu
                                          "sharing: all}}`"));
 }
 
-std::string on_members(const Asked& asked) {
-  const application::Part& part = asked.part;
-  const model::DataQuorum& quorum = asked.cluster().quorums[*part.quorum];
+std::string on_members(const ProposalContext& context) {
+  const application::Part& part = context.part;
+  const model::DataQuorum& quorum = context.cluster().quorums[*part.quorum];
   if (quorum.separate)
     return fmt::format(
         "give the servers of {} the settings that form a cluster, as the manual of their image describes. "
@@ -98,16 +98,16 @@ std::string on_members(const Asked& asked) {
   if (part.members.total <= part.members.needs)
     return fmt::format("run {} with {} members, each on a node of its own. Now it needs all its members", part.id,
                        text::number_word(std::max(3, part.members.needs + 1)));
-  const distribution::QuorumRoom room =
-      distribution::room_of_quorum(asked.cluster(), asked.nodes, asked.now.application, part);
-  if (room.pools.empty()) return "";
+  const distribution::QuorumRoom candidates =
+      distribution::room_of_quorum(context.cluster(), context.nodes, context.now.application, part);
+  if (candidates.pools.empty()) return "";
   const std::optional<distribution::QuorumAdvice> found =
-      distribution::advise_on_quorum(asked.cluster(), asked.now.application, asked.now.verdict, part, room);
+      distribution::advise_on_quorum(context.cluster(), context.now.application, context.now.verdict, part, candidates);
   if (!found || !found->advice.obstacle || found->advice.obstacle->kind == distribution::Obstacle::Kind::few_nodes)
     return "";
-  const distribution::Advised advised{asked.topology(), found->advice, part.id};
+  const distribution::Advised advised{context.topology(), found->advice, part.id};
   if (found->advice.obstacle->kind == distribution::Obstacle::Kind::everything &&
-      std::ranges::includes(asked.now.verdict.whole, found->advice.best.fatal))
+      std::ranges::includes(context.now.verdict.whole, found->advice.best.fatal))
     return "";
   if (quorum.has_primary && quorum.may_be_spared)
     return fmt::format(
@@ -121,29 +121,29 @@ std::string on_members(const Asked& asked) {
                    : "");
 }
 
-std::string on_named_member(const Asked& asked) {
+std::string on_named_member(const ProposalContext& context) {
   std::vector<std::string> clients;
-  for (const application::Part* user : application::Users(asked.now.application).of(asked.part).direct)
+  for (const application::Part* user : application::Users(context.now.application).of(context.part).direct)
     if (user->kind == Kind::service) clients.push_back(user->id);
-  const bool in_spec = !asked.cluster().live && !asked.cluster().as_written;
+  const bool in_spec = !context.cluster().live && !context.cluster().as_written;
   return fmt::format(
       "put a proxy before all members of the cluster, because {} only to {}. Or give the clients the addresses of all "
       "members. If they find the others by themselves, name the cluster in {} of each client",
       clients.empty() ? "its clients connect"
                       : text::enumerate(clients) + (clients.size() == 1 ? " connects" : " connect"),
-      asked.part.id, in_spec ? "`uses`" : "the label swarmplan.uses");
+      context.part.id, in_spec ? "`uses`" : "the label swarmplan.uses");
 }
 
-/// What it takes where no placement helps; empty if that is not certain.
-std::string beyond_nodes(const Asked& asked) {
-  const application::Part& part = asked.part;
+/// Returns the advice for a part that no placement helps, or "" if that is not certain.
+std::string beyond_nodes(const ProposalContext& context) {
+  const application::Part& part = context.part;
   const std::string name = application::part_name(part);
-  if (asked.cause == Cause::server)
+  if (context.cause == Cause::server)
     return fmt::format(
         "move the data of {} to storage that does not depend on one node, because it stops with the "
         "server of its storage",
         name);
-  if (asked.cause == Cause::volume)
+  if (context.cause == Cause::volume)
     return fmt::format(
         "after the loss of a node, run `docker node rm --force NODE`. Until then, the members of {} keep "
         "their cluster volumes there",
@@ -153,29 +153,30 @@ std::string beyond_nodes(const Asked& asked) {
            "of [database], and set `failover = \"automatic\"`";
   if (part.kind == Kind::database || part.kind == Kind::storage)
     return fmt::format("replicate {} to more places, and name them in `regions` of [{}]", name, part.id);
-  if (part.is_member()) return on_named_member(asked);
-  if (part.kind == Kind::quorum) return on_members(asked);
+  if (part.is_member()) return on_named_member(context);
+  if (part.kind == Kind::quorum) return on_members(context);
   if (part.kind == Kind::service && !part.is_hosts() &&
       part.service.restart_blocker == application::RestartBlocker::sealed)
     return fmt::format("give {} a seal block, so that a new task unseals itself, or run standbys", name);
   return "";
 }
 
-/// What swarmplan cannot decide or cannot see; empty if there is nothing.
-std::string open_question(const Asked& asked) {
-  const application::Part& part = asked.part;
-  const model::Cluster& cluster = asked.cluster();
-  const bool lacks_nodes = part.members.up == 0 && !cluster.live && nodes_of(asked).empty();
-  if (asked.service && lacks_nodes)
+/// Returns the advice on a matter that swarmplan cannot decide or cannot see, or "" if there is none.
+std::string open_question(const ProposalContext& context) {
+  const application::Part& part = context.part;
+  const model::Cluster& cluster = context.cluster();
+  const bool lacks_nodes = part.members.up == 0 && !cluster.live && nodes_of(context).empty();
+  if (context.service && lacks_nodes)
     return fmt::format("first give {} a node that may run it, because now none of its tasks starts", part.id);
   if (part.kind == Kind::quorum && part.members.total > 0 && lacks_nodes)
     return fmt::format("first give each member of {} a node that may run it, because now none of them starts", part.id);
-  const bool is_pinned = asked.service && asked.cause == Cause::pinned;
-  if (const model::Mount* read = is_pinned ? asked.index.local_data_read_by(cluster.services[*asked.service]) : nullptr)
+  const bool is_pinned = context.service && context.cause == Cause::pinned;
+  if (const model::Mount* read =
+          is_pinned ? context.index.local_data_read_by(cluster.services[*context.service]) : nullptr)
     return fmt::format("leave {0} on its node until {1} is on storage that all nodes share, because {0} reads it",
                        part.id, *read->source);
   const bool labels_guessed = !cluster.has_layout() || cluster.topology.labels_unknown;
-  if (asked.service && labels_guessed && asked.cause == Cause::pinned && !part.service.data.storage.empty())
+  if (context.service && labels_guessed && context.cause == Cause::pinned && !part.service.data.storage.empty())
     return fmt::format(
         "make sure that at least two nodes meet the constraints of {} and reach its storage. This input does not show "
         "that, but `swarmplan snapshot` does",
@@ -192,35 +193,36 @@ std::string open_question(const Asked& asked) {
         "They need {} nodes, spread over the zones. Ask again with `swarmplan snapshot`, which shows where they are",
         part.id, text::number_word(part.members.total));
   const bool lacks_attempts =
-      asked.cause == Cause::attempts || part.service.restart_blocker == application::RestartBlocker::used_up;
-  if (asked.service && !keeps_running(asked) &&
+      context.cause == Cause::attempts || part.service.restart_blocker == application::RestartBlocker::used_up;
+  if (context.service && !keeps_running(context) &&
       (part.service.restart_blocker == application::RestartBlocker::no_restart ||
-       (lacks_attempts && cluster.services[*asked.service].restart_condition() == "on-failure")))
+       (lacks_attempts && cluster.services[*context.service].restart_condition() == "on-failure")))
     return fmt::format(
         "it is not known whether {0} runs once. If it does, a restart would repeat it: {1}. If it is meant to "
         "keep running, remove its restart policy",
         part.id,
-        cluster.live && !cluster.as_written                      ? "give it the label swarmplan.optional=true"
-        : file_of(cluster, cluster.services[*asked.service]) > 0 ? "set mode: replicated-job"
-                                                                 : "set optional = true");
+        cluster.live && !cluster.as_written                        ? "give it the label swarmplan.optional=true"
+        : file_of(cluster, cluster.services[*context.service]) > 0 ? "set mode: replicated-job"
+                                                                   : "set optional = true");
   return "";
 }
 
-std::string what_it_needs(const Asked& asked) {
-  const model::Topology& topology = asked.topology();
-  const std::vector<model::NodeIndex> nodes = nodes_of(asked);
+std::string what_it_needs(const ProposalContext& context) {
+  const model::Topology& topology = context.topology();
+  const std::vector<model::NodeIndex> nodes = nodes_of(context);
   const auto is_manager = [&](model::NodeIndex node) { return model::role_of(topology, node) == model::Role::manager; };
-  const std::string name = application::part_name(asked.part);
-  if (asked.cause == Cause::room)
+  const std::string name = application::part_name(context.part);
+  if (context.cause == Cause::candidates)
     return fmt::format("add nodes for {}, or lower the reservations, because the nodes that are left may be full",
                        name);
-  if (asked.service && asked.part.service.data.may_stay_behind())
+  if (context.service && context.part.service.data.may_stay_behind())
     return fmt::format(
         "pin the tasks of {} to nodes in different places, because each keeps its own data. If they are a "
         "cluster, declare it with the label swarmplan.quorum",
         name);
-  if (asked.cause == Cause::partition) return fmt::format("add links between the managers and the places of {}", name);
-  if (asked.service && !nodes.empty() && std::ranges::all_of(nodes, is_manager))
+  if (context.cause == Cause::partition)
+    return fmt::format("add links between the managers and the places of {}", name);
+  if (context.service && !nodes.empty() && std::ranges::all_of(nodes, is_manager))
     return fmt::format("add managers in more places and do not drain them, because {} runs only on managers", name);
   return fmt::format("add machines for {} in other failure domains", name);
 }
@@ -247,21 +249,22 @@ std::string volume_words(const application::Part& part) {
   return fmt::format("save the data of {} if it runs, and mount its volume at {}", part.id, path);
 }
 
-void say_what_is_left(const Asked& asked, Fix& fix) {
-  const application::Part& part = asked.part;
+void add_remaining_advice(const ProposalContext& context, Fix& fix) {
+  const application::Part& part = context.part;
   const bool own_data =
-      asked.service && !part.is_member() && asked.cause != Cause::server && part.service.data.may_stay_behind();
+      context.service && !part.is_member() && context.cause != Cause::server && part.service.data.may_stay_behind();
   if (part.hindered()) {
     fix.rest = fmt::format("fix for {}: {}", part.id, part.basis.hazard->fix);
     return;
   }
-  fix.rest = asked.cause == Cause::volume && part.service.data.held ? on_held_volume(asked, *part.service.data.held)
-                                                                    : open_question(asked);
-  if (fix.rest.empty() && own_data) fix.rest = on_data(asked, fix);
+  fix.rest = context.cause == Cause::volume && part.service.data.held
+                 ? on_exclusive_volume(context, *part.service.data.held)
+                 : open_question(context);
+  if (fix.rest.empty() && own_data) fix.rest = on_data(context, fix);
   if (own_data && part.basis.hazard) fix.finding = fmt::format("fix for {}: {}", part.id, part.basis.hazard->fix);
   if (!fix.rest.empty() || !fix.finding.empty()) return;
-  fix.rest = beyond_nodes(asked);
-  if (fix.rest.empty()) fix.rest = what_it_needs(asked);
+  fix.rest = beyond_nodes(context);
+  if (fix.rest.empty()) fix.rest = what_it_needs(context);
 }
 
 }  // namespace planner::fixes

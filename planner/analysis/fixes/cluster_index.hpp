@@ -1,5 +1,6 @@
 #pragma once
-// Look-ups in a judged cluster. Thousands of proposals ask, so each is made once, when it is first needed.
+// Provides cached look-ups of the services, node labels and mounts of a cluster. The search for fixes needs them for
+// thousands of candidate changes, so each table is built once, when it is first used.
 #include <cstddef>
 #include <map>
 #include <optional>
@@ -17,41 +18,46 @@ namespace planner::fixes {
 
 class ClusterIndex {
  public:
-  /// Keeps the references in `judged`.
-  explicit ClusterIndex(const Judged& judged) : judged_(judged) {}
+  /// The cluster and the analysis results to which the argument refers must outlive this object.
+  explicit ClusterIndex(const Judged& evaluated) : evaluated_(evaluated) {}
 
-  /// Its index in Cluster::services.
+  /// Returns the index of the service in Cluster::services, or nullopt if there is no such service.
   std::optional<std::size_t> service(std::string_view name) const;
 
+  /// Returns the look-up that says which nodes can reach the data of a mount or a service.
   const stackfile::DataPlaces& data_places() const;
 
-  /// The keys of the labels that a plan sets, that a node has, or that a service asks for.
+  /// Returns the node label keys that are taken: swarmplan sets them, a node has them, or a constraint names them.
   const std::set<std::string>& label_keys() const;
 
-  /// As fixes::nodes_to_label. All new labels share one result.
+  /// Returns the names of the nodes that can get the label, best first, as fixes::nodes_to_label does. All unused keys
+  /// share one result.
   const std::vector<std::string>& nodes_to_label(const std::string& key) const;
 
-  /// The services of the stack that have a constraint on the node label.
-  std::span<const model::Service* const> askers_for(const std::string& key) const;
+  /// Returns the services of the stack that have a constraint on the node label.
+  std::span<const model::Service* const> services_constrained_by(const std::string& key) const;
 
-  /// The first read-only mount of the service whose data another service writes on its own node; null if there is none.
+  /// Returns the service's first read-only mount whose data another service writes on its own node, or null if there is
+  /// none.
   const model::Mount* local_data_read_by(const model::Service& service) const;
 
-  /// How many services the recipe fits.
+  /// Returns how many services the recipe could replace. A recipe is a tested, replicated stack that swarmplan ships.
   int services_for(const stackfile::TestedRecipe* recipe) const;
 
  private:
-  using Askers = std::map<std::string, std::vector<const model::Service*>>;
+  using ServicesByLabel = std::map<std::string, std::vector<const model::Service*>>;
 
-  const Askers& askers() const;
+  const ServicesByLabel& services_by_label() const;
 
-  Judged judged_;
+  Judged evaluated_;
   mutable std::map<std::string_view, std::size_t> services_;
   mutable std::optional<stackfile::DataPlaces> data_places_;
-  mutable std::optional<Askers> askers_;
+  mutable std::optional<ServicesByLabel> services_by_label_;
   mutable std::set<std::string> label_keys_;
-  mutable std::map<std::string, std::vector<std::string>> nodes_to_label_;  // by the key; "" for a new one
-  mutable std::optional<std::set<std::string>> written_sources_;            // of the mounts whose data may stay behind
+  /// The key is a label key, or "" for all unused keys.
+  mutable std::map<std::string, std::vector<std::string>> nodes_to_label_;
+  /// These mount sources hold data that may stay behind when a task moves.
+  mutable std::optional<std::set<std::string>> written_sources_;
   mutable std::map<const stackfile::TestedRecipe*, int> fitting_;
 };
 

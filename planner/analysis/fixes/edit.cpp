@@ -19,7 +19,7 @@ void append(std::vector<T>& to, const std::vector<T>& more) {
   to.insert(to.end(), more.begin(), more.end());
 }
 
-/// As compose/read_compose: a compose file that names nodes is not held to the workers.
+/// As in compose/read_compose, a service whose compose file names nodes is not restricted to the workers.
 void follow_compose_file(const model::Cluster& cluster, model::Service& service) {
   if (service.on_written || service.is_global() || cluster.live || cluster.control != model::Control::centralized)
     return;

@@ -1,5 +1,6 @@
 #pragma once
-// A change that a user can make by copying a few lines, and what it makes of a Cluster.
+// Describes a small change that swarmplan recommends, such as a constraint, a node label or a new node, and applies it
+// to the in-memory model of the cluster. The search for fixes uses that to test a change before it recommends it.
 #include <cstddef>
 #include <map>
 #include <optional>
@@ -12,56 +13,64 @@
 namespace planner::fixes {
 
 struct ServiceEdit {
-  std::vector<model::Text> dropped = {};  // constraints
-  std::vector<std::string> added = {};    // constraints
-  std::string spread = {};                // a node label
+  std::vector<model::Text> dropped = {};  // These placement constraints are removed.
+  std::vector<std::string> added = {};    // These placement constraints are added.
+  std::string spread = {};                // If not empty, the tasks are spread over this node label.
+  /// The edit sets max_replicas_per_node to 1.
   bool one_per_node = false;
-  bool restarts = false;  // the restart condition becomes any, without a limit of attempts
-  bool job = false;       // it becomes a job, or optional where the input cannot say that
-  std::optional<std::vector<std::string>> runs_on = {};  // the nodes of its tasks afterwards, if a dump shows them
+  bool restarts = false;  // The edit removes max_attempts, and turns the restart condition none into any.
+  bool job = false;       // The service becomes a job, or optional if the input cannot express a job.
+  /// The tasks run on these nodes afterwards. The list is used only if the input shows running tasks.
+  std::optional<std::vector<std::string>> runs_on = {};
   bool second_replica = false;
-  bool stop_first = false;  // an update ends the old task before it starts the new one
+  bool stop_first = false;  // An update stops the old task before it starts the new one.
 };
 
+/// The label key=value is added to the nodes with these host names.
 struct NodeLabel {
   std::string key, value;
   std::vector<std::string> nodes;
-  bool for_data = false;  // it is for the node that has some data, and `nodes` is a guess unless a dump shows the task
-  bool of_zone = false;   // it gives the nodes the zone that the user has named in a table or in the host names
+  /// The label marks the node with a service's data. `nodes` is a guess unless the input shows the running task.
+  bool for_data = false;
+  /// The label gives the nodes the zone that the user has named in a table of nodes or in the host names.
+  bool of_zone = false;
 };
 
 struct NewNode {
   std::string name;
+  /// The pool gives the node its location, role, size and labels.
   model::Pool pool;
-  std::vector<model::DomainIndex> domains;  // the declared ones
+  std::vector<model::DomainIndex> domains;  // The node joins these user-declared failure domains, such as a provider.
 };
 
-/// Names nodes by their host names, because new ones change the numbers.
+/// An edit refers to nodes by their host names, because adding nodes changes the indices.
 struct Edit {
-  std::map<std::size_t, ServiceEdit> services = {};  // by index in Cluster::services
+  std::map<std::size_t, ServiceEdit> services = {};  // The keys are indices into Cluster::services.
   std::vector<NewNode> nodes = {};
   std::vector<NodeLabel> labels = {};
+  /// A new network link connects each pair of places (regions or zones).
   std::vector<std::pair<model::PlaceIndex, model::PlaceIndex>> links = {};
-  /// By index in Cluster::quorums: all members outside the stack, each a place or a host name.
+  /// Maps a replicated store, by its index in Cluster::quorums, to the new locations of all its members that run
+  /// outside the stack. Each location is the id of a place or a host name.
   std::map<std::size_t, std::vector<std::string>> members = {};
-  bool active_managers = false;  // the managers of a spec run tasks
+  bool active_managers = false;  // The managers get the availability `active`, so that they run tasks.
 };
 
 bool only_adds_nodes(const Edit& edit);
 
-/// True if the user has nothing to change for it.
+/// Returns true if the edit requires no change from the user.
 bool is_empty(const Edit& edit);
 
-/// True if no verdict can tell the two apart.
+/// Returns true if the nodes are equal in every property that the failure analysis uses.
 bool is_same_node(const NewNode& a, const NewNode& b);
 
 /// Adds what `more` changes to `edit`.
 void merge(Edit& edit, const Edit& more);
 
-/// The cluster as swarmplan reads it once the user has made the change.
+/// Returns the cluster as swarmplan reads it once the user has made the change.
 model::Cluster edited(model::Cluster cluster, const Edit& edit);
 
-/// The stack or compose file that has the service, as an index in ComposeSource::files; 0 if none has.
+/// Returns the index in ComposeSource::files of the stack or compose file that defines the service, or 0 if none does.
 int file_of(const model::Cluster& cluster, const model::Service& service);
 
 }  // namespace planner::fixes

@@ -1,6 +1,7 @@
 #pragma once
-// What to change for each weak part of the application. Reports, findings and `suggest` all take their advice from
-// here.
+// Finds a fix for each weak part of the application. A part is one thing that the application needs, such as a service
+// or a replicated store, and it is weak if the loss of a node or a failure domain can stop it. Candidate changes are
+// tested on a copy of the cluster. Reports, lint findings and the command `suggest` all take their advice from here.
 #include <map>
 #include <optional>
 #include <string>
@@ -11,52 +12,58 @@
 
 namespace planner::fixes {
 
-/// Its texts start in lower case, have no full stop at their end, and may be empty.
+/// A fix holds the advice for one part. Its texts start in lower case, have no final full stop, and may be empty.
 struct Fix {
-  Edit edit = {};                               // tried, together with those of the other parts
-  std::string words = {};                       // the edit, and what to know before making it
-  std::string gain = {};                        // "etcd survives the loss of one node or one zone"
-  std::string rest = {};                        // why the part stays weak even so, and what it would take
-  bool only_copy = false;                       // `rest` is that of any service whose data is on one node
-  bool only_holds = false;                      // the edit pins it to the node of its data, and changes nothing else
-  std::string finding = {};                     // the fix of a finding that keeps it from working even before a loss
-  std::optional<Replacement> replacement = {};  // what can take its place; it follows `rest`
-  bool pins = false;                            // the edit pins it to the node of its data, and may do more
-  std::vector<std::string> readers = {};        // of its volumes, which need the same pin and do not get it
+  Edit edit = {};          // This change was tested together with the edits for the other parts.
+  std::string words = {};  // The text describes the edit, and what to know before making it.
+  std::string gain = {};   // The text states the benefit: "etcd survives the loss of one node or one zone".
+  std::string rest = {};   // The text says why the part stays weak after the edit, and what else it needs.
+  /// The only copy of the data is on one node, and `rest` is the standard text of shared_storage_words.
+  bool only_copy = false;
+  bool only_holds = false;   // The edit pins the service to the node of its data, and changes nothing else.
+  std::string finding = {};  // The text says how to fix a lint finding that harms the part even before a loss.
+  /// A managed service or a tested stack can replace the part. This advice is printed after `rest`.
+  std::optional<Replacement> replacement = {};
+  bool pins = false;  // The edit pins the service to the node of its data, and may do more.
+  /// These services read the pinned service's volumes. They need the same pin, which the edit does not add.
+  std::vector<std::string> readers = {};
 
-  /// `words` and `gain`.
+  /// Returns `words` and `gain` as one text.
   std::string tried() const;
-  /// All texts, and the command of the replacement.
+  /// Returns all texts as one, with the command that writes the replacement.
   std::string advice(const model::Cluster& cluster) const;
 };
 
-/// Fix::words of a part that needs no change of its own.
+/// A part that needs no change of its own has this text as Fix::words.
 inline constexpr std::string_view kAsOtherParts = "make the changes for the other parts";
 
 using Fixes = std::map<PartId, Fix>;
+/// Such a function gives the cluster assumed nodes that suit its services.
 using MakeUpNodes = void (*)(model::Cluster& cluster);
 
-/// For which weak parts of a large input the search tries changes.
+/// Says for how many weak parts of a large input the search tries changes.
 enum class Scope {
-  some,  // a report has no room for more
-  all,   // each further round of `--fix` costs a whole report
+  some,  // The number is limited, because a report cannot show more.
+  all,   // All parts are included, because each further round of `--fix` costs a whole report.
 };
 
-/// Has each part that a single loss or the loss in a goal stops, unless the managers or a proxy are the cause. If there
-/// is none, it has each part that a loss interrupts and that one or two keys would keep working. `make_up_nodes` is
-/// needed without a layout, where the nodes follow from the services.
-Fixes find_fixes(const Judged& judged, MakeUpNodes make_up_nodes = nullptr, Scope scope = Scope::some);
+/// Returns a fix for each part that is stopped by a single loss or by a loss that a user's goal names, unless the
+/// managers or a proxy are the cause. If no part is weak, it returns fixes for the parts that a loss interrupts and
+/// that one or two settings would keep working. `make_up_nodes` is required if the input does not describe the nodes.
+Fixes find_fixes(const Judged& evaluated, MakeUpNodes make_up_nodes = nullptr, Scope scope = Scope::some);
 
-/// Fix::rest of these services, if it is Fix::only_copy.
+/// Returns the advice to move the data of these services to shared storage.
 std::string shared_storage_words(const model::Cluster& cluster, const std::vector<std::string>& services);
 
-/// What the service needs on other nodes, and the judge cannot see; may be empty.
+/// Returns a warning about bind mounts and host-mode ports that the user must check before the service runs on other
+/// nodes. The text may be empty.
 std::string before_it_moves(const model::Service& service);
 
-/// "the label swarmplan.data=disposable", or the same for a spec.
+/// Returns how the user declares a service's data to be `value`: "the label swarmplan.data=disposable", or the
+/// equivalent key if the input is a TOML spec.
 std::string how_to_declare(const model::Cluster& cluster, std::string_view value);
 
-/// Joins two texts of that form, of which either may be empty.
+/// Joins two texts of a Fix as consecutive sentences. Either text may be empty.
 std::string then(const std::string& first, const std::string& second);
 
 }  // namespace planner::fixes

@@ -1,4 +1,4 @@
-// Proposals that add machines or links.
+// Proposes fixes that add machines or links.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -18,24 +18,24 @@ namespace {
 
 constexpr std::size_t kMostNewNodes = 3;
 
-/// Null if more machines cannot help the part, or if its machines are made up.
-const model::Pool* pool_to_copy(const Asked& asked) {
-  const application::Part& part = asked.part;
+/// Returns null if more machines cannot help the part, or if its machines are made up.
+const model::Pool* pool_to_copy(const ProposalContext& context) {
+  const application::Part& part = context.part;
   const bool runs_anywhere =
-      asked.service && !part.is_member() && part.service.restart_blocker != application::RestartBlocker::data &&
-      part.service.data.reach <= stackfile::Reach::all && asked.cause != application::Cause::partition;
-  if (!asked.cluster().has_layout() || !(runs_anywhere || part.is_hosts() || part.kind == application::Kind::entry))
+      context.service && !part.is_member() && part.service.restart_blocker != application::RestartBlocker::data &&
+      part.service.data.reach <= stackfile::Reach::all && context.cause != application::Cause::partition;
+  if (!context.cluster().has_layout() || !(runs_anywhere || part.is_hosts() || part.kind == application::Kind::entry))
     return nullptr;
-  const bool worker_will_do =
-      asked.service && asked.can_add_workers() && !may_need_manager(asked, asked.cluster().services[*asked.service]);
-  for (const model::NodeIndex node : nodes_of(asked))
-    if (const model::Pool& pool = asked.topology().pools[asked.topology().nodes[node].pool];
+  const bool worker_will_do = context.service && context.can_add_workers() &&
+                              !may_need_manager(context, context.cluster().services[*context.service]);
+  for (const model::NodeIndex node : nodes_of(context))
+    if (const model::Pool& pool = context.topology().pools[context.topology().nodes[node].pool];
         pool.role != model::Role::manager || worker_will_do)
       return &pool;
   return nullptr;
 }
 
-/// The first node of each zone or rack that is not an edge.
+/// Returns the first node of each zone or rack that is not an edge.
 std::vector<model::NodeIndex> node_of_each_place(const model::Topology& topology) {
   std::vector<model::NodeIndex> nodes;
   for (const model::Pool& pool : topology.pools)
@@ -45,17 +45,17 @@ std::vector<model::NodeIndex> node_of_each_place(const model::Topology& topology
   return nodes;
 }
 
-bool add_nodes_beside(const Asked& asked, const std::vector<model::NodeIndex>& neighbours, Fix& fix) {
-  const model::Pool* like = pool_to_copy(asked);
+bool add_nodes_beside(const ProposalContext& context, const std::vector<model::NodeIndex>& neighbours, Fix& fix) {
+  const model::Pool* like = pool_to_copy(context);
   if (like == nullptr || neighbours.empty()) return false;
   for (const model::NodeIndex node : neighbours)
-    add_node(asked, model::place_of(asked.topology(), node), *like,
-             asked.service ? &asked.cluster().services[*asked.service] : nullptr, fix.edit);
-  fix.words = then(fix.words, new_nodes_words(asked.topology(), fix.edit));
+    add_node(context, model::place_of(context.topology(), node), *like,
+             context.service ? &context.cluster().services[*context.service] : nullptr, fix.edit);
+  fix.words = then(fix.words, new_nodes_words(context.topology(), fix.edit));
   return true;
 }
 
-/// Those of the neighbour whose keys all nodes have, such as the zone in a Swarm that the user has labelled.
+/// Returns the neighbour's labels whose keys all nodes have, such as the zone in a Swarm that the user has labelled.
 model::Labels labels_of_place(const model::Topology& topology, const model::Pool& neighbour) {
   model::Labels labels = topology.as_labelled ? neighbour.labels : model::Labels();
   std::erase_if(labels, [&](const auto& label) {
@@ -68,15 +68,15 @@ model::Labels labels_of_place(const model::Topology& topology, const model::Pool
 
 }  // namespace
 
-std::vector<model::NodeIndex> nodes_of(const Asked& asked) {
-  const application::Application& all = asked.now.application;
+std::vector<model::NodeIndex> nodes_of(const ProposalContext& context) {
+  const application::Application& all = context.now.application;
   std::vector<application::HostIndex> hosts;
   const auto add = [&](const std::vector<application::HostIndex>& more) {
     std::vector<application::HostIndex> both;
     std::ranges::set_union(hosts, more, std::back_inserter(both));
     hosts = std::move(both);
   };
-  for (const application::Group& group : asked.part.members.groups) {
+  for (const application::Group& group : context.part.members.groups) {
     add(group.fixed);
     for (const application::Branch& branch : group.branches) add(all.sets[branch.hosts]);
     if (group.restarts_on) add(all.sets[*group.restarts_on]);
@@ -88,9 +88,10 @@ std::vector<model::NodeIndex> nodes_of(const Asked& asked) {
   return nodes;
 }
 
-std::vector<model::NodeIndex> furthest_from(const Asked& asked, const std::vector<model::NodeIndex>& present,
+std::vector<model::NodeIndex> furthest_from(const ProposalContext& context,
+                                            const std::vector<model::NodeIndex>& present,
                                             const std::vector<model::NodeIndex>& others) {
-  const application::Application& all = asked.now.application;
+  const application::Application& all = context.now.application;
   const auto holding = [&](std::vector<model::DomainIndex> domains, model::NodeIndex node) {
     std::erase_if(domains,
                   [&](auto each) { return !application::contains(all.in_domain[each], application::host_of(node)); });
@@ -113,9 +114,9 @@ std::vector<model::NodeIndex> furthest_from(const Asked& asked, const std::vecto
   return chosen;
 }
 
-std::string add_node(const Asked& asked, model::PlaceIndex place, const model::Pool& like,
+std::string add_node(const ProposalContext& context, model::PlaceIndex place, const model::Pool& like,
                      const model::Service* service, Edit& edit) {
-  const model::Topology& topology = asked.topology();
+  const model::Topology& topology = context.topology();
   const model::Place& where = topology.places[place];
   NewNode node{"", like, {}};
   model::Pool& pool = node.pool;
@@ -127,9 +128,9 @@ std::string add_node(const Asked& asked, model::PlaceIndex place, const model::P
     for (const docker::Constraint& each : docker::read_placement(service->constraints).constraints)
       if (each.equal && each.key == "node.labels." + key && docker::label_of(pool.labels, key).empty())
         model::set_label(pool.labels, key, value);
-  for (const model::DomainIndex domain : where.node_count == 0
-                                             ? std::vector<model::DomainIndex>()
-                                             : asked.now.application.domains_of[application::host_of(where.first_node)])
+  for (const model::DomainIndex domain :
+       where.node_count == 0 ? std::vector<model::DomainIndex>()
+                             : context.now.application.domains_of[application::host_of(where.first_node)])
     if (!topology.domains[domain].place) node.domains.push_back(domain);
   std::set<std::string> taken;
   for (const model::Node& each : topology.nodes) taken.insert(each.id);
@@ -156,33 +157,34 @@ std::string new_nodes_words(const model::Topology& topology, const Edit& edit) {
                      text::enumerate(nodes));
 }
 
-bool add_node_elsewhere(const Asked& asked, Fix& fix) {
-  return pool_to_copy(asked) != nullptr &&
-         add_nodes_beside(asked, furthest_from(asked, nodes_of(asked), node_of_each_place(asked.topology())), fix);
+bool add_node_elsewhere(const ProposalContext& context, Fix& fix) {
+  return pool_to_copy(context) != nullptr &&
+         add_nodes_beside(context, furthest_from(context, nodes_of(context), node_of_each_place(context.topology())),
+                          fix);
 }
 
-bool add_node_beside(const Asked& asked, Fix& fix) {
-  return pool_to_copy(asked) != nullptr && add_nodes_beside(asked, {nodes_of(asked).front()}, fix);
+bool add_node_beside(const ProposalContext& context, Fix& fix) {
+  return pool_to_copy(context) != nullptr && add_nodes_beside(context, {nodes_of(context).front()}, fix);
 }
 
-bool add_node_to_each_zone(const Asked& asked, Fix& fix) {
-  if (asked.cause != application::Cause::room) return false;
-  std::vector<model::NodeIndex> nodes = node_of_each_place(asked.topology());
+bool add_node_to_each_zone(const ProposalContext& context, Fix& fix) {
+  if (context.cause != application::Cause::room) return false;
+  std::vector<model::NodeIndex> nodes = node_of_each_place(context.topology());
   nodes.resize(std::min(nodes.size(), kMostNewNodes));
-  return add_nodes_beside(asked, nodes, fix);
+  return add_nodes_beside(context, nodes, fix);
 }
 
-bool add_links(const Asked& asked, Fix& fix) {
-  if (asked.cluster().links.empty() || asked.cluster().control != model::Control::centralized) return false;
+bool add_links(const ProposalContext& context, Fix& fix) {
+  if (context.cluster().links.empty() || context.cluster().control != model::Control::centralized) return false;
   const auto cuts = [&](model::DomainIndex domain) {
-    return application::loss_of(asked.now.application, domain).partition != nullptr;
+    return application::loss_of(context.now.application, domain).partition != nullptr;
   };
-  if (std::ranges::none_of(asked.part.fatal.domains, cuts)) return false;
+  if (std::ranges::none_of(context.part.fatal.domains, cuts)) return false;
   model::Cluster linked;
-  linked.topology = asked.topology();
-  linked.links = asked.cluster().links;
+  linked.topology = context.topology();
+  linked.links = context.cluster().links;
   std::vector<std::string> words;
-  for (const model::DomainIndex domain : asked.part.fatal.domains) {
+  for (const model::DomainIndex domain : context.part.fatal.domains) {
     if (!cuts(domain)) continue;
     const links::SiteMap map = links::map_sites(linked, {});
     links::RoutingLoss loss{std::vector<bool>(map.part_places.size(), false), {}};

@@ -1,4 +1,4 @@
-// The proposal for a part that asks for labels which no node has yet: give them to nodes of the layout.
+// Proposes nodes to label, for a part whose constraints require labels that no node has yet.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -13,19 +13,19 @@ namespace {
 
 constexpr std::size_t kNodesForService = 3;
 
-std::vector<const model::Service*> services_of_part(const Asked& asked) {
-  const model::Cluster& cluster = asked.cluster();
-  if (asked.service) return {&cluster.services[*asked.service]};
+std::vector<const model::Service*> services_of_part(const ProposalContext& context) {
+  const model::Cluster& cluster = context.cluster();
+  if (context.service) return {&cluster.services[*context.service]};
   std::vector<const model::Service*> services;
-  if (asked.part.kind != application::Kind::quorum) return services;
+  if (context.part.kind != application::Kind::quorum) return services;
   for (const model::Service& service : cluster.services)
-    if (std::ranges::count(cluster.quorums[*asked.part.quorum].services, service.name) > 0)
+    if (std::ranges::count(cluster.quorums[*context.part.quorum].services, service.name) > 0)
       services.push_back(&service);
   return services;
 }
 
-/// The user's own labels that the service asks for and that no node has. A plan sets those of places and roles.
-std::vector<NodeLabel> missing_labels_of(const Asked& asked, const model::Service& service) {
+/// Returns the user's own labels that the service asks for and that no node has. A plan sets those of places and roles.
+std::vector<NodeLabel> missing_labels_of(const ProposalContext& context, const model::Service& service) {
   constexpr std::string_view kPrefix = "node.labels.";
   std::vector<NodeLabel> labels;
   for (const docker::Constraint& each : docker::read_placement(service.constraints).constraints) {
@@ -35,24 +35,24 @@ std::vector<NodeLabel> missing_labels_of(const Asked& asked, const model::Servic
       return docker::holds(each, docker::label_of(pool.labels, key));
     };
     const bool reserved = key == "role" || key == "group" || key == "region" || key == "zone" || key == "rack";
-    if (!reserved && std::ranges::none_of(asked.topology().pools, has_it)) labels.push_back({key, each.value, {}});
+    if (!reserved && std::ranges::none_of(context.topology().pools, has_it)) labels.push_back({key, each.value, {}});
   }
   return labels;
 }
 
 }  // namespace
 
-bool give_missing_labels(const Asked& asked, Fix& fix) {
-  if (!asked.cluster().has_layout() || asked.topology().labels_unknown || asked.tasks_seen() ||
-      (asked.part.checked() && asked.part.members.up == asked.part.members.total))
+bool give_missing_labels(const ProposalContext& context, Fix& fix) {
+  if (!context.cluster().has_layout() || context.topology().labels_unknown || context.tasks_seen() ||
+      (context.part.checked() && context.part.members.up == context.part.members.total))
     return false;
-  const bool moves = asked.service && !asked.part.service.data.may_stay_behind();
-  std::size_t next = 0;  // members take different nodes
+  const bool moves = context.service && !context.part.service.data.may_stay_behind();
+  std::size_t next = 0;  // Members take different nodes.
   std::vector<std::string> words;
-  for (const model::Service* service : services_of_part(asked)) {
+  for (const model::Service* service : services_of_part(context)) {
     const std::size_t count = std::max(at(service->count()), moves || service->is_global() ? kNodesForService : 1);
-    for (NodeLabel& label : missing_labels_of(asked, *service)) {
-      const std::vector<std::string> nodes = nodes_to_label(asked.topology(), label.key);
+    for (NodeLabel& label : missing_labels_of(context, *service)) {
+      const std::vector<std::string> nodes = nodes_to_label(context.topology(), label.key);
       const auto same = [&](const NodeLabel& other) { return other.key == label.key && other.value == label.value; };
       if (next >= nodes.size()) return false;
       if (std::ranges::any_of(fix.edit.labels, same)) continue;
@@ -62,7 +62,7 @@ bool give_missing_labels(const Asked& asked, Fix& fix) {
     }
     next += count;
   }
-  fix.words = fmt::format("add the node labels that {} needs: {}", asked.part.id,
+  fix.words = fmt::format("add the node labels that {} needs: {}", context.part.id,
                           text::join(words, words.size() > 2 ? ", and " : " and "));
   return !words.empty();
 }

@@ -1,5 +1,6 @@
 #pragma once
-// Which services must keep their data off a network file system.
+// Tells whether a service may keep its data on a network file system such as NFS, so that swarmplan does not recommend
+// shared storage for a program that it would harm.
 #include <string>
 
 #include "planner/base/catalogue/stores_on_network.hpp"
@@ -7,10 +8,11 @@
 
 namespace planner::fixes {
 
-/// Null if swarmplan does not know what the makers of its program say.
+/// Returns the catalogue entry that says whether, and with which mount settings, the vendor of the service's program
+/// supports network storage. Returns null if the catalogue lacks the program.
 const catalogue::StoreOnNetwork* makers_terms(const model::Service& service);
 
-/// A clause; empty if nothing is known against it.
+/// Returns a clause that says why the service must avoid network storage, or "" if no reason is known.
 std::string why_not_on_network(const model::Service& service);
 
 }  // namespace planner::fixes

@@ -14,7 +14,7 @@ bool can_get_label(const model::Pool& pool, const std::string& key) {
          pool.role != model::Role::loadbalancer && docker::label_of(pool.labels, key).empty();
 }
 
-/// The position of the place among the children of its parent, then that of the parent, and so on.
+/// Returns the position of the place among the children of its parent, then that of the parent, and so on.
 std::vector<std::ptrdiff_t> turns_of(const model::Topology& topology, model::PlaceIndex place) {
   std::vector<std::ptrdiff_t> turns;
   for (; topology.places[place].parent; place = *topology.places[place].parent) {

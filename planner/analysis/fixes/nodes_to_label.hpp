@@ -1,5 +1,6 @@
 #pragma once
-// Chooses the nodes that get a new label.
+// Chooses the nodes that swarmplan recommends for a new node label, so that the labelled nodes are spread over the
+// failure domains.
 #include <string>
 #include <vector>
 
@@ -7,8 +8,9 @@
 
 namespace planner::fixes {
 
-/// The nodes that run tasks and lack the key: one of each place, then a second one of each, and so on. Regions and
-/// groups take turns too, and workers come before managers.
+/// Returns the host names of the active nodes that lack the label `key`, except load balancers. Callers take as many as
+/// they need from the front: the list has one node of each zone or rack, then a second of each, and so on. Regions and
+/// groups of regions alternate too, and in each round workers come before managers.
 std::vector<std::string> nodes_to_label(const model::Topology& topology, const std::string& key);
 
 }  // namespace planner::fixes

@@ -1,5 +1,8 @@
 #pragma once
-// Changes that may help a weak part. They need not be right: fixes.cpp tries each one.
+// Declares the proposals, which are functions that each suggest one kind of change for a weak part, and their helpers.
+// A part is one thing that the application needs, such as a service or a quorum (a replicated store), and it is weak if
+// the loss of a node or a failure domain can stop it. A proposal need not be right, because fixes.cpp tests each one on
+// a copy of the cluster.
 #include <optional>
 #include <string>
 #include <vector>
@@ -10,93 +13,118 @@
 
 namespace planner::fixes {
 
-struct Asked {
+/// The context gives a proposal the weak part and the cluster around it.
+struct ProposalContext {
+  /// The cluster includes the changes that were accepted so far.
   const Judged& now;
   const application::Part& part;
   const stackfile::SwarmNodes& nodes;
   const ClusterIndex& index;
-  std::optional<std::size_t> service;  // of a part that is one: its index in Cluster::services
-  application::Cause cause;            // why its smallest loss stops it
-  const std::vector<int>& claims;      // by node, the labels that other proposals of the same trial give it
+  std::optional<std::size_t> service;  // If the part is a service, it has this index in Cluster::services.
+  application::Cause cause;            // The smallest loss that stops the part does so for this reason.
+  const std::vector<int>& claims;      // Counts for each node the labels that other proposals in the same test give it.
 
   const model::Cluster& cluster() const { return now.cluster; }
   const model::Topology& topology() const { return now.cluster.topology; }
   int claims_on(model::NodeIndex node) const { return claims.empty() ? 0 : claims[at(node.value())]; }
-  /// The first worker of a spec would drain its managers, and take over their services.
+  /// Returns false if the input describes no nodes, or plans a Swarm without workers. The first worker of such a plan
+  /// would drain the managers and take over their services.
   bool can_add_workers() const {
     return cluster().has_layout() && (cluster().live || model::count_roles(topology()).worker > 0);
   }
-  /// The input shows the tasks, so it is known where the data is.
+  /// Returns true if the input shows the running tasks, so that the location of their data is known.
   bool tasks_seen() const { return now.cluster.live && now.cluster.live->shows_tasks; }
 };
 
-/// Adds its change and its words to the fix. Returns false if it does not apply.
-using Proposal = bool (*)(const Asked& asked, Fix& fix);
+/// A proposal adds its change and a description to `fix`. It returns false if it does not apply.
+using Proposal = bool (*)(const ProposalContext& context, Fix& fix);
 
-// service_proposals.cpp
-bool let_restart(const Asked& asked, Fix& fix);
-bool label_more_nodes(const Asked& asked, Fix& fix);
-bool drop_place_constraints(const Asked& asked, Fix& fix);
-bool drop_label_constraints(const Asked& asked, Fix& fix);
-bool keep_apart(const Asked& asked, Fix& fix);  // also of a quorum
-bool keep_apart_in_place(const Asked& asked, Fix& fix);
-bool spread_over_zones(const Asked& asked, Fix& fix);
-bool keep_near_data(const Asked& asked, Fix& fix);
+// service_proposals.cpp defines the following proposals.
 
-/// For a part that recovers.
-bool add_replica(const Asked& asked, Fix& fix);
+/// Lifts the limits of the restart policy, or declares a service that runs once to be a job.
+bool let_restart(const ProposalContext& context, Fix& fix);
+/// Gives more nodes the label that the service requires.
+bool label_more_nodes(const ProposalContext& context, Fix& fix);
+/// Removes the constraints that name one node or one location, such as a zone.
+bool drop_place_constraints(const ProposalContext& context, Fix& fix);
+/// Removes the same constraints, and also those that require other node labels.
+bool drop_label_constraints(const ProposalContext& context, Fix& fix);
+/// Limits a service, or the member services of a quorum, to one task on each node (max_replicas_per_node).
+bool keep_apart(const ProposalContext& context, Fix& fix);
+/// Applies keep_apart to a quorum that has exactly as many eligible nodes as members.
+bool keep_apart_in_place(const ProposalContext& context, Fix& fix);
+/// Adds a placement preference that spreads the tasks over the zones.
+bool spread_over_zones(const ProposalContext& context, Fix& fix);
+/// Constrains a service to the zone or region in which its volume is accessible.
+bool keep_near_data(const ProposalContext& context, Fix& fix);
 
-// missing_labels.cpp
-bool give_missing_labels(const Asked& asked, Fix& fix);
+/// Adds a second replica to an HTTP service that a loss interrupts until Swarm restarts it.
+bool add_replica(const ProposalContext& context, Fix& fix);
 
-// activate_managers.cpp
-bool activate_managers(const Asked& asked, Fix& fix);
+/// Gives nodes the labels that the part requires and that no node has. See missing_labels.cpp.
+bool give_missing_labels(const ProposalContext& context, Fix& fix);
 
-// quorum_proposals.cpp
-bool pin_members(const Asked& asked, Fix& fix);
-bool move_outside_members(const Asked& asked, Fix& fix);
+/// Lets drained managers run tasks, for a service without eligible nodes. See activate_managers.cpp.
+bool activate_managers(const ProposalContext& context, Fix& fix);
 
-// layout_proposals.cpp
-bool add_node_elsewhere(const Asked& asked, Fix& fix);
-bool add_node_beside(const Asked& asked, Fix& fix);
-bool add_node_to_each_zone(const Asked& asked, Fix& fix);
-bool add_links(const Asked& asked, Fix& fix);
+// quorum_proposals.cpp defines the following proposals.
 
-/// The name of the service, unless a node has that label or a service asks for it.
-std::string free_label(const Asked& asked, const model::Service& service);
+/// Pins the members of a quorum to separate nodes that are spread over the failure domains.
+bool pin_members(const ProposalContext& context, Fix& fix);
+/// Relocates the members of a quorum that runs outside the stack.
+bool move_outside_members(const ProposalContext& context, Fix& fix);
 
-/// Holds a service that would restart without its data to one node. `labels` has those of the services before it, by
-/// their mounts, because services with the same mount belong on one node. In hold_data.cpp.
-bool hold_to_data(const Asked& asked, std::map<std::string, NodeLabel>& labels, Fix& fix);
+// layout_proposals.cpp defines the following proposals.
 
-/// Adds a machine like those of the pool, with the labels that the service asks for. Returns its name.
-std::string add_node(const Asked& asked, model::PlaceIndex place, const model::Pool& like,
+/// Adds nodes in other failure domains than those of the part's nodes.
+bool add_node_elsewhere(const ProposalContext& context, Fix& fix);
+/// Adds a node in the zone or rack of the part's first node.
+bool add_node_beside(const ProposalContext& context, Fix& fix);
+/// Adds a node to each of up to three zones or racks, for a part that lacks capacity.
+bool add_node_to_each_zone(const ProposalContext& context, Fix& fix);
+/// Adds network links between the locations that a loss would disconnect.
+bool add_links(const ProposalContext& context, Fix& fix);
+
+/// Returns an unused node label key. It is the name of the service, with a suffix if that key is taken.
+std::string free_label(const ProposalContext& context, const model::Service& service);
+
+/// Pins a service that would restart without its data to one node, and returns false if that does not apply. `labels`
+/// maps mounts to the labels of the services pinned so far, because services with the same mount belong on one node.
+/// See pin_to_data.cpp.
+bool pin_to_data(const ProposalContext& context, std::map<std::string, NodeLabel>& labels, Fix& fix);
+
+/// Adds a node in `place` to `edit`, and returns its name. The node resembles those of the pool `like`, and has the
+/// labels that `service` requires. `service` may be null.
+std::string add_node(const ProposalContext& context, model::PlaceIndex place, const model::Pool& like,
                      const model::Service* service, Edit& edit);
 
-/// "add the worker w4 in eu.b"
+/// Describes the new nodes of the edit: "add a worker: eu-b-worker-1 in eu.b".
 std::string new_nodes_words(const model::Topology& topology, const Edit& edit);
 
-/// The nodes that may run the part, or hold its members.
-std::vector<model::NodeIndex> nodes_of(const Asked& asked);
+/// Returns the nodes that run, or may run, the tasks or servers of the part.
+std::vector<model::NodeIndex> nodes_of(const ProposalContext& context);
 
-/// Of `others`, a few that together share as few failure domains with all of `present` as possible. At least one, if
-/// there is any.
-std::vector<model::NodeIndex> furthest_from(const Asked& asked, const std::vector<model::NodeIndex>& present,
+/// Chooses up to three of `others`, so that as few failure domains as possible contain all of them and all of
+/// `present`. Returns at least one node unless either list is empty.
+std::vector<model::NodeIndex> furthest_from(const ProposalContext& context,
+                                            const std::vector<model::NodeIndex>& present,
                                             const std::vector<model::NodeIndex>& others);
 
-/// Fix::rest and the fields after it, in beyond_placement.cpp.
-void say_what_is_left(const Asked& asked, Fix& fix);
+/// Adds untested advice (Fix::rest and related fields) for a part that stays weak after all proposals. See
+/// beyond_placement.cpp.
+void add_remaining_advice(const ProposalContext& context, Fix& fix);
 
-/// It has Docker's socket, and may ask a manager through it today.
-bool may_need_manager(const Asked& asked, const model::Service& service);
+/// Returns true if the service mounts Docker's socket and may currently rely on reaching a manager through it.
+bool may_need_manager(const ProposalContext& context, const model::Service& service);
 
-/// The old task counts against that limit, so an update must end it first.
+/// Sets max_replicas_per_node to 1. The old task counts against that limit, so start-first updates become stop-first.
 void limit_to_one_per_node(const model::Service& service, ServiceEdit& edit);
 
-/// True if the service shows that it is meant to keep running.
-bool keeps_running(const Asked& asked);
+/// Returns true if the service is evidently not a job: it publishes a port, has a health check, or is a proxy or a
+/// store.
+bool keeps_running(const ProposalContext& context);
 
-/// The advice for a service whose data is in no volume that outlives its task.
+/// Returns the advice for a service whose data is in no volume that outlives its task.
 std::string volume_words(const application::Part& part);
 
 }  // namespace planner::fixes

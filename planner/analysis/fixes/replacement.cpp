@@ -32,7 +32,7 @@ void add_files_of(const yaml::YamlValue& value, std::set<int>& files) {
   for (const yaml::YamlValue& item : value.items) files.insert(item.where.file);
 }
 
-/// With its final slash; empty for the working directory.
+/// Returns the folder with its final slash, or "" for the working directory.
 std::string folder_of(const std::string& file) { return file.substr(0, file.rfind('/') + 1); }
 
 const stackfile::TestedRecipe* usable_recipe(const model::Cluster& cluster, const model::Service& service) {
@@ -44,21 +44,24 @@ bool has_three_managers(const model::Cluster& cluster) {
   return !cluster.has_layout() || model::managers_of(cluster.topology).size() >= 3;
 }
 
-/// As a clause; empty if it is not weak.
-std::string weakness_of_proxy(const Judged& judged, const application::Part& part, const Replacement& replacement) {
-  const auto is_fixed = [&](const model::Hazard& each) { return goes_with_proxy(judged.cluster, replacement, each); };
+/// Returns the weakness as a clause, or "" if the proxy is not weak.
+std::string weakness_of_proxy(const Judged& evaluated, const application::Part& part, const Replacement& replacement) {
+  const auto is_fixed = [&](const model::Hazard& each) {
+    return goes_with_proxy(evaluated.cluster, replacement, each);
+  };
   const auto has_rule = [&](std::string_view rule) {
-    return std::ranges::any_of(judged.cluster.hazards, [&](const auto& each) { return each.rule == rule; });
+    return std::ranges::any_of(evaluated.cluster.hazards, [&](const auto& each) { return each.rule == rule; });
   };
   const bool stops = !part.fatal.nodes.empty() && !part.hindered();
   if (has_rule("proxy-sees-one-node")) return "sees only the containers of its own node";
   const auto is_unpinned = [&](const model::Hazard& each) {
     return each.rule == "docker-socket-unpinned" && each.service == part.id;
   };
-  if (std::ranges::any_of(judged.cluster.hazards, is_unpinned) && std::ranges::any_of(judged.cluster.hazards, is_fixed))
+  if (std::ranges::any_of(evaluated.cluster.hazards, is_unpinned) &&
+      std::ranges::any_of(evaluated.cluster.hazards, is_fixed))
     return "runs on one node, which may not be a manager";
   if (stops) return "stops with its node";
-  if (judged.verdict.weakest == nullptr && application::interrupted_parts(judged.verdict).contains(&part))
+  if (evaluated.verdict.weakest == nullptr && application::interrupted_parts(evaluated.verdict).contains(&part))
     return "is down while Swarm restarts its one task";
   return "";
 }
@@ -120,21 +123,21 @@ std::string cluster_words(const model::Cluster& cluster, const Replacement& repl
   return product.empty() ? "a cluster on three nodes" : fmt::format("a {} cluster", product);
 }
 
-std::optional<Replacement> replacement_of_proxy(const Judged& judged) {
-  const model::Cluster& cluster = judged.cluster;
+std::optional<Replacement> replacement_of_proxy(const Judged& evaluated) {
+  const model::Cluster& cluster = evaluated.cluster;
   if (!has_three_managers(cluster)) return std::nullopt;
   for (std::size_t i = 0; i < cluster.roles.size(); ++i) {
     const model::Service& service = cluster.services[i];
     if (!cluster.roles[i].proxy || service.is_global() || service.count() != 1 || service.per_zone) continue;
     const stackfile::TestedRecipe* recipe = usable_recipe(cluster, service);
-    const auto part = std::ranges::find_if(judged.application.parts, [&](const application::Part& each) {
+    const auto part = std::ranges::find_if(evaluated.application.parts, [&](const application::Part& each) {
       return each.kind == application::Kind::service && each.id == service.name;
     });
-    if (recipe == nullptr || part == judged.application.parts.end() || !part->required) continue;
+    if (recipe == nullptr || part == evaluated.application.parts.end() || !part->required) continue;
     Replacement replacement{.service = i, .recipe = recipe};
-    const std::string weakness = weakness_of_proxy(judged, *part, replacement);
+    const std::string weakness = weakness_of_proxy(evaluated, *part, replacement);
     if (weakness.empty()) continue;
-    replacement.one_of_several = ClusterIndex(judged).services_for(recipe) > 1;
+    replacement.one_of_several = ClusterIndex(evaluated).services_for(recipe) > 1;
     replacement.words = fmt::format("replace {} with a tested Traefik that runs on every manager, because it {}",
                                     service.name, weakness);
     return replacement;

@@ -1,5 +1,7 @@
 #pragma once
-// What can take the place of a service that no other placement makes survive: a managed service, or a tested recipe.
+// Recommends a replacement for a service that no change of placement lets survive the loss of its node, such as a
+// single database. The replacement is a managed service or a recipe. A recipe is a tested, replicated stack that
+// `swarmplan init --recipe` writes.
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -12,40 +14,47 @@
 
 namespace planner::fixes {
 
-/// It is not tried on the input, because it changes more than placement.
+/// Unlike other fixes, a replacement is not tested on a copy of the cluster, because it changes more than placement.
 struct Replacement {
-  std::size_t service = 0;       // index in Cluster::services
-  std::string words = {};        // the choices, in the form of the texts of a Fix
-  std::string_view engine = {};  // of [database], for a managed one; empty: it is not a known database
-  const stackfile::TestedRecipe* recipe = nullptr;  // null: none runs its program
-  bool one_of_several = false;                      // that recipe fits other services too
-  bool changes_product = false;  // the recipe is only offered, beside all that a store without one can do
+  std::size_t service = 0;  // The replaced service has this index in Cluster::services.
+  std::string words = {};   // The text lists the user's options. It starts in lower case and has no final full stop.
+  /// A managed database would have this `engine` in the table [database] of the user's TOML spec. The name is empty if
+  /// the service is not a known database.
+  std::string_view engine = {};
+  const stackfile::TestedRecipe* recipe = nullptr;  // The pointer is null if no recipe fits the service.
+  bool one_of_several = false;                      // The recipe fits other services of the cluster too.
+  /// The recipe runs a different product than the service, so it is offered only as a further option.
+  bool changes_product = false;
 
   bool has_own_recipe() const { return recipe != nullptr && !changes_product; }
 };
 
 struct RecipeCommand {
-  std::string line;    // that writes the recipe
-  std::string folder;  // into which it writes, as the input has to name it
+  std::string line;  // This shell command writes the recipe.
+  /// The command writes into this folder. The path is in the form that the input must use to refer to it.
+  std::string folder;
 };
 
-/// The replacement must have a recipe. Paths are those that the cluster has now.
+/// Returns the command that writes the replacement's recipe, which must not be null. The command uses the file paths
+/// that `cluster` has at the time of the call.
 RecipeCommand command_for(const model::Cluster& cluster, const Replacement& replacement);
 
-/// The stack files or compose files that have the service.
+/// Returns the paths of the stack or compose files that define or override the service.
 std::vector<std::string> files_with(const model::Cluster& cluster, const model::Service& service);
 
-/// For a database, a cache or a queue that has one copy of its data.
+/// Returns the replacement for a database, a cache or a queue that has one copy of its data. `database` chooses the
+/// wording "managed database" over "managed service".
 Replacement replacement_of_store(const model::Cluster& cluster, const ClusterIndex& index, std::size_t service,
                                  bool database);
 
-/// What a store can be replaced with: "a PostgreSQL cluster", "a cluster on three nodes".
+/// Names the cluster that can replace a store: "a PostgreSQL cluster", or "a cluster on three nodes".
 std::string cluster_words(const model::Cluster& cluster, const Replacement& replacement);
 
-/// For the first Traefik that runs as one task, if that is a weakness of the application. Its words give the reason.
-std::optional<Replacement> replacement_of_proxy(const Judged& judged);
+/// Returns the replacement for the first Traefik whose single task is a weakness of the application, or nullopt if
+/// there is none. Replacement::words gives the reason. The recipe needs three managers.
+std::optional<Replacement> replacement_of_proxy(const Judged& evaluated);
 
-/// True if the recipe for Traefik takes away the cause of this finding.
+/// Returns true if the Traefik recipe in `proxy` removes the cause of the lint finding `hazard`.
 bool goes_with_proxy(const model::Cluster& cluster, const Replacement& proxy, const model::Hazard& hazard);
 
 }  // namespace planner::fixes

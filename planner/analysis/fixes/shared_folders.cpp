@@ -1,11 +1,11 @@
 // Question: would the application survive if some directories were network storage?
-// Idea: the paths that keep weak parts on their nodes are joined to their common directories, and the judge is asked
-// again with those as shared.
+// Idea: the paths that keep weak parts on their nodes are joined to their common directories, and the evaluator is
+// asked again with those as shared.
 //
 // Example: /mnt/tank/wiki/db and /mnt/tank/wiki/files give /mnt/tank/wiki. /srv/db and /var/www/files stay two, because
 // nobody shares / or /var.
 //
-// Cost: one more verdict. Source: own.
+// Cost: one more verdict is computed. Source: own.
 #include "planner/analysis/fixes/shared_folders.hpp"
 
 #include <algorithm>
@@ -24,7 +24,7 @@ constexpr std::array<std::string_view, 7> kNeverShared{"/etc", "/home", "/media"
 
 std::string parent_of(const std::string& path) { return path.substr(0, path.rfind('/')); }
 
-/// The outermost directory of the path that may be a mount of its own.
+/// Returns the outermost directory of the path that may be a mount of its own.
 std::string outermost_mount(const std::string& path) {
   std::string mount = path.substr(0, path.find('/', 1));
   while (mount.size() < path.size() && std::ranges::count(kNeverShared, mount) > 0)
@@ -45,16 +45,16 @@ std::vector<std::string> common_directories(const std::vector<std::string>& path
   return directories;
 }
 
-/// The paths of the weak services. Nullopt if one of them also keeps data elsewhere on its node.
-std::optional<std::vector<std::string>> paths_of_weak_parts(const Judged& judged) {
+/// Returns the paths of the weak services, or nullopt if one of them also keeps data elsewhere on its node.
+std::optional<std::vector<std::string>> paths_of_weak_parts(const Judged& evaluated) {
   std::set<const application::Part*> weak;
   std::set<std::size_t> suspected;
-  for (const application::Weakness& each : judged.verdict.weaknesses) {
+  for (const application::Weakness& each : evaluated.verdict.weaknesses) {
     weak.insert(each.hit.part);
     if (each.hit.part->doubts.suspected) suspected.insert(*each.hit.part->doubts.suspected);
   }
   std::vector<std::string> paths;
-  for (const application::Part& part : judged.application.parts) {
+  for (const application::Part& part : evaluated.application.parts) {
     if (part.is_member() ? !suspected.contains(*part.quorum) : !weak.contains(&part)) continue;
     for (const stackfile::MountData& mount : part.service.data.staying) {
       const bool plain = mount.path.starts_with('/') && mount.path.find('$') == std::string::npos &&
@@ -74,7 +74,7 @@ bool writes_below(const application::Part& part, const std::vector<std::string>&
   });
 }
 
-/// The rules have judged the stack before its directories were shared.
+/// The rules checked the stack before its directories were shared.
 void add_sqlite_hazards(const stackfile::DataPlaces& places, model::Cluster& cluster) {
   for (const model::Service& service : cluster.services)
     if (const std::optional<stackfile::SqliteFile> file = stackfile::find_sqlite_on_network(service, places))
@@ -83,8 +83,8 @@ void add_sqlite_hazards(const stackfile::DataPlaces& places, model::Cluster& clu
                                  .condition = stackfile::sqlite_condition(service, *file)});
 }
 
-model::Cluster with_shared(const Judged& judged, const std::vector<std::string>& directories) {
-  model::Cluster cluster = judged.cluster;
+model::Cluster with_shared(const Judged& evaluated, const std::vector<std::string>& directories) {
+  model::Cluster cluster = evaluated.cluster;
   cluster.shared.insert(cluster.shared.end(), directories.begin(), directories.end());
   const stackfile::DataPlaces places(cluster.objects.volumes, cluster.shared);
   std::set<std::string_view> staying;
@@ -107,16 +107,16 @@ model::Cluster with_shared(const Judged& judged, const std::vector<std::string>&
 
 }  // namespace
 
-SharedFolders find_shared_folders(const Judged& judged) {
-  if (judged.cluster.control != model::Control::centralized || !judged.verdict.stopped.empty()) return {};
-  const std::optional<std::vector<std::string>> paths = paths_of_weak_parts(judged);
+SharedFolders find_shared_folders(const Judged& evaluated) {
+  if (evaluated.cluster.control != model::Control::centralized || !evaluated.verdict.stopped.empty()) return {};
+  const std::optional<std::vector<std::string>> paths = paths_of_weak_parts(evaluated);
   if (!paths || paths->empty()) return {};
   SharedFolders shared{common_directories(*paths), 0, {}};
-  const auto is_held_there = [&](const application::Part& part) {
+  const auto is_pinned_there = [&](const application::Part& part) {
     return part.service.held && writes_below(part, shared.paths);
   };
-  if (std::ranges::any_of(judged.application.parts, is_held_there)) return {};
-  const Trial trial(with_shared(judged, shared.paths));
+  if (std::ranges::any_of(evaluated.application.parts, is_pinned_there)) return {};
+  const Trial trial(with_shared(evaluated, shared.paths));
   if (trial.verdict.weakest != nullptr) return {};
   for (const auto& [part, seconds] : application::interrupted_parts(trial.verdict))
     shared.down_s = std::max(shared.down_s, seconds);

@@ -1,5 +1,7 @@
 #pragma once
-// The one question on which a verdict may depend: whether all nodes see the same files in a few directories.
+// Checks whether the application would survive the loss of any one node or failure domain if a few bind-mounted
+// directories were network storage. swarmplan cannot see whether all nodes share a host directory, so the report uses
+// the result to ask the user.
 #include <string>
 #include <vector>
 
@@ -8,14 +10,16 @@
 namespace planner::fixes {
 
 struct SharedFolders {
-  std::vector<std::string> paths;  // sorted; empty: no directories make the verdict a promise
-  // What holds if they are shared.
-  double down_s = 0;                    // the longest interruption; 0: none
-  std::vector<std::string> conditions;  // clauses
+  /// The directories are sorted. The list is empty if sharing directories would not guarantee survival.
+  std::vector<std::string> paths;
+  /// With the directories shared, the longest interruption lasts this many seconds; 0 means that there is none.
+  double down_s = 0;
+  /// With the directories shared, survival still depends on these conditions, which are clauses for the report.
+  std::vector<std::string> conditions;
 };
 
-/// The fewest directories that, named as shared, make the verdict a promise. There are none if a service that writes
-/// to them is held to its node: whoever does that knows that they are local.
-SharedFolders find_shared_folders(const Judged& judged);
+/// Returns the fewest directories that guarantee survival if they are declared as shared. Returns none if a service
+/// that writes to them is pinned to its node, because the pin shows that the user knows them to be local.
+SharedFolders find_shared_folders(const Judged& evaluated);
 
 }  // namespace planner::fixes

@@ -55,8 +55,8 @@ const std::set<std::string>& VerdictSummary::own_losses(const PartId& id) const 
   return found == parts.end() ? kNone : found->second.own;
 }
 
-VerdictSummary summary_of(const Judged& judged) {
-  const auto& [cluster, stack, application, verdict] = judged;
+VerdictSummary summary_of(const Judged& evaluated) {
+  const auto& [cluster, stack, application, verdict] = evaluated;
   VerdictSummary summary{{}, residency::judge_residency(cluster, stack).size()};
   for (const application::Part& part : application.parts) {
     if (part.service.leaves_data) summary.leave_data.insert(part.id);
@@ -84,7 +84,7 @@ VerdictSummary summary_of(const Judged& judged) {
     const bool lacks_nodes = part->basis.coverage == application::Coverage::idle && !part->hindered();
     if (!lacks_nodes || found == summary.parts.end()) continue;
     found->second.stops.insert("one node");
-    if (!found->second.own.empty()) continue;  // it misses a goal
+    if (!found->second.own.empty()) continue;  // The part misses a goal.
     found->second.own.insert("one node");
     summary.idle.insert(found->first);
   }

@@ -1,5 +1,7 @@
 #pragma once
-// What the judge says about each part, in a form that can be compared before and after a change.
+// Evaluates a changed copy of a cluster and compares the result with the original, so that the search for fixes can
+// reject a change that does harm. The verdict says which losses of nodes or failure domains stop which parts. A part is
+// one thing that the application needs, such as a service or a quorum (a replicated store).
 #include <cstddef>
 #include <map>
 #include <set>
@@ -12,7 +14,7 @@
 
 namespace planner::fixes {
 
-/// A cluster with all that the judge has found.
+/// Refers to a cluster, its stack, the model of its parts, and their verdict.
 struct Judged {
   const model::Cluster& cluster;
   const stackfile::Stack& stack;
@@ -20,12 +22,14 @@ struct Judged {
   const application::Verdict& verdict;
 };
 
-/// Judges a changed copy. It is referred to, so it does not move.
+/// A trial owns a changed cluster and evaluates it on construction. Other objects refer to its fields, so it can be
+/// neither copied nor moved.
 struct Trial {
   explicit Trial(model::Cluster changed);
   Trial(const Trial&) = delete;
   Trial& operator=(const Trial&) = delete;
 
+  /// Returns references to the cluster and its results.
   Judged judged() const { return {cluster, stack, application, verdict}; }
 
   model::Cluster cluster;
@@ -38,32 +42,40 @@ using PartId = std::pair<application::Kind, std::string>;
 
 inline PartId id_of(const application::Part& part) { return {part.kind, part.id}; }
 
-/// Each set has levels of which one loss is enough, and names of goals.
+/// Sums up the verdict on one part. The sets name single losses, such as "one zone", and the losses in the user's
+/// survival goals, such as "two nodes".
 struct PartVerdict {
+  /// These losses can stop the part.
   std::set<std::string> stops;
-  std::set<std::string> own;  // of `stops`, without those that are due to the managers or to a proxy
+  /// This subset of `stops` omits the losses that stop the part only through the managers or through a proxy.
+  std::set<std::string> own;
+  /// The state of the part is unknown after these losses.
   std::set<std::string> unknown;
-  int missing = 0;  // members without a node
+  int missing = 0;  // This many tasks or servers of the part are down or have no node.
+  /// The input says enough to evaluate the part.
   bool checked = true;
 };
 
 struct VerdictSummary {
-  std::map<PartId, PartVerdict> parts;    // without the members of quorums, unless a client depends on one
-  std::size_t crossings = 0;              // of [residency]
-  std::set<std::string> leave_data = {};  // services that Swarm may start without their data, members too
-  std::set<PartId> interrupted = {};      // by a single loss, until Swarm has restarted them
-  std::set<PartId> idle = {};  // no node may run them, and no goal says so; they count as stopped by one node
+  /// The map omits the managers, and the member services of quorums unless a client depends on that one member.
+  std::map<PartId, PartVerdict> parts;
+  std::size_t crossings = 0;  // Counts the violations of the user's data residency rules ([residency]).
+  /// Swarm may start these services, including members of quorums, on a node that lacks their data.
+  std::set<std::string> leave_data = {};
+  std::set<PartId> interrupted = {};  // A single loss interrupts these parts until Swarm has restarted them.
+  /// These parts have no eligible node, and no missed goal reports that. They count as stopped by "one node".
+  std::set<PartId> idle = {};
 
-  /// PartVerdict::own; empty for a part that it lacks.
+  /// Returns PartVerdict::own, or an empty set if `parts` lacks the id.
   const std::set<std::string>& own_losses(const PartId& id) const;
 };
 
-VerdictSummary summary_of(const Judged& judged);
+VerdictSummary summary_of(const Judged& evaluated);
 
-/// True if the part itself survives less afterwards.
+/// Returns true if the change leaves this part with more missing tasks, or with a loss that it no longer survives.
 bool gets_worse(const PartId& id, const VerdictSummary& before, const VerdictSummary& after);
 
-/// What is worse afterwards, as clauses: "the loss of one zone can stop web".
+/// Returns a clause for each thing that the change makes worse: "the loss of one zone can stop web".
 std::vector<std::string> what_gets_worse(const VerdictSummary& before, const VerdictSummary& after);
 
 }  // namespace planner::fixes
