@@ -30,12 +30,12 @@ Obstacle obstacle_at(const Seating& seating, const model::Topology& topology, mo
   const model::FailureDomain& domain = topology.domains[fatal];
   std::set<int> sites;
   bool everything = true, covered = true;
-  for (const Seat& seat : problem.seats) {
-    if (seat.most == 0) continue;
-    everything = everything && std::ranges::binary_search(seat.domains, fatal.value());
-    const auto site = std::ranges::find(seat.domains, problem.level_of[at(fatal.value())],
+  for (const Bucket& bucket : problem.seats) {
+    if (bucket.most == 0) continue;
+    everything = everything && std::ranges::binary_search(bucket.domains, fatal.value());
+    const auto site = std::ranges::find(bucket.domains, problem.level_of[at(fatal.value())],
                                         [&](int each) { return problem.level_of[at(each)]; });
-    if (site == seat.domains.end())
+    if (site == bucket.domains.end())
       covered = false;
     else
       sites.insert(*site);
@@ -53,7 +53,8 @@ Obstacle obstacle_at(const Seating& seating, const model::Topology& topology, mo
   return obstacle;
 }
 
-/// The outermost fatal domain that does not hold everything, or else the innermost that does.
+/// Returns the obstacle at the outermost fatal domain that does not contain every node, or else at the innermost one
+/// that does.
 std::optional<Obstacle> obstacle_of(const Seating& seating, const model::Topology& topology, const Arrangement& best) {
   std::optional<Obstacle> obstacle;
   for (const model::DomainIndex fatal : best.fatal) {
@@ -64,7 +65,8 @@ std::optional<Obstacle> obstacle_of(const Seating& seating, const model::Topolog
   return obstacle;
 }
 
-/// Both searches leave out the goals on latency and downtime, which cannot be judged for a site that does not exist.
+/// Sets Advice::with_new_site if one more site helps. The searches with and without the site both leave out the goals
+/// on latency and downtime, which cannot be evaluated for a site that does not exist.
 void try_new_site(Advice& advice, Seating seating, const model::Topology& topology,
                   std::optional<Distribution> without) {
   const bool other_goals = seating.problem.commit_goal_ms || seating.problem.missed;
@@ -73,7 +75,7 @@ void try_new_site(Advice& advice, Seating seating, const model::Topology& topolo
   std::optional<Distribution> with;
   for (const Size& size : std::vector<Size>(seating.problem.sizes)) {
     seating.problem.sizes = {size};
-    seating.problem.seats.back().most = size.members - size.needs;  // the new site is never fatal itself
+    seating.problem.seats.back().most = size.members - size.needs;  // The new site must not be fatal itself.
     std::optional<Distribution> found = best_distribution(seating.problem, kSearchSteps / 4);
     advice.proved = advice.proved && (!found || found->proved);
     if (found && (!with || found->score < with->score)) with = std::move(found);
@@ -88,7 +90,7 @@ void try_new_site(Advice& advice, Seating seating, const model::Topology& topolo
 
 Advice advise(Seating seating, const model::Cluster& cluster, Size now) {
   const model::Topology& topology = cluster.topology;
-  const bool all_pairs = keep_tolerances(seating, cluster, now.needs);
+  const bool all_pairs = record_current_tolerances(seating, cluster, now.needs);
   Advice advice;
   const Counts today = counts_today(seating);
   advice.now = {by_zone_today(seating), today, now, fatal_domains(seating, topology, today, now.needs)};

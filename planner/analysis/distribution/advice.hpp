@@ -1,5 +1,8 @@
 #pragma once
-// Where the members of a quorum should be: on the present sites, and with one more.
+// Recommends where to put the members of a quorum: the Swarm's managers, or the servers of a replicated system such as
+// etcd (a data quorum). The advice compares the current placement with the best one on the existing sites, and with the
+// best one if a site is added. A failure domain is a set of nodes that can fail together, and its level is its kind,
+// such as "zone" or "region". A domain is fatal if its loss alone stops the quorum.
 #include <cstddef>
 #include <map>
 #include <optional>
@@ -10,46 +13,56 @@
 
 namespace planner::distribution {
 
+/// Arrangement describes one placement of the members, and the losses that this placement survives.
 struct Arrangement {
-  ByZone zones;
-  Counts counts;  // by seat; of today's arrangement, the members that are up
-  Size size;
-  std::vector<model::DomainIndex> fatal;       // single domains whose loss stops the quorum
-  int changes = 0;                             // members added and removed, zone by zone
-  int seat_changes = 0;                        // the same, with moves inside a zone and members that are replaced
-  std::vector<std::string> missed_goals = {};  // as keys of [goals]; with a new site, only the survival goals
-  std::vector<Tolerance> tolerances = {};
-  std::vector<std::string> worse = {};  // levels of which it survives fewer losses at once than today
+  ByZone zones;  // Each pair gives a zone and its number of members.
+  /// `counts` gives the number of members in each bucket (the nodes of one zone that share all failure domains). The
+  /// current placement counts only members that are up.
+  Counts counts;
+  Size size;                              // The size says how many members there are, and how many must be up.
+  std::vector<model::DomainIndex> fatal;  // The loss of any one of these domains stops the quorum.
+  /// `changes` counts the members that must be added to or removed from a zone to reach this placement.
+  int changes = 0;
+  /// `bucket_changes` counts like `changes`, but includes moves inside a zone and members that are replaced.
+  int seat_changes = 0;
+  /// `missed_goals` names the missed goals by their keys in the user's [goals] table. With a new site, only the
+  /// survival goals are checked.
+  std::vector<std::string> missed_goals = {};
+  std::vector<Tolerance> tolerances = {};  // Each entry says how many domains of one level may fail at once.
+  /// `worse` names the levels at which this placement survives fewer simultaneous losses than the current one.
+  std::vector<std::string> worse = {};
 };
 
-/// Why a domain stays fatal on the present sites.
+/// Obstacle explains why a domain stays fatal even with the best placement on the existing sites.
 struct Obstacle {
   enum class Kind {
-    everything,  // the domain holds every node
-    two_sites,   // the level has just two domains
-    partition,   // its loss cuts the links between the others
-    few_nodes,   // too few nodes could be members
-    conflict,    // it could be survived, but only at the price of another domain or of a goal
+    everything,  // The domain contains every node that could be a member.
+    two_sites,   // The level has just two domains, so one of them has at least half of the members.
+    partition,   // The loss of the domain cuts the network links between the other domains.
+    few_nodes,   // Too few nodes could be members.
+    conflict,    // The quorum could survive this loss, but only at the price of another domain or of a goal.
   };
   Kind kind = Kind::conflict;
   std::string level;
-  std::vector<std::string> ids;  // the domain; for two_sites, both
+  std::vector<std::string> ids;  // The list names the fatal domain, or both domains for two_sites.
 };
 
 struct Advice {
-  Arrangement now, best;
-  std::optional<Arrangement> with_new_site;  // nullopt if one more site does not help
-  std::optional<Obstacle> obstacle;          // nullopt if `best` has no fatal domain
-  bool proved = true;                        // false: a search ended at its limit, and a better layout may exist
+  Arrangement now, best;  // `now` is the current placement, and `best` the best one on the existing sites.
+  std::optional<Arrangement> with_new_site;  // The value is nullopt if one more site does not help.
+  std::optional<Obstacle> obstacle;          // The value is nullopt if `best` has no fatal domain.
+  bool proved = true;  // If false, a search ended at its step limit, and a better placement may exist.
 };
 
-/// Unless a command asks for all, it has only the managers, and only if something is wrong with them.
+/// AllAdvice collects the advice for the quorums of a cluster. Unless a command asks for all quorums, only `managers`
+/// is set, and only if something is wrong with the managers.
 struct AllAdvice {
   std::optional<Advice> managers;
-  std::map<std::size_t, Advice> quorums;  // by index in Application::parts
+  std::map<std::size_t, Advice> quorums;  // The keys are the data quorums' indices in Application::parts.
 };
 
-/// `seating` holds today's members and the candidate sizes. If it has room for none of these, `best` is `now`.
+/// Searches for the best placements. `bucketed` gives the possible places, the current members and the quorum sizes to
+/// try; `now` is the current size. If none of the sizes fits on the nodes, Advice::best equals Advice::now.
 Advice advise(Seating seating, const model::Cluster& cluster, Size now);
 
 }  // namespace planner::distribution

@@ -17,14 +17,14 @@ namespace {
 constexpr std::size_t kZonesInSentence = 4;
 constexpr std::size_t kDomainsInSentence = 6;
 
-std::string_view noun_of(const Advised& advised) { return advised.quorum.empty() ? "manager" : "member"; }
-std::string owner_of(const Advised& advised) { return advised.quorum.empty() ? "the Swarm" : advised.quorum; }
-std::string of_quorum(const Advised& advised) { return advised.quorum.empty() ? "" : " of " + advised.quorum; }
+std::string_view noun_of(const Advised& context) { return context.quorum.empty() ? "manager" : "member"; }
+std::string owner_of(const Advised& context) { return context.quorum.empty() ? "the Swarm" : context.quorum; }
+std::string of_quorum(const Advised& context) { return context.quorum.empty() ? "" : " of " + context.quorum; }
 
-/// "one manager", "2 members of etcd"
-std::string some_words(const Advised& advised, int count) {
-  return (count == 1 ? fmt::format("one {}", noun_of(advised)) : text::counted(count, noun_of(advised))) +
-         of_quorum(advised);
+/// Returns, for example, "one manager" or "2 members of etcd".
+std::string some_words(const Advised& context, int count) {
+  return (count == 1 ? fmt::format("one {}", noun_of(context)) : text::counted(count, noun_of(context))) +
+         of_quorum(context);
 }
 
 std::string site_words(const std::string& id, std::string_view preposition) {
@@ -32,7 +32,7 @@ std::string site_words(const std::string& id, std::string_view preposition) {
   return fmt::format("{} a new site", preposition == "in" ? "at" : preposition);
 }
 
-/// "2 in a and 1 in b"
+/// Returns, for example, "2 in a and 1 in b".
 std::string shares_words(const ByZone& zones, std::string_view preposition) {
   std::vector<std::string> words;
   for (const auto& [id, count] : zones) words.push_back(fmt::format("{} {}", count, site_words(id, preposition)));
@@ -45,15 +45,15 @@ int sum_of(const ByZone& zones) {
   return sum;
 }
 
-/// "one manager from a", "3 managers (2 in b and 1 in c)"
-std::string part_words(const Advised& advised, const ByZone& zones, std::string_view preposition) {
-  const std::string some = some_words(advised, sum_of(zones));
-  if (has_no_places(advised.topology)) return some;
+/// Returns, for example, "one manager from a" or "3 managers (2 in b and 1 in c)".
+std::string part_words(const Advised& context, const ByZone& zones, std::string_view preposition) {
+  const std::string some = some_words(context, sum_of(zones));
+  if (has_no_places(context.topology)) return some;
   if (zones.size() == 1) return some + " " + site_words(zones.front().first, preposition);
   return fmt::format("{} ({})", some, shares_words(zones, preposition));
 }
 
-/// What `more` has beyond `fewer`.
+/// Returns the members that `more` has beyond `fewer` in each zone.
 ByZone surplus(const ByZone& more, const ByZone& fewer) {
   std::map<std::string, int> other(fewer.begin(), fewer.end());
   ByZone result;
@@ -82,7 +82,7 @@ ByZone in_few_places(const model::Topology& topology, const ByZone& zones) {
   return places;
 }
 
-/// The domains that only `these` has.
+/// Returns the ids of the domains that are in `these` and not in `others`.
 std::vector<std::string> only_in(const model::Topology& topology, const std::vector<model::DomainIndex>& these,
                                  const std::vector<model::DomainIndex>& others) {
   std::vector<model::DomainIndex> rest;
@@ -115,14 +115,14 @@ std::string new_machines_words(int present, int added) {
 }
 
 /// Without places, only the number of machines matters.
-std::string machines_words(const Advised& advised, const ByZone& added) {
-  const model::Topology& topology = advised.topology;
+std::string machines_words(const Advised& context, const ByZone& added) {
+  const model::Topology& topology = context.topology;
   const int machines = added.back().first == kNewSite ? added.back().second : 0;
   const int promoted = sum_of(added) - machines;
   const std::string add =
       fmt::format("add {}, anywhere, and ", new_machines_words(static_cast<int>(topology.nodes.size()), machines));
-  if (!advised.quorum.empty())
-    return fmt::format("{} {}", machines == 0 ? "add" : add + "add", some_words(advised, sum_of(added)));
+  if (!context.quorum.empty())
+    return fmt::format("{} {}", machines == 0 ? "add" : add + "add", some_words(context, sum_of(added)));
   std::vector<std::string> workers;
   for (const model::Node& node : topology.nodes)
     if (const model::Pool& pool = topology.pools[node.pool]; pool.role != model::Role::manager && !pool.down)
@@ -133,8 +133,8 @@ std::string machines_words(const Advised& advised, const ByZone& added) {
   return fmt::format("{}promote {}", machines == 0 ? "" : add, text::enumerate(workers));
 }
 
-std::string change_and_gain(const Advised& advised, const Arrangement& target) {
-  return change_words(advised, target) + "; " + gain_words(advised, target);
+std::string change_and_gain(const Advised& context, const Arrangement& target) {
+  return change_words(context, target) + "; " + gain_words(context, target);
 }
 
 }  // namespace
@@ -143,60 +143,60 @@ bool has_no_places(const model::Topology& topology) {
   return topology.places.size() == 1 && topology.places.back().level == model::Level::node;
 }
 
-std::string change_words(const Advised& advised, const Arrangement& target) {
-  const Arrangement& now = advised.advice.now;
+std::string change_words(const Advised& context, const Arrangement& target) {
+  const Arrangement& now = context.advice.now;
   ByZone zones = target.zones;
-  if (!advised.new_site.empty() && zones.back().first == kNewSite) zones.back().first = advised.new_site;
+  if (!context.new_site.empty() && zones.back().first == kNewSite) zones.back().first = context.new_site;
   const ByZone added = surplus(zones, now.zones), removed = surplus(now.zones, zones);
   if (target.seat_changes == 0 && target.changes == 0) return "";
   if (added.empty() && removed.empty())
-    return fmt::format("replace {} by another node{}", some_words(advised, (target.seat_changes + 1) / 2),
-                       has_no_places(advised.topology) ? "" : " of the same zone");
-  if (has_no_places(advised.topology) && advised.new_site.empty() && !added.empty())
-    return machines_words(advised, added) +
-           (removed.empty() ? "" : ", and remove " + some_words(advised, sum_of(removed)));
+    return fmt::format("replace {} by another node{}", some_words(context, (target.seat_changes + 1) / 2),
+                       has_no_places(context.topology) ? "" : " of the same zone");
+  if (has_no_places(context.topology) && context.new_site.empty() && !added.empty())
+    return machines_words(context, added) +
+           (removed.empty() ? "" : ", and remove " + some_words(context, sum_of(removed)));
   if (now.zones.empty() || added.size() + removed.size() > 3)
-    return fmt::format("run {}: {}", some_words(advised, target.size.members),
-                       shares_words(in_few_places(advised.topology, zones), "in"));
-  if (removed.empty()) return "add " + part_words(advised, added, "in");
-  if (added.empty()) return "remove " + part_words(advised, removed, "from");
+    return fmt::format("run {}: {}", some_words(context, target.size.members),
+                       shares_words(in_few_places(context.topology, zones), "in"));
+  if (removed.empty()) return "add " + part_words(context, added, "in");
+  if (added.empty()) return "remove " + part_words(context, removed, "from");
   if (sum_of(added) != sum_of(removed))
-    return fmt::format("add {}, and remove {}", part_words(advised, added, "in"), shares_words(removed, "from"));
+    return fmt::format("add {}, and remove {}", part_words(context, added, "in"), shares_words(removed, "from"));
   if (added.size() == 1)
-    return fmt::format("move {} {}", part_words(advised, removed, "from"), site_words(added.front().first, "to"));
-  return fmt::format("move {}: {}", part_words(advised, removed, "from"), shares_words(added, "to"));
+    return fmt::format("move {} {}", part_words(context, removed, "from"), site_words(added.front().first, "to"));
+  return fmt::format("move {}: {}", part_words(context, removed, "from"), shares_words(added, "to"));
 }
 
-std::vector<std::string> loss_words(const Advised& advised, const Arrangement& target) {
-  const Arrangement& now = advised.advice.now;
-  const std::string owner = owner_of(advised);
+std::vector<std::string> loss_words(const Advised& context, const Arrangement& target) {
+  const Arrangement& now = context.advice.now;
+  const std::string owner = owner_of(context);
   std::vector<std::string> clauses;
-  if (const auto lost = only_in(advised.topology, target.fatal, now.fatal); !lost.empty())
+  if (const auto lost = only_in(context.topology, target.fatal, now.fatal); !lost.empty())
     clauses.push_back(fmt::format("{} no longer survives the loss of {}", owner, any_of_words(lost)));
   for (const Tolerance& before : now.tolerances) {
     const Tolerance& after = *std::ranges::find(target.tolerances, before.level, &Tolerance::level);
-    const std::string& level = advised.topology.levels[at(before.level)];
+    const std::string& level = context.topology.levels[at(before.level)];
     if (before.losses == 2 && after.losses < 2)
       clauses.push_back(fmt::format("{} no longer survives the loss of any two {}", owner, text::plural(level)));
     if (after.losses > 0 && after.spare < before.spare)
       clauses.push_back(fmt::format("after the loss of one {}, {} may fail. Today, {} more may fail", level,
-                                    after.spare == 0 ? fmt::format("no further {}", noun_of(advised))
+                                    after.spare == 0 ? fmt::format("no further {}", noun_of(context))
                                                      : fmt::format("{} more {}", after.spare,
-                                                                   after.spare == 1 ? std::string(noun_of(advised))
-                                                                                    : text::plural(noun_of(advised))),
+                                                                   after.spare == 1 ? std::string(noun_of(context))
+                                                                                    : text::plural(noun_of(context))),
                                     before.spare));
   }
   const int before = std::accumulate(now.counts.begin(), now.counts.end(), 0) - now.size.needs;
   if (const int after = target.size.members - target.size.needs; after < before)
     clauses.push_back(fmt::format("{} keeps its quorum with {} down, where it does with {} today", owner,
-                                  some_words(advised, after), before));
+                                  some_words(context, after), before));
   return clauses;
 }
 
-std::string gain_words(const Advised& advised, const Arrangement& target) {
-  const Arrangement& now = advised.advice.now;
-  const std::vector<std::string> gained = only_in(advised.topology, now.fatal, target.fatal);
-  std::vector<std::string> lost = only_in(advised.topology, target.fatal, now.fatal);
+std::string gain_words(const Advised& context, const Arrangement& target) {
+  const Arrangement& now = context.advice.now;
+  const std::vector<std::string> gained = only_in(context.topology, now.fatal, target.fatal);
+  std::vector<std::string> lost = only_in(context.topology, target.fatal, now.fatal);
   std::vector<std::string> goals;
   for (const std::string& goal : now.missed_goals)
     if (std::ranges::find(target.missed_goals, goal) == target.missed_goals.end() &&
@@ -204,25 +204,25 @@ std::string gain_words(const Advised& advised, const Arrangement& target) {
       goals.push_back(goal);
   std::string gain = fmt::format("keeps its quorum with any {} of its {} down",
                                  text::number_word(target.size.members - target.size.needs),
-                                 text::counted(target.size.members, noun_of(advised)));
+                                 text::counted(target.size.members, noun_of(context)));
   if (!goals.empty()) gain = fmt::format("meets the goal{} {}", goals.size() > 1 ? "s" : "", text::enumerate(goals));
   if (!gained.empty() && now.size.members > 0) gain = "survives the loss of " + any_of_words(gained);
   for (const Tolerance& before : now.tolerances)
-    if (const std::string& level = advised.topology.levels[at(before.level)];
+    if (const std::string& level = context.topology.levels[at(before.level)];
         before.losses == 2 && std::ranges::count(target.worse, level) > 0)
       lost.push_back("any two " + text::plural(level));
-  return fmt::format("{} then {}{}", owner_of(advised), gain,
+  return fmt::format("{} then {}{}", owner_of(context), gain,
                      lost.empty() ? "" : ", but no longer survives the loss of " + any_of_words(lost));
 }
 
-std::string obstacle_words(const Advised& advised) {
-  if (!advised.advice.obstacle) return "";
-  const Obstacle& obstacle = *advised.advice.obstacle;
-  const std::string all = text::plural(noun_of(advised)) + of_quorum(advised);
+std::string obstacle_words(const Advised& context) {
+  if (!context.advice.obstacle) return "";
+  const Obstacle& obstacle = *context.advice.obstacle;
+  const std::string all = text::plural(noun_of(context)) + of_quorum(context);
   switch (obstacle.kind) {
     case Obstacle::Kind::everything:
       return fmt::format("every node that could be a {}{} is in {}, so it takes two more sites to survive its loss",
-                         noun_of(advised), of_quorum(advised), obstacle.ids.front());
+                         noun_of(context), of_quorum(context), obstacle.ids.front());
     case Obstacle::Kind::two_sites:
       return fmt::format("two {} are never enough, because either {} or {} holds at least half of the {}",
                          text::plural(obstacle.level), obstacle.ids.front(), obstacle.ids.back(), all);
@@ -231,7 +231,7 @@ std::string obstacle_words(const Advised& advised) {
           "the other sites reach each other only through {}, so it takes another link to survive its loss",
           obstacle.ids.front());
     case Obstacle::Kind::few_nodes:
-      if (has_no_places(advised.topology) && advised.quorum.empty() && advised.topology.nodes.size() == 1)
+      if (has_no_places(context.topology) && context.quorum.empty() && context.topology.nodes.size() == 1)
         return "add two machines, anywhere, and promote them";
       return fmt::format("too few nodes are available to give each of the {} its own, so add nodes first", all);
     case Obstacle::Kind::conflict: break;
@@ -241,24 +241,24 @@ std::string obstacle_words(const Advised& advised) {
       obstacle.ids.front());
 }
 
-bool recommends_new_site(const Advised& advised) {
-  const Advice& advice = advised.advice;
+bool recommends_new_site(const Advised& context) {
+  const Advice& advice = context.advice;
   const auto missed = [](const Arrangement& each) {
     return std::ranges::count_if(each.missed_goals, [](const std::string& goal) { return goal != "max_managers"; });
   };
-  if (!advised.new_site.empty()) return true;
+  if (!context.new_site.empty()) return true;
   return advice.with_new_site && missed(advice.best) >= missed(advice.now) &&
-         fatal_levels(advised.topology, advice.best).size() >= fatal_levels(advised.topology, advice.now).size();
+         fatal_levels(context.topology, advice.best).size() >= fatal_levels(context.topology, advice.now).size();
 }
 
-std::string advice_words(const Advised& advised) {
-  const Advice& advice = advised.advice;
-  const std::string why = obstacle_words(advised);
-  if (recommends_new_site(advised))
-    return change_and_gain(advised, *advice.with_new_site) +
-           (why.empty() || has_no_places(advised.topology) ? "" : then_words(why));
-  if (change_words(advised, advice.best).empty()) return why;
-  std::string words = change_and_gain(advised, advice.best);
+std::string advice_words(const Advised& context) {
+  const Advice& advice = context.advice;
+  const std::string why = obstacle_words(context);
+  if (recommends_new_site(context))
+    return change_and_gain(context, *advice.with_new_site) +
+           (why.empty() || has_no_places(context.topology) ? "" : then_words(why));
+  if (change_words(context, advice.best).empty()) return why;
+  std::string words = change_and_gain(context, advice.best);
   if (!advice.obstacle || advice.obstacle->kind == Obstacle::Kind::everything) return words;
   if (advice.obstacle->kind != Obstacle::Kind::two_sites) return words + then_words(why);
   return words + fmt::format(". To survive the loss of any one {0}, it needs a third {0}", advice.obstacle->level);

@@ -1,39 +1,45 @@
 #pragma once
-// Advice as sentences, the same in findings, in reports and in `suggest`. Each result starts in lower case and has no
-// full stop at its end.
+// Turns advice on the placement of a quorum's members into English, so that lint findings, reports and `swarmplan
+// suggest` use the same wording. The quorum is either the Swarm's managers or a data quorum (a replicated system such
+// as etcd), and an Arrangement is one placement of its members. A failure domain, such as a zone, is fatal if its loss
+// alone stops the quorum. Each returned text starts in lower case and has no final full stop.
 #include <string>
 
 #include "planner/analysis/distribution/advice.hpp"
 
 namespace planner::distribution {
 
-/// The advice on one quorum, with what its sentences need.
+/// AdviceContext bundles the advice on one quorum with the names that the sentences need.
 struct Advised {
   const model::Topology& topology;
   const Advice& advice;
-  std::string quorum = {};    // the name of a data quorum; empty: the managers
-  std::string new_site = {};  // the zone that the user has named for it, and so chosen
+  std::string quorum = {};    // `quorum` names the data quorum. An empty name stands for the managers.
+  std::string new_site = {};  // `new_site` names the zone that the user has chosen as an additional site, if any.
 };
 
-/// True for a running Swarm whose input shows no zones. A new site is then only a new machine.
+/// Returns true for a running Swarm whose input shows no zones. A new site then means only a new machine.
 bool has_no_places(const model::Topology& topology);
 
-/// "move one manager from eu.a to eu.b"; empty if `target` changes nothing.
-std::string change_words(const Advised& advised, const Arrangement& target);
+/// Says how to get from the current placement to `target`: "move one manager from eu.a to eu.b". Returns an empty
+/// string if `target` changes nothing.
+std::string change_words(const Advised& context, const Arrangement& target);
 
-/// "the Swarm then survives the loss of eu.a"
-std::string gain_words(const Advised& advised, const Arrangement& target);
+/// Says what `target` improves: "the Swarm then survives the loss of eu.a".
+std::string gain_words(const Advised& context, const Arrangement& target);
 
-/// What `target` survives less well than today's members: "it keeps its quorum with three managers down, not five".
-std::vector<std::string> loss_words(const Advised& advised, const Arrangement& target);
+/// Returns a clause for each respect in which `target` is worse than the current placement, such as "the Swarm no
+/// longer survives the loss of any two zones".
+std::vector<std::string> loss_words(const Advised& context, const Arrangement& target);
 
-/// "us and eu are the only groups, and one of two always holds at least half of the managers"; empty without obstacle.
-std::string obstacle_words(const Advised& advised);
+/// Says why a domain stays fatal on the existing sites: "two groups are never enough, because either eu or us holds at
+/// least half of the managers". Returns an empty string if there is no such obstacle.
+std::string obstacle_words(const Advised& context);
 
-/// Whether the present sites give so little that the new site is the recommendation.
-bool recommends_new_site(const Advised& advised);
+/// Returns true if the advice is to add a site, because the existing sites gain too little or the user has named one.
+bool recommends_new_site(const Advised& context);
 
-/// The change and its gain, and why a domain stays fatal. Empty if there is nothing to change and nothing is fatal.
-std::string advice_words(const Advised& advised);
+/// Returns the complete advice: the change, its gain, and the reason why a domain stays fatal. The result is empty if
+/// there is nothing to change and no domain is fatal.
+std::string advice_words(const Advised& context);
 
 }  // namespace planner::distribution

@@ -1,6 +1,7 @@
 #pragma once
-// The best distribution of the members of a quorum over the places that can hold them. The managers and every data
-// quorum use this one search.
+// Searches for the best distribution of a quorum's members over the nodes. The same search serves the Swarm's managers
+// and replicated systems such as etcd. A failure domain is a set of nodes that can fail together, and its level is its
+// kind, such as rack, zone, region or group (of regions). Zones, domains and levels are plain indices here.
 #include <array>
 #include <compare>
 #include <cstdint>
@@ -12,87 +13,101 @@
 
 namespace planner::distribution {
 
-/// The nodes of one zone that are in the same failure domains. It does not matter which of them holds a member.
-struct Seat {
-  int zone = 0;              // numbered in the order of their names
-  int now = 0;               // members that are up
-  int most = 0;              // members that it can hold
-  std::vector<int> domains;  // sorted
-  /// Its group, region and zone, by any numbers. A level that it lacks repeats the next one.
+/// A bucket stands for the nodes of one zone that are in the same failure domains. Such nodes are interchangeable, so
+/// the search only decides how many members each bucket gets.
+struct Bucket {
+  int zone = 0;              // Zones are numbered in the order of their names.
+  int now = 0;               // This many members are up in the bucket today.
+  int most = 0;              // The bucket can take at most this many members.
+  std::vector<int> domains;  // The bucket lies in these domains. The list is sorted.
+  /// Arbitrary numbers identify the bucket's group, region and zone. A missing level repeats the next one.
   std::array<int, 3> places = {};
-  int held = 0;  // of `now`, those that hold data
+  int with_data = 0;  // This many of the `now` members run on nodes that hold application data.
 };
 
+/// A quorum of this size has `members` members, of which `needs` must be up.
 struct Size {
   int members = 0;
   int needs = 0;
 };
 
-/// "Survive any `count` domains of each level, and any `nodes` nodes, at once."
+/// A goal demands that the quorum survives the loss of some domains and some single nodes, all at once.
 struct Goal {
-  std::vector<std::pair<int, int>> losses;  // level, count
-  int nodes = 0;
+  std::vector<std::pair<int, int>> losses;  // Each pair gives a level, and how many of its domains fail.
+  int nodes = 0;                            // This many single nodes fail in addition.
   std::string name = {};
 };
 
-/// A domain whose loss cuts the links between the others, or two of one level that do so together.
+/// Partition describes how the loss of one domain, or of two domains of one level, splits the rest of the network into
+/// sides that cannot reach each other.
 struct Partition {
-  static constexpr int kLost = -1;
-  static constexpr int kEverySide = -2;
-  int domain = 0;
-  int sides = 0;
-  std::vector<int> side_of_seat;
-  int second = -1;
+  static constexpr int kLost = -1;       // The bucket is down.
+  static constexpr int kEverySide = -2;  // The bucket reaches every side.
+  int domain = 0;                        // This domain is lost.
+  int sides = 0;                         // The network splits into this many sides.
+  std::vector<int> side_of_bucket;       // Each bucket has the index of its side, kLost or kEverySide.
+  int second = -1;                       // This domain is lost too; -1 means that only one is lost.
 };
 
-/// Members by seat.
+/// Counts gives the number of members in each bucket, in the order of Problem::buckets.
 using Counts = std::vector<int>;
 
+/// Problem holds the input of the search.
 struct Problem {
-  std::vector<Seat> seats;    // sorted by zone
-  std::vector<int> zone_now;  // members by zone, including those that are down
-  std::vector<int> level_of;  // by domain
-  std::vector<Size> sizes;    // the candidates, ascending; none has more than kMostMembers
+  std::vector<Bucket> seats;  // The buckets are sorted by zone.
+  std::vector<int> zone_now;  // `zone_now` counts today's members in each zone, including those that are down.
+  std::vector<int> level_of;  // `level_of` maps each domain to its level.
+  std::vector<Size> sizes;    // The search tries these sizes. They ascend, and none exceeds kMostMembers.
   std::vector<Goal> goals = {};
-  std::vector<Partition> partitions = {};
-  std::vector<Goal> kept = {};                    // what today's members survive, a level each
-  std::vector<Partition> double_partitions = {};  // of the levels in `kept` with two losses
-  std::vector<std::vector<double>> ms = {};       // round trips between zones; empty: not known
-  std::optional<double> commit_goal_ms = {};      // needs `ms`
-  std::function<int(const Counts&)> missed{};     // all goals that it misses, where the search cannot see some of them
-  std::int64_t missed_steps = 0;                  // what one call of `missed` costs
-  bool even = true;                               // false: Score::spread decides nothing, which makes the search faster
+  std::vector<Partition> partitions = {};  // The loss of a single domain causes each of these partitions.
+  /// Today's members meet these goals, one for each level, and the result should keep meeting them.
+  std::vector<Goal> kept = {};
+  /// The loss of two domains causes each of these partitions. Only levels with two losses in `kept` are listed.
+  std::vector<Partition> double_partitions = {};
+  /// ms[a][b] is the round trip between zones a and b in milliseconds. The table is empty if the times are unknown.
+  std::vector<std::vector<double>> ms = {};
+  std::optional<double> commit_goal_ms = {};  // A Raft commit should take at most this long. The goal needs `ms`.
+  /// If set, this callback counts all goals that a distribution misses. It is needed when the search cannot evaluate
+  /// some of the goals itself.
+  std::function<int(const Counts&)> missed{};
+  std::int64_t missed_steps = 0;  // One call of `missed` costs this many search steps.
+  bool even = true;               // If false, the search ignores Score::spread and is faster.
 };
 
 constexpr int kMostMembers = 63;
 
-/// The order of preference: the smaller one is better. Of equal ones, that with more members in the first seats wins.
+/// Score ranks a distribution: the fields are compared in order, and the smaller score is better. Among equal scores,
+/// the distribution with more members in the first buckets wins.
 struct Score {
-  int missed = 0;   // goals
-  int fatal = 0;    // single domains whose loss stops the quorum
-  int worse = 0;    // of Problem::kept, those that it misses
-  int changes = 0;  // members added and removed, zone by zone
+  int missed = 0;   // `missed` counts the missed goals.
+  int fatal = 0;    // `fatal` counts the domains whose loss alone stops the quorum.
+  int worse = 0;    // `worse` counts the missed goals of Problem::kept.
+  int changes = 0;  // `changes` counts the members that are added to or removed from a zone.
   int members = 0;
-  std::vector<int> spread;  // members by group, region and zone, each from the largest; empty in a quick bound
-  double commit_ms = 0;     // with the slowest leader
-  int displaced = 0;        // members that hold data and must go
-  int seat_changes = 0;     // as `changes`, seat by seat
+  /// `spread` lists the member counts of the groups, then of the regions, then of the zones, each in descending order,
+  /// so that a more even spread compares as smaller. A quick lower bound leaves the list empty.
+  std::vector<int> spread;
+  double commit_ms = 0;  // A commit takes this long with the slowest leader.
+  int displaced = 0;     // `displaced` counts the members of Bucket::with_data that must be removed.
+  int seat_changes = 0;  // `bucket_changes` counts the members that are added to or removed from a bucket.
 
   friend auto operator<=>(const Score&, const Score&) = default;
 };
 
+/// Distribution holds the result of the search.
 struct Distribution {
   Counts counts;
   Size size;
   Score score;
-  std::vector<std::string> missed_goals;  // of Problem::goals
-  bool proved = true;                     // false: the steps ran out, and a better one may exist
+  std::vector<std::string> missed_goals;  // The names come from Problem::goals.
+  bool proved = true;                     // If false, the steps ran out, and a better distribution may exist.
 };
 
-/// One step judges one partial distribution. This many take about a second.
+/// `kSearchSteps` limits the search to about a second. One step evaluates one partial distribution.
 constexpr std::int64_t kSearchSteps = 3'000'000;
 
-/// Returns nullopt if the seats cannot hold any of the sizes.
+/// Returns the distribution with the best score that is found within `steps`, or nullopt if the buckets cannot hold any
+/// of the sizes.
 std::optional<Distribution> best_distribution(const Problem& problem, std::int64_t steps = kSearchSteps);
 
 }  // namespace planner::distribution

@@ -18,9 +18,9 @@ struct Chooser {
     return cluster.live || hints.named.contains(cluster.topology.nodes[node].id);
   }
 
-  std::vector<std::string> own_domains(const Seat& seat, model::PlaceIndex place) const {
+  std::vector<std::string> own_domains(const Bucket& bucket, model::PlaceIndex place) const {
     std::vector<std::string> ids;
-    for (const int number : seat.domains) {
+    for (const int number : bucket.domains) {
       const model::FailureDomain& domain = cluster.topology.domains[model::DomainIndex(number)];
       if (!domain.place && !model::lies_in(cluster.topology, place, domain.whole_places)) ids.push_back(domain.id);
     }
@@ -29,7 +29,7 @@ struct Chooser {
 
   /// A promotion changes what a node may run. So in a spec, where a machine can be added, only a worker is promoted
   /// that holds no data.
-  void add(const Seat& seat, const SeatPlace& place, int count) {
+  void add(const Bucket& bucket, const SeatPlace& place, int count) {
     std::vector<model::NodeIndex> free;
     for (const model::NodeIndex node : place.nodes) {
       const model::Pool& pool = pool_of(node);
@@ -43,7 +43,7 @@ struct Chooser {
     });
     const int promoted = std::min(count, static_cast<int>(free.size()));
     changes.promote.insert(changes.promote.end(), free.begin(), free.begin() + promoted);
-    if (promoted < count) changes.add.push_back({place.place, count - promoted, own_domains(seat, place.place)});
+    if (promoted < count) changes.add.push_back({place.place, count - promoted, own_domains(bucket, place.place)});
   }
 
   /// Managers that are down always go. Of the others the last ones go first; those with labels, the leader and those
@@ -69,9 +69,9 @@ RoleChanges role_changes(const model::Cluster& cluster, const Seating& seating, 
                          const MachineHints& hints) {
   Chooser chooser{cluster, hints};
   for (std::size_t i = 0; i < seating.places.size(); ++i) {
-    const Seat& seat = seating.problem.seats[i];
-    chooser.remove(seating.places[i], seat.now - counts[i]);
-    if (counts[i] > seat.now) chooser.add(seat, seating.places[i], counts[i] - seat.now);
+    const Bucket& bucket = seating.problem.seats[i];
+    chooser.remove(seating.places[i], bucket.now - counts[i]);
+    if (counts[i] > bucket.now) chooser.add(bucket, seating.places[i], counts[i] - bucket.now);
   }
   std::ranges::sort(chooser.changes.promote);
   std::ranges::sort(chooser.changes.demote);

@@ -1,5 +1,7 @@
 #pragma once
-// Which machines change their role to reach a distribution of the managers.
+// Chooses the machines to promote, demote, add or remove so that the Swarm's managers reach a given distribution. The
+// cluster is either a running Swarm or a spec, the user's TOML description of a layout. A spec may name its machines,
+// or only say how many there are in a place (a zone or rack).
 #include <set>
 #include <string>
 #include <vector>
@@ -8,26 +10,35 @@
 
 namespace planner::distribution {
 
-/// Managers that a spec gains, because it names no machine that could be promoted.
+/// AddedManagers describes new managers that must be added to a spec, because it names no machine that could be
+/// promoted.
 struct AddedManagers {
   model::PlaceIndex place{};
   int count = 0;
-  std::vector<std::string> domains;  // declared domains that hold these managers, but not their whole place
+  /// `domains` names the user-declared failure domains, such as a power feed, that contain these managers but not their
+  /// whole place.
+  std::vector<std::string> domains;
 };
 
 struct RoleChanges {
   std::vector<model::NodeIndex> promote, demote;
-  std::vector<model::NodeIndex> remove;  // counted managers of a spec
+  std::vector<model::NodeIndex> remove;  // The spec only counts these managers, so they are deleted instead of demoted.
   std::vector<AddedManagers> add;
 };
 
+/// MachineHints guides the choice among machines that are in the same failure domains.
 struct MachineHints {
-  std::set<std::string> named;      // host names that a spec writes out; every node of a running Swarm counts as named
-  std::set<model::NodeIndex> busy;  // they hold data or a vote, so others change their role first
-  std::string leader;               // it is the last to be demoted
+  /// The spec writes out these host names. Only named machines are promoted or demoted; every node of a running Swarm
+  /// counts as named.
+  std::set<std::string> named;
+  /// These nodes hold data or a member of a system such as etcd, so other nodes change their role first.
+  std::set<model::NodeIndex> busy;
+  /// `leader` names the Raft leader, which is demoted after the other managers that are equally busy.
+  std::string leader;
 };
 
-/// `seating`: from manager_seating. `counts` may have one more entry, for a new site, which is left out.
+/// Returns the changes after which bucket i (a set of interchangeable nodes) has counts[i] managers. `bucketed` must
+/// come from manager_buckets. `counts` may have one more entry, for a site that does not exist yet, which is ignored.
 RoleChanges role_changes(const model::Cluster& cluster, const Seating& seating, const Counts& counts,
                          const MachineHints& hints);
 

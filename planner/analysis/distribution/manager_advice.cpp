@@ -16,17 +16,18 @@ namespace {
 /// The table of round trips grows with the square of the zones. Beyond this number, latency decides nothing.
 constexpr std::size_t kMostZonesWithLatency = 500;
 
-/// What one trial costs for each domain, in steps of the search.
+/// One call of TrialLayout::missed_goals costs this many search steps for each domain.
 constexpr std::int64_t kTrialStepsPerDomain = 30;
 
-/// Odd numbers that tolerate as many managers down as today, or three, as far as the goal and the nodes allow.
+/// Returns the odd sizes that have at least three managers and tolerate as many failed managers as today, as far as the
+/// goal max_managers and the nodes allow.
 std::vector<Size> manager_sizes(const model::Cluster& cluster, const Problem& problem, int today) {
-  int room = 0;
-  for (const Seat& seat : problem.seats) room = std::min(kMostMembers, room + seat.most);
+  int total_capacity = 0;
+  for (const Bucket& bucket : problem.seats) total_capacity = std::min(kMostMembers, total_capacity + bucket.most);
   const int most =
       std::min(kMostMembers, cluster.goals.max_managers ? cluster.goals.max_managers->count : kMostRecommended);
   const auto odd = [](int number) { return number % 2 == 0 ? number - 1 : number; };
-  const int least = std::min(odd(most), std::max(3, odd(std::min({today, kMostRecommended, room}))));
+  const int least = std::min(odd(most), std::max(3, odd(std::min({today, kMostRecommended, total_capacity}))));
   std::vector<Size> sizes;
   for (int members = least; members <= most; members += 2) sizes.push_back({members, quorum::majority_of(members)});
   return sizes;
@@ -38,8 +39,8 @@ bool add_round_trips(Seating& seating, const model::Cluster& cluster) {
   if (seating.zones.size() > kMostZonesWithLatency) return false;
   const links::SiteMap map = links::map_sites(cluster, {});
   std::vector<int> parts(seating.zones.size());
-  for (std::size_t seat = 0; seat < seating.places.size(); ++seat)
-    parts[at(seating.problem.seats[seat].zone)] = map.part_of_place[seating.places[seat].place];
+  for (std::size_t bucket = 0; bucket < seating.places.size(); ++bucket)
+    parts[at(seating.problem.seats[bucket].zone)] = map.part_of_place[seating.places[bucket].place];
   const links::RoundTrips trips =
       links::round_trips(cluster, map, parts, std::vector<bool>(map.part_places.size(), false));
   bool all_known = true;
@@ -53,7 +54,8 @@ bool add_round_trips(Seating& seating, const model::Cluster& cluster) {
   return true;
 }
 
-/// The search counts members. It does not know probabilities, nor which links remain after several losses.
+/// Returns true if some goal needs a TrialLayout. The search only counts members: it knows neither probabilities, nor
+/// which links remain after several losses.
 bool needs_trials(const model::Cluster& cluster, const Problem& problem) {
   const auto several = [](const model::SurvivalGoal& goal) {
     return goal.losses.size() > 1 || (goal.losses.front().second > 1 && goal.losses.front().first != "node");
@@ -66,16 +68,16 @@ bool needs_trials(const model::Cluster& cluster, const Problem& problem) {
 
 Seating manager_seating(const model::Cluster& cluster) {
   const model::Topology& topology = cluster.topology;
-  Seating seating = seats_of(cluster, [](const model::Pool& pool) { return pool.in_swarm; });
+  Seating seating = buckets_of(cluster, [](const model::Pool& pool) { return pool.in_swarm; });
   const auto up = [&](model::NodeIndex node) { return !topology.pools[topology.nodes[node].pool].down; };
   for (const model::NodeIndex node : model::managers_of(topology)) add_member(seating, seating.seat_of[node], up(node));
   if (!cluster.live) return seating;
   for (std::size_t i = 0; i < seating.places.size(); ++i) {
-    Seat& seat = seating.problem.seats[i];
+    Bucket& bucket = seating.problem.seats[i];
     // A node without a place may be in any domain, so it must not look like a safe one.
-    const bool unplaced = seat.domains.empty() && seating.places.size() > 1;
-    seat.most = unplaced ? seat.now : static_cast<int>(std::ranges::count_if(seating.places[i].nodes, up));
-    seat.most = std::min(seat.most, kMostMembers);
+    const bool unplaced = bucket.domains.empty() && seating.places.size() > 1;
+    bucket.most = unplaced ? bucket.now : static_cast<int>(std::ranges::count_if(seating.places[i].nodes, up));
+    bucket.most = std::min(bucket.most, kMostMembers);
   }
   return seating;
 }
@@ -97,7 +99,7 @@ Advice advise_on_managers(const model::Cluster& cluster, const std::set<model::N
   Seating seating = manager_seating(cluster);
   Problem& problem = seating.problem;
   for (const model::NodeIndex node : model::managers_up(cluster.topology))
-    if (in_use.contains(node)) ++problem.seats[at(seating.seat_of[node])].held;
+    if (in_use.contains(node)) ++problem.seats[at(seating.seat_of[node])].with_data;
   const int today = std::accumulate(problem.zone_now.begin(), problem.zone_now.end(), 0);
   problem.sizes = manager_sizes(cluster, problem, today);
   const bool with_latency = add_round_trips(seating, cluster);

@@ -1,5 +1,6 @@
 #pragma once
-// The best layout of the managers. Every fix for the managers, in any finding or report, comes from here.
+// Recommends how many managers a Swarm should have and in which zones. Every fix for the managers, in any lint finding
+// or report, comes from here. The cluster is either a running Swarm or a spec, the user's TOML description of a layout.
 #include <set>
 #include <vector>
 
@@ -9,20 +10,23 @@
 
 namespace planner::distribution {
 
-/// The most managers that Docker recommends: https://docs.docker.com/engine/swarm/how-swarm-mode-works/nodes/
+/// Docker recommends at most this many managers: https://docs.docker.com/engine/swarm/how-swarm-mode-works/nodes/
 constexpr int kMostRecommended = 7;
 
-/// The seats of the Swarm with today's managers. In a spec a seat can hold any number; in a running Swarm, one on each
-/// node that is ready.
+/// Groups the Swarm's nodes into buckets (nodes of one zone that share all failure domains), and records today's
+/// managers. In a spec, a bucket can take any number of managers; in a running Swarm, one for each node that is ready.
 Seating manager_seating(const model::Cluster& cluster);
 
-/// The nodes that hold data or a vote of a data quorum, or to which a service is pinned.
+/// Returns the nodes that hold data or a member of a replicated system such as etcd, or to which a service is pinned.
 std::set<model::NodeIndex> nodes_in_use(const application::Application& application);
 
-/// Needs a centralized layout. Of equally good layouts it takes the one that keeps the managers `in_use`.
+/// Finds the best placement of the managers. Among equally good placements, it prefers the one that keeps the managers
+/// on the nodes `in_use`. The layout must be centralized, that is, one Swarm rather than independent hosts.
 Advice advise_on_managers(const model::Cluster& cluster, const std::set<model::NodeIndex>& in_use = {});
 
-/// Whether a finding or a report will ask for advice: there is something wrong with the managers' number or places.
+/// Returns true if something is wrong with the number or the places of the managers, so that a finding or a report will
+/// ask for advice. `quorum` says which losses the managers survive, and `limits` whether they meet the user's limits on
+/// their number and on commit latency.
 bool needs_advice(const model::Cluster& cluster, const quorum::Quorum& quorum, const failure::Limits& limits);
 
 }  // namespace planner::distribution

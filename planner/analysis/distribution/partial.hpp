@@ -1,5 +1,8 @@
 #pragma once
-// A distribution of which the first seats are decided, and the best score that any completion of it can have.
+// Holds the state of the branch-and-bound search that places a quorum's members (distribution.hpp), and computes its
+// lower bounds. The search gives members to one bucket after another, where a bucket is a set of nodes of one zone that
+// share all failure domains. A `position` is an index into that order, and a completion puts the remaining members into
+// the buckets from `position` on. The level of a failure domain is its kind, such as zone or region.
 #include <cstddef>
 #include <cstdint>
 #include <utility>
@@ -10,78 +13,92 @@
 
 namespace planner::distribution {
 
-class Partial {
+class PartialDistribution {
  public:
-  /// Seats are decided in `order`, in which those of a zone are neighbours. Keeps references to both arguments.
-  Partial(const Problem& problem, const std::vector<int>& order);
+  /// `order` lists the bucket indices, with the buckets of each zone next to each other. Both arguments must outlive
+  /// this object.
+  PartialDistribution(const Problem& problem, const std::vector<int>& order);
 
-  /// Needs an empty distribution.
+  /// Sets the size of the quorum to place. No member may have been placed yet.
   void aim_at(Size size) { size_ = size; }
 
-  /// Puts members into an empty seat; `undo` takes those of the last call out again.
-  void put(int seat, int count);
+  /// Puts `count` members into an empty bucket.
+  void put(int bucket, int count);
+  /// Reverts the last call of `put`.
   void undo();
 
-  /// No completion that uses only the seats from `position` of the order on scores better. Exact if no member is left,
-  /// apart from Problem::missed.
+  /// Returns a score that no completion can beat. The score is exact once all members are placed, apart from the spread
+  /// and from the goals that only the callback Problem::missed can check.
   Score bound(std::size_t position);
 
-  /// Score::spread, which `bound` leaves empty because it seldom decides.
+  /// Returns the most even spread of any completion. `bound` leaves Score::spread empty, because it seldom decides.
   std::vector<int> best_spread(std::size_t position);
 
-  /// Of a complete distribution, after `bound`.
+  /// Returns the names of the missed goals. All members must be placed, and `bound` must have been called.
   std::vector<std::string> missed_goals();
 
-  /// Members that such a completion must put beyond what the zones hold today.
+  /// Returns how many members a completion must add beyond those that its zones hold today.
   int additions(std::size_t position) const;
 
-  /// What the calls of `bound` have cost so far.
+  /// Returns the work that the bounds have cost so far, which counts against the step limit of the search.
   std::int64_t steps() const { return steps_; }
+  /// Returns how many members remain to be placed.
   int left() const { return size_.members - placed_; }
+  /// Returns the number of members placed in each bucket.
   const Counts& counts() const { return counts_; }
 
  private:
-  /// Domains of one level that share no seat.
+  /// A layer is a set of domains of one level that share no bucket.
   struct Layer {
     int level = 0;
-    std::vector<int> domain_of_seat;  // -1: none
-    std::vector<int> open_from;       // by position: domains with a seat there or later
-    std::size_t uncovered_end = 0;    // from this position on, every seat is in one of its domains
-    std::vector<int> used = {};       // domains with members
+    std::vector<int> domain_of_bucket;  // A bucket outside the layer has -1.
+    std::vector<int> open_from;         // Entry i counts the domains with a bucket at position i or later.
+    std::size_t uncovered_end = 0;      // From this position on, every bucket is in a domain of the layer.
+    std::vector<int> used = {};         // These domains have members.
   };
 
   void add_layers();
   int tolerated() const { return size_.members - size_.needs; }
+  /// Returns a lower bound on the number of the layer's domains whose loss alone stops the quorum.
   int least_fatal(const Layer& layer, std::size_t position) const;
+  /// Returns the fewest members that the `count` fullest domains of the layer can hold in a completion.
   int least_heaviest(const Layer& layer, std::size_t position, int count);
+  /// Returns how many of the placed members the losses that `goal` names can take down at worst.
   int worst_loss_so_far(const Goal& goal);
+  /// Returns true if every completion is certain to miss `goal`.
   bool misses(const Goal& goal, std::size_t position);
+  /// Returns true if every completion is certain to miss `kept`, a goal that today's members meet.
   bool is_worse(const Goal& kept, std::size_t position);
+  /// Returns the most members that one side of the network partition can have in a completion.
   int best_side(const Partition& partition);
+  /// Returns how many of today's members a completion could still keep in their zones.
   int today_from(std::size_t position) const;
+  /// Returns a lower bound on the Raft commit latency with the slowest leader.
   double least_commit_ms();
 
   const Problem& problem_;
   const std::vector<int>& order_;
   std::vector<Layer> layers_;
   std::vector<std::vector<std::size_t>> layers_of_level_;
-  std::vector<std::size_t> domain_end_;  // by domain: the position after its last seat
-  std::vector<int> zone_now_from_;       // by position: today's members of the zones with a seat there or later
-  std::vector<int> seat_now_from_;       // the same of the seats
-  std::vector<int> held_from_;           // the same of Seat::held
+  std::vector<std::size_t> domain_end_;  // `domain_end_` maps each domain to the position after its last bucket.
+  std::vector<int> zone_now_from_;       // Entry i counts today's members in the zones with a bucket at i or later.
+  std::vector<int> bucket_now_from_;     // Entry i counts the members that are up in the buckets from i on.
+  std::vector<int> with_data_from_;      // Entry i sums Bucket::with_data over the buckets from i on.
   EvenSpread even_;
-  int today_ = 0;  // all members, also those of zones without a seat
+  int today_ = 0;  // `today_` counts all of today's members, including those in zones without a bucket.
 
   Size size_;
   int placed_ = 0;
   Counts counts_;
-  std::vector<int> in_zone_, in_domain_;
-  std::vector<int> taken_;  // seats with members, in the order of `put`
-  int kept_in_zones_ = 0, kept_in_seats_ = 0, kept_holders_ = 0;
+  std::vector<int> in_zone_, in_domain_;  // Both count the placed members, per zone and per domain.
+  std::vector<int> taken_;                // `taken_` lists the buckets with members, in the order of `put`.
+  /// So far, this many of today's members stay in their zone, in their bucket, and on a node with data.
+  int kept_in_zones_ = 0, kept_in_buckets_ = 0, kept_holders_ = 0;
 
   std::int64_t steps_ = 0;
+  /// weights_ is scratch space. parted_levels_ lists the levels at which a partition leaves no side with a quorum.
   std::vector<int> weights_, parted_levels_;
-  std::vector<std::pair<double, int>> nearest_;
+  std::vector<std::pair<double, int>> nearest_;  // least_commit_ms uses this list as scratch space.
 };
 
 }  // namespace planner::distribution

@@ -18,11 +18,11 @@ Size size_of_quorum(const model::DataQuorum& stated, const application::Part& pa
   return {2 * needs - 1, needs};
 }
 
-/// Tasks can go to the nodes of the room, one to each. Members outside the stack can go to any zone.
-Seating quorum_seating(const model::Cluster& cluster, const application::Application& application,
-                       const QuorumRoom& room, bool tasks) {
+/// Tasks can go to the eligible nodes, one to each. Members outside the stack can go to any zone.
+Seating quorum_buckets(const model::Cluster& cluster, const application::Application& application,
+                       const QuorumRoom& candidates, bool tasks) {
   const model::Topology& topology = cluster.topology;
-  const std::vector<application::HostIndex>& members = room.members;
+  const std::vector<application::HostIndex>& members = candidates.members;
   std::set<const model::Pool*> holding;
   std::vector<model::PlaceIndex> outside;
   for (const application::HostIndex index : members) {
@@ -33,23 +33,23 @@ Seating quorum_seating(const model::Cluster& cluster, const application::Applica
       outside.push_back(host.place);
   }
   const auto usable = [&](const model::Pool& pool) {
-    return holding.contains(&pool) || room.pools.contains(model::PoolIndex(&pool - &*topology.pools.begin()));
+    return holding.contains(&pool) || candidates.pools.contains(model::PoolIndex(&pool - &*topology.pools.begin()));
   };
-  Seating seating = seats_of(cluster, usable, outside);
+  Seating seating = buckets_of(cluster, usable, outside);
   for (const application::HostIndex index : members) {
     const application::MemberHost& host = application.hosts[index];
     add_member(seating, host.node ? seating.seat_of[*host.node] : seating.seat_outside.at(host.place), true);
   }
   for (std::size_t i = 0; i < seating.places.size(); ++i) {
-    Seat& seat = seating.problem.seats[i];
+    Bucket& bucket = seating.problem.seats[i];
     const SeatPlace& place = seating.places[i];
     // A member whose zone is not known must not look safer than the others.
     const bool vague = !model::ancestor(topology, place.place, model::Level::zone) &&
                        model::count_places(topology, model::Level::zone) > 0;
     if (vague || (tasks && place.nodes.empty()))
-      seat.most = std::min(seat.now, kMostMembers);
-    else if (tasks && !room.grows)
-      seat.most = std::min(static_cast<int>(place.nodes.size()), kMostMembers);
+      bucket.most = std::min(bucket.now, kMostMembers);
+    else if (tasks && !candidates.grows)
+      bucket.most = std::min(static_cast<int>(place.nodes.size()), kMostMembers);
   }
   return seating;
 }
@@ -60,13 +60,13 @@ QuorumRoom room_of_quorum(const model::Cluster& cluster, const stackfile::SwarmN
                           const application::Application& application, const application::Part& part) {
   const model::Topology& topology = cluster.topology;
   const model::DataQuorum& stated = cluster.quorums[*part.quorum];
-  QuorumRoom room;
+  QuorumRoom candidates;
   for (const model::PoolIndex index : topology.pools.indices())
     if (const model::Pool& pool = topology.pools[index];
         !pool.down && !topology.places[pool.place].edge &&
         (!cluster.residency || cluster.residency->only_named ||
          model::lies_in(topology, pool.place, cluster.residency->places)))
-      room.pools.insert(index);
+      candidates.pools.insert(index);
   for (const model::Service& member : cluster.services) {
     if (cluster.control != model::Control::centralized || std::ranges::count(stated.services, member.name) == 0)
       continue;
@@ -74,7 +74,7 @@ QuorumRoom room_of_quorum(const model::Cluster& cluster, const stackfile::SwarmN
     std::erase_if(free.constraints, stackfile::picks_nodes);
     const std::vector<model::PoolIndex> eligible = stackfile::eligible_pools(topology, free, nodes);
     const application::Needs needs = application::needs_of(member);
-    std::erase_if(room.pools, [&](model::PoolIndex pool) {
+    std::erase_if(candidates.pools, [&](model::PoolIndex pool) {
       return !std::ranges::binary_search(eligible, pool) || topology.pools[pool].role == model::Role::loadbalancer ||
              application::room_for(needs, topology.pools[pool], 1) == 0;
     });
@@ -83,18 +83,18 @@ QuorumRoom room_of_quorum(const model::Cluster& cluster, const stackfile::SwarmN
   for (const application::Part& each : application.parts)
     if ((all_known ? &each == &part : each.is_member() && each.quorum == part.quorum) && each.checked() &&
         application::is_determined(application, each))
-      std::ranges::copy(application::member_hosts(application, each), std::back_inserter(room.members));
-  return room;
+      std::ranges::copy(application::member_hosts(application, each), std::back_inserter(candidates.members));
+  return candidates;
 }
 
 std::optional<QuorumAdvice> advise_on_quorum(const model::Cluster& cluster, const application::Application& application,
                                              const application::Verdict& verdict, const application::Part& part,
-                                             const QuorumRoom& room) {
+                                             const QuorumRoom& candidates) {
   if (!part.checked() || part.members.unseen > 0) return std::nullopt;
   const model::DataQuorum& stated = cluster.quorums[*part.quorum];
   const Size size = size_of_quorum(stated, part);
   if (size.members > kMostMembers) return std::nullopt;
-  Seating seating = quorum_seating(cluster, application, room, !stated.services.empty());
+  Seating seating = quorum_buckets(cluster, application, candidates, !stated.services.empty());
   seating.problem.sizes = {size};
   seating.problem.even = size.members <= kMostSpreadEvenly;
   if (part.basis.assumed) seating.problem.goals.clear();

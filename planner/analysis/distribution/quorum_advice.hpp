@@ -1,5 +1,7 @@
 #pragma once
-// Where the members of a data quorum should be, by the same search as for the managers.
+// Recommends where to put the members of a data quorum: a replicated system, such as etcd, of which a certain number of
+// members must be up. It uses the same search as the advice for the managers. An application::Part is one thing that
+// the application needs, and each `part` below must be a data quorum. A pool is a set of identical nodes in one place.
 #include <optional>
 #include <set>
 #include <vector>
@@ -10,26 +12,30 @@
 
 namespace planner::distribution {
 
-/// Where members are, and where they may go.
+/// QuorumCandidates says where the members of a quorum are, and where they may go.
 struct QuorumRoom {
-  std::vector<application::HostIndex> members;  // those whose places are known
-  std::set<model::PoolIndex> pools;
-  bool grows = false;  // a place may get more members than it has nodes
+  std::vector<application::HostIndex> members;  // `members` lists the hosts of those members whose placement is known.
+  std::set<model::PoolIndex> pools;             // The nodes of these pools are eligible to run a member.
+  bool grows = false;  // If true, nodes may be added, so a place may get more members than it has nodes.
 };
 
-/// The members that Swarm cannot place elsewhere, and the pools that may run members if no constraint picks nodes.
+/// Finds the members that Swarm cannot place elsewhere, and the pools that could run members if the constraints that
+/// select particular nodes were removed.
 QuorumRoom room_of_quorum(const model::Cluster& cluster, const stackfile::SwarmNodes& nodes,
                           const application::Application& application, const application::Part& part);
 
 struct QuorumAdvice {
+  /// `bucketed` describes the sets of interchangeable nodes to which the counts in `advice` refer.
   Seating seating;
   Advice advice;
 };
 
-/// The quorum keeps its number of members, unless it tolerates the loss of none. A node holds at most one task of it.
-/// Where Swarm chooses the nodes, `now` has no members. Returns nullopt if the places of some members are not known.
+/// Finds the best placement, with at most one task of the quorum on each node. The quorum keeps its number of members,
+/// unless it tolerates the loss of none. `verdict` supplies the goals that are missed today. Advice::now omits the
+/// members whose nodes Swarm chooses. Returns nullopt if the places of some members are unknown, or if the quorum has
+/// more than kMostMembers.
 std::optional<QuorumAdvice> advise_on_quorum(const model::Cluster& cluster, const application::Application& application,
                                              const application::Verdict& verdict, const application::Part& part,
-                                             const QuorumRoom& room);
+                                             const QuorumRoom& candidates);
 
 }  // namespace planner::distribution

@@ -13,14 +13,15 @@
 namespace planner::distribution {
 namespace {
 
-/// Pairs of domains times the size of the routing: about a tenth of a second.
+/// `kMostPairSteps` limits the pairs of domains times the size of the routing graph to about a tenth of a second of
+/// work.
 constexpr std::size_t kMostPairSteps = 20'000'000;
 
 int level_number(const model::Topology& topology, std::string_view level) {
   return static_cast<int>(std::ranges::find(topology.levels, level) - topology.levels.begin());
 }
 
-/// The domains around each place, and the declared domains of each node and autoscaled pool.
+/// Memberships lists the domains around each place, and the declared domains of each node and autoscaled pool.
 struct Memberships {
   IndexedVector<model::PlaceIndex, std::vector<int>> of_place;
   IndexedVector<model::NodeIndex, std::vector<int>> of_node;
@@ -46,37 +47,38 @@ Memberships memberships_of(const model::Topology& topology) {
   return all;
 }
 
-/// The zone; in a running Swarm without zone labels, the place itself.
+/// Returns the zone of `place`, or the place itself in a running Swarm without zone labels.
 model::PlaceIndex zone_around(const model::Topology& topology, model::PlaceIndex place) {
   return model::ancestor(topology, place, model::Level::zone).value_or(place);
 }
 
-/// The zone's id, the place, and the declared domains.
-using SeatKey = std::tuple<std::string_view, model::PlaceIndex, std::vector<int>>;
+/// A bucket is identified by its zone's id, its place and its declared domains.
+using BucketKey = std::tuple<std::string_view, model::PlaceIndex, std::vector<int>>;
 
-struct Found {
+struct BucketNodes {
   std::vector<model::NodeIndex> nodes;
   bool outside = false;
 };
 
-std::map<SeatKey, Found> find_seats(const model::Topology& topology, const Memberships& in,
-                                    const std::function<bool(const model::Pool&)>& usable,
-                                    std::span<const model::PlaceIndex> outside) {
-  std::map<SeatKey, Found> found;
-  const auto seat = [&](model::PlaceIndex place, const std::vector<int>& declared) -> Found& {
+std::map<BucketKey, BucketNodes> find_buckets(const model::Topology& topology, const Memberships& in,
+                                              const std::function<bool(const model::Pool&)>& usable,
+                                              std::span<const model::PlaceIndex> outside) {
+  std::map<BucketKey, BucketNodes> found;
+  const auto bucket = [&](model::PlaceIndex place, const std::vector<int>& declared) -> BucketNodes& {
     return found[{topology.places[zone_around(topology, place)].id, place, declared}];
   };
   for (const model::PoolIndex index : topology.pools.indices()) {
     const model::Pool& pool = topology.pools[index];
     if (!usable(pool)) continue;
-    if (pool.scaling) seat(pool.place, in.of_pool[index]);
-    for (const model::NodeIndex node : model::nodes_of(pool)) seat(pool.place, in.of_node[node]).nodes.push_back(node);
+    if (pool.scaling) bucket(pool.place, in.of_pool[index]);
+    for (const model::NodeIndex node : model::nodes_of(pool))
+      bucket(pool.place, in.of_node[node]).nodes.push_back(node);
   }
   for (const model::PlaceIndex place : outside) {
     std::vector<int> declared;
     for (const model::DomainIndex domain : topology.domains.indices())
       if (model::lies_in(topology, place, topology.domains[domain].whole_places)) declared.push_back(domain.value());
-    seat(place, declared).outside = true;
+    bucket(place, declared).outside = true;
   }
   return found;
 }
@@ -88,7 +90,7 @@ bool has_links(const model::Cluster& cluster) {
 class PartitionFinder {
  public:
   PartitionFinder(const Seating& seating, const model::Cluster& cluster)
-      : seating_(seating), topology_(cluster.topology), map_(links::map_sites(cluster, {})), sides_(map_.routing) {}
+      : bucketed_(seating), topology_(cluster.topology), map_(links::map_sites(cluster, {})), sides_(map_.routing) {}
 
   /// Adds the partition that the loss causes, if any. `second` may be -1.
   void add(int first, int second, std::vector<Partition>& partitions) {
@@ -101,18 +103,18 @@ class PartitionFinder {
     const std::vector<int>& side_of_site = sides_.find(loss);
     Partition partition{first, *std::ranges::max_element(side_of_site) + 1, {}, second};
     if (partition.sides < 2) return;
-    for (std::size_t seat = 0; seat < seating_.places.size(); ++seat) {
-      const int site = map_.site_of_place[seating_.places[seat].place];
-      const std::vector<int>& domains = seating_.problem.seats[seat].domains;
+    for (std::size_t bucket = 0; bucket < bucketed_.places.size(); ++bucket) {
+      const int site = map_.site_of_place[bucketed_.places[bucket].place];
+      const std::vector<int>& domains = bucketed_.problem.seats[bucket].domains;
       const bool lost =
           site < 0 || std::ranges::binary_search(domains, first) || std::ranges::binary_search(domains, second);
-      partition.side_of_seat.push_back(lost ? Partition::kLost : side_of_site[at(site)]);
+      partition.side_of_bucket.push_back(lost ? Partition::kLost : side_of_site[at(site)]);
     }
     partitions.push_back(std::move(partition));
   }
 
  private:
-  const Seating& seating_;
+  const Seating& bucketed_;
   const model::Topology& topology_;
   links::SiteMap map_;
   links::Sides sides_;
@@ -120,19 +122,19 @@ class PartitionFinder {
 
 int largest_side(const Partition& partition, const Counts& counts) {
   std::map<int, int> on_side;
-  for (std::size_t seat = 0; seat < counts.size(); ++seat)
-    if (counts[seat] > 0) on_side[partition.side_of_seat[seat]] += counts[seat];
+  for (std::size_t bucket = 0; bucket < counts.size(); ++bucket)
+    if (counts[bucket] > 0) on_side[partition.side_of_bucket[bucket]] += counts[bucket];
   int largest = 0;
   for (const auto& [side, members] : on_side)
     if (side >= 0) largest = std::max(largest, members);
   return largest + on_side[Partition::kEverySide];
 }
 
-/// By domain: the members of the largest connected side after its loss.
+/// Returns for each domain how many members the largest connected side has after the loss of that domain.
 std::vector<int> left_after_each(const Problem& problem, const Counts& counts) {
   std::vector<int> left(problem.level_of.size(), std::accumulate(counts.begin(), counts.end(), 0));
-  for (std::size_t seat = 0; seat < counts.size(); ++seat)
-    for (const int domain : problem.seats[seat].domains) left[at(domain)] -= counts[seat];
+  for (std::size_t bucket = 0; bucket < counts.size(); ++bucket)
+    for (const int domain : problem.seats[bucket].domains) left[at(domain)] -= counts[bucket];
   for (const Partition& partition : problem.partitions) left[at(partition.domain)] = largest_side(partition, counts);
   return left;
 }
@@ -157,23 +159,23 @@ Goal goal_of(const model::Topology& topology, const model::SurvivalGoal& stated)
   return goal;
 }
 
-Seating seats_of(const model::Cluster& cluster, const std::function<bool(const model::Pool&)>& usable,
-                 std::span<const model::PlaceIndex> outside) {
+Seating buckets_of(const model::Cluster& cluster, const std::function<bool(const model::Pool&)>& usable,
+                   std::span<const model::PlaceIndex> outside) {
   const model::Topology& topology = cluster.topology;
   const Memberships in = memberships_of(topology);
-  std::map<SeatKey, Found> found = find_seats(topology, in, usable, outside);
+  std::map<BucketKey, BucketNodes> found = find_buckets(topology, in, usable, outside);
   Seating seating;
   seating.seat_of.assign(topology.nodes.size(), -1);
   Problem& problem = seating.problem;
   for (auto& [key, here] : found) {
     const auto& [zone, place, declared] = key;
     if (seating.zones.empty() || seating.zones.back() != zone) seating.zones.emplace_back(zone);
-    Seat seat{static_cast<int>(seating.zones.size()) - 1, 0, kMostMembers, in.of_place[place],
-              places_around(topology, place)};
-    seat.domains.insert(seat.domains.end(), declared.begin(), declared.end());
+    Bucket bucket{static_cast<int>(seating.zones.size()) - 1, 0, kMostMembers, in.of_place[place],
+                  places_around(topology, place)};
+    bucket.domains.insert(bucket.domains.end(), declared.begin(), declared.end());
     if (here.outside) seating.seat_outside[place] = static_cast<int>(problem.seats.size());
     for (const model::NodeIndex node : here.nodes) seating.seat_of[node] = static_cast<int>(problem.seats.size());
-    problem.seats.push_back(std::move(seat));
+    problem.seats.push_back(std::move(bucket));
     seating.places.push_back({place, std::move(here.nodes)});
   }
   problem.zone_now.resize(seating.zones.size(), 0);
@@ -186,33 +188,33 @@ Seating seats_of(const model::Cluster& cluster, const std::function<bool(const m
   return seating;
 }
 
-void add_member(Seating& seating, int seat, bool up) {
-  Seat& here = seating.problem.seats[at(seat)];
+void add_member(Seating& seating, int bucket, bool up) {
+  Bucket& here = seating.problem.seats[at(bucket)];
   ++seating.problem.zone_now[at(here.zone)];
   if (up) ++here.now;
 }
 
 void add_new_site(Seating& seating, const model::Topology& topology) {
   Problem& problem = seating.problem;
-  Seat seat{static_cast<int>(seating.zones.size()), 0, 0, {}, {-1, -1, -1}};
+  Bucket bucket{static_cast<int>(seating.zones.size()), 0, 0, {}, {-1, -1, -1}};
   for (std::size_t level = 0; level < topology.levels.size(); ++level) {
     if (topology.levels[level] == model::name_of(model::Level::node)) continue;
-    seat.domains.push_back(static_cast<int>(problem.level_of.size()));
+    bucket.domains.push_back(static_cast<int>(problem.level_of.size()));
     problem.level_of.push_back(static_cast<int>(level));
   }
-  for (Partition& partition : problem.double_partitions) partition.side_of_seat.push_back(Partition::kEverySide);
+  for (Partition& partition : problem.double_partitions) partition.side_of_bucket.push_back(Partition::kEverySide);
   for (Partition partition : problem.partitions) {
     const int level = problem.level_of[at(partition.domain)];
     const auto is_twice = [&](const Goal& kept) { return kept.losses.front() == std::pair(level, 2); };
     if (std::ranges::none_of(problem.kept, is_twice)) continue;
-    partition.second = *std::ranges::find(seat.domains, level, [&](int each) { return problem.level_of[at(each)]; });
-    partition.side_of_seat.push_back(Partition::kLost);
+    partition.second = *std::ranges::find(bucket.domains, level, [&](int each) { return problem.level_of[at(each)]; });
+    partition.side_of_bucket.push_back(Partition::kLost);
     problem.double_partitions.push_back(std::move(partition));
   }
-  problem.seats.push_back(std::move(seat));
+  problem.seats.push_back(std::move(bucket));
   problem.zone_now.push_back(0);
   seating.zones.emplace_back(kNewSite);
-  for (Partition& partition : problem.partitions) partition.side_of_seat.push_back(Partition::kEverySide);
+  for (Partition& partition : problem.partitions) partition.side_of_bucket.push_back(Partition::kEverySide);
   problem.ms.clear();
   problem.commit_goal_ms.reset();
   problem.missed = nullptr;
@@ -220,11 +222,11 @@ void add_new_site(Seating& seating, const model::Topology& topology) {
 
 ByZone by_zone(const Seating& seating, const Counts& counts) {
   ByZone zones;
-  for (std::size_t seat = 0; seat < counts.size(); ++seat) {
-    if (counts[seat] == 0) continue;
-    const std::string& id = seating.zones[at(seating.problem.seats[seat].zone)];
+  for (std::size_t bucket = 0; bucket < counts.size(); ++bucket) {
+    if (counts[bucket] == 0) continue;
+    const std::string& id = seating.zones[at(seating.problem.seats[bucket].zone)];
     if (zones.empty() || zones.back().first != id) zones.emplace_back(id, 0);
-    zones.back().second += counts[seat];
+    zones.back().second += counts[bucket];
   }
   return zones;
 }
@@ -251,8 +253,8 @@ std::vector<Tolerance> tolerances_of(const Seating& seating, const model::Topolo
   const int all = std::accumulate(counts.begin(), counts.end(), 0);
   const std::vector<int> left = left_after_each(problem, counts);
   std::vector<int> inside(left.size(), 0);
-  for (std::size_t seat = 0; seat < counts.size(); ++seat)
-    for (const int domain : problem.seats[seat].domains) inside[at(domain)] += counts[seat];
+  for (std::size_t bucket = 0; bucket < counts.size(); ++bucket)
+    for (const int domain : problem.seats[bucket].domains) inside[at(domain)] += counts[bucket];
   std::vector<Tolerance> tolerances;
   for (const char* name : {"group", "region", "zone", "rack"}) {
     const int level = level_number(topology, name);
@@ -274,7 +276,7 @@ std::vector<Tolerance> tolerances_of(const Seating& seating, const model::Topolo
   return tolerances;
 }
 
-bool keep_tolerances(Seating& seating, const model::Cluster& cluster, int needs) {
+bool record_current_tolerances(Seating& seating, const model::Cluster& cluster, int needs) {
   Problem& problem = seating.problem;
   const auto today = [&] { return tolerances_of(seating, cluster.topology, counts_today(seating), needs); };
   bool exact = true;
@@ -302,7 +304,7 @@ bool keep_tolerances(Seating& seating, const model::Cluster& cluster, int needs)
 
 Counts counts_today(const Seating& seating) {
   Counts counts;
-  for (const Seat& seat : seating.problem.seats) counts.push_back(seat.now);
+  for (const Bucket& bucket : seating.problem.seats) counts.push_back(bucket.now);
   return counts;
 }
 

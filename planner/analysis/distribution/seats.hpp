@@ -1,5 +1,8 @@
 #pragma once
-// A layout as the input of the search: its seats, partitions, round trips and survival goals.
+// Converts a cluster into the input of the search that places a quorum's members (distribution.hpp), and translates the
+// results back. The search works on buckets: a bucket is the set of nodes of one zone that share all failure domains,
+// and `Counts` gives the number of members in each bucket. The level of a failure domain is its kind, such as zone or
+// region, and a pool is a set of identical nodes. `needs` is always the number of members that must be up.
 #include <functional>
 #include <map>
 #include <span>
@@ -11,61 +14,69 @@
 
 namespace planner::distribution {
 
-/// The key of the additional site where members are listed by zone. No place of a spec can have this id.
+/// The site that add_new_site adds has this zone id. No real place can have the same id.
 constexpr std::string_view kNewSite = "new site";
 
-/// What a seat stands for.
+/// BucketPlace gives the place and the nodes that a bucket stands for.
 struct SeatPlace {
-  model::PlaceIndex place{};            // a zone or rack
-  std::vector<model::NodeIndex> nodes;  // empty if it has only an autoscaled pool
+  model::PlaceIndex place{};            // The place is a zone or a rack.
+  std::vector<model::NodeIndex> nodes;  // The list is empty if the bucket has only autoscaled or unlisted machines.
 };
 
-/// The domains of the problem have the numbers of Topology::domains, and its levels those of Topology::levels.
+/// BucketedLayout pairs a search problem with the tables that map its indices back to the cluster. The problem's domain
+/// indices refer to Topology::domains, and its level indices to Topology::levels.
 struct Seating {
-  Problem problem;                               // without sizes; every seat can hold kMostMembers, and holds none
-  std::vector<SeatPlace> places;                 // by seat; the new site has none
-  std::vector<std::string> zones;                // ids
-  IndexedVector<model::NodeIndex, int> seat_of;  // -1: the node is in none
+  Problem problem;  // At first the problem has no sizes, and every bucket is empty and can take kMostMembers.
+  std::vector<SeatPlace> places;                 // Each bucket has an entry, except that of the new site.
+  std::vector<std::string> zones;                // `zones` maps each zone index to the zone's id.
+  IndexedVector<model::NodeIndex, int> seat_of;  // A node that is in no bucket has -1.
+  /// `bucket_outside` maps each `outside` place of buckets_of to its bucket.
   std::map<model::PlaceIndex, int> seat_outside;
 };
 
-/// Seats for the nodes of the pools that are `usable`, and for such pools that scale by themselves; and one in
-/// each of `outside`, for machines that the layout does not list.
-Seating seats_of(const model::Cluster& cluster, const std::function<bool(const model::Pool&)>& usable,
-                 std::span<const model::PlaceIndex> outside = {});
+/// Makes buckets for the nodes of the `usable` pools, including the future nodes of autoscaled ones. Each place in
+/// `outside` also gets a bucket, for machines that the layout does not list.
+Seating buckets_of(const model::Cluster& cluster, const std::function<bool(const model::Pool&)>& usable,
+                   std::span<const model::PlaceIndex> outside = {});
 
+/// Converts a survival goal that the user has stated into the form that the search takes.
 Goal goal_of(const model::Topology& topology, const model::SurvivalGoal& stated);
 
-void add_member(Seating& seating, int seat, bool up);
+/// Records an existing member in `bucket`. A member that is not `up` counts only in the total of its zone.
+void add_member(Seating& seating, int bucket, bool up);
 
-/// Adds a last seat, as yet without room, that shares no domain with the others and reaches each of them directly.
-/// Nothing is known about its round trips and failure rates, so the goals on these are dropped.
+/// Appends a bucket for a hypothetical site that shares no domain with the others and reaches each of them directly.
+/// Its capacity starts at 0. Its round trips and failure rates are unknown, so the goals that need them are dropped.
 void add_new_site(Seating& seating, const model::Topology& topology);
 
-/// Members by zone, in the order of the names, without empty zones.
+/// ByZone lists zone ids with their numbers of members, in the order of the ids. Empty zones are left out.
 using ByZone = std::vector<std::pair<std::string, int>>;
+/// Sums `counts` for each zone.
 ByZone by_zone(const Seating& seating, const Counts& counts);
+/// Returns the existing members of each zone, including those that are down.
 ByZone by_zone_today(const Seating& seating);
 
-/// The domains whose loss leaves no connected side with `needs` of these members, in the order of the topology.
+/// Returns the domains whose loss leaves fewer than `needs` members that reach each other, in topology order.
 std::vector<model::DomainIndex> fatal_domains(const Seating& seating, const model::Topology& topology,
                                               const Counts& counts, int needs);
 
-/// What members survive at one of the levels group, region, zone and rack.
+/// Tolerance says which losses a placement survives at one of the levels group (of regions), region, zone and rack.
 struct Tolerance {
   int level = 0;
-  int losses = 0;  // at once, counted up to two
-  int spare = 0;   // members that may fail after the worst single loss; negative if that stops them
+  int losses = 0;  // This many domains of the level may fail at once. The count stops at two.
+  /// This many more members may fail after the worst single loss. The value is negative if that loss stops the quorum.
+  int spare = 0;
 };
 
-/// One for each such level of the layout.
+/// Returns a Tolerance for each of those four levels that the layout has.
 std::vector<Tolerance> tolerances_of(const Seating& seating, const model::Topology& topology, const Counts& counts,
                                      int needs);
 
-/// Sets Problem::kept. Returns false if there are too many pairs of domains to try each against the links.
-bool keep_tolerances(Seating& seating, const model::Cluster& cluster, int needs);
+/// Records in Problem::kept which losses today's members survive, so that the search prefers placements that do no
+/// worse. Returns false if there are too many pairs of domains to check whether each pair's loss splits the network.
+bool record_current_tolerances(Seating& seating, const model::Cluster& cluster, int needs);
 
-/// By seat, the members that are up today.
+/// Returns the number of members that are up today in each bucket.
 Counts counts_today(const Seating& seating);
 
 }  // namespace planner::distribution

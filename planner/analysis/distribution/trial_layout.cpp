@@ -11,7 +11,7 @@
 
 namespace planner::distribution {
 
-TrialLayout::TrialLayout(const model::Cluster& cluster, const Seating& seating) : seating_(seating) {
+TrialLayout::TrialLayout(const model::Cluster& cluster, const Seating& seating) : bucketed_(seating) {
   cluster_.topology.places = cluster.topology.places;
   cluster_.topology.domains = cluster.topology.domains;
   cluster_.topology.levels = cluster.topology.levels;
@@ -31,8 +31,8 @@ void TrialLayout::place_managers(const Counts& counts) {
     domain.pools.clear();
   }
   std::vector<std::pair<model::PlaceIndex, std::size_t>> taken;
-  for (std::size_t seat = 0; seat < counts.size(); ++seat)
-    if (counts[seat] > 0) taken.emplace_back(seating_.places[seat].place, seat);
+  for (std::size_t bucket = 0; bucket < counts.size(); ++bucket)
+    if (counts[bucket] > 0) taken.emplace_back(bucketed_.places[bucket].place, bucket);
   std::ranges::sort(taken);
   auto next = taken.begin();
   for (const model::PlaceIndex index : topology.places.indices()) {
@@ -48,7 +48,7 @@ void TrialLayout::place_managers(const Counts& counts) {
       pool.first_node = topology.nodes.next();
       for (const model::NodeIndex node : model::nodes_of(pool)) {
         topology.nodes.push_back({std::to_string(node.value()), topology.pools.next(), "", ""});
-        for (const int number : seating_.problem.seats[next->second].domains)
+        for (const int number : bucketed_.problem.seats[next->second].domains)
           if (model::FailureDomain& domain = topology.domains[model::DomainIndex(number)]; !domain.place)
             domain.nodes.push_back(node);
       }

@@ -1,5 +1,6 @@
 #pragma once
-// Judges a distribution of the managers by the goals of the spec, with the same analysis as a report.
+// Checks a candidate placement of the Swarm's managers against the goals in the user's layout file, with the same full
+// analysis as a report. The placement search uses it for goals that counting managers cannot decide, such as downtime.
 #include <string>
 #include <vector>
 
@@ -7,20 +8,22 @@
 
 namespace planner::distribution {
 
-/// A copy of a layout whose only nodes are the managers on trial.
+/// TrialLayout holds a copy of a cluster's layout whose only nodes are the managers of the candidate placement.
 class TrialLayout {
  public:
-  /// Keeps a reference to the seating.
+  /// `bucketed` divides the nodes of `cluster` into buckets of interchangeable nodes, and must outlive this object.
   TrialLayout(const model::Cluster& cluster, const Seating& seating);
 
-  /// As keys of [goals]: "survive.zone", "survive_together", "commit_latency", "downtime". A goal that cannot be judged
-  /// is not missed.
+  /// Returns the goals that are missed if bucket i has counts[i] managers. The names are keys of the [goals] table,
+  /// such as "survive.zone", "survive_together", "commit_latency" or "downtime". A goal that cannot be evaluated does
+  /// not count as missed.
   std::vector<std::string> missed_goals(const Counts& counts);
 
  private:
+  /// Replaces all nodes of the copy with the managers of `counts`.
   void place_managers(const Counts& counts);
 
-  const Seating& seating_;
+  const Seating& bucketed_;
   model::Cluster cluster_;
 };
 
