@@ -12,12 +12,13 @@ namespace {
 bool votes_now(const Machine& machine) { return machine.before && !machine.lost; }
 bool may_vote(const Machine& machine) { return votes_now(machine) || machine.after || machine.spare; }
 
-/// The domains that are not accepted and lie in no other such domain. Of those with the same machines, the first.
-std::set<int> outermost_domains(std::span<const Machine> machines, const Standard& standard) {
+/// Returns the domains that are not accepted and lie in no other such domain. Of several domains with the same
+/// machines, only the first is returned.
+std::set<int> outermost_domains(std::span<const Machine> machines, const Standard& baseline) {
   std::set<std::vector<int>> kinds;
   for (const Machine& machine : machines)
-    if (may_vote(machine)) kinds.insert(exposed_domains(machine.domains, standard));
-  std::map<int, std::vector<int>> around;  // the domains that hold all machines of a domain
+    if (may_vote(machine)) kinds.insert(exposed_domains(machine.domains, baseline));
+  std::map<int, std::vector<int>> around;  // `around` maps each domain to the domains that contain all its machines.
   for (const std::vector<int>& domains : kinds)
     for (const int domain : domains)
       std::erase_if(around.try_emplace(domain, domains).first->second,
@@ -33,10 +34,10 @@ std::set<int> outermost_domains(std::span<const Machine> machines, const Standar
 
 }  // namespace
 
-std::vector<Alike> group_alike(std::span<const Machine> machines, const Standard& standard) {
-  const std::set<int> deciding = outermost_domains(machines, standard);
+std::vector<MachineGroup> group_alike(std::span<const Machine> machines, const Standard& baseline) {
+  const std::set<int> deciding = outermost_domains(machines, baseline);
   std::map<std::tuple<std::vector<int>, WantedRole, bool>, std::size_t> known;
-  std::vector<Alike> groups;
+  std::vector<MachineGroup> groups;
   for (const bool managers : {true, false}) {
     for (std::size_t i = 0; i < machines.size(); ++i) {
       const Machine& machine = machines[i];
@@ -53,7 +54,7 @@ std::vector<Alike> group_alike(std::span<const Machine> machines, const Standard
       groups[found->second].managers += managers ? 1 : 0;
     }
   }
-  std::ranges::stable_sort(groups, {}, &Alike::wanted_role);
+  std::ranges::stable_sort(groups, {}, &MachineGroup::wanted_role);
   return groups;
 }
 

@@ -1,5 +1,8 @@
 #pragma once
-// Groups the machines that are interchangeable for the order of role changes.
+// Groups interchangeable machines, which shrinks the search for a safe order of manager promotions and demotions during
+// a migration. A failure domain, such as a zone or rack, is fatal if its loss alone costs the managers their quorum.
+// The search avoids steps that make a domain fatal, unless the SafetyBaseline accepts that domain because it is fatal
+// before or after the migration anyway.
 #include <cstddef>
 #include <span>
 #include <vector>
@@ -8,20 +11,22 @@
 
 namespace planner::roles {
 
-/// In the order in which a demotion prefers them.
+/// A `leaving` machine is a manager only at the start, a `spare` one may be a manager temporarily, and a `wanted` one
+/// is a manager at the end. Demotions prefer machines in this order.
 enum class WantedRole { leaving, spare, wanted };
 
-struct Alike {
-  std::vector<int> domains;  // only those that decide whether a state is exposed
+struct MachineGroup {
+  std::vector<int> domains;  // The machines lie in these domains. Those that group_alike ignores are left out.
   WantedRole wanted_role = WantedRole::spare;
-  bool leader = false;                // the group has no other machine
-  std::vector<std::size_t> machines;  // those that are managers now come first, then in the given order
-  int managers = 0;                   // how many are managers now, without lost ones
+  bool leader = false;  // If true, the group consists of the Raft leader alone.
+  /// The indices refer to the input of group_alike. Current managers come first; otherwise the input order is kept.
+  std::vector<std::size_t> machines;
+  int managers = 0;  // This many of the machines are reachable managers now.
 };
 
-/// Leaves out machines that cannot be managers. Two machines are alike if they have the same wanted role and differ
-/// only in domains that the standard accepts, or that lie inside another one that it does not: no rack is fatal without
-/// its zone.
-std::vector<Alike> group_alike(std::span<const Machine> machines, const Standard& standard);
+/// Groups the machines that have the same wanted role and the same domains, and leaves out those that cannot be
+/// managers. The comparison ignores the domains that `baseline` accepts. It also ignores a domain inside another one
+/// that is not accepted, because a rack is never fatal unless its zone is.
+std::vector<MachineGroup> group_alike(std::span<const Machine> machines, const Standard& baseline);
 
 }  // namespace planner::roles

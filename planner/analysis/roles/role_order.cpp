@@ -3,16 +3,16 @@
 // managers. It is exposed if a domain is fatal in it that is fatal neither at the start nor at the end, or if it has
 // too few managers. We look for the path with the fewest exposed states, then the fewest changes.
 //
-// Idea: A* over states in which only the number of managers from each group of alike machines counts. The changes that
-// remain are at least the wanted machines that are missing plus the others that are present. Moves away from the end
-// cost two more, so they are made only when the search gets to that cost. If the end is in a small island of states
+// Idea: run A* over states in which only the number of managers from each group of alike machines counts. The changes
+// that remain are at least the wanted machines that are missing plus the others that are present. Moves away from the
+// end cost two more, so they are made only when the search gets to that cost. If the end is in a small island of states
 // that are not exposed, every path from outside has one more exposed state. Knowing this in advance saves the search
 // from trying every larger set of managers.
 //
 // Example: zones a, b and c have 2, 2 and 1 managers, and one in a is replaced. Both 3-2-1 and 1-2-1 are exposed.
 // A worker of c helps for a while: 2-2-2, 3-2-2, 2-2-2, 2-2-1.
 //
-// Cost: the number of groups for each state that is visited; it does not depend on the number of workers. At the limit
+// Cost: each visited state takes time in proportion to the groups, whatever the number of workers. At the limit
 // of steps the search gives up the fewest changes first, then the fewest exposed states.
 // Source: Ongaro, Consensus: Bridging Theory and Practice, chapter 4; Hart, Nilsson and Raphael 1968.
 #include "planner/analysis/roles/role_order.hpp"
@@ -34,9 +34,9 @@
 namespace planner::roles {
 namespace {
 
-constexpr std::size_t kLargestIsland = 200;  // states
+constexpr std::size_t kLargestIsland = 200;  // The limit counts states.
 
-/// The group of each manager, sorted. A string, because that has a hash.
+/// A state lists the group of each manager, sorted. It is a string because strings have a standard hash.
 using State = std::u32string;
 
 struct Move {
@@ -53,10 +53,10 @@ State moved(State state, Move move) {
   return state;
 }
 
-/// The states and the moves between them.
+/// StateGraph defines the states and the moves between them.
 class StateGraph {
  public:
-  StateGraph(const std::vector<Alike>& alike, int least) : groups(alike), least_(least) {
+  StateGraph(const std::vector<MachineGroup>& alike, int least) : groups(alike), least_(least) {
     for (char32_t group = 0; group < groups.size(); ++group) {
       start.append(at(groups[group].managers), group);
       if (groups[group].wanted_role == WantedRole::wanted) end.append(groups[group].machines.size(), group);
@@ -74,7 +74,7 @@ class StateGraph {
     return fatal || size < least_;
   }
 
-  /// The moves that lead towards the end, or those that lead away from it.
+  /// Returns the moves that lead towards the end, or those that lead away from it.
   std::vector<Move> moves(const State& state, bool towards) const {
     std::vector<Move> found;
     for (char32_t group = 0; group < groups.size(); ++group) {
@@ -91,12 +91,12 @@ class StateGraph {
         std::ranges::count(state, wanted_role, [&](char32_t group) { return groups[group].wanted_role; }));
   }
 
-  /// The fewest changes to the end.
+  /// Returns the fewest changes that lead from `state` to the end.
   int distance(const State& state) const {
     return static_cast<int>(state.size() + end.size()) - 2 * count(state, WantedRole::wanted);
   }
 
-  /// The states that reach the end without an exposed one; empty if there are many.
+  /// Returns the states that reach the end without passing an exposed one, or an empty set if there are too many.
   std::unordered_set<State> island() {
     std::unordered_set<State> found{end};
     for (std::vector<State> open{end}; !open.empty();) {
@@ -111,12 +111,12 @@ class StateGraph {
     return found;
   }
 
-  const std::vector<Alike>& groups;
+  const std::vector<MachineGroup>& groups;
   State start, end;
 
  private:
   int least_;
-  std::vector<int> votes_;  // by domain; all 0 between calls
+  std::vector<int> votes_;  // `votes_` counts the votes in each domain. All entries are 0 between calls.
 };
 
 class PathSearch {
@@ -142,7 +142,8 @@ class PathSearch {
   }
 
  private:
-  using Cost = std::array<int, 3>;  // exposed states, changes, managers that leave after the leader
+  /// A cost counts the exposed states, the changes, and the managers that leave after the leader.
+  using Cost = std::array<int, 3>;
   using Rank = std::array<int, 5>;
 
   struct Visit {
@@ -150,7 +151,7 @@ class PathSearch {
     Cost cost;
     std::size_t from;
     Move move;
-    int ahead = 0;  // exposed states that are certain to follow
+    int ahead = 0;  // This many exposed states are certain to follow.
   };
 
   void step(const Visit& from, std::size_t number, Move move) {
@@ -158,7 +159,7 @@ class PathSearch {
     const bool exposed = graph_.exposed(next.state);
     next.cost[0] += exposed ? 1 : 0;
     next.cost[1] += 1;
-    if (const Alike& group = graph_.groups[move.group]; group.leader && !move.promote)
+    if (const MachineGroup& group = graph_.groups[move.group]; group.leader && !move.promote)
       next.cost[2] += graph_.count(next.state, WantedRole::leaving) + (group.wanted_role == WantedRole::wanted ? 1 : 0);
     visit(std::move(next), exposed);
   }
@@ -191,7 +192,8 @@ class PathSearch {
     return path;
   }
 
-  using Open = std::tuple<Rank, std::size_t, bool>;  // a visit, and whether its moves towards the end are meant
+  /// A queue entry has a rank, the index of a visit, and a flag that selects the moves towards the end or away from it.
+  using Open = std::tuple<Rank, std::size_t, bool>;
 
   StateGraph& graph_;
   Detours detours_;
@@ -203,9 +205,10 @@ class PathSearch {
 };
 
 /// In each group the first machines are the managers.
-void append_changes(const std::vector<Alike>& groups, const std::vector<Move>& path, std::vector<RoleChange>& changes) {
+void append_changes(const std::vector<MachineGroup>& groups, const std::vector<Move>& path,
+                    std::vector<RoleChange>& changes) {
   std::vector<std::size_t> present;
-  for (const Alike& group : groups) present.push_back(at(group.managers));
+  for (const MachineGroup& group : groups) present.push_back(at(group.managers));
   for (const Move move : path) {
     std::size_t& count = present[move.group];
     changes.push_back({groups[move.group].machines[move.promote ? count++ : --count], move.promote});
@@ -217,9 +220,9 @@ void append_changes(const std::vector<Alike>& groups, const std::vector<Move>& p
 RoleOrder order_roles(std::span<const Machine> machines, Detours detours, std::int64_t steps) {
   RoleOrder order;
   for (const std::size_t machine : members_before(machines).lost) order.changes.push_back({machine, false});
-  const Standard standard = standard_of(machines);
-  const std::vector<Alike> groups = group_alike(machines, standard);
-  StateGraph graph(groups, standard.least);
+  const Standard baseline = standard_of(machines);
+  const std::vector<MachineGroup> groups = group_alike(machines, baseline);
+  StateGraph graph(groups, baseline.least);
   for (const Proved aim : {Proved::fewest_changes, Proved::fewest_exposed, Proved::nothing}) {
     const std::optional<std::vector<Move>> path =
         PathSearch(graph, aim == Proved::nothing ? Detours::none : detours, aim).run(steps);
@@ -238,12 +241,12 @@ void change_role(Members& members, const RoleChange& change) {
 }
 
 int count_exposed(std::span<const Machine> machines, std::span<const RoleChange> changes) {
-  const Standard standard = standard_of(machines);
+  const Standard baseline = standard_of(machines);
   Members members = members_before(machines);
   int count = 0;
   for (const RoleChange& change : changes) {
     change_role(members, change);
-    if (members.size() < standard.least || !exposed_domains(fatal_domains(machines, members), standard).empty())
+    if (members.size() < baseline.least || !exposed_domains(fatal_domains(machines, members), baseline).empty())
       ++count;
   }
   return count;

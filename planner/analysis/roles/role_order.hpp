@@ -1,5 +1,8 @@
 #pragma once
-// Finds the safest order of promotions and demotions from one set of managers to another.
+// Finds the safest order of promotions and demotions that takes a Swarm from one set of managers to another. A state is
+// the set of managers after one change. A state is exposed if the loss of one failure domain, such as a zone, would
+// stop its quorum although both the start and the end survive that loss. It is also exposed if it has fewer than three
+// managers, and fewer than both the start and the end.
 #include <cstddef>
 #include <cstdint>
 #include <span>
@@ -10,11 +13,12 @@
 namespace planner::roles {
 
 struct RoleChange {
-  std::size_t machine = 0;
-  bool promote = false;
+  std::size_t machine = 0;  // The index refers to the `machines` argument of the functions below.
+  bool promote = false;     // If false, the machine is demoted.
 };
 
-/// What the search has shown before it reached its limit.
+/// Proved says what the search proved within its step limit: nothing, that no order has fewer exposed states, or in
+/// addition that no equally safe order has fewer changes.
 enum class Proved { nothing, fewest_exposed, fewest_changes };
 
 struct RoleOrder {
@@ -22,21 +26,22 @@ struct RoleOrder {
   Proved proved = Proved::fewest_changes;
 };
 
-/// `none`: each machine changes its role at most once, and spare ones keep theirs.
+/// Detours says whether temporary role changes are allowed. With `none`, each machine changes its role at most once,
+/// and no machine is promoted only to be demoted later.
 enum class Detours { none, allowed };
 
-/// One step looks at one manager of one state.
+/// `kRoleOrderSteps` limits the work of the search. One step looks at one manager of one state.
 constexpr std::int64_t kRoleOrderSteps = 2'000'000;
 
-/// Lost managers are demoted first; those that are managers at the end are promoted later, so they must be back by
-/// then. The order has the fewest exposed states, then the fewest changes, then the fewest managers that leave after
-/// the leader. Needs a manager that is up at the start, and one at the end.
+/// Returns the order with the fewest exposed states, then the fewest changes, then the fewest managers that leave after
+/// the leader. Unreachable managers are demoted first; those that are managers at the end are promoted later, so they
+/// must be back by then. At least one manager must be up at the start, and one at the end.
 RoleOrder order_roles(std::span<const Machine> machines, Detours detours, std::int64_t steps = kRoleOrderSteps);
 
-/// Applies a change.
+/// Applies `change` to the members of the Raft group.
 void change_role(Members& members, const RoleChange& change);
 
-/// The states after these changes that have an exposed domain or too few managers.
+/// Applies `changes` one by one to the initial managers, and returns how many of the resulting states are exposed.
 int count_exposed(std::span<const Machine> machines, std::span<const RoleChange> changes);
 
 }  // namespace planner::roles
