@@ -1,6 +1,7 @@
 #pragma once
-// An error that follows from the default of a variable is a warning, because the shell that deploys may set another
-// value. So a default never keeps a stack from being printed.
+// Helps lint rules with assumed values: values in a stack file that come from the default of a variable, as in
+// ${PORT:-80}. An error that follows from such a value is only a warning, because the shell that deploys may set
+// another value. So a default never keeps swarmplan from printing a stack.
 #include <algorithm>
 
 #include "planner/base/model/service.hpp"
@@ -8,7 +9,9 @@
 
 namespace planner::rules {
 
-/// Returns the finding as a warning that says so if `assumed` is set, and otherwise unchanged.
+/// If `assumed` is true, lowers the finding to at most a warning that applies "unless its variable is set". The report
+/// then lists setting the variable as a condition, instead of counting the service as broken. Otherwise the finding is
+/// returned unchanged.
 inline text::Finding unless_set(bool assumed, text::Finding finding) {
   if (!assumed) return finding;
   finding.severity = std::min(finding.severity, text::Severity::warning);
@@ -18,7 +21,8 @@ inline text::Finding unless_set(bool assumed, text::Finding finding) {
   return finding;
 }
 
-/// Splits the entries whose name and value are the default of one variable: "${LABEL:-a=b}".
+/// Splits each label or environment entry whose name and value both come from one default: "${LABEL:-a=b}" gives the
+/// name "a" and the value "b".
 inline std::vector<model::Pair> split_defaults(std::vector<model::Pair> pairs) {
   for (auto& [name, value] : pairs) {
     const std::size_t equals = name->find('=');
@@ -29,6 +33,7 @@ inline std::vector<model::Pair> split_defaults(std::vector<model::Pair> pairs) {
   return pairs;
 }
 
+/// Returns true if any of the texts comes from the default of a variable.
 inline bool any_assumed(const std::vector<model::Text>& texts) {
   return std::ranges::any_of(texts, &model::Text::is_assumed);
 }

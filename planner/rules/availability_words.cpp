@@ -13,7 +13,7 @@ std::string name_in_downtime(application::Kind kind, const std::string& id) {
 
 std::string main_causes(const availability::Availability& found) {
   constexpr std::size_t kNamedAtMost = 3;
-  constexpr double kLeastShare = 0.05;  // of the part that causes most
+  constexpr double kLeastShare = 0.05;  // The share is relative to the part that causes the most downtime.
   std::vector<std::string> causes;
   int others = 0;
   for (const availability::PartDowntime& part : found.by_part) {

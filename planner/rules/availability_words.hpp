@@ -1,21 +1,24 @@
 #pragma once
-// The words on availability that the report and the findings share.
+// Formats the application's expected yearly downtime, so that the report and the lint findings use the same wording. A
+// part is one thing that the application needs, such as a service, the managers, or the entry (the load balancers and
+// the proxy through which requests come in).
 #include <string>
 
 #include "planner/analysis/availability/availability.hpp"
 
 namespace planner::rules {
 
-/// "db", "the managers", "the entry".
+/// Returns the name of a part for use in a sentence: "db", "the managers" or "the entry".
 std::string name_in_downtime(application::Kind kind, const std::string& id);
 
-/// "db (240 min) and the managers (20 s)": the few parts that cause most of the time. Empty if none causes any.
+/// Lists the few parts that cause most of the downtime: "db (240 min) and the managers (20 s)". Returns an empty string
+/// if no part causes any.
 std::string main_causes(const availability::Availability& found);
 
-/// The names in Availability::never_promised.
+/// Lists the required parts that are not guaranteed to work even when nothing has failed.
 std::string never_promised_words(const availability::Availability& found);
 
-/// Why the goal is missed, as a clause with the figures.
+/// Returns a clause that says why the user's availability goal is missed, with the allowed and the expected downtime.
 std::string missed_availability_words(const availability::Availability& found, const model::AvailabilityGoal& goal);
 
 }  // namespace planner::rules

@@ -15,7 +15,7 @@ bool has_variable_named(const model::Service& service, std::string_view name) {
   return std::ranges::any_of(service.env, [&](const model::Pair& each) { return each.name == name; });
 }
 
-/// People also give these names to a plain nginx of their own, which has no way to an engine.
+/// People also give these image names to a plain nginx of their own, which has no access to a Docker Engine.
 bool runs_docker_gen(const model::Service& service) {
   const auto has_socket = [&](std::string_view end) {
     return std::ranges::any_of(service.volumes, [&](const model::Mount& each) { return each.target->ends_with(end); });
@@ -33,7 +33,7 @@ bool asks_docker_gen(const model::Service& service, const yaml::YamlField& /*wri
   return has_variable_named(service, "VIRTUAL_HOST") || has_variable_named(service, "VIRTUAL_HOST_MULTIPORTS");
 }
 
-/// In the mode server it gets its routes from a controller.
+/// In the mode "server", the proxy gets its routes from a controller instead.
 bool runs_caddy_docker_proxy(const model::Service& service) {
   const std::string image = stackfile::image_word(service);
   if (!systems::has_word(image, {"caddy"})) return false;

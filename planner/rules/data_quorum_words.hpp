@@ -1,5 +1,6 @@
 #pragma once
-// Sentences about a loss that stops a data quorum.
+// Words the message that lint rules print when a failure stops a data quorum: a replicated system, such as etcd, of
+// which a certain number of members must be up.
 #include <string>
 #include <string_view>
 
@@ -7,7 +8,10 @@
 
 namespace planner::rules {
 
-/// "losing eu.a stops etcd: 1 of its 3 members is left, and 2 are needed". `lost` is empty if it is stopped already.
+/// Returns, for example, "losing eu.a stops etcd: 1 of its 3 members is left, and 2 are needed". `part` is the quorum,
+/// and `left` the number of members that stay up. `lost` names the failed nodes or zones, and is empty if the quorum is
+/// stopped already. If `by_choice` is true, the outcome depends on where the members get placed, and the message says
+/// "may stop".
 std::string data_quorum_lost(const application::Part& part, std::string_view lost, int left, bool by_choice);
 
 }  // namespace planner::rules

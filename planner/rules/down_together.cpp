@@ -16,11 +16,12 @@ namespace {
 
 using DumpedNodes = std::vector<const live::DumpedNode*>;
 
-constexpr std::int64_t kTogether = 600;  // seconds; a long heartbeat lets nodes go down minutes apart
+constexpr std::int64_t kTogether = 600;  // The unit is seconds. A long heartbeat lets nodes go down minutes apart.
 
 bool is_marked_down(const live::DumpedNode* node) { return node->state == "down" || node->state == "disconnected"; }
 
-/// True if two or more have gone down lately, as far as the dump has times. Others may have been down for long.
+/// Returns true if two or more nodes went down at about the latest time, as far as the dump has times. Other nodes may
+/// have been down for long.
 bool went_down_together(const DumpedNodes& nodes) {
   std::int64_t last = 0;
   for (const live::DumpedNode* node : nodes) last = std::max(last, node->changed);
@@ -35,26 +36,26 @@ std::string cause_in_words(const DumpedNodes& down, const DumpedNodes& managers,
   for (const live::DumpedNode* node : down) names.push_back(live::name_of(*node));
   std::ranges::sort(names);
   const std::string& endpoint = managers.front()->manager->endpoint;
-  const std::string way = managers.size() > 1
-                              ? "the managers on port 2377"
-                              : fmt::format("{} at the address that it advertises{}", live::name_of(*managers.front()),
-                                            endpoint.empty() ? "" : ", " + endpoint);
+  const std::string route =
+      managers.size() > 1 ? "the managers on port 2377"
+                          : fmt::format("{} at the address that it advertises{}", live::name_of(*managers.front()),
+                                        endpoint.empty() ? "" : ", " + endpoint);
   return fmt::format(
       "Swarm can place no task on {}. Nodes that go down together usually have one cause: if their machines are up, "
       "they do not reach {}, and the containers on {} may still run",
-      text::enumerate(names), way, with_managers ? "them" : "the workers");
+      text::enumerate(names), route, with_managers ? "them" : "the workers");
 }
 
-/// Several managers that have a quorum reach each other at their addresses, so these have hardly changed.
+/// Several managers that have a quorum reach each other, so their addresses are unlikely to have changed.
 std::vector<std::string> steps_in_words(const DumpedNodes& managers, const live::Dump& dump) {
   const bool several = managers.size() > 1;
-  const std::string way = "check the route, the VPN and the firewall for port 2377/tcp";
+  const std::string route = "check the route, the VPN and the firewall for port 2377/tcp";
   const std::string address = fmt::format(
       "compare ManagerStatus.Addr of `docker node inspect self` with `ip address` on {}. If the address has changed, "
       "give it the old one back, if need be as a second one",
       several ? "each manager" : live::name_of(*managers.front()));
   return {"start the machines that are off, and Docker on them" + certificate_words(dump),
-          "if they are up, " + (several ? way : address), "if the nodes stay down, " + (several ? address : way)};
+          "if they are up, " + (several ? route : address), "if the nodes stay down, " + (several ? address : route)};
 }
 
 std::string fix_in_words(const std::vector<std::string>& steps) {
@@ -72,7 +73,7 @@ std::optional<DownTogether> down_together(const live::Dump& dump) {
     if (node.manager && !live::is_replaced(node)) managers.push_back(&node);
     if (!node.manager && !live::awaits_promotion(node)) workers.push_back(&node);
   }
-  // Without a quorum, that is what to fix first.
+  // A lost quorum must be fixed first.
   const auto votes =
       std::ranges::count_if(managers, [](const live::DumpedNode* node) { return !live::is_down(*node); });
   if (2 * votes <= std::ssize(managers) || !std::ranges::all_of(workers, is_marked_down)) return std::nullopt;

@@ -39,7 +39,7 @@ stackfile::DataPlaces data_places(const FileAndLayout& in) {
 
 bool states_no_data_stays(const FileAndLayout& in, const model::Service& service) {
   std::optional<stackfile::Reach> stated = stackfile::stated_reach(service);
-  if (!stated && in.layout.live) {  // the stack that is made of a dump has no labels
+  if (!stated && in.layout.live) {  // The stack that is made from a dump has no labels.
     const auto dumped = std::ranges::find(in.layout.services, service.name, &model::Service::name);
     if (dumped != in.layout.services.end()) stated = stackfile::stated_reach(*dumped);
   }

@@ -1,5 +1,6 @@
 #pragma once
-// What the rules on stack files know about the data and the application of a file.
+// Tells the lint rules where the services of a stack file keep their data, and which failures they survive. A
+// FileAndLayout pairs the stack file with a layout: the nodes and zones of the cluster, if the user has given them.
 #include <optional>
 
 #include "planner/input/stackfile/kept_data.hpp"
@@ -7,14 +8,17 @@
 
 namespace planner::rules {
 
-/// With the paths that the layout or the command line calls shared. Keeps references into `in`.
+/// Returns a lookup that tells which nodes can reach the data of each mount. It knows the file's volumes, and the paths
+/// that the layout or the command line declares as shared storage. The result keeps references into `in`.
 stackfile::DataPlaces data_places(const FileAndLayout& in);
 
-/// True if the user says that the service keeps no data that a task could leave behind.
+/// Returns true if the user's label swarmplan.data says that the service leaves no data behind when a task moves to
+/// another node.
 bool states_no_data_stays(const FileAndLayout& in, const model::Service& service);
 
-/// The application and its verdict, as if the file were deployed on the layout that it is given with. Nullopt without a
-/// layout, and for the stack of that layout itself.
+/// Analyses which failures the application would survive if the file were deployed on the layout. If `with_fixes` is
+/// true, also searches for changes that remove the weaknesses. Returns nullopt without a layout or without services,
+/// and for a stack that swarmplan generated from that layout itself.
 std::optional<Facts> facts_of_file(const FileAndLayout& in, bool with_fixes);
 
 }  // namespace planner::rules

@@ -25,19 +25,19 @@ int attempt_limit_of(const live::DumpedService& service) {
 
 bool has_failed(const live::DumpedTask* task) { return task->state == "failed" || task->state == "rejected"; }
 
-/// Nullopt if the policy would replace `last`, which is null if the dump lacks it.
-std::optional<Ending> ending_of(const live::DumpedService& service, const live::DumpedTask* last) {
-  if (service.listed) return Ending::not_known;
-  if (service.restart_condition() == "none") return Ending::no_restart;
+/// Returns nullopt if the restart policy would replace the task `last`, which is null if the dump lacks it.
+std::optional<GiveUpReason> give_up_reason_of(const live::DumpedService& service, const live::DumpedTask* last) {
+  if (service.listed) return GiveUpReason::not_known;
+  if (service.restart_condition() == "none") return GiveUpReason::no_restart;
   const bool limited = attempt_limit_of(service) > 0;
   if (service.restart_condition() == "on-failure") {
-    if (last == nullptr) return limited ? Ending::not_known : Ending::no_failure;
-    if (last->state == "complete") return Ending::no_failure;
+    if (last == nullptr) return limited ? GiveUpReason::not_known : GiveUpReason::no_failure;
+    if (last->state == "complete") return GiveUpReason::no_failure;
   }
-  return limited ? std::optional(Ending::no_attempts) : std::nullopt;
+  return limited ? std::optional(GiveUpReason::no_attempts) : std::nullopt;
 }
 
-/// The ids of the nodes on which a global service should have a task.
+/// Returns the ids of the nodes on which a global service should have a task.
 std::set<std::string_view> nodes_that_should_run(const live::Dump& dump, const live::DumpedService& service) {
   std::set<std::string_view> nodes;
   for (const live::DumpedNode& node : dump.nodes)
@@ -47,13 +47,13 @@ std::set<std::string_view> nodes_that_should_run(const live::Dump& dump, const l
 
 void add_ended_slot(const live::Slot& slot, GivenUp& given_up) {
   const live::DumpedTask& last = *slot.front();
-  const std::optional<Ending> ending = ending_of(*given_up.service, &last);
-  if (!ending || last.desired != "shutdown") return;
+  const std::optional<GiveUpReason> reason = give_up_reason_of(*given_up.service, &last);
+  if (!reason || last.desired != "shutdown") return;
   // Swarm also shuts a task down because of a new constraint, or of fewer replicas.
   if (given_up.service->placement_unknown && given_up.filled > 0 && !has_failed(&last) && last.state != "complete")
     return;
   ++given_up.empty;
-  given_up.ending = *ending;
+  given_up.reason = *reason;
   given_up.ended_well = given_up.ended_well && last.state == "complete";
 }
 
@@ -75,10 +75,10 @@ GivenUp empty_slots_of(const live::Dump& dump, const live::DumpedService& servic
   given_up.empty = std::min(given_up.empty, missing);
   // A snapshot may have no task that has ended, or only those on nodes that are down. Without a limit, on-failure
   // leaves a slot empty for one reason alone.
-  const bool has_one_ending = ending_of(service, nullptr) == Ending::no_failure;
-  if (live::is_snapshot(dump) && (given_up.filled == std::ssize(slots) || has_one_ending)) {
+  const bool has_one_reason = give_up_reason_of(service, nullptr) == GiveUpReason::no_failure;
+  if (live::is_snapshot(dump) && (given_up.filled == std::ssize(slots) || has_one_reason)) {
     given_up.empty = missing;
-    given_up.ending = ending_of(service, nullptr).value_or(Ending::not_known);
+    given_up.reason = give_up_reason_of(service, nullptr).value_or(GiveUpReason::not_known);
   }
   return given_up;
 }
@@ -89,23 +89,25 @@ std::size_t number_in_dump(const live::Dump& dump, const GivenUp& given_up) {
 
 std::string why_given_up(const GivenUp& given_up) {
   const int limit = attempt_limit_of(*given_up.service);
-  switch (given_up.ending) {
-    case Ending::no_attempts:
+  switch (given_up.reason) {
+    case GiveUpReason::no_attempts:
       return fmt::format("Swarm has used up its {} and has given up",
                          limit == 1 ? "one restart attempt" : text::counted(limit, "restart attempt"));
-    case Ending::no_restart: return "its restart condition is none, so Swarm does not replace a task that has ended";
-    case Ending::no_failure:
+    case GiveUpReason::no_restart:
+      return "its restart condition is none, so Swarm does not replace a task that has ended";
+    case GiveUpReason::no_failure:
       return "its restart condition is on-failure, so Swarm does not replace a task that has exited with code 0";
-    case Ending::not_known: break;
+    case GiveUpReason::not_known: break;
   }
   return "its last task has ended and no other is meant to run. Unless it was scaled down or is a job, Swarm has given "
          "up on it";
 }
 
 std::string next_time_words(const GivenUp& given_up) {
-  if (given_up.ending == Ending::not_known) return "`docker service inspect` shows the restart policy that stopped it";
+  if (given_up.reason == GiveUpReason::not_known)
+    return "`docker service inspect` shows the restart policy that stopped it";
   std::vector<std::string> options;
-  if (given_up.ending != Ending::no_attempts) options.emplace_back("--restart-condition any");
+  if (given_up.reason != GiveUpReason::no_attempts) options.emplace_back("--restart-condition any");
   if (attempt_limit_of(*given_up.service) > 0) options.emplace_back("--restart-max-attempts 0");
   return fmt::format("So that Swarm does not give up again, add `{}`, and make the same change in the stack file",
                      fmt::join(options, " "));
@@ -128,11 +130,11 @@ std::vector<GivenUp> given_up_in(const live::Dump& dump) {
 bool has_run_once(const live::Dump& dump, const model::Cluster& cluster, const GivenUp& given_up) {
   const model::Optional optional = cluster.roles.at(number_in_dump(dump, given_up)).optional;
   const bool may_run_once = optional == model::Optional::job || optional == model::Optional::declared;
-  return may_run_once && given_up.ended_well && given_up.ending != Ending::no_attempts;
+  return may_run_once && given_up.ended_well && given_up.reason != GiveUpReason::no_attempts;
 }
 
-WayBack way_back(const live::Dump& dump, const model::Cluster& cluster, const stackfile::Stack& stack,
-                 const GivenUp& given_up) {
+RestartAdvice restart_advice_for(const live::Dump& dump, const model::Cluster& cluster, const stackfile::Stack& stack,
+                                 const GivenUp& given_up) {
   const live::DumpedService& service = *given_up.service;
   const std::size_t number = number_in_dump(dump, given_up);
   failure::ForceUpdate update;
@@ -147,7 +149,8 @@ WayBack way_back(const live::Dump& dump, const model::Cluster& cluster, const st
                                : "That also replaces the members that run, without waiting for their quorum");
   if (!update.risk.empty()) sentences.push_back("Be careful, because " + update.risk);
   sentences.push_back(next_time_words(given_up));
-  if (given_up.ended_well && (given_up.ending == Ending::no_restart || given_up.ending == Ending::no_failure))
+  if (given_up.ended_well &&
+      (given_up.reason == GiveUpReason::no_restart || given_up.reason == GiveUpReason::no_failure))
     sentences.emplace_back("If it is meant to run once, do neither, and give it the label swarmplan.optional=true");
   return {why_given_up(given_up), failure::command_of(update), fmt::to_string(fmt::join(sentences, ". "))};
 }

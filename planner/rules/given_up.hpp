@@ -1,5 +1,6 @@
 #pragma once
-// Services of a running Swarm with replicas that have ended, and that Swarm does not start again.
+// Finds the services of a running Swarm whose tasks have ended and will not be restarted, and says how to start them
+// again. The input is a dump: the captured output of commands such as `docker inspect` or `docker service ps`.
 #include <string>
 #include <vector>
 
@@ -8,29 +9,33 @@
 
 namespace planner::rules {
 
-enum class Ending {
-  not_known,    // a table does not show the restart policy
-  no_attempts,  // max_attempts is used up
-  no_restart,   // the restart condition is none
-  no_failure,   // it is on-failure, and the task has exited with code 0
+/// GiveUpReason says why Swarm does not replace a task that has ended.
+enum class GiveUpReason {
+  not_known,    // The input does not show the reason; a pasted table, for example, lacks the restart policy.
+  no_attempts,  // The max_attempts of the restart policy are used up.
+  no_restart,   // The restart condition is none.
+  no_failure,   // The restart condition is on-failure, and the task has exited with code 0.
 };
 
+/// GivenUp describes a service with replica slots that Swarm leaves empty. For a global service, each node counts as a
+/// slot.
 struct GivenUp {
   const live::DumpedService* service = nullptr;
-  int empty = 0;   // slots without a task that is meant to run; of a global service, nodes
-  int filled = 0;  // the other slots
-  Ending ending = Ending::not_known;
-  bool ended_well = true;  // nothing shows that the last task of such a slot has failed or was stopped
+  int empty = 0;   // This many slots have no task that is meant to run.
+  int filled = 0;  // This many slots have such a task.
+  GiveUpReason reason = GiveUpReason::not_known;
+  bool ended_well = true;  // If true, nothing shows that the last task of an empty slot failed or was stopped.
 };
 
-/// In the order of the dump's services, into which the result points.
+/// Returns the services with empty slots, in the order of the dump. The result points into `dump`.
 std::vector<GivenUp> given_up_in(const live::Dump& dump);
 
-/// True if the service is meant to run once, and has done so. `cluster` is made of `dump`.
+/// Returns true if the service is meant to run once, and has done so. `cluster` must have been built from `dump`.
 bool has_run_once(const live::Dump& dump, const model::Cluster& cluster, const GivenUp& given_up);
 
-/// `stack` is that of `cluster`.
-WayBack way_back(const live::Dump& dump, const model::Cluster& cluster, const stackfile::Stack& stack,
-                 const GivenUp& given_up);
+/// Returns the reason why Swarm gave up, the command that starts the service again, and warnings about that command.
+/// `cluster` must have been built from `dump`, and `stack` from `cluster`.
+RestartAdvice restart_advice_for(const live::Dump& dump, const model::Cluster& cluster, const stackfile::Stack& stack,
+                                 const GivenUp& given_up);
 
 }  // namespace planner::rules

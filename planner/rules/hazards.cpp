@@ -10,7 +10,8 @@ namespace {
 
 using BearingKind = text::Bearing::Kind;
 
-/// The message as a reason that follows the name of the service: "it has no image" for "services.web has no image".
+/// Rewords the message as a reason that follows the name of the service: "services.web has no image" becomes "it has no
+/// image".
 std::string reason_in(const text::Finding& finding) {
   const std::string subject = "services." + finding.place;
   if (!finding.message.starts_with(subject)) return finding.message;
@@ -30,7 +31,7 @@ model::Condition condition_of(const Rule& rule, const text::Finding& finding, co
   return condition;
 }
 
-/// What harms no service in particular is a condition of the whole verdict.
+/// A finding that harms no particular service becomes a condition of the whole verdict.
 model::Hazard hazard_of(const Rule& rule, const text::Finding& finding, const std::string& service) {
   model::Hazard hazard{finding.rule, service, rule.harm, finding.bearing.kind};
   if (hazard.kind == BearingKind::by_severity)
@@ -44,7 +45,7 @@ model::Hazard hazard_of(const Rule& rule, const text::Finding& finding, const st
   return hazard;
 }
 
-/// The verdict stays that of the stack that is meant, because nothing runs until the file is fixed.
+/// A refused file only adds a condition to the verdict on the intended stack, because nothing runs until it is fixed.
 model::Hazard refusal_of(const text::Finding& finding) {
   return {.rule = finding.rule,
           .service = "",
@@ -60,7 +61,7 @@ bool needs_written_file(const Rule& rule) { return rule.refused || rule.on_keys;
 
 std::vector<model::Hazard> hazards_of(std::span<const text::Finding> findings,
                                       std::span<const model::Service> services) {
-  std::map<std::string_view, std::string> declared;  // a service that is split into zones has several names
+  std::map<std::string_view, std::string> declared;  // A service that is split into zones has several names.
   for (const model::Service& service : services) {
     declared.emplace(service.name, service.declared_name());
     declared.emplace(service.declared_name(), service.declared_name());

@@ -1,5 +1,7 @@
 #pragma once
-// Turns the findings of the rules that state a harm into hazards, so that the verdict knows what `lint` knows.
+// Converts lint findings into hazards. A hazard records that a mistake may keep a service from starting, from being
+// reached, or from coming back after a failure; each rule declares which of these applies in Rule::harm. The evaluator,
+// which works out the failures that an application survives, reads the hazards so that it agrees with `lint`.
 #include <span>
 #include <string>
 #include <string_view>
@@ -10,19 +12,21 @@
 
 namespace planner::rules {
 
-/// True if the judge learns the harm of the rule from its findings. If such a rule takes Facts, it may read only their
-/// cluster and their stack.
+/// Returns true if the rule must run before the evaluator, because its findings become hazards. If such a rule takes
+/// the analysis results (Facts), it may read only Facts::cluster and Facts::stack.
 bool informs_judge(const Rule& rule);
 
-/// True if only the files as they are written show its findings, and not the stack that is made of them.
+/// Returns true if the rule must see the user's files as they are written, because the stack that swarmplan builds from
+/// them no longer shows the mistake.
 bool needs_written_file(const Rule& rule);
 
-/// `findings` are of such rules, and `services` those of the stack that they are about. Allow comments play no part:
-/// they silence a finding, and do not change what happens.
+/// Returns the hazards that follow from `findings`, whose rules must satisfy informs_evaluator. `services` belong to
+/// the stack that was checked. Comments of the form `# swarmplan: allow RULE` have no effect here: they silence a
+/// finding, but do not change what happens to the service.
 std::vector<model::Hazard> hazards_of(std::span<const text::Finding> findings,
                                       std::span<const model::Service> services);
 
-/// The services that use a top-level object: `section` is "networks" or "volumes".
+/// Returns the names of the services that use the network or volume `key`. `section` is "networks" or "volumes".
 std::vector<std::string> services_with(const stackfile::StackFile& stack, std::string_view section,
                                        std::string_view key);
 

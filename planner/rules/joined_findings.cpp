@@ -1,4 +1,4 @@
-// Cost: a few look-ups for each finding.
+// Joining costs a few look-ups for each finding.
 #include "planner/rules/joined_findings.hpp"
 
 #include <algorithm>
@@ -13,10 +13,10 @@
 namespace planner::rules {
 namespace {
 
-/// What texts that are alike have in common: the part before the name of their place, and the part after it.
+/// AroundName holds the text before and the text after the name of a finding's place. Similar findings agree in both.
 using AroundName = std::pair<std::string_view, std::string_view>;
 
-/// The name counts only as a whole word. A text without it is all in the first part.
+/// Splits `text` at `name`, which counts only as a whole word. A text without the name goes entirely into `first`.
 AroundName around_name(std::string_view text, std::string_view name) {
   const auto is_in_name = [&](std::size_t at) {
     return at < text.size() && (text::is_ascii_alnum(text[at]) || text[at] == '-' || text[at] == '_');
@@ -28,7 +28,7 @@ AroundName around_name(std::string_view text, std::string_view name) {
   return {text.substr(0, at), text.substr(at + name.size())};
 }
 
-/// The message up to its consequence; empty if it is all one.
+/// Returns the message up to its consequence, or an empty string if the message has no ": ".
 std::string_view subject_in(const text::Finding& finding) {
   const std::size_t colon = finding.message.rfind(": ");
   return std::string_view(finding.message).substr(0, colon == std::string::npos ? 0 : colon);
@@ -55,14 +55,15 @@ FindingPosition position_of(const text::Finding& finding) {
   return {finding.file, finding.where.line, finding.where.column};
 }
 
-/// What findings must share to be joined at all: the rule, the severity, the fix, the file, and without a fix the
-/// position.
+/// Findings can be joined only if they share this key: the rule, the severity, the fix, the file and, if they have no
+/// fix, the position.
 using JoinKind = std::tuple<std::string_view, text::Severity, AroundName, FindingPosition>;
 
 /// The findings of this rule are about the keys of one restart policy, and a user fixes them in one edit.
 bool is_one_for_file(const text::Finding& finding) { return finding.rule == "replica-not-replaced"; }
 
-/// A fix with a command stays as it is, so that it can be copied. One that is `shared` does not name a place.
+/// A fix with a command stays as it is, so that it can be copied. A fix that is `shared` by several findings does not
+/// name a place.
 JoinKind join_kind(const text::Finding& finding, bool shared) {
   const bool as_it_is = shared || finding.help.find("docker ") != std::string::npos;
   return {finding.rule, finding.severity, around_name(finding.help, as_it_is ? std::string_view() : finding.place),
@@ -80,7 +81,7 @@ std::string added_detail(const text::Finding& finding, const text::Finding& firs
   return subject_shape(finding) == subject_shape(first) ? "" : std::string(subject_in(finding));
 }
 
-/// The findings that share a sentence of the message. Only a finding for a whole file has several such parts.
+/// Splits the group into one group for each sentence of its message. Only a group for a whole file has several.
 std::vector<JoinedFinding> parts_of(const JoinedFinding& joined) {
   if (!is_one_for_file(joined.first())) return {joined};
   std::vector<JoinedFinding> parts;

@@ -1,6 +1,7 @@
 #pragma once
-// Joins the findings that say the same of several services or positions into the one that a reader is shown. Allow
-// comments, baselines and --fix come first, and see each position by itself.
+// Merges lint findings that say the same thing about several services or source positions, so that the user reads one
+// message instead of many. Merging happens only for output: suppression comments, baselines and --fix run earlier and
+// see each finding separately. The consequence of a finding is the text after the last ": " of its message.
 #include <span>
 #include <string>
 #include <vector>
@@ -9,36 +10,41 @@
 
 namespace planner::rules {
 
-/// Findings of one file with the same rule, severity and fix, which have the same consequence or the same position. The
-/// consequence is what follows the last ": " of a message. Texts that differ only in the name of their place count as
-/// the same. All findings of a file on restart policies are one too, with a sentence for each consequence.
+/// JoinedFinding groups findings that have the same file, rule, severity and fix, and either the same consequence or
+/// the same position. Texts count as the same if they differ only in the name of the service or zone that they are
+/// about. All findings of a file on restart policies also form one group, with a sentence for each consequence.
 struct JoinedFinding {
-  std::vector<const text::Finding*> all;  // never empty
+  std::vector<const text::Finding*> all;  // The list is never empty.
 
   const text::Finding& first() const { return *all.front(); }
 };
 
-/// In the order of their first findings. Findings without a fix are joined only if they have both the same consequence
-/// and the same position. The result points into `findings`.
+/// Returns the groups in the order of their first findings. Findings without a fix are joined only if they have both
+/// the same consequence and the same position. The result points into `findings`.
 std::vector<JoinedFinding> join_findings(std::span<const text::Finding> findings);
 
-/// "services.a has …; the same for b and c", or "…; the same in 2 more places" if there are no other names.
+/// Returns the merged message: "services.a has …; the same for b and c", or "…; the same in 2 more places" if there are
+/// no other names.
 std::string message_of(const JoinedFinding& joined);
 
-/// "add a zone in ams; the same for lon and par". Empty if the findings have no fix.
+/// Returns the merged fix, such as "add a zone in ams; the same for lon and par", or "" if the findings have none.
 std::string fix_of(const JoinedFinding& joined);
 
+/// FurtherPosition describes an additional source position that is printed with the merged message.
 struct FurtherPosition {
   const text::Finding* finding;
-  std::string detail;  // what its message adds to message_of: "services.b has the local volume data"; may be empty
+  /// `detail` gives the text, if any, that this finding adds to the merged message: "services.b has the local volume
+  /// data".
+  std::string detail;
 };
 
-/// The findings after the first that add a position or a detail.
+/// Returns the findings after the first that add a position or a detail.
 std::vector<FurtherPosition> further_positions(const JoinedFinding& joined);
 
-/// True for a hint of a rule with Rule::minor_hints.
+/// Returns true if the finding has the severity info, and `lint` lists such findings of its rule only on request.
 bool is_minor_hint(const text::Finding& finding);
 
+/// Counts the groups that have the given severity.
 int count_with(std::span<const JoinedFinding> findings, text::Severity severity);
 
 }  // namespace planner::rules

@@ -1,6 +1,7 @@
 #pragma once
-// Takes back the advice that could move a service while its data may be on a node that is down. The rules and the
-// search for fixes know only the nodes that are up, so their advice would start it empty.
+// Withdraws advice that could move a stranded service: a service of a running Swarm whose data may be on a node that is
+// down. The lint rules and the search for fixes know only the nodes that are up, so their advice could start the
+// service without its data. SwarmNow is the current state of the Swarm, and Facts holds all results of the analysis.
 #include <vector>
 
 #include "planner/analysis/failure/forecast.hpp"
@@ -8,16 +9,17 @@
 
 namespace planner::rules {
 
-/// The service of the part, or a member of it, that may have data on a node that is down; null if there is none.
+/// Returns the stranded service of `part`, or null if there is none. A part is one thing that the application needs;
+/// only a service, or a replicated system that consists of services, can be stranded.
 const ServiceNow* stranded_in(const Facts& facts, const application::Part& part);
 
-/// Replaces the fixes of the findings on placement and data.
+/// Replaces the fix of each finding on the placement or data of a stranded service with the advice to start its node.
 void keep_in_place(const SwarmNow& now, std::vector<text::Finding>& findings);
 
-/// Removes the updates.
+/// Removes the suggested `docker service update --force` commands that would restart a stranded service.
 void keep_in_place(const SwarmNow& now, std::vector<failure::ForceUpdate>& updates);
 
-/// Replaces the entries of Facts::fixes.
+/// Replaces each entry of Facts::fixes that concerns a stranded service with the advice to start its node.
 void keep_fixes_in_place(Facts& facts);
 
 }  // namespace planner::rules

@@ -9,7 +9,7 @@
 namespace planner::rules {
 namespace {
 
-/// "10,000"
+/// Formats a number with thousands separators: "10,000".
 template <class Number>
 std::string grouped(Number number) {
   constexpr std::size_t kDigitsOfGroup = 3;
@@ -35,7 +35,7 @@ std::string limits_of_spec() {
 }
 
 /// The sizes of the estimate are those of pipeline/memory_needed.cpp.
-std::string limits_of_judge() {
+std::string limits_of_analysis() {
   return fmt::format(
       "What is judged or planned, from any input: {} services, where per_zone and strict_zone count once for each "
       "zone; {} tasks; and an estimate of {} for all parts together, in which a node counts about 1 kB, a label on "
@@ -79,7 +79,7 @@ std::string limits_text() {
       "{}\n{}\n{}\n{}\n{}\nThe limits hold for each file with those that it names. Whatever else needs more than "
       "512 MB, such as many large files at once, ends the command with one line and exit code 2; "
       "SWARMPLAN_MEMORY_MB sets another number of megabytes for that.",
-      limits_of_spec(), limits_of_dump(), limits_of_stack_file(), limits_of_merged_files(), limits_of_judge());
+      limits_of_spec(), limits_of_dump(), limits_of_stack_file(), limits_of_merged_files(), limits_of_analysis());
 }
 
 }  // namespace planner::rules

@@ -1,10 +1,10 @@
 #pragma once
-// The limits on the size of an input, in words.
+// Describes for users how large swarmplan's inputs may be: file sizes, and numbers of nodes, services and so on.
 #include <string>
 
 namespace planner::rules {
 
-/// A paragraph on each line. The numbers are those that the readers check.
+/// Returns the description, with one paragraph on each line. The numbers are the constants that the parsers enforce.
 std::string limits_text();
 
 }  // namespace planner::rules

@@ -1,4 +1,4 @@
-// The advice is tried before it is given: the rules on start-first judge a copy of the stack that follows it.
+// The advice is tried before it is given: the rules on start-first check a copy of the stack that follows the advice.
 #include "planner/rules/only_replica.hpp"
 
 #include <fmt/format.h>
@@ -22,8 +22,8 @@ namespace {
 constexpr std::string_view kSlowProxyRule = "proxy-keeps-stopped-tasks";
 
 struct StartFirstTrial {
-  bool lacks_room = false;
-  std::string proxy_fix;  // what its proxy needs for it; may be empty
+  bool lacks_capacity = false;
+  std::string proxy_fix;  // `proxy_fix` says what the service's proxy needs for start-first, if anything.
 };
 
 bool may_overlap_in_update(const UpdatedService& updated, const stackfile::DataPlaces& places) {
@@ -55,11 +55,11 @@ std::vector<std::size_t> find_only_replicas(const UpdatedStack& stack, const sta
   return found;
 }
 
-bool judges_start_first(const Rule& rule) {
+bool checks_start_first(const Rule& rule) {
   return rule.name == "start-first-blocked" || rule.name == "start-first-deadlock" || rule.name == kSlowProxyRule;
 }
 
-/// By the name of the service.
+/// Tries start-first on `services`, and returns the results by service name.
 std::map<std::string, StartFirstTrial> try_start_first(const FileAndLayout& in, std::span<const std::size_t> services) {
   std::map<std::string, StartFirstTrial> trials;
   const std::vector<systems::NamedService> named = named_services(in.stack);
@@ -67,19 +67,19 @@ std::map<std::string, StartFirstTrial> try_start_first(const FileAndLayout& in, 
   for (const std::size_t index : services) {
     model::Service& service = changed.services[index];
     service.update = model::UpdatePolicy{.order = "start-first"};
-    // A spare node does not help these, because the port would move away from its clients.
-    trials[service.name].lacks_room = named[index].on_host_network || !application::host_port_of(service).empty();
+    // A spare node does not help a service with a host port, because the port would move away from its clients.
+    trials[service.name].lacks_capacity = named[index].on_host_network || !application::host_port_of(service).empty();
   }
 
   FileAndLayout trial{.stack = changed, .layout = in.layout, .files = in.files, .traefiks = in.traefiks};
   std::optional<capacity::StackOnLayout> scheduled;
   if (in.layout.control == model::Control::centralized && !in.layout.topology.nodes.empty())
     trial.judged = &scheduled.emplace(capacity::judge_stack(in.layout, changed));
-  for (const text::Finding& finding : run_rules({.files = {&trial, 1}}, judges_start_first)) {
+  for (const text::Finding& finding : run_rules({.files = {&trial, 1}}, checks_start_first)) {
     if (finding.rule == kSlowProxyRule)
       trials[finding.place].proxy_fix = finding.help;
     else
-      trials[finding.place].lacks_room = true;
+      trials[finding.place].lacks_capacity = true;
   }
   return trials;
 }
@@ -87,9 +87,9 @@ std::map<std::string, StartFirstTrial> try_start_first(const FileAndLayout& in, 
 std::string only_replica_help(const UpdatedService& each, const StartFirstTrial& trial) {
   const model::Service& service = each.service;
   std::string help = "make room for a second task on another node, and run 2 replicas";
-  if (!trial.lacks_room) help = "if two of its tasks may run at once, set " + each.setting("order", "start-first");
+  if (!trial.lacks_capacity) help = "if two of its tasks may run at once, set " + each.setting("order", "start-first");
   if (!stackfile::has_health_check(service)) help += ". Add a healthcheck too, unless the image has one";
-  if (!trial.lacks_room && !trial.proxy_fix.empty()) help += ". Then " + trial.proxy_fix;
+  if (!trial.lacks_capacity && !trial.proxy_fix.empty()) help += ". Then " + trial.proxy_fix;
   if (leaves_update_order_open(service)) help += ". To accept the gap, set " + each.setting("order", "stop-first");
   return help;
 }
@@ -109,8 +109,8 @@ std::vector<text::Finding> hints_on_only_replicas(const UpdatedStack& stack, con
   std::vector<text::Finding> findings;
   for (const std::size_t index : found) {
     const UpdatedService& each = stack.services[index];
-    // A second task on another node would split its files.
-    if (trials.at(each.service.name).lacks_room && places.of(each.service).may_stay_behind()) continue;
+    // A second task on another node would split the service's files between two nodes.
+    if (trials.at(each.service.name).lacks_capacity && places.of(each.service).may_stay_behind()) continue;
     std::string message = fmt::format(
         "services.{} has 1 replica and updates stop-first: each update stops the only task, and requests fail until "
         "the new one is ready",

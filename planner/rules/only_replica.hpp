@@ -1,16 +1,18 @@
 #pragma once
-// Services that take requests with one replica, which each update stops before it starts the new one.
+// Finds the services that serve requests with a single replica and update stop-first, so that each update interrupts
+// them. Two lint rules share this check.
 #include <vector>
 
 #include "planner/rules/updated_stack.hpp"
 
 namespace planner::rules {
 
-/// True if the user has set up updates and has not chosen their order.
+/// Returns true if the service has an `update_config` without an `order`.
 bool leaves_update_order_open(const model::Service& service);
 
-/// One hint for each such service that is `wanted`. A service that must not run twice gets none, because no setting
-/// helps it. `in` has the services of `stack`, in the same order.
+/// Returns a hint (a finding of severity info) for each such service that the filter `wanted` accepts. A service that
+/// must not run twice, such as a database, gets no hint, because no setting helps it. `stack` gives the update
+/// settings, and the stack file in `in` must have the same services in the same order.
 std::vector<text::Finding> hints_on_only_replicas(const UpdatedStack& stack, const FileAndLayout& in,
                                                   bool (*wanted)(const model::Service&));
 

@@ -1,5 +1,6 @@
 #pragma once
-// What the findings on a part of the application have in common.
+// Builds lint findings of the form "losing eu.a stops db: …", which several rules share. Each finding is about a part:
+// one thing that the application needs, such as a service, the database, or the entry (its load balancers and proxy).
 #include <map>
 #include <string_view>
 
@@ -9,15 +10,17 @@ namespace planner::rules {
 
 class PartFindings {
  public:
-  /// Keeps the reference.
+  /// `facts` holds the results of the analysis, and must outlive this object.
   explicit PartFindings(const Facts& facts);
 
-  /// A finding on the part's own line, with its fix. `lost` names the loss in the message; empty if there is none.
+  /// Returns a finding with a fix, at the line that defines the part. `hit` gives the part and what a failure does to
+  /// it. `lost` names the failed nodes or zones in the message, and is empty if the part has the problem without a
+  /// failure. `worst` is the failed machine or domain, and serves only to find a line for the entry.
   text::Finding of(const application::PartOutcome& hit, const application::Losable& worst, std::string_view lost) const;
 
  private:
   const Facts& facts_;
-  std::map<std::string_view, const model::Service*> services_;
+  std::map<std::string_view, const model::Service*> services_;  // The keys are service names.
 };
 
 }  // namespace planner::rules

@@ -1,21 +1,25 @@
 #pragma once
-// The fix for the managers and for each weak part. It comes from the facts, so no two findings disagree.
+// Supplies the advice that lint findings give for the managers and for each part that a failure stops. A part is one
+// thing that the application needs, such as a service or the database. All advice comes from the shared results of the
+// analysis (Facts), so no two findings disagree.
 #include <string>
 
 #include "planner/rules/facts.hpp"
 
 namespace planner::rules {
 
-/// Where the managers should be, and what that gains. Needs a centralized layout. Never empty.
+/// Says where the managers should be, and what that gains. The text is never empty. The layout must be centralized,
+/// that is, one Swarm rather than independent hosts.
 std::string managers_fix(const Facts& facts);
 
-/// Null if the part is not weak by itself.
+/// Returns the change that the analysis proposes for `part`, or null if the part has no weakness of its own.
 const fixes::Fix* fix_of(const Facts& facts, const application::Part& part);
 
-/// Its advice; empty if it has none.
+/// Returns the result of fix_of as text, or an empty string if there is no fix.
 std::string part_fix_words(const Facts& facts, const application::Part& part);
 
-/// How a part survives the loss that stops it, or what would settle whether it does.
+/// Returns the advice for `hit`, which is a part together with the effect of one failure on it. The text says how the
+/// part can survive that failure or, if the effect is unknown, how the user can remove the uncertainty.
 std::string hit_fix_words(const Facts& facts, const application::PartOutcome& hit);
 
 }  // namespace planner::rules

@@ -74,7 +74,8 @@ std::string cluster_words(const model::DataQuorum& quorum) {
 }
 
 std::string_view without_quorum_words(const model::DataQuorum& quorum) {
-  const systems::System* system = systems::find_system(quorum.system);  // labels may declare a quorum of any other
+  // Labels may declare a quorum of an unknown system.
+  const systems::System* system = systems::find_system(quorum.system);
   return system == nullptr ? "stops" : system->without;
 }
 

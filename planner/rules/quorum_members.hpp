@@ -1,5 +1,7 @@
 #pragma once
-// The data quorums of a stack file, and advice on placement that keeps their members and other replicas apart.
+// Helps lint rules to find the data quorums of a stack file, and words the advice that pins replicas to separate nodes.
+// A data quorum is a replicated system, such as etcd or Galera, of which a certain number of members must be up. A
+// layout describes the nodes and zones of the cluster; the user may give one together with the stack file.
 #include <cstddef>
 #include <optional>
 #include <set>
@@ -11,24 +13,26 @@
 
 namespace planner::rules {
 
+/// Returns the services of the file in their order, each with its host name and with its use of the host network.
 std::vector<systems::NamedService> named_services(const stackfile::StackFile& stack);
 
-/// A server of a known system among the services of a file.
+/// ServerInFile describes a service that runs a replicated system which swarmplan knows.
 struct ServerInFile {
   const systems::System& system;
-  systems::Member member;
+  systems::Member member;  // The member consists of the service and its cluster settings.
 };
 
-/// `services` are those of the file. The result points into them.
+/// Returns those of a file's `services` that run a known replicated system. The result points into `services`.
 std::vector<ServerInFile> servers_of(std::span<const systems::NamedService> services);
 
-/// Which servers form a cluster with other servers or tasks. That takes long to find out, so it waits for the first
-/// question.
+/// ClusterMembers tells which services are members of a data quorum. Recognising quorums is slow, so it is deferred
+/// until the first call of `has`.
 class ClusterMembers {
  public:
-  /// Keeps the reference.
+  /// `services` must outlive this object.
   explicit ClusterMembers(std::span<const systems::NamedService> services) : services_(services) {}
 
+  /// Returns true if `service` forms a cluster with other services or among its own tasks.
   bool has(const model::Service& service);
 
  private:
@@ -36,35 +40,36 @@ class ClusterMembers {
   std::optional<std::set<std::string>> names_;
 };
 
-/// The quorums that are recognised among the services of a file.
+/// Returns the quorums that the user has `declared`, followed by those that are recognised among the file's services.
 std::vector<model::DataQuorum> quorums_of(const stackfile::StackFile& stack,
                                           std::vector<model::DataQuorum> declared = {});
 
-/// A quorum whose number of members follows from the file alone.
+/// CountedQuorum describes a quorum whose number of members follows from the stack file alone.
 struct CountedQuorum {
   model::DataQuorum quorum;
   std::vector<const model::Service*> services;
-  int members = 0, needs = 0;
+  int members = 0, needs = 0;  // The quorum works while `needs` of its `members` are up.
 };
 
-/// Empty if a layout is given: the rules on layouts then know more.
+/// Returns the quorums of the file whose members can be counted. Returns none if a layout is given, because the rules
+/// on layouts then know more.
 std::vector<CountedQuorum> quorums_without_layout(const FileAndLayout& in);
 
-/// "the etcd cluster of etcd1, etcd2 and etcd3"
+/// Names the quorum in a message: "the etcd cluster of etcd1, etcd2 and etcd3".
 std::string cluster_words(const model::DataQuorum& quorum);
 
-/// What it does without a quorum: "stops".
+/// Returns a verb phrase for the behaviour of the system when too few members are up, such as "stops".
 std::string_view without_quorum_words(const model::DataQuorum& quorum);
 
-/// True if the layout declares it a member of a quorum, or its settings are those of a member.
+/// Returns true if the layout declares `service` a member of a quorum, or if its settings are those of a member.
 bool may_be_member(const model::Service& service, const model::Cluster& layout);
 
-/// How to keep its tasks with their data, without putting several on one node. Nullopt for a service with one task that
-/// is not a member of a quorum.
+/// Returns advice on pinning the service's tasks to the nodes with their data, without putting several on one node.
+/// Returns nullopt for a service with one task that is not a member of a quorum.
 std::optional<std::string> pin_apart(const model::Service& service, const model::Cluster& layout);
 
-/// The whole fix for data that stays behind. A database is not sent to shared storage, because
-/// single-writer-runs-twice would send it back.
+/// Returns the complete advice for a service whose local data stays behind when a task moves: pin it, or use shared
+/// storage. The text excludes databases from shared storage, because the rule single-writer-runs-twice warns of that.
 std::string keep_with_data(const model::Service& service, const model::Cluster& layout);
 
 }  // namespace planner::rules

@@ -60,8 +60,8 @@ struct RuleRun {
       const std::span<const yaml::YamlField> written = stackfile::written_services(in.stack);
       for (std::size_t i = 0; i < in.stack.services.size(); ++i) {
         const model::Service& service = in.stack.services[i];
-        const capacity::StackRoom* room = in.judged == nullptr ? nullptr : &in.judged->rooms[i];
-        std::vector<text::Finding> found = check({in.stack, service, written[i], room, in.layout, in.files});
+        const capacity::StackRoom* eligible = in.judged == nullptr ? nullptr : &in.judged->rooms[i];
+        std::vector<text::Finding> found = check({in.stack, service, written[i], eligible, in.layout, in.files});
         for (text::Finding& finding : found)
           if (finding.place.empty()) finding.place = service.name;
         add(std::move(found), in.stack.file);
@@ -115,7 +115,7 @@ std::vector<text::Finding> run_rules(const Inputs& inputs, RuleFilter filter) {
 
 void drop_repeated(std::vector<text::Finding>& findings, std::span<const Allowed> allowed) {
   if (std::ranges::all_of(findings, [](const text::Finding& each) { return each.same_as.empty(); })) return;
-  std::set<std::pair<std::string, std::string>> said;  // rule, and a place or none
+  std::set<std::pair<std::string, std::string>> said;  // Each pair has a rule, and a place or an empty string.
   const auto add = [&](const text::Finding& each) {
     if (each.severity != text::Severity::info) said.insert({{each.rule, each.place}, {each.rule, ""}});
   };
@@ -152,7 +152,7 @@ std::vector<UnusedAllowance> unused_allowances(std::string_view file, std::span<
 Checked apply_allowances(std::vector<text::Finding> findings, const stackfile::StackFile& stack, std::string_view today,
                          RuleFilter ran) {
   std::vector<Allowed> allowed = silence(findings, stack.file, stack.allowances, today);
-  // A comment may be needed when the file is judged with a spec or with other files.
+  // An allow comment that is unused here may be needed when the file is checked with a spec or with other files.
   std::vector<UnusedAllowance> unused;
   for (const UnusedAllowance& comment : unused_allowances(stack.file, stack.allowances, allowed, today, ran))
     if (const Rule& rule = *find_rule(comment.allowance.rule); is_practice(rule) || ignores_other_files(rule))

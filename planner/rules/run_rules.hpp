@@ -1,5 +1,7 @@
 #pragma once
-// Runs the rules, and applies allow comments to their findings.
+// Runs the lint rules, and applies allow comments to their findings. An allow comment, or allowance, has the form `#
+// swarmplan: allow RULE because REASON`; it silences findings and may have an expiry date. Rules check stack files,
+// specs (TOML descriptions of a cluster's layout) and dumps (Docker's output about a running Swarm).
 #include <span>
 #include <string_view>
 #include <vector>
@@ -9,48 +11,52 @@
 
 namespace planner::rules {
 
-/// What is to be judged. Every part is optional, and a rule runs on the parts that its check function takes.
+/// Inputs lists the inputs to check. Every field is optional, and a rule runs on those that its check function takes.
 struct Inputs {
-  const Facts* facts = nullptr;               // a spec or a dump, with its stack and its allow comments
-  const live::Dump* dump = nullptr;           // a dump that has no facts yet
-  const AbsentNodes* absent = nullptr;        // the result of comparing a spec with a dump
-  std::span<const FileAndLayout> files = {};  // stack files, with their services and their allow comments
-  std::span<const UnusedAllowance> unused = {};
-  std::string_view today = {};  // "2026-12-31", for the allow comments of `files`; if empty, none expires
+  const Facts* facts = nullptr;      // `facts` points to an analysed spec or dump, with its stack and allow comments.
+  const live::Dump* dump = nullptr;  // `dump` points to a dump that has not been analysed yet.
+  const AbsentNodes* absent = nullptr;           // `absent` lists the nodes of a spec that the running Swarm lacks.
+  std::span<const FileAndLayout> files = {};     // Each stack file comes with its services and allow comments.
+  std::span<const UnusedAllowance> unused = {};  // These allow comments silenced nothing in an earlier run.
+  /// This date, such as "2026-12-31", decides which allow comments of `files` have expired. If it is empty, none has.
+  std::string_view today = {};
 };
 
 using RuleFilter = bool (*)(const Rule&);
 
-/// The advice in the folder practice/, which is given only on request.
+/// Returns true for the best-practice rules in the folder practice/, which run only on request.
 bool is_practice(const Rule& rule);
 
-/// All other rules.
+/// Returns true for every rule outside practice/.
 bool runs_by_default(const Rule& rule);
 
-/// The default rules that need neither a spec nor a layout.
+/// Returns true for the default rules that need only stack files, and no description of the nodes.
 bool needs_only_files(const Rule& rule);
 
-/// The rules that decide whether a dump can be judged at all.
+/// Returns true for the rules whose findings, such as a lost quorum, make any other analysis of a dump meaningless.
 inline bool voids_dump(const Rule& rule) { return rule.voids_dump; }
 
-/// The findings of the rules that `filter` accepts, in the order of the registry, including those that a comment
-/// allows. Rules only read their inputs, so several threads may call this at once.
+/// Runs the rules that `filter` accepts, in the order of all_rules(). Returns all findings, including those that a
+/// comment allows. Rules only read their inputs, so several threads may call this function at once.
 std::vector<text::Finding> run_rules(const Inputs& inputs, RuleFilter filter = runs_by_default);
 
-/// Removes the findings that another one says already, also one that is allowed: see Finding::same_as.
+/// Removes each finding that repeats one in `findings` or a silenced one in `allowed`. Finding::same_as names the rules
+/// that a finding may repeat.
 void drop_repeated(std::vector<text::Finding>& findings, std::span<const Allowed> allowed);
 
 /// Sorts by file, position and rule.
 void sort_findings(std::vector<text::Finding>& findings);
 
-/// The valid comments of `file` that silenced nothing in `allowed`, although their rule is one that `ran` accepts.
+/// Returns the valid allow comments of `file` that silenced none of the findings in `allowed`, although their rule has
+/// run. `ran` accepts the rules that have run.
 std::vector<UnusedAllowance> unused_allowances(std::string_view file, std::span<const text::Allowance> allowances,
                                                std::span<const Allowed> allowed, std::string_view today,
                                                RuleFilter ran);
 
+/// Checked separates the findings to report from the silenced ones.
 struct Checked {
   std::vector<text::Finding> findings;
-  std::vector<Allowed> allowed;  // silenced by comments
+  std::vector<Allowed> allowed;  // Allow comments have silenced these findings.
 };
 
 /// Sets aside the findings that the comments of `stack` allow, reports the comments that allow nothing, and sorts the

@@ -8,7 +8,7 @@
 namespace planner::rules {
 namespace {
 
-/// Without its digest, which may be what the registry has lost. A table may have cut the name.
+/// Returns the image without its digest, which the registry may have lost, or "IMAGE" if a table has cut the name.
 std::string image_to_pull(const ServiceNow& service) {
   const std::string image = service.image.substr(0, service.image.find('@'));
   return image.empty() || image.ends_with("…") ? "IMAGE" : text::shell_word(image);

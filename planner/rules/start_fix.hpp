@@ -1,6 +1,7 @@
 #pragma once
-// What to do for a service of a running Swarm that lacks tasks. Each text starts in lower case, and has no full stop at
-// its end.
+// Tells the user how to start a service of a running Swarm that has too few running tasks. ServiceNow is the current
+// state of such a service. A service is stranded if its data may be on a node that is down, so that it could start
+// without its data elsewhere. Unless noted, each text starts in lower case and has no final full stop.
 #include <string>
 
 #include "planner/rules/swarm_now.hpp"
@@ -8,29 +9,32 @@
 
 namespace planner::rules {
 
-/// Null if Docker gave no reason, or one that is not known.
+/// Returns the reason why the service's tasks do not run, or null if Docker gave no reason that swarmplan recognises.
 const TaskError* cause_of(const ServiceNow& service);
 
-/// Docker's words in quotation marks, and what they mean if that is known.
+/// Returns Docker's error message in quotation marks, followed by its meaning if that is known.
 std::string error_words(const ServiceNow& service);
 
+/// StartFix holds advice in three pieces, which are printed in this order.
 struct StartFix {
-  std::string words;
-  std::string command = {};  // follows the words; may be empty
-  std::string after = {};    // follows the command, and starts with a capital letter; may be empty
+  std::string words;         // `words` says what to do.
+  std::string command = {};  // `command` gives the shell command for that, and may be empty.
+  std::string after = {};    // `after` adds a remark that starts with a capital letter, and may be empty.
 };
 
-/// True if its fix has to wait for a node that is down. A fix that does not move the service need not, unless the
-/// service is known to keep data, or a task shows it on that node.
+/// Returns true if the service is stranded, and the user must bring back its node before fixing anything else. A fix
+/// that does not move the service need not wait, unless the service is known to keep data or is known to have run on
+/// that node.
 bool waits_for_its_data(const ServiceNow& service);
 
-/// Removes the cause. It is not for a service that waits for its data.
+/// Returns the advice that removes the cause of the missing tasks. Do not use it if waits_for_its_data is true.
 StartFix start_fix(const ServiceNow& service);
 
-/// The fix of a finding. A service that may have data on a node that is down waits for that node.
+/// Returns the complete advice as one text for a lint finding. The text begins with wait_words if waits_for_its_data is
+/// true, and otherwise is that of start_fix.
 std::string start_help(const ServiceNow& service);
 
-/// "first start w1, where db may have its data. Until then, …", for a service that is stranded.
+/// Returns, for example, "first start w1, where db may have its data. Until then, …". The service must be stranded.
 std::string wait_words(const ServiceNow& service);
 
 }  // namespace planner::rules

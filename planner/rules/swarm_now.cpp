@@ -25,7 +25,7 @@ bool is_lost(const live::DumpedNode& node) {
   return (live::is_down(node) || node.state == "down") && !live::is_replaced(node);
 }
 
-/// True if it would take a task of the service once it is up and active.
+/// Returns true if `node` would take a task of the service once the node is up and active.
 bool would_run(const live::DumpedService& service, live::DumpedNode node) {
   node.state = node.availability = "";
   if (node.manager) node.manager->reachability.clear();
@@ -45,7 +45,7 @@ LocalData local_data_of(const stackfile::KeptData& data) {
   return data.reach == stackfile::Reach::unknown ? LocalData::unknown : LocalData::some;
 }
 
-/// For a service of which the input shows little else, so a vendor's own build counts too: acme/shop-postgres.
+/// Recognises a database when the input shows little but its image, so a custom build counts too: acme/shop-postgres.
 bool is_database_image(const std::string& image) {
   const auto is_known = [](const std::string& name) {
     model::Service service;
@@ -70,7 +70,7 @@ void add_error(const live::Slot& slot, ServiceNow& service) {
   if (failed != recent.end() && service.error.empty()) service.error = (*failed)->why;
 }
 
-/// For a service whose settings the input does not show.
+/// Guesses from the name and the image whether a service is a job, when the input does not show its settings.
 bool is_named_as_job(const ServiceNow& now) {
   model::Service service{.name = now.name};
   service.image = now.image;
@@ -89,7 +89,7 @@ bool may_have_run_once(const GivenUp& given_up, const model::ServiceRole& role) 
   return given_up.service->listed && given_up.ended_well && given_up.filled == 0 && !serves;
 }
 
-/// For an update that has brought an image with which a replica fails.
+/// Records the previous image if an update has brought one with which a replica fails.
 void add_earlier_image(const std::vector<live::Slot>& slots, ServiceNow& service) {
   for (const live::Slot& slot : slots)
     if (const live::DumpedTask* earlier = task_before_new_image(slot)) {
@@ -98,9 +98,9 @@ void add_earlier_image(const std::vector<live::Slot>& slots, ServiceNow& service
     }
 }
 
-class NowFinder {
+class SwarmNowBuilder {
  public:
-  NowFinder(const live::Dump& dump, const model::Cluster& cluster);
+  SwarmNowBuilder(const live::Dump& dump, const model::Cluster& cluster);
   SwarmNow find();
 
  private:
@@ -129,16 +129,18 @@ class NowFinder {
   const live::Dump& dump_;
   const model::Cluster& cluster_;
   stackfile::DataPlaces places_;
-  std::map<std::string_view, Node> nodes_;  // by id
+  std::map<std::string_view, Node> nodes_;  // The keys are node ids.
   std::vector<const Node*> lost_;
-  std::set<std::string_view> busy_;                               // ids of nodes with a task that runs
-  std::map<std::string_view, Tasks> tasks_, left_out_;            // by the id, and by the name of the service
-  std::map<std::string_view, const live::ReplicaCount*> counts_;  // by name
-  std::map<std::string_view, std::int64_t> ages_of_losses_;       // in seconds, by the id of the node
+  std::set<std::string_view> busy_;  // The nodes with these ids have a running task.
+  /// The keys are service ids in tasks_, and service names in left_out_.
+  std::map<std::string_view, Tasks> tasks_, left_out_;
+  std::map<std::string_view, const live::ReplicaCount*> counts_;  // The keys are service names.
+  /// `ages_of_losses_` maps a node id to the seconds since the node was lost.
+  std::map<std::string_view, std::int64_t> ages_of_losses_;
   std::set<std::string> silent_;
 };
 
-NowFinder::NowFinder(const live::Dump& dump, const model::Cluster& cluster)
+SwarmNowBuilder::SwarmNowBuilder(const live::Dump& dump, const model::Cluster& cluster)
     : dump_(dump), cluster_(cluster), places_(dump.volumes, cluster.shared) {
   const std::vector<std::string> names = live::node_names(dump);
   for (std::size_t i = 0; i < names.size(); ++i) {
@@ -155,38 +157,38 @@ NowFinder::NowFinder(const live::Dump& dump, const model::Cluster& cluster)
 }
 
 /// A table shows when a node was lost only by the age of the tasks that have replaced those that still run there.
-void NowFinder::add_ages_of_losses(const Tasks& tasks) {
+void SwarmNowBuilder::add_ages_of_losses(const Tasks& tasks) {
   for (const live::Slot& slot : live::slots_of(tasks, false))
     for (const live::DumpedTask* task : slot)
       if (task->desired == "shutdown" && task->state == "running")
         ages_of_losses_[task->node] = std::max(ages_of_losses_[task->node], age_of_move(slot, *task));
 }
 
-const NowFinder::Node* NowFinder::node_of(const live::DumpedTask& task) const {
+const SwarmNowBuilder::Node* SwarmNowBuilder::node_of(const live::DumpedTask& task) const {
   const auto found = nodes_.find(task.node);
   return found == nodes_.end() ? nullptr : &found->second;
 }
 
 /// A manager that is Ready and Unreachable has no vote, but it runs its tasks.
-bool NowFinder::runs(const live::DumpedTask& task) const {
+bool SwarmNowBuilder::runs(const live::DumpedTask& task) const {
   const Node* node = node_of(task);
   const bool stopped = node != nullptr && is_lost(*node->dumped) && node->dumped->state != "ready";
   return task.desired == "running" && task.state == "running" && !stopped;
 }
 
 /// Swarm also keeps a new task Ready for a moment when it replaces one on a node that is down.
-bool NowFinder::is_being_updated(const live::Slot& slot) const {
+bool SwarmNowBuilder::is_being_updated(const live::Slot& slot) const {
   const live::DumpedTask* old = task_being_replaced(slot);
   const Node* node = old == nullptr ? nullptr : node_of(*old);
   return old != nullptr && (node == nullptr || !is_lost(*node->dumped));
 }
 
-bool NowFinder::is_silent(const live::DumpedTask& task) const {
+bool SwarmNowBuilder::is_silent(const live::DumpedTask& task) const {
   const bool has_states = !dump_.nodes.empty() && dump_.nodes.front().source <= live::NodeSource::node_ls;
   return !has_states && task.desired == "shutdown" && task.state == "running" && !busy_.contains(task.node);
 }
 
-int NowFinder::wanted_of(const live::DumpedService& service, const std::vector<live::Slot>& slots) const {
+int SwarmNowBuilder::wanted_of(const live::DumpedService& service, const std::vector<live::Slot>& slots) const {
   if (service.is_job()) return 0;
   if (service.listed || (service.is_global() && service.placement_unknown))
     return static_cast<int>(
@@ -198,7 +200,7 @@ int NowFinder::wanted_of(const live::DumpedService& service, const std::vector<l
       std::ranges::count_if(lost_, [&](const Node* node) { return would_run(service, *node->dumped); }));
 }
 
-void NowFinder::add_earlier_node(const live::Slot& slot, ServiceNow& service) const {
+void SwarmNowBuilder::add_earlier_node(const live::Slot& slot, ServiceNow& service) const {
   const live::DumpedTask* last = task_before_rejections(slot);
   if (last == nullptr) return;
   const Node* node = node_of(*last);
@@ -208,12 +210,12 @@ void NowFinder::add_earlier_node(const live::Slot& slot, ServiceNow& service) co
     service.ran_on = {node->name, availability == "drain" || availability == "pause"};
 }
 
-void NowFinder::add_tasks(const std::vector<live::Slot>& slots, ServiceNow& service) const {
+void SwarmNowBuilder::add_tasks(const std::vector<live::Slot>& slots, ServiceNow& service) const {
   int starting = 0, rejected = 0, tried = 0;
   bool waits = false;
   for (const live::Slot& slot : slots) {
     const bool has_running = std::ranges::any_of(slot, [&](const live::DumpedTask* task) { return runs(*task); });
-    for (const live::DumpedTask* task : slot)  // in an update, a task may wait beside one that runs
+    for (const live::DumpedTask* task : slot)  // In an update, a task may wait beside one that runs.
       if (task->desired == "running" && (task->state == "pending" || task->state == "new")) {
         add_error({task}, service);
         waits = true;
@@ -235,9 +237,9 @@ void NowFinder::add_tasks(const std::vector<live::Slot>& slots, ServiceNow& serv
   service.rejected = service.is_down() && rejected > 0 && rejected == tried;
 }
 
-/// Nullopt unless the task has run on a node that is down, and that the constraints allow.
-std::optional<Departure> NowFinder::departure_from_lost(const live::Slot& slot, const live::DumpedTask& task,
-                                                        const live::DumpedService* dumped) const {
+/// Returns nullopt unless the task has run on a node that is down and that the constraints allow.
+std::optional<Departure> SwarmNowBuilder::departure_from_lost(const live::Slot& slot, const live::DumpedTask& task,
+                                                              const live::DumpedService* dumped) const {
   const Node* node = node_of(task);
   if (node == nullptr || !is_lost(*node->dumped) || !has_run(task) || runs(task)) return std::nullopt;
   if (dumped != nullptr && !would_run(*dumped, *node->dumped)) return std::nullopt;
@@ -250,8 +252,8 @@ std::optional<Departure> NowFinder::departure_from_lost(const live::Slot& slot, 
   return departure == Departure::with_loss && same_host ? Departure::not_known : departure;
 }
 
-void NowFinder::add_last_nodes(const live::DumpedService* dumped, const std::vector<live::Slot>& slots,
-                               ServiceNow& service) {
+void SwarmNowBuilder::add_last_nodes(const live::DumpedService* dumped, const std::vector<live::Slot>& slots,
+                                     ServiceNow& service) {
   std::set<std::string> names;
   LeftBehind left{.seen = true, .may_be_old = true};
   for (const live::Slot& slot : slots)
@@ -272,10 +274,10 @@ void NowFinder::add_last_nodes(const live::DumpedService* dumped, const std::vec
   if (!names.empty()) service.left = std::move(left);
 }
 
-/// For a service of which no task shows a node that is down. A dump may lack the tasks that have ended, so a task
-/// that is younger than the loss of a node may have replaced one there.
-void NowFinder::add_possible_nodes(const live::DumpedService* dumped, const std::vector<live::Slot>& slots,
-                                   ServiceNow& service) const {
+/// Guesses where a service may have left data when none of its tasks is on a node that is down. A dump may lack the
+/// tasks that have ended, so a task that is younger than the loss of a node may have replaced one there.
+void SwarmNowBuilder::add_possible_nodes(const live::DumpedService* dumped, const std::vector<live::Slot>& slots,
+                                         ServiceNow& service) const {
   const auto shows_node = [](const live::Slot& slot) {
     return std::ranges::any_of(slot, [](const live::DumpedTask* task) { return has_run(*task); });
   };
@@ -293,7 +295,7 @@ void NowFinder::add_possible_nodes(const live::DumpedService* dumped, const std:
   if (!names.empty()) service.left = LeftBehind{names.size() == 1 ? names : std::vector<std::string>()};
 }
 
-void NowFinder::add_idle_nodes(const live::DumpedService& dumped, ServiceNow& service) const {
+void SwarmNowBuilder::add_idle_nodes(const live::DumpedService& dumped, ServiceNow& service) const {
   for (const live::DumpedNode& node : dump_.nodes) {
     const bool active = node.availability.empty() || node.availability == "active";
     const bool drained_on_purpose = !active && node.manager;
@@ -302,7 +304,7 @@ void NowFinder::add_idle_nodes(const live::DumpedService& dumped, ServiceNow& se
   }
 }
 
-ServiceNow NowFinder::of_dumped(const live::DumpedService& dumped, const GivenUp* given_up) {
+ServiceNow SwarmNowBuilder::of_dumped(const live::DumpedService& dumped, const GivenUp* given_up) {
   ServiceNow service{.name = dumped.name, .image = *dumped.image, .label = first_label_of(dumped)};
   service.global = dumped.is_global();
   service.data = local_data_of(places_.of(dumped));
@@ -327,8 +329,8 @@ ServiceNow NowFinder::of_dumped(const live::DumpedService& dumped, const GivenUp
   return service;
 }
 
-/// For a service of which the input has only a count, or some of the tasks.
-ServiceNow NowFinder::of_name(const std::string& name) {
+/// Describes a service for which the input has only a replica count, or some of the tasks.
+ServiceNow SwarmNowBuilder::of_name(const std::string& name) {
   ServiceNow service{.name = name};
   const Tasks& tasks = left_out_[name];
   service.global = !tasks.empty() && tasks.front()->slot == 0;
@@ -349,7 +351,7 @@ ServiceNow NowFinder::of_name(const std::string& name) {
   return service;
 }
 
-SwarmNow NowFinder::find() {
+SwarmNow SwarmNowBuilder::find() {
   SwarmNow now{.has_all_services = live::is_snapshot(dump_)};
   for (const Node* node : lost_) now.lost_nodes.push_back(node->name);
   const std::vector<GivenUp> all_given_up = given_up_in(dump_);
@@ -366,7 +368,7 @@ SwarmNow NowFinder::find() {
     if (given_up == nullptr) continue;
     if (!stack) stack = stackfile::make_stack(cluster_);
     ServiceNow& service = now.services.back();
-    service.given_up = way_back(dump_, cluster_, *stack, *given_up);
+    service.given_up = restart_advice_for(dump_, cluster_, *stack, *given_up);
     const auto number = static_cast<std::size_t>(&dumped - dump_.services.data());
     service.completed = !service.database && may_have_run_once(*given_up, cluster_.roles.at(number));
     if (service.completed) service.given_up->advice += ". If it is meant to run once, do nothing";
@@ -392,7 +394,9 @@ const ServiceNow* SwarmNow::stranded(std::string_view name) const {
   return found == services.end() ? nullptr : &*found;
 }
 
-SwarmNow swarm_now(const live::Dump& dump, const model::Cluster& cluster) { return NowFinder(dump, cluster).find(); }
+SwarmNow swarm_now(const live::Dump& dump, const model::Cluster& cluster) {
+  return SwarmNowBuilder(dump, cluster).find();
+}
 
 void add_written_services(std::span<const model::Service> services, std::span<const model::ServiceRole> roles,
                           const stackfile::DataPlaces& places, const std::string& stack, SwarmNow& now) {

@@ -1,6 +1,7 @@
 #pragma once
-// What is down in a running Swarm, why, and whose data may be on a node that is down. It is made of plain values, so it
-// outlives the services of the dump, which stack files replace.
+// Summarises the current state of a running Swarm: which nodes and services are down, why, and which services may have
+// data on a node that is down. The input is a dump, the captured output of Docker commands, which may be incomplete.
+// The summary owns all its values, so it stays valid when the services of stack files replace those of the dump.
 #include <optional>
 #include <span>
 #include <string>
@@ -13,75 +14,82 @@
 
 namespace planner::rules {
 
-/// Whether a service keeps data on the nodes of its tasks.
+/// LocalData says whether a service keeps data on the nodes of its tasks.
 enum class LocalData { none, unknown, some };
 
-/// For a service on which Swarm has given up. The texts have no full stop at their end.
-struct WayBack {
-  std::string why;      // "Swarm has used up its 4 restart attempts and has given up"
-  std::string command;  // starts it again
-  std::string advice;   // sentences on what the command may break, and on the next time
+/// RestartAdvice tells the user how to start a service that Swarm no longer restarts. The texts have no final full
+/// stop.
+struct RestartAdvice {
+  std::string why;      // `why` gives the reason: "Swarm has used up its 4 restart attempts and has given up".
+  std::string command;  // This shell command starts the service again.
+  std::string advice;   // `advice` says what the command may break, and how to keep Swarm from giving up again.
 };
 
-/// The nodes that are down, as far as they concern one service.
+/// LeftBehind describes the nodes that are down and on which a service may have left its data.
 struct LeftBehind {
-  std::vector<std::string> nodes = {};  // empty: it may be any of them
-  bool seen = false;                    // a task shows that it ran there
-  std::string restarted_on = {};        // the node on which Swarm has replaced that task
-  bool may_be_old = false;              // the input does not show whether that task ended before its node went down
+  std::vector<std::string> nodes = {};  // An empty list stands for any of the nodes that are down.
+  bool seen = false;                    // A task in the dump proves that the service ran there.
+  std::string restarted_on = {};        // `restarted_on` names the node on which Swarm has replaced that task, if any.
+  bool may_be_old = false;              // The input does not show whether that task ended before its node went down.
 };
 
-/// The node on which a replica last ran, if that node is up and other nodes reject the replica now.
+/// EarlierNode identifies the node on which a replica last ran, when that node is up and other nodes now reject the
+/// replica.
 struct EarlierNode {
   std::string name;
-  bool drained = false;  // or paused
+  bool drained = false;  // The availability of the node is drain or pause.
 };
 
+/// ServiceNow describes the current state of one service.
 struct ServiceNow {
-  std::string name;                          // in the Swarm
-  std::vector<std::string> written_as = {};  // in the stack files
+  std::string name;                          // The Swarm knows the service by this name.
+  std::vector<std::string> written_as = {};  // The stack files know the service by these names.
   std::string image = {};
-  std::string earlier_image = {};  // of an earlier task that ran, if a replica fails with another image
-  std::string label = {};          // the first that a constraint asks for: "db=true"
-  int running = 0, wanted = 0;     // `wanted` is 0 for a job, and if the input does not show it
-  bool only_counted = false;       // `running` is the number of `docker service ls`
+  std::string earlier_image = {};  // If a replica fails with a new image, an earlier task ran with this one.
+  std::string label = {};          // `label` gives the first node label that a constraint requires, such as "db=true".
+  int running = 0, wanted = 0;     // Both count tasks. `wanted` is 0 for a job, and if the input does not show it.
+  bool only_counted = false;       // `running` comes from `docker service ls`, not from a list of tasks.
   bool global = false;
-  bool completed = false;     // its tasks have exited with code 0, and nothing shows that it is meant to keep running
-  bool update_waits = false;  // a new task is pending while the one that it replaces runs
-  bool starting = false;      // each task that is missing is being started, and none has failed before it
-  bool rejected = false;      // no task runs, and the nodes have rejected the last task of each replica
-  bool unallocated = false;   // a task stays New
-  std::string error = {};     // Docker's words on a replica that does not run
-  std::vector<std::string> waits_for = {}, drained = {};  // nodes that would take a pending task if up, or if active
-  std::optional<WayBack> given_up = {};
+  bool completed = false;     // The tasks have exited with code 0, and nothing shows that they should keep running.
+  bool update_waits = false;  // A new task is pending while the task that it replaces runs.
+  bool starting = false;      // Each missing task is being started, and none has failed before it.
+  bool rejected = false;      // No task runs, and the nodes have rejected the last task of each replica.
+  bool unallocated = false;   // A task stays in the state New.
+  std::string error = {};     // `error` quotes Docker's error for a replica that does not run.
+  /// These nodes would take a pending task if they were up (`waits_for`) or active (`drained`).
+  std::vector<std::string> waits_for = {}, drained = {};
+  std::optional<RestartAdvice> given_up = {};  // The advice is set if Swarm no longer restarts some replica.
   std::optional<EarlierNode> ran_on = {};
   LocalData data = LocalData::unknown;
-  bool database = false;
-  std::optional<LeftBehind> left = {};  // nullopt if it has not run on a node that is down
+  bool database = false;                // The service runs the image of a database.
+  std::optional<LeftBehind> left = {};  // The value is nullopt if the service has not run on a node that is down.
 
   bool is_down() const { return wanted > 0 && running == 0 && !completed; }
+  /// Returns true if some tasks run, but too few, and the others are not just starting.
   bool is_short() const { return running > 0 && running < wanted && !starting && !completed; }
-  /// It may have data on a node that is down, so it must stay where it is.
+  /// Returns true if the service may have data on a node that is down, so that it must not be moved.
   bool is_stranded() const { return left && data != LocalData::none; }
   bool keeps_data() const { return data == LocalData::some || (database && data == LocalData::unknown); }
 };
 
 struct SwarmNow {
-  std::vector<std::string> lost_nodes = {};    // they are down, and their machines have not joined again
-  std::vector<std::string> silent_nodes = {};  // no list shows their state, but they do not stop their tasks
-  std::vector<ServiceNow> services = {};       // databases first
-  bool has_all_services = false;               // the input is a snapshot
+  std::vector<std::string> lost_nodes = {};  // These nodes are down, and their machines have not joined again.
+  /// These nodes are probably down: the input does not list their state, but they do not stop their tasks when told to.
+  std::vector<std::string> silent_nodes = {};
+  std::vector<ServiceNow> services = {};  // Databases come first.
+  bool has_all_services = false;          // The input comes from `swarmplan snapshot`, which lists every service.
 
-  /// By its name in the Swarm. Null if the input does not show it.
+  /// Finds a service by its name in the Swarm. Returns null if the input does not show the service.
   const ServiceNow* find(std::string_view name) const;
-  /// By its name in the Swarm or in a stack file. Null unless it may have data on a node that is down.
+  /// Finds a service by its name in the Swarm or in a stack file. Returns null unless the service is_stranded().
   const ServiceNow* stranded(std::string_view name) const;
 };
 
-/// `cluster` is made of `dump`, and has its roles.
+/// Builds the summary. `cluster` must have been built from `dump`, with Cluster::roles filled in.
 SwarmNow swarm_now(const live::Dump& dump, const model::Cluster& cluster);
 
-/// Adds what a stack file shows of the services. `stack` is its name in the Swarm, or model::kUnknownStack. `roles` is
+/// Completes `now` with facts from the `services` of a stack file, such as their local data, which `places` looks up.
+/// `stack` is the name of the stack in the Swarm, or model::kUnknownStack. `roles` tells which services are jobs; it is
 /// empty, or has an entry for each service.
 void add_written_services(std::span<const model::Service> services, std::span<const model::ServiceRole> roles,
                           const stackfile::DataPlaces& places, const std::string& stack, SwarmNow& now);

@@ -130,7 +130,8 @@ std::string quoted_error(std::string_view error) {
   constexpr std::size_t kLongestError = 200;
   if (error.size() <= kLongestError) return "\"" + std::string(error) + "\"";
   std::size_t cut = kLongestError;
-  while (cut > 0 && (static_cast<unsigned char>(error[cut]) & 0xC0U) == 0x80U) --cut;  // never splits a character
+  // The cut must not split a UTF-8 character.
+  while (cut > 0 && (static_cast<unsigned char>(error[cut]) & 0xC0U) == 0x80U) --cut;
   return "\"" + std::string(error.substr(0, cut)) + "…\"";
 }
 

@@ -1,29 +1,33 @@
 #pragma once
-// What Docker's error on a task means, and how to fix it. The report and `lint` both ask here.
+// Looks up what the error message of a Swarm task means, and how to fix the error. The report and `lint` share this
+// table.
 #include <array>
 #include <string>
 #include <string_view>
 
 namespace planner::rules {
 
-/// Its texts start in lower case, and have no full stop at their end.
+/// TaskError describes one known error. `meaning` and `fix` start in lower case and have no final full stop.
 struct TaskError {
-  std::array<std::string_view, 4> marks;  // the error has one of them; * stands for any text
+  /// Docker's message matches if it contains one of these patterns, in which * stands for any text.
+  std::array<std::string_view, 4> marks;
   std::string_view meaning;
   std::string_view fix;
-  std::string_view command = {};  // follows the fix; has {service}, {image} or {label}
-  bool moves = false;             // the fix lets a task start on a node on which it could not start before
-  bool of_image = false;          // the image is at fault, so the one before an update may still work
-  bool of_path = false;           // the fix creates a path, which is empty then
+  /// This optional shell command is printed after the fix. It may have the placeholders {service}, {image} and {label}.
+  std::string_view command = {};
+  bool moves = false;     // The fix lets a task start on a node on which it could not start before.
+  bool of_image = false;  // The image is at fault, so the image from before an update may still work.
+  bool of_path = false;   // The fix creates a missing bind-mount path, which then has no data.
 };
 
-/// Null for an error that is not known. Also knows most errors by the 29 letters that `docker service ps` leaves.
+/// Returns the entry for Docker's message `error`, or null if it is not known. Most errors are also recognised by the
+/// 29 characters to which `docker service ps` truncates them.
 const TaskError* find_task_error(std::string_view error);
 
-/// For a task that stays New, of which Docker says nothing.
+/// Returns the entry for a task that stays in the state New, for which Docker gives no message.
 const TaskError& not_allocated();
 
-/// Docker's words in quotation marks, cut after 200 bytes.
+/// Returns Docker's message in quotation marks, cut after 200 bytes.
 std::string quoted_error(std::string_view error);
 
 }  // namespace planner::rules

@@ -6,9 +6,9 @@
 namespace planner::rules {
 namespace {
 
-constexpr std::int64_t kLongBeforeLoss = 3600;  // seconds
+constexpr std::int64_t kLongBeforeLoss = 3600;  // The unit is seconds.
 
-/// The tasks that have run on other nodes after `task`.
+/// Returns the tasks that have run on other nodes after `task`.
 live::Slot successors_of(const live::Slot& slot, const live::DumpedTask& task) {
   live::Slot later(slot.begin(), std::ranges::find(slot, &task));
   std::erase_if(later, [&](const live::DumpedTask* next) { return next->node == task.node || !has_run(*next); });

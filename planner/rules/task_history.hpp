@@ -1,37 +1,47 @@
 #pragma once
-// What the tasks that one replica has had say of it: whether it is being updated, and when it left a node.
+// Reads the task history of one replica in a running Swarm, to tell whether the replica is being updated, why it fails,
+// and when it left a node. A live::Slot lists the tasks of one replica: first the one that is meant to run, then the
+// others from newest to oldest.
 #include <cstdint>
 
 #include "planner/input/live/task_slots.hpp"
 
 namespace planner::rules {
 
+/// Returns true if the task's state is Running, Shutdown, Complete, Failed or Orphaned.
 bool has_run(const live::DumpedTask& task);
+/// Returns true if the task's state is Failed or Rejected.
 bool has_error(const live::DumpedTask* task);
+/// Returns true if the task should run and has a node, but has not reached the state Running yet.
 bool is_being_started(const live::DumpedTask& task);
 
-/// The last task that has tried to run was rejected.
+/// Returns true if the latest task that tried to run was rejected.
 bool was_rejected(const live::Slot& slot);
 
-/// The task that a stop-first update is stopping, while the new one waits for that without an error. Else null.
+/// Returns the task that a stop-first update is stopping while the new task waits without an error, or null.
 const live::DumpedTask* task_being_replaced(const live::Slot& slot);
 
-/// The last task that has run, if the tasks after it were rejected, and only by other nodes. Else null.
+/// Returns the last task that has run, if the later tasks were rejected, and only by other nodes. Returns null
+/// otherwise.
 const live::DumpedTask* task_before_rejections(const live::Slot& slot);
 
-/// The last task that has run without an error, if the replica now fails with another image. Else null.
+/// Returns the last task that has run without an error, if the replica now fails with another image. Returns null
+/// otherwise.
 const live::DumpedTask* task_before_new_image(const live::Slot& slot);
 
-/// In a table: how many seconds ago the replica began to run on another node after `task`. -1 if that is not shown.
+/// Returns how many seconds ago the replica began to run on another node after `task`, according to the table of
+/// `docker service ps`. Returns -1 if the input does not show that.
 std::int64_t age_of_move(const live::Slot& slot, const live::DumpedTask& task);
 
+/// Departure says when a replica left a node that is now down, and thus whether its latest data may be on that node.
 enum class Departure {
-  with_loss,    // the loss of the node has ended the task, or the replica has not run elsewhere since
-  before_loss,  // the replica had moved to another node long before
+  with_loss,    // The loss of the node ended the task, or the replica has not run elsewhere since.
+  before_loss,  // The replica had moved to another node long before.
   not_known,
 };
 
-/// `task` has run on `node`, which is down. `age_of_loss` is in seconds, as far as a table shows it; else 0.
+/// Determines when the replica left `node`, which is down and on which `task` has run. `age_of_loss` gives the seconds
+/// since the node went down, as far as `docker service ps` shows them, and is 0 otherwise.
 Departure departure_of(const live::Slot& slot, const live::DumpedTask& task, const live::DumpedNode& node,
                        std::int64_t age_of_loss);
 

@@ -15,7 +15,7 @@
 namespace planner::rules {
 namespace {
 
-/// False if the value may be the default of the option.
+/// Returns false if the value may be the default of the option.
 bool changes_default(const std::string& key, const std::string& value) {
   const std::string last = key.substr(key.rfind('.') + 1);
   if (text::is_listed(last, " passhostheader forceslash ")) return value == "false";
@@ -23,7 +23,8 @@ bool changes_default(const std::string& key, const std::string& value) {
          !text::is_listed(last, " period burst flushinterval strategy path interval timeout minresponsebodybytes ");
 }
 
-/// Traefik joins the servers of two services, so these may differ.
+/// Returns true if an option of `one` contradicts `other`. Traefik merges the servers of two services, so the servers
+/// may differ.
 bool has_option_against(const TraefikObject& one, const TraefikObject& other) {
   return std::ranges::any_of(one.options, [&](const auto& option) {
     const auto& [key, value] = option;
@@ -167,7 +168,7 @@ std::optional<BrokenReference> TraefikDefinitions::why_broken(const TraefikRefer
 std::optional<BrokenReference> TraefikDefinitions::first_broken(const std::string& protocol, const model::Text& list) {
   std::optional<BrokenReference> first;
   for (const std::string& name : systems::split_at(list ? *list : docker::with_variables_as(*list, "$"), ", \n")) {
-    if (name == "$") continue;  // the report names each variable that is not set
+    if (name == "$") continue;  // The report already names each variable that is not set.
     std::optional<BrokenReference> broken = why_broken({protocol, "middleware", name});
     if (broken && broken->unless.empty()) return broken;
     if (!first) first = std::move(broken);

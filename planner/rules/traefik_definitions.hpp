@@ -1,5 +1,6 @@
 #pragma once
-// Looks up the middlewares and services that Traefik's routers name.
+// Resolves the middlewares and services that the routers of the reverse proxy Traefik refer to, against the labels in
+// the stack files. A lint rule uses it to report routers that Traefik drops because it cannot find such a name.
 #include <map>
 #include <optional>
 #include <string>
@@ -9,52 +10,63 @@
 
 namespace planner::rules {
 
+/// TraefikReference identifies a middleware or a Traefik service that a router refers to.
 struct TraefikReference {
-  std::string protocol;  // "http"
-  std::string kind;      // "middleware" or "service"
-  std::string name;      // as written: "zip@docker"
+  std::string protocol;  // The protocol is "http", "tcp" or "udp".
+  std::string kind;      // The kind is "middleware" or "service".
+  std::string name;      // The name is as written, with its provider if it has one: "zip@docker".
 };
 
+/// BrokenReference explains why Traefik cannot resolve a reference.
 struct BrokenReference {
-  std::string why;  // "the middleware zip, which no label defines"
-  std::string help;
-  std::string unless = {};  // a condition outside the input under which Traefik finds it
+  std::string why;   // `why` describes the problem as a noun phrase: "the middleware zip, which no label defines".
+  std::string help;  // `help` tells the user how to fix the problem.
+  /// `unless` states a condition, which the input does not show, under which Traefik finds the name after all. The text
+  /// is empty if the problem is certain.
+  std::string unless = {};
 };
 
 class TraefikDefinitions {
  public:
-  /// Keeps the references.
+  /// Indexes the labels of the stack file in `in`. `setup` is Traefik's configuration. Both must outlive this object.
   TraefikDefinitions(const FileAndLayout& in, const TraefikSetup& setup);
 
-  /// Nullopt if Traefik finds it, and all members if it is a chain.
+  /// Returns the problem with `reference`, or nullopt if Traefik finds it and, for a chain middleware, all its members.
   std::optional<BrokenReference> why_broken(const TraefikReference& reference);
 
-  /// The same for the first of the middlewares in `list`. One that is certain comes before the others.
+  /// Checks the comma-separated middlewares in `list`. Returns the first certain problem, or else the first possible
+  /// one.
   std::optional<BrokenReference> first_broken(const std::string& protocol, const model::Text& list);
 
  private:
   struct Definition {
-    const model::Service* owner = nullptr;
+    const model::Service* owner = nullptr;  // The labels of this Swarm service contain the definition.
     TraefikObject object;
-    std::optional<BrokenReference> broken;  // `why` is only the clause that follows its name
-    bool clashes = false;                   // two services define it differently
-    bool followed = false;                  // `in_chain` is known, or is being found
+    /// The value is set if Traefik ignores the definition. Its `why` is only the clause that follows the name.
+    std::optional<BrokenReference> broken;
+    bool clashes = false;   // Two services define the name differently.
+    bool followed = false;  // `in_chain` has been computed, or is being computed.
+    /// `in_chain` describes the first broken member of a chain middleware.
     std::optional<BrokenReference> in_chain = {};
   };
 
   void add_file(const stackfile::StackFile& file);
+  /// Records a definition. If `may_clash` is true, a different earlier definition makes the name unusable.
   void add(const std::string& kind, Definition definition, bool may_clash);
   Definition* find(const TraefikReference& reference, const std::string& name);
+  /// Checks a reference to a provider that does not read these labels, such as zip@file.
   std::optional<BrokenReference> of_other_provider(const TraefikReference& reference, const std::string& name,
                                                    const std::string& provider) const;
+  /// Words the problem for a name that no label defines.
   BrokenReference undefined(const TraefikReference& reference) const;
 
   const FileAndLayout& in_;
   const TraefikSetup& setup_;
-  std::map<std::string, Definition> definitions_;  // "http middleware zip"
-  bool has_other_files_ = false;                   // they are read only if this file lacks a name
-  bool has_unseen_names_ = false;                  // a variable may define any name
-  int depth_ = 0;                                  // of the chain that is being followed
+  std::map<std::string, Definition> definitions_;  // A key looks like "http middleware zip".
+  /// The other stack files have been indexed. That happens only when this file lacks a name.
+  bool has_other_files_ = false;
+  bool has_unseen_names_ = false;  // A label has an unresolved variable, and so may define any name.
+  int depth_ = 0;                  // `depth_` counts the nested chains that are being followed.
 };
 
 }  // namespace planner::rules

@@ -12,7 +12,7 @@
 namespace planner::rules {
 namespace {
 
-/// The parts of traefik.http.routers.web.tls.certresolver, by their position.
+/// LabelPart names the positions of the parts of a label such as traefik.http.routers.web.tls.certresolver.
 enum LabelPart : std::size_t { kProtocolPart = 1, kKindPart, kNamePart, kOptionPart };
 
 std::vector<TraefikObject>* objects_of_kind(TraefikLabels& labels, std::string_view kind) {
@@ -37,7 +37,7 @@ const model::Pair* TraefikLabels::find(std::string_view name) const {
 
 TraefikLabels read_traefik_labels(const std::vector<model::Pair>& labels) {
   TraefikLabels result;
-  std::map<std::string, std::size_t> positions;  // Traefik joins labels whose names differ only in case
+  std::map<std::string, std::size_t> positions;  // Traefik joins labels whose names differ only in case.
   for (const model::Pair& label : split_defaults(labels)) {
     result.has_unseen = result.has_unseen || label.name->empty() || label.name->starts_with('$');
     const std::vector<std::string> path = label_path(label.name);

@@ -1,5 +1,7 @@
 #pragma once
-// The routers, services and middlewares that the labels of one service define for Traefik 2 and 3.
+// Parses the labels of one Swarm service into the routers, services and middlewares that they define for the reverse
+// proxy Traefik 2 or 3. Such a label has the form traefik.PROTOCOL.KIND.NAME.OPTION=VALUE, and may contain ${VARIABLES}
+// whose values are not known before the deploy.
 #include <map>
 #include <string>
 #include <string_view>
@@ -9,33 +11,37 @@
 
 namespace planner::rules {
 
+/// TraefikObject describes one router, Traefik service or middleware.
 struct TraefikObject {
-  std::string protocol;  // "http", "tcp" or "udp"
-  std::string name;      // each variable without a value is "$"
-  text::SourceRange where = {};
-  std::map<std::string, model::Text, std::less<>> options = {};  // in lower case: "loadbalancer.server.port"
+  std::string protocol;          // The protocol is "http", "tcp" or "udp".
+  std::string name;              // A "$" replaces each variable that has no value.
+  text::SourceRange where = {};  // `where` points to the object's first label in the stack file.
+  /// The keys are the OPTION parts of the labels in lower case, such as "loadbalancer.server.port".
+  std::map<std::string, model::Text, std::less<>> options = {};
 
-  /// A missing value if no label gives it.
+  /// Returns the value of an option. If no label sets the option, is_given() of the result is false.
   const model::Text& option(std::string_view key) const;
 };
 
 struct TraefikLabels {
-  std::vector<model::Pair> all;  // those that begin with "traefik."
+  std::vector<model::Pair> all;  // `all` lists every label that begins with "traefik.".
   std::vector<TraefikObject> routers, services, middlewares;
-  bool has_unseen = false;  // a variable stands for a whole label
+  bool has_unseen = false;  // A variable stands for a whole label, so the lists may be incomplete.
 
-  /// By its name in lower case. Null if there is none.
+  /// Finds a label by its full name, ignoring case. Returns null if there is none.
   const model::Pair* find(std::string_view name) const;
 };
 
 TraefikLabels read_traefik_labels(const std::vector<model::Pair>& labels);
 
-/// The parts between the dots of the name of a label. Each variable without a value is "$".
+/// Splits the name of a label at its dots. A "$" replaces each variable that has no value.
 std::vector<std::string> label_path(const model::Text& name);
 
-/// True if a variable may be part of the name. `report` sees an unset variable as empty, as `docker stack deploy` does.
+/// Returns true if a variable may be part of the name: the name has a "$", or a gap as in "web-" or "a--b". Gaps arise
+/// because `swarmplan report` expands an unset variable to nothing, as `docker stack deploy` does.
 bool may_hold_variable(std::string_view name);
 
+/// Returns the source position of the label's value, or that of its name if it has no value.
 const text::SourceRange& where_of_label(const model::Pair& label);
 
 }  // namespace planner::rules

@@ -14,9 +14,9 @@ namespace planner::rules {
 namespace {
 
 struct KnownMatcher {
-  std::string_view in_2, in_3;  // its names; empty if the syntax lacks it
+  std::string_view in_2, in_3;  // Versions 2 and 3 use these names. A name is empty if the version lacks the matcher.
   bool tcp = false;
-  std::size_t values = 1;  // the most that version 3 takes
+  std::size_t values = 1;  // Version 3 takes at most this many values.
 };
 
 constexpr KnownMatcher kKnownMatchers[] = {
@@ -38,7 +38,7 @@ constexpr KnownMatcher kKnownMatchers[] = {
     {"ALPN", "ALPN", true},
 };
 
-/// In any case and of either syntax. Null if there is none.
+/// Finds the matcher by its name in either version, ignoring case. Returns null if there is none.
 const KnownMatcher* known_matcher(const TraefikMatcher& matcher, const RuleSyntax& syntax) {
   const KnownMatcher* found = std::ranges::find_if(kKnownMatchers, [&](const KnownMatcher& each) {
     return each.tcp == syntax.tcp &&
@@ -54,7 +54,8 @@ bool is_spelling_of(std::string_view written, std::string_view name) {
                            written == name.front() + lower.substr(1));
 }
 
-/// The position of the next {name} or {name:pattern}. ${NAME} is a variable, {2,3} a repetition and \p{L} a class.
+/// Returns the position of the next {name} or {name:pattern}. ${NAME} is a variable, {2,3} a repetition and \p{L} a
+/// class.
 std::size_t next_placeholder(std::string_view value, std::size_t from = 0) {
   for (std::size_t at = value.find('{', from); at != std::string_view::npos; at = value.find('{', at + 1)) {
     const std::string_view before = value.substr(0, at);
@@ -75,7 +76,8 @@ std::string literal_as_regexp(std::string_view literal) {
   return regexp;
 }
 
-/// "^(?:[a-z]+)[.]example[.]com" for "{name:[a-z]+}.example.com". `any` stands for a placeholder without a pattern.
+/// Converts "{name:[a-z]+}.example.com" to "^(?:[a-z]+)[.]example[.]com". `any` replaces a placeholder without a
+/// pattern.
 std::string placeholders_as_regexp(std::string_view value, std::string_view any) {
   std::string regexp = "^";
   std::size_t done = 0;
@@ -101,7 +103,7 @@ bool is_more_than_host(const std::string& value) {
   return systems::contains_any(plain, {"/", ",", " "}) || std::ranges::count(plain, ':') == 1;
 }
 
-std::string why_value_is_idle(const KnownMatcher& known, const std::string& value, const RuleSyntax& syntax) {
+std::string why_value_never_matches(const KnownMatcher& known, const std::string& value, const RuleSyntax& syntax) {
   if (known.in_3 == "Host") {
     if (has_placeholder(value)) return "Host takes no {placeholder}";
     if (value.starts_with("*.") && !syntax.wildcards) return "Host takes a wildcard only in the rules of Traefik 3.7";
@@ -119,7 +121,7 @@ std::string why_value_is_idle(const KnownMatcher& known, const std::string& valu
   return "";
 }
 
-/// "a.example" and "b.example" for "https://a.example:443/, b.example".
+/// Returns "a.example" and "b.example" for "https://a.example:443/, b.example".
 std::vector<std::string> host_names_in(const std::string& value) {
   if (has_placeholder(value) || !is_more_than_host(value)) return {value};
   std::vector<std::string> names;
@@ -165,11 +167,11 @@ std::string why_matcher_is_refused(const TraefikMatcher& matcher, const RuleSynt
   return "";
 }
 
-std::string why_matcher_is_idle(const TraefikMatcher& matcher, const RuleSyntax& syntax) {
+std::string why_matcher_never_matches(const TraefikMatcher& matcher, const RuleSyntax& syntax) {
   const KnownMatcher* known = known_matcher(matcher, syntax);
   if (known == nullptr) return "";
   for (const std::string& value : matcher.values) {
-    std::string why = why_value_is_idle(*known, value, syntax);
+    std::string why = why_value_never_matches(*known, value, syntax);
     // The second of two values is a text of the request, which may have any form.
     if (!why.empty() || known->values == 2) return why;
   }
@@ -178,7 +180,8 @@ std::string why_matcher_is_idle(const TraefikMatcher& matcher, const RuleSyntax&
 
 std::string corrected_matcher(const TraefikMatcher& matcher, const RuleSyntax& syntax, bool alone) {
   const KnownMatcher* known = known_matcher(matcher, syntax);
-  const bool has_pairs = known != nullptr && known->in_3 == "Query" && !why_matcher_is_idle(matcher, syntax).empty();
+  const bool has_pairs =
+      known != nullptr && known->in_3 == "Query" && !why_matcher_never_matches(matcher, syntax).empty();
   if (known == nullptr || (known->values == 2 && !has_pairs)) {
     const std::string_view name = known == nullptr      ? std::string_view(matcher.name)
                                   : syntax.version == 2 ? known->in_2

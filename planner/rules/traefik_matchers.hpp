@@ -1,5 +1,6 @@
 #pragma once
-// What the two syntaxes of Traefik's rules accept of a matcher, and how a wrong one is written in them.
+// Validates and corrects the matchers in the routing rules of the reverse proxy Traefik, whose syntax differs between
+// versions 2 and 3. A matcher is one call in a rule, such as Host(`a.example`) or PathPrefix(`/api`).
 #include <string>
 #include <vector>
 
@@ -7,19 +8,21 @@
 
 namespace planner::rules {
 
+/// RuleSyntax selects the syntax against which a matcher is checked.
 struct RuleSyntax {
-  int version = 3;  // 2 or 3
-  bool tcp = false;
-  bool wildcards = true;  // Host(`*.example.com`) matches subdomains
+  int version = 3;        // The version is 2 or 3.
+  bool tcp = false;       // The rule belongs to a TCP router instead of an HTTP router.
+  bool wildcards = true;  // Host(`*.example.com`) matches subdomains.
 };
 
-/// Why Traefik refuses a rule with this matcher, as a clause; empty if it does not.
+/// Returns a clause that says why Traefik refuses a rule with this matcher, or "" if Traefik accepts the matcher.
 std::string why_matcher_is_refused(const TraefikMatcher& matcher, const RuleSyntax& syntax);
 
-/// Why no request matches one of its values, as a clause; empty if some may.
-std::string why_matcher_is_idle(const TraefikMatcher& matcher, const RuleSyntax& syntax);
+/// Returns a clause that says why one of the matcher's values can never match a request, or "" if all values can.
+std::string why_matcher_never_matches(const TraefikMatcher& matcher, const RuleSyntax& syntax);
 
-/// What it probably means, in this syntax. `alone`: the rule has nothing else, so it needs no parentheses.
+/// Returns the matcher that the user probably meant, written in `syntax`. The result may combine several matchers; it
+/// is then put in parentheses, unless `alone` says that the rule contains nothing else.
 std::string corrected_matcher(const TraefikMatcher& matcher, const RuleSyntax& syntax, bool alone);
 
 }  // namespace planner::rules

@@ -55,7 +55,7 @@ constexpr OptionLevel kOptionLevels[] = {
      "stspreload stsseconds "},
 };
 
-/// An option that only some releases have.
+/// DatedOption describes an option that only some releases have.
 struct DatedOption {
   std::string_view path;
   docker::Releases releases;
@@ -82,7 +82,7 @@ std::string help_with_option(const std::string& word, const OptionLevel& level) 
 }  // namespace
 
 std::optional<UnknownTraefikOption> unknown_traefik_option(const model::Text& label, const docker::Releases& releases) {
-  constexpr std::size_t kName = 3;  // the position of web in traefik.http.routers.web.rule
+  constexpr std::size_t kName = 3;  // The name "web" has this position in traefik.http.routers.web.rule.
   const std::vector<std::string> path = label_path(label);
   if (path.size() < 2 || !text::is_listed(text::lower_case(path[1]), " http tcp udp ")) return std::nullopt;
   std::string above;

@@ -1,5 +1,6 @@
 #pragma once
-// The options that the labels of Traefik 2 and 3 may have.
+// Checks the name of a label against the options that the reverse proxy Traefik 2 or 3 accepts. One unknown option
+// makes Traefik ignore all labels of the service.
 #include <optional>
 #include <string>
 
@@ -9,12 +10,14 @@
 namespace planner::rules {
 
 struct UnknownTraefikOption {
-  std::string word;         // the first part of the label that Traefik does not know
-  std::string help;         // what to write instead
-  bool may_be_new = false;  // one of the releases is later than those that were read
+  std::string word;  // `word` gives the first dot-separated part of the label that Traefik does not know.
+  std::string help;  // `help` tells the user what to write instead.
+  /// The user's Traefik may be newer than swarmplan's option tables, and so may know the option.
+  bool may_be_new = false;
 };
 
-/// Nullopt if one of `releases` knows the label, or if the label is of a level that is not listed.
+/// Finds the unknown option in the label name `label`. `releases` is the range of Traefik versions that may be running.
+/// Returns nullopt if one of them knows the label, or if swarmplan's tables do not cover that group of options.
 std::optional<UnknownTraefikOption> unknown_traefik_option(const model::Text& label, const docker::Releases& releases);
 
 }  // namespace planner::rules

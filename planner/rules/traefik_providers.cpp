@@ -7,7 +7,7 @@
 
 namespace planner::rules {
 
-/// Version 3 has the provider swarm. In versions 1 and 2 it is an option of the provider docker.
+/// Version 3 has the provider swarm. In versions 1 and 2, Swarm mode is an option of the provider docker.
 TraefikProviders providers_of(const model::Service& service) {
   bool docker = false, swarm_mode = false, swarm = false;
   for (std::string word : words_of(service)) {
@@ -48,7 +48,7 @@ bool is_traefik_route(std::string_view key) {
 
 const model::Pair* route_label(const std::vector<model::Pair>& labels) {
   const model::Pair* route = nullptr;
-  const model::Pair* enabled = nullptr;  // it gets a default route
+  const model::Pair* enabled = nullptr;  // A service with only traefik.enable=true gets a default route.
   for (const model::Pair& label : labels) {
     const std::string key = text::lower_case(*label.name), value = text::lower_case(*label.value);
     if (key == "traefik.enable" && value == "false") return nullptr;

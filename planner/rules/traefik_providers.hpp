@@ -1,5 +1,6 @@
 #pragma once
-// What the settings of Traefik say about where it looks for routes, and which labels give it one.
+// Finds the services that run the reverse proxy Traefik, and the labels with which other services ask it for a route. A
+// provider is Traefik's term for a source of routes; only the two that read Docker labels matter here.
 #include <span>
 #include <vector>
 
@@ -9,24 +10,27 @@
 
 namespace planner::rules {
 
-/// Both are false if it has neither provider, or if a configuration file decides.
+/// TraefikProviders says which labels a Traefik reads. Both fields are false if its flags and environment enable
+/// neither provider, as when it is configured by a file.
 struct TraefikProviders {
-  bool services = false;    // it asks a manager for the labels of the services
-  bool containers = false;  // it reads the labels of the containers on its own node
+  bool services = false;    // Traefik asks a manager for the labels of the Swarm's services.
+  bool containers = false;  // Traefik reads the labels of the containers on its own node.
 };
 
+/// Reads the providers from the command and the environment of `service`.
 TraefikProviders providers_of(const model::Service& service);
 
-/// The services that have one of these providers.
+/// Returns the services of `files` that enable one of the two providers.
 std::vector<const model::Service*> traefiks_in(std::span<const stackfile::StackFile> files);
 
-/// Those of the file, and then those of the files that are deployed with it.
+/// Returns such services of the stack file `in.stack`, followed by those of the files that are deployed with it.
 std::vector<const model::Service*> traefiks_for(const FileAndLayout& in);
 
-/// True for the name of a label, in lower case, that belongs to a router.
+/// Returns true if the lower-case label name `key` configures a router, as traefik.http.routers.web.rule does.
 bool is_traefik_route(std::string_view key);
 
-/// The first label that asks Traefik for a route; null if there is none, or if traefik.enable is false.
+/// Returns the first label of a router, or else traefik.enable=true, which asks for a default route. Returns null if
+/// there is neither, or if traefik.enable is false.
 const model::Pair* route_label(const std::vector<model::Pair>& labels);
 
 }  // namespace planner::rules

@@ -34,7 +34,8 @@ class RouterNeeds {
 
   bool leads_to_dashboard(const TraefikObject& router) const { return dashboards_.contains(*router.option("rule")); }
 
-  /// False if clients may come by a published port or by another router, or if the router only redirects them there.
+  /// Returns false if clients may come by a published port or by another router, or if the router only redirects them
+  /// there.
   bool is_needed(const TraefikObject& router) const {
     const std::string& rule = *router.option("rule");
     if (rule.empty() || served_.contains(rule)) return false;
@@ -53,8 +54,8 @@ class RouterNeeds {
 
   const model::Service& service_;
   bool is_traefik_;
-  std::set<std::string> redirects_;            // names of middlewares
-  std::set<std::string> served_, dashboards_;  // rules
+  std::set<std::string> redirects_;            // `redirects_` names the middlewares that redirect to another scheme.
+  std::set<std::string> served_, dashboards_;  // Both hold rules: those of working routers, and those of the dashboard.
 };
 
 std::string router_words(const RouterFault& fault) {

@@ -1,5 +1,6 @@
 #pragma once
-// The routers that Traefik reads, and what it means for a service if Traefik drops one of them.
+// Lists the routers that the reverse proxy Traefik reads from the labels of a stack file, and turns mistakes in them
+// into lint findings. The rules on Traefik's routers share this code. TraefikSetup is Traefik's own configuration.
 #include <string>
 #include <vector>
 
@@ -8,28 +9,35 @@
 
 namespace planner::rules {
 
+/// RoutedService pairs a Swarm service that has at least one router with its parsed labels.
 struct RoutedService {
   const model::Service* service = nullptr;
   TraefikLabels labels;
 };
 
-/// Those of the service, or those of its containers if Traefik reads only these.
+/// Parses the deploy.labels of file.services[service], or its container labels if Traefik reads only those.
 TraefikLabels labels_for_traefik(const stackfile::StackFile& file, std::size_t service, const TraefikSetup& setup);
 
-/// The services of the file that have routers, without those that have no task or whose labels Traefik ignores.
+/// Returns the services of the file that have routers, except those that have no task or whose labels Traefik ignores.
 std::vector<RoutedService> routed_services(const stackfile::StackFile& file, const TraefikSetup& setup);
 
+/// RouterFault describes a mistake that keeps a router from serving requests.
 struct RouterFault {
   const TraefikObject* router = nullptr;
-  std::string why;  // it follows "the router web": "has the middleware zip, which no label defines"
-  std::string help;
+  /// `why` completes a sentence that begins with "the router web": "has the middleware zip, which no label defines".
+  std::string why;
+  std::string help;  // `help` tells the user how to fix the mistake.
   text::SourceRange where = {};
-  std::string unless = {};  // a condition outside the input under which the router works; {} stands for the service
-  bool partial = false;     // some of its requests may still arrive
-  bool assumed = false;     // it follows from the default of a variable
+  /// `unless` states a condition, which the input does not show, under which the router works after all; {} stands for
+  /// the name of the service. The text is empty if the fault is certain.
+  std::string unless = {};
+  bool partial = false;  // Some of the router's requests may still arrive.
+  bool assumed = false;  // The fault follows from the default value in a ${VARIABLE:-default}.
 };
 
-/// Adds a finding for each fault, which all belong to `routed`. One that has `unless` is only a hint.
+/// Appends a finding for each of the `faults`, which must all belong to `routed`. Each finding records whether the
+/// fault cuts the service off from its clients. A fault with `unless` has the severity info, and the others are
+/// warnings.
 void add_router_findings(const RoutedService& routed, const std::vector<RouterFault>& faults, const TraefikSetup& setup,
                          std::vector<text::Finding>& findings);
 

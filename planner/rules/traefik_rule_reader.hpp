@@ -1,30 +1,32 @@
 #pragma once
-// Finds the matchers in the rule of a Traefik router, such as Host(`a.example`) && !Path(`/admin`).
+// Parses the rule of a router of the reverse proxy Traefik, such as Host(`a.example`) && !Path(`/admin`), so that lint
+// rules can check it.
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace planner::rules {
 
+/// A matcher is one call in a rule: Host(`a.example`) has the name "Host" and the single value "a.example".
 struct TraefikMatcher {
   std::string name;
   std::vector<std::string> values = {};
-  bool misquoted = false;          // some value is neither in backticks nor in double quotes
-  std::size_t begin = 0, end = 0;  // in the rule
+  bool misquoted = false;          // Some value is neither in backticks nor in double quotes.
+  std::size_t begin = 0, end = 0;  // The matcher occupies the bytes [begin, end) of the rule.
 };
 
 struct TraefikRule {
   enum class Form {
-    sound,
-    unseen,      // a variable stands for more than a value
-    incomplete,  // an operator lacks a matcher, which a variable that is not set also causes
-    malformed,
+    sound,       // The rule is a well-formed expression.
+    unseen,      // A variable stands for more than a value, so the rest of the rule cannot be checked.
+    incomplete,  // An operator lacks a matcher, perhaps because a variable is not set.
+    malformed,   // The rule has another syntax error.
   };
   Form form = Form::sound;
-  std::vector<TraefikMatcher> matchers = {};
+  std::vector<TraefikMatcher> matchers = {};  // The list ends where parsing stopped. Operators are not kept.
 };
 
-/// `rule` is in the syntax of a stack file, with its variables and doubled dollar signs.
+/// Parses `rule`, which is in the syntax of a stack file, with its ${VARIABLES} and doubled dollar signs.
 TraefikRule read_traefik_rule(std::string_view rule);
 
 }  // namespace planner::rules

@@ -115,7 +115,7 @@ bool may_have_static_file(const model::Service& proxy) {
 }
 
 std::optional<docker::Releases> tagged_traefik_releases(const model::Service& proxy) {
-  constexpr int kMostMajor = 3;  // a larger number is a tag of the user's own build
+  constexpr int kMostMajor = 3;  // A larger number is a tag of the user's own build.
   if (stackfile::image_word(proxy) != "traefik") return std::nullopt;
   const std::string image = stackfile::plain_image(proxy);
   const std::size_t colon = image.find(':', image.rfind('/') + 1);
@@ -137,7 +137,7 @@ std::string TraefikSetup::label_provider() const {
 }
 
 TraefikSetup traefik_setup_of(const FileAndLayout& in) {
-  constexpr std::size_t kMostRead = 16;  // each file reads them again, and no Swarm has more
+  constexpr std::size_t kMostRead = 16;  // The proxies are read again for each file, and no real Swarm has more.
   std::vector<const model::Service*> proxies = traefiks_for(in);
   if (proxies.empty()) return {};
   proxies.resize(std::min(proxies.size(), kMostRead));

@@ -1,5 +1,7 @@
 #pragma once
-// What the image and the flags of Traefik say about how it reads labels.
+// Derives the version and the configuration of the reverse proxy Traefik from the image, command and environment of its
+// service. Lint rules need both to tell how Traefik reads the labels of other services. A provider is Traefik's term
+// for a source of routes, such as Swarm labels or a file.
 #include <optional>
 #include <set>
 #include <string>
@@ -10,45 +12,51 @@
 
 namespace planner::rules {
 
+/// TraefikFlag holds one setting from a command-line flag or from a TRAEFIK_* environment variable.
 struct TraefikFlag {
-  std::string name;   // in lower case, also of a variable: "providers.swarm.network"
-  std::string value;  // "true" if it has none
-  const model::Text* written = nullptr;
+  std::string name;   // The name is in lower case with dots, even for a variable: "providers.swarm.network".
+  std::string value;  // A flag without a value has "true".
+  const model::Text* written = nullptr;  // `written` points to the text in the stack file that contains the setting.
 };
 
-/// Traefik ignores its variables as soon as it has a flag, so they are returned only if it has none.
+/// Returns the flags of `proxy` or, if it has none, its TRAEFIK_* variables. Traefik ignores the variables as soon as
+/// it has a flag.
 std::vector<TraefikFlag> traefik_flags_of(const model::Service& proxy);
 
-/// With such a file, Traefik ignores its flags.
+/// Returns true if `proxy` may have a static configuration file, such as traefik.yml. Traefik then ignores its flags.
 bool may_have_static_file(const model::Service& proxy);
 
-/// Nullopt if the image has another name, or a tag such as latest.
+/// Returns the range of versions that the image tag stands for. Returns nullopt if the image is not named traefik, or
+/// if its tag is not a version, such as latest.
 std::optional<docker::Releases> tagged_traefik_releases(const model::Service& proxy);
 
+/// Traefik's `constraints` option can make it ignore all services that lack this label.
 struct RequiredLabel {
   std::string name, value;
   bool operator==(const RequiredLabel&) const = default;
 };
 
-/// Labels do not say for which proxy they are. So of several, a field is strict only if it is strict for all of them.
+/// TraefikSetup combines the configurations of the Traefik services in the stack files. Labels do not say for which
+/// proxy they are, so a restriction is recorded only if all the proxies have it.
 struct TraefikSetup {
-  int count = 0;  // of the Traefiks in the files; with 0, nothing below is known
-  TraefikProviders reads = {};
-  docker::Releases releases = {{}, docker::kAfterAll};
-  bool flags_decide = false;                     // no configuration file may overrule them
-  bool needs_enable = false;                     // exposedByDefault is false
-  bool keeps_old_syntax = false;                 // core.defaultRuleSyntax is v2
-  bool serves_other_stacks = false;              // it is on an external network
-  std::optional<RequiredLabel> constraint = {};  // if its constraints ask for one label
-  std::set<std::string> providers = {};          // "swarm", "file"
+  int count = 0;                // This many Traefik services were combined. With 0, nothing below is known.
+  TraefikProviders reads = {};  // `reads` says whether Traefik reads service labels, container labels or both.
+  docker::Releases releases = {{}, docker::kAfterAll};  // Traefik's version lies in this range.
+  bool flags_decide = false;                            // No configuration file can overrule the flags.
+  bool needs_enable = false;         // Services need traefik.enable=true, because exposedByDefault is false.
+  bool keeps_old_syntax = false;     // The option core.defaultRuleSyntax is v2.
+  bool serves_other_stacks = false;  // Traefik is on an external network.
+  std::optional<RequiredLabel> constraint = {};  // The value is set if the constraints ask for exactly one label.
+  std::set<std::string> providers = {};          // `providers` names the enabled providers, such as "swarm" and "file".
 
-  /// 0 if it is not known.
+  /// Returns Traefik's major version, or 0 if it is not known.
   int major() const;
-  /// The name after the @ of what labels define: "swarm" or "docker". Empty if it is not known.
+  /// Returns the provider that reads the labels, as in the reference zip@swarm: "swarm", "docker", or "" if unknown.
   std::string label_provider() const;
 };
 
-/// Of the Traefiks that read the labels of services, or if there is none, of those that read the labels of containers.
+/// Returns the combined setup of the Traefik services that read service labels or, if there are none, of those that
+/// read container labels. It searches the stack file in `in` and the files that are deployed with it.
 TraefikSetup traefik_setup_of(const FileAndLayout& in);
 
 }  // namespace planner::rules

@@ -21,7 +21,7 @@ const model::Pair* first_label_with(const TraefikLabels& labels, std::string_vie
   return found == labels.all.end() ? nullptr : &*found;
 }
 
-/// The label that shows best that the service wants a route.
+/// Returns the position of the label that shows best that the service wants a route.
 const text::SourceRange& where_of_route(const TraefikLabels& labels) {
   const model::Pair* route = route_label(labels.all);
   return where_of_label(route != nullptr ? *route : labels.all.front());
@@ -94,7 +94,7 @@ std::optional<UnreadLabels> unread_for_priority(const TraefikLabels& labels) {
   return std::nullopt;
 }
 
-/// "http.services.api" if that service needs a port and has none; empty if all have one.
+/// Returns a Traefik service that needs a port and has none, such as "http.services.api", or "" if all have one.
 std::string service_without_port(const model::Service& service, const TraefikLabels& labels) {
   std::set<std::string> served;
   for (const TraefikObject& each : labels.services) {
@@ -110,7 +110,7 @@ std::string service_without_port(const model::Service& service, const TraefikLab
   return served.empty() ? "http.services." + service.name : "";
 }
 
-/// Also for a service that only defines middlewares. The provider docker finds the port of a container by itself.
+/// Even a service that only defines middlewares needs a port. The provider docker finds a container's port by itself.
 std::optional<UnreadLabels> unread_without_port(const model::Service& service, const TraefikLabels& labels,
                                                 const TraefikSetup& setup) {
   const std::string lacking = service_without_port(service, labels);

@@ -1,5 +1,6 @@
 #pragma once
-// Why Traefik ignores all labels of a service: its routers, and the middlewares that it defines for others.
+// Finds out whether the reverse proxy Traefik ignores all labels of a service, for example because traefik.enable or
+// the port is missing. The service then loses its routers, and other services lose the middlewares that it defines.
 #include <optional>
 #include <string>
 
@@ -8,15 +9,19 @@
 
 namespace planner::rules {
 
+/// UnreadLabels explains to the user why Traefik ignores the labels.
 struct UnreadLabels {
-  std::string why;  // a clause after "because"
-  std::string help;
+  std::string why;   // `why` gives the reason as a clause that can follow "because".
+  std::string help;  // `help` tells the user how to fix the labels.
   text::SourceRange where = {};
-  std::string unless = {};  // a condition under which Traefik reads them after all; {} stands for the service
-  bool assumed = false;     // it follows from the default of a variable
+  /// `unless` states a condition under which Traefik reads the labels after all; {} stands for the name of the service.
+  /// The text is empty if the reason is certain.
+  std::string unless = {};
+  bool assumed = false;  // The reason follows from the default value in a ${VARIABLE:-default}.
 };
 
-/// `labels` are some of those of `service`, and not empty.
+/// Returns the reason why a Traefik with the configuration `setup` ignores `labels`, or nullopt if it reads them.
+/// `labels` are the parsed service labels or container labels of `service`, and must not be empty.
 std::optional<UnreadLabels> why_unread(const model::Service& service, const TraefikLabels& labels,
                                        const TraefikSetup& setup);
 

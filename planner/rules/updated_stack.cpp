@@ -12,11 +12,11 @@
 namespace planner::rules {
 namespace {
 
-std::optional<int> tasks_to_update(const model::Service& service, const capacity::StackRoom* room) {
+std::optional<int> tasks_to_update(const model::Service& service, const capacity::StackRoom* eligible) {
   if (service.replicas.how() == model::Given::at_deploy) return std::nullopt;
   if (!service.is_global()) return service.count();
-  if (room == nullptr || !room->known || room->may_grow) return std::nullopt;
-  return model::bounded(room->nodes);
+  if (eligible == nullptr || !eligible->known || eligible->may_grow) return std::nullopt;
+  return model::bounded(eligible->nodes);
 }
 
 std::vector<model::DataQuorum> quorums_to_update(std::vector<model::DataQuorum> quorums) {
@@ -82,12 +82,12 @@ UpdatedStack updated_stack(const FileAndLayout& in, std::vector<model::DataQuoru
 
 UpdatedStack updated_stack(const Facts& facts) {
   const model::Cluster& cluster = facts.cluster;
-  const yaml::YamlValue* written = facts.stack.tree.get("services");  // a decentralized plan has no stack
+  const yaml::YamlValue* written = facts.stack.tree.get("services");  // A decentralized plan has no stack.
   if (written == nullptr || cluster.roles.size() != cluster.services.size()) return {};
   std::map<std::string_view, const model::ServiceRole*> roles;
   for (std::size_t i = 0; i < cluster.services.size(); ++i) roles.emplace(cluster.services[i].name, &cluster.roles[i]);
 
-  const std::vector<capacity::StackRoom> rooms = capacity::rooms_of(cluster.topology, facts.stack.services);
+  const std::vector<capacity::StackRoom> eligible = capacity::rooms_of(cluster.topology, facts.stack.services);
   UpdatedStack stack{.running = cluster.live.has_value(),
                      .quorums = quorums_to_update(cluster.quorums),
                      .files = cluster.compose_source.files};
@@ -97,7 +97,7 @@ UpdatedStack updated_stack(const Facts& facts) {
         cluster.live ? service.update.value_or(model::UpdatePolicy()) : stackfile::update_policy(service);
     const text::SourceRange set_at = service.update ? service.update->where : written->entries[i].where;
     stack.services.push_back({service, written->entries[i], *roles.at(service.declared_name()), std::move(policy),
-                              tasks_to_update(service, &rooms[i]), !cluster.live && set_at.file == 0});
+                              tasks_to_update(service, &eligible[i]), !cluster.live && set_at.file == 0});
   }
   return stack;
 }

@@ -1,6 +1,7 @@
 #pragma once
-// What an update does to the tasks of each service, whether it is in a stack file, a spec or a running Swarm.
-// tests/swarm/updates_on_engine shows it on a real engine.
+// Describes how a rolling update replaces the tasks of each service, for the lint rules that warn of downtime during
+// updates. The services may come from a stack file, from a running Swarm, or from a spec (the TOML file from which
+// swarmplan generates a stack). tests/swarm/updates_on_engine shows the behaviour on a real engine.
 #include <optional>
 #include <string>
 #include <string_view>
@@ -10,42 +11,51 @@
 
 namespace planner::rules {
 
+/// UpdatedService pairs a service with its effective update settings.
 struct UpdatedService {
   const model::Service& service;
-  const yaml::YamlField& written;  // has the positions in the user's files
-  model::ServiceRole role;
-  model::UpdatePolicy policy;  // as it is deployed: only the stack of a plan gets swarmplan's defaults
-  std::optional<int> tasks;    // nullopt if a variable or an unknown layout decides
-  bool set_in_spec = false;    // its update settings belong in the spec, not in a compose file
+  const yaml::YamlField& written;  // The service's YAML gives the positions in the user's files.
+  model::ServiceRole role;         // The role says what the service does and whether the application needs it.
+  /// The policy is `update_config` as deployed. Only a generated stack gets swarmplan's defaults.
+  model::UpdatePolicy policy;
+  std::optional<int> tasks;  // The task count is nullopt if it depends on a variable or on unknown nodes.
+  bool set_in_spec = false;  // The user changes the update settings in the spec, not in a compose file.
 
-  /// 0: all tasks.
+  /// Returns how many tasks Swarm replaces at once; 0 means all tasks.
   int parallelism() const;
   bool replaces_all_at_once() const;
-  /// Also true if a variable hides the order.
+  /// Returns true if the update order is start-first, or if a variable hides the order.
   bool may_start_first() const;
-  /// False if Swarm goes on to the next task as soon as the new process exists.
+  /// Returns true if a health check or a delay paces the update. Otherwise Swarm goes on to the next task as soon as
+  /// the new process exists.
   bool waits() const;
-  /// False for jobs, tools and optional services, and if the input shows only a part of its settings.
+  /// Returns true if an interruption is worth reporting. That excludes jobs, tools, optional services, and services
+  /// whose settings the input shows only in part.
   bool matters() const;
-  /// The position of `update_config`, or else that of the service.
+  /// Returns the source position of `update_config`, or else that of the service.
   text::SourceRange policy_position() const;
-  /// "update_config.delay to 30s", with the name that the key has where the user sets it.
+  /// Returns the words that follow "set" in advice: "update_config.delay to 30s", or "update.delay to 30s" for a spec.
   std::string setting(std::string_view key, std::string_view value) const;
 };
 
-/// Points into the input that it is made of.
+/// UpdatedStack holds the update settings of all services of a stack. It points into the input from which it was built.
 struct UpdatedStack {
-  bool running = false;
-  std::vector<UpdatedService> services = {};    // in the order of the stack
-  std::vector<model::DataQuorum> quorums = {};  // without suspected ones, and without plain replicas of one service
-  std::span<const std::string> files = {};      // of a spec: model::ComposeSource::files
+  bool running = false;                       // The stack was read from a running Swarm.
+  std::vector<UpdatedService> services = {};  // The services keep the order of the stack.
+  /// `quorums` lists the replicated systems, such as etcd, that need a number of members up. Systems that are only
+  /// suspected, and plain replicas of one service, are left out.
+  std::vector<model::DataQuorum> quorums = {};
+  /// For a spec, SourceRange::file refers to these file names, which are model::ComposeSource::files.
+  std::span<const std::string> files = {};
 
+  /// Builds a finding of severity info on the service `about`, with `help` as its fix.
   text::Finding hint(const UpdatedService& about, text::SourceRange where, std::string message, std::string help) const;
 };
 
-/// `quorums` are those of the file, with the ones that its layout declares.
+/// Describes a stack file. `quorums` are the replicated systems found in the file, with those that a spec declares.
 UpdatedStack updated_stack(const FileAndLayout& in, std::vector<model::DataQuorum> quorums);
 
+/// Describes the stack of an analysed spec or running Swarm.
 UpdatedStack updated_stack(const Facts& facts);
 
 }  // namespace planner::rules

@@ -1,4 +1,4 @@
-// Appwrite with a database on which it cannot create its tables, or is not known to.
+// Reports Appwrite with a database in which it cannot create its tables, or is not known to be able to.
 #include "planner/base/catalogue/database_engines.hpp"
 #include "planner/input/stackfile/appwrite_database.hpp"
 #include "planner/rules/rule.hpp"
@@ -7,11 +7,11 @@ namespace planner::rules::appwrite_database_unsupported {
 namespace {
 
 std::vector<text::Finding> check(const Facts& facts) {
-  std::string doubt = stackfile::appwrite_database_doubt(facts.cluster);
-  if (doubt.empty()) return {};
+  std::string uncertainty = stackfile::appwrite_database_doubt(facts.cluster);
+  if (uncertainty.empty()) return {};
   const model::Database& database = *facts.cluster.database;
   return {{.severity = text::Severity::warning,
-           .message = std::move(doubt),
+           .message = std::move(uncertainty),
            .where = database.where,
            .help = "use engine = \"mariadb\", or from Appwrite 1.9.0 on \"mongodb\" or \"postgresql\" with the "
                    "extensions postgis, vector and pg_trgm",

@@ -1,4 +1,4 @@
-// Databases without a volume, and stores that have one and keep their data somewhere else.
+// Reports databases without a volume, and stores that have one and keep their data somewhere else.
 #include <fmt/format.h>
 
 #include <algorithm>

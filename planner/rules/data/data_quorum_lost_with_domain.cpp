@@ -1,4 +1,4 @@
-// A single failure domain or node whose loss stops a data quorum.
+// Reports a single failure domain or node whose loss stops a data quorum.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -26,7 +26,7 @@ struct QuorumCheck {
       return !goal.together && goal.losses.front().first == level;
     });
   }
-  /// Then survival-goal-missed reports it.
+  /// Returns true if the loss misses a stated goal, which survival-goal-missed reports instead.
   bool misses_goal(std::string_view level) const { return !part.basis.assumed && states_goal(level); }
   text::Severity severity_of(std::string_view level) const;
   bool takes_every_node(model::DomainIndex domain) const;
@@ -79,24 +79,24 @@ text::Finding QuorumCheck::finding(std::string_view level, const std::vector<std
   return result;
 }
 
-void check_quorum(const QuorumCheck& judge, std::vector<text::Finding>& findings) {
-  const model::Topology& topology = judge.facts.cluster.topology;
-  const application::Part& part = judge.part;
+void check_quorum(const QuorumCheck& checker, std::vector<text::Finding>& findings) {
+  const model::Topology& topology = checker.facts.cluster.topology;
+  const application::Part& part = checker.part;
   std::map<std::string, std::vector<model::DomainIndex>> by_level;
   for (const model::DomainIndex domain : part.fatal.domains)
-    if (!judge.takes_every_node(domain) && !judge.is_around_another(domain))
+    if (!checker.takes_every_node(domain) && !checker.is_around_another(domain))
       by_level[topology.domains[domain].level].push_back(domain);
   for (const auto& [level, domains] : by_level) {
     std::vector<std::string> ids;
     for (const model::DomainIndex domain : domains) ids.push_back(topology.domains[domain].id);
-    if (!judge.misses_goal(level))
-      findings.push_back(judge.finding(level, ids, application::loss_of(judge.facts.application, domains.front())));
+    if (!checker.misses_goal(level))
+      findings.push_back(checker.finding(level, ids, application::loss_of(checker.facts.application, domains.front())));
   }
-  if (part.fatal.nodes.empty() || topology.nodes.size() < 2 || judge.misses_goal("node")) return;
+  if (part.fatal.nodes.empty() || topology.nodes.size() < 2 || checker.misses_goal("node")) return;
   std::vector<std::string> ids;
   for (const model::NodeIndex node : part.fatal.nodes) ids.push_back(topology.nodes[node].id);
   findings.push_back(
-      judge.finding("node", ids, application::loss_of(judge.facts.application, part.fatal.nodes.front())));
+      checker.finding("node", ids, application::loss_of(checker.facts.application, part.fatal.nodes.front())));
 }
 
 text::Finding stopped_already(const Facts& facts, const application::Part& part) {
@@ -121,7 +121,7 @@ std::vector<text::Finding> check(const Facts& facts) {
   return findings;
 }
 
-/// A stack file that is given with a spec or a dump, as if it were deployed there.
+/// Checks a stack file that is given with a spec or a dump, as if it were deployed there.
 std::vector<text::Finding> check_file(const FileAndLayout& in) {
   if (in.facts == nullptr || quorums_of(in.stack, in.layout.quorums).size() == in.layout.quorums.size()) return {};
   return check(*in.facts);

@@ -1,4 +1,4 @@
-// Members of a data quorum that Swarm may put on one node, in a stack file without a layout.
+// Reports members of a data quorum that Swarm may put on one node, in a stack file without a layout.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -39,7 +39,7 @@ std::int64_t most_together(const CountedQuorum& counted) {
   std::int64_t most = 0;
   for (const Constraints& met : asked) {
     std::int64_t here = 0;
-    std::set<std::string> ports;  // a port of the node goes to one task
+    std::set<std::string> ports;  // Only one task on a node can have a given host port.
     for (std::size_t i = 0; i < asked.size(); ++i) {
       if (!std::ranges::includes(met, asked[i])) continue;
       const std::string port = application::host_port_of(*counted.services[i]);

@@ -1,4 +1,4 @@
-// A data quorum that needs all of its members, in a stack file without a layout.
+// Reports a data quorum that needs all of its members, in a stack file without a layout.
 #include <fmt/format.h>
 
 #include "planner/base/text/wording.hpp"

@@ -1,4 +1,4 @@
-// An official image of a database that gets none of the variables without which it does not create one.
+// Reports an official database image that gets none of the password variables that it needs to create a database.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -17,7 +17,7 @@ namespace {
 using Needed = std::vector<stackfile::PasswordVariable>;
 using Environment = std::vector<model::Pair>;
 
-/// The last entry of that name; null without one.
+/// Returns the last entry with that name, or null.
 const model::Pair* entry_for(const Environment& environment, std::string_view name) {
   const auto is_it = [&](const model::Pair& entry) { return entry.name == name; };
   const auto last = std::find_if(environment.rbegin(), environment.rend(), is_it);
@@ -36,7 +36,7 @@ bool may_have_password(const Environment& environment, const Needed& needed) {
   return std::ranges::any_of(needed, may_be_given) || std::ranges::any_of(environment, has_open_name);
 }
 
-/// The entry of a needed variable that has no text; null without one.
+/// Returns the entry of a needed variable whose value is empty, or null.
 const model::Pair* empty_entry(const Environment& environment, const Needed& needed) {
   for (const stackfile::PasswordVariable& variable : needed)
     if (const model::Pair* entry = entry_for(environment, variable.name); entry != nullptr && variable.value.empty())
@@ -75,7 +75,8 @@ text::Finding finding_for(const model::Service& service, const std::string& subj
           .help = fix_for(service, environment, needed)};
 }
 
-/// With the lines of its env files, and the entry that wins last. Returns nullopt if one of the files was not read.
+/// Returns the service's environment with the lines of its env files, ordered so that the last entry of a name wins.
+/// Returns nullopt if one of the files was not read.
 std::optional<Environment> environment_of(const ServiceInFile& in) {
   Environment environment = split_defaults(in.service.env);
   const yaml::YamlValue* named = in.written.value.get("env_file");
@@ -97,7 +98,7 @@ std::optional<Environment> environment_of(const ServiceInFile& in) {
   return environment;
 }
 
-/// What the service extends, or another file of the deployment, may give the password or another command.
+/// A service that this one extends, or another file of the deployment, may give the password or another command.
 bool may_be_completed(const ServiceInFile& in) {
   const auto completes = [&](const stackfile::StackFile& file) {
     if (&file == &in.stack || file.file == in.stack.file) return false;

@@ -1,4 +1,5 @@
-// Members of a cluster whose health check passes only with peers, whose names resolve only once they are healthy.
+// Reports members of a cluster whose health check passes only with peers, whose names resolve only once they are
+// healthy.
 #include <fmt/format.h>
 
 #include <algorithm>

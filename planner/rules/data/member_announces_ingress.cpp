@@ -1,4 +1,4 @@
-// Members of a cluster that may tell their peers their address in the ingress network.
+// Reports members of a cluster that may tell their peers their address in the ingress network.
 #include <fmt/format.h>
 
 #include "planner/input/systems/traps.hpp"

@@ -1,4 +1,4 @@
-// Members that found a new cluster at each start, and so never join their own again.
+// Reports members that bootstrap a new cluster at each start, and so never rejoin their own.
 #include <fmt/format.h>
 
 #include "planner/base/text/wording.hpp"

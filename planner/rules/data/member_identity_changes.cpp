@@ -1,4 +1,4 @@
-// Servers whose identity is the name of their container, which is new with each task.
+// Reports servers whose identity is the name of their container, which is new with each task.
 #include <fmt/format.h>
 
 #include <algorithm>

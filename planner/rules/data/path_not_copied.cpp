@@ -1,4 +1,4 @@
-// Writable mounts of relative paths in a decentralized plan, which services.sh does not copy to the hosts.
+// Reports writable mounts of relative paths in a decentralized plan, which services.sh does not copy to the hosts.
 #include <fmt/format.h>
 
 #include "planner/rules/rule.hpp"

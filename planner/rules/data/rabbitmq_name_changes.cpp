@@ -1,4 +1,4 @@
-// RabbitMQ with a volume, whose node name changes with every task.
+// Reports a RabbitMQ that has a volume, but whose node name changes with every task.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -18,7 +18,7 @@ bool keeps_broker_data(const model::Mount& mount) {
 
 bool changes_with_task(std::string_view name) { return systems::has_word(name, {".task.id", ".task.name"}); }
 
-/// Also true where that cannot be told: the name may be in a file, in a variable or in a script.
+/// Also returns true if the input cannot tell, because the name may be in a file, in a variable or in a script.
 bool has_fixed_name(const ServiceInFile& in) {
   const systems::ProgramSettings settings = systems::settings_of(in.service);
   if (const systems::Setting* name = settings.find({"nodename", "node_name"}))

@@ -1,4 +1,4 @@
-// Several tasks of a program that works with one replica only, or that keeps its data in SQLite.
+// Reports several tasks of a program that works with one replica only, or that keeps its data in SQLite.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -13,7 +13,7 @@
 namespace planner::rules::replicas_not_supported {
 namespace {
 
-/// Each task keeps its own state in memory, also if they all have the same database and files.
+/// Each task of these programs keeps its own state in memory, even if all tasks share the database and the files.
 constexpr std::string_view kSinglePrograms = " nginx-proxy-manager uptime-kuma ";
 
 bool has_one_node(const ServiceInFile& in) {

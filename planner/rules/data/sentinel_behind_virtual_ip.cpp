@@ -1,4 +1,5 @@
-// Redis replicas that reach their primary through its virtual IP, so that Sentinel learns a wrong address for them.
+// Reports Redis replicas that reach their primary through its virtual IP, so that Sentinel learns a wrong address for
+// them.
 #include <fmt/format.h>
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// Services with one replica on shared storage, which Swarm starts a second time after a network partition.
+// Reports services with one replica on shared storage, which Swarm starts a second time after a network partition.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -20,11 +20,13 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
     if (!(service.mode == "replicated") || service.replicas.value_or(1) != 1 || service.replicas.has_variable() ||
         service.restart_condition() == "none" || stackfile::stated_reach(service) == stackfile::Reach::none)
       continue;
-    const capacity::StackRoom* room = in.judged == nullptr ? nullptr : &in.judged->rooms[i];
-    if (room != nullptr && room->known ? room->nodes <= 1 && !room->may_grow : is_pinned(service)) continue;
+    const capacity::StackRoom* eligible = in.judged == nullptr ? nullptr : &in.judged->rooms[i];
+    if (eligible != nullptr && eligible->known ? eligible->nodes <= 1 && !eligible->may_grow : is_pinned(service))
+      continue;
     const bool stated = stackfile::stated_reach(service) == stackfile::Reach::all;
     const bool alone = systems::must_write_alone(service);
-    if (!alone && stackfile::find_sqlite_on_network(service, places)) continue;  // it has a rule of its own
+    // The rule sqlite-on-network-storage reports this case.
+    if (!alone && stackfile::find_sqlite_on_network(service, places)) continue;
     const auto shared = std::ranges::find_if(service.volumes, [&](const model::Mount& mount) {
       if (!alone && systems::holds_uploads(mount)) return false;
       const stackfile::Reach reach = places.of(service, mount).reach;

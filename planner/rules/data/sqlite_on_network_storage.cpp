@@ -1,4 +1,4 @@
-// An SQLite database on a network file system.
+// Reports an SQLite database on a network file system.
 #include <fmt/format.h>
 
 #include "planner/input/stackfile/sqlite_file.hpp"

@@ -1,4 +1,4 @@
-// Data quorums of which one deploy restarts more members at once than they can spare.
+// Reports data quorums of which one deploy restarts more members at once than they can spare.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -17,12 +17,13 @@ using Services = std::vector<const UpdatedService*>;
 struct Members {
   const model::DataQuorum& quorum;
   Services services;
-  std::optional<int> count;  // with those outside the stack; nullopt if the tasks of a service are not known
+  /// The count includes members outside the stack. It is nullopt if the tasks of a service are not known.
+  std::optional<int> count;
 
   int needs() const { return quorum.needed_of(*count); }
 };
 
-/// Nullopt if one of its services is in another file.
+/// Returns nullopt if one of the quorum's services is in another file.
 std::optional<Members> members_of(const model::DataQuorum& quorum,
                                   const std::map<std::string_view, Services>& by_name) {
   Members members{quorum, {}, {}};
@@ -40,7 +41,7 @@ std::optional<Members> members_of(const model::DataQuorum& quorum,
   return members;
 }
 
-/// A new task that is healthy may not have joined yet, so this helps only if they are replaced one at a time.
+/// A new task that is healthy may not have joined yet, so start-first helps only if tasks are replaced one at a time.
 bool stops_none(const UpdatedService& each) {
   return (each.parallelism() == 1 || each.tasks == 1) && each.may_start_first() &&
          stackfile::has_health_check(each.service);
@@ -58,7 +59,7 @@ int down_at_once(const Services& services) {
   return model::bounded(down);
 }
 
-/// Without the number of members, that is certain only if none is left.
+/// If the number of members is unknown, the loss of the quorum is certain only if no member is left.
 bool loses_quorum(const Members& members, const Services& updated) {
   if (members.count) return *members.count - down_at_once(updated) < members.needs();
   return members.quorum.members.empty() && updated.size() == members.services.size() &&
@@ -90,7 +91,7 @@ text::Finding hint_on_tasks(const UpdatedStack& stack, const Members& members, c
                     fmt::format("set {}", fmt::join(settings, ", and ")));
 }
 
-/// It stands at the image, so that the comment which allows it is read by whoever changes that.
+/// The hint points to the image, so that anyone who changes the image reads the allow comment above it.
 text::Finding hint_on_services(const UpdatedStack& stack, const Members& members) {
   const UpdatedService& first = *members.services.front();
   const yaml::YamlField* image = first.written.value.find("image");
@@ -118,7 +119,7 @@ std::optional<text::Finding> hint_on(const UpdatedStack& stack, const Members& m
 std::vector<text::Finding> hints_on(const UpdatedStack& stack) {
   std::map<std::string_view, Services> by_name;
   for (const UpdatedService& each : stack.services) by_name[each.service.declared_name()].push_back(&each);
-  std::set<std::string_view> reported;  // one cluster may be several quorums, such as Kafka's controllers and brokers
+  std::set<std::string_view> reported;  // One cluster may be several quorums, such as Kafka's controllers and brokers.
   const auto is_reported = [&](const std::string& name) { return reported.contains(name); };
   std::vector<text::Finding> findings;
   for (const model::DataQuorum& quorum : stack.quorums) {

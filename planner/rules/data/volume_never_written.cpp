@@ -1,4 +1,4 @@
-// A local volume that services only read, so a node has its content only if somebody has put it there.
+// Reports a local volume that services only read, so a node has its content only if somebody has put it there.
 #include <fmt/format.h>
 
 #include <set>

@@ -1,4 +1,4 @@
-// A health check of DNS on a port that no service publishes.
+// Reports a DNS health check on a port that no service publishes.
 #include <fmt/format.h>
 
 #include <algorithm>

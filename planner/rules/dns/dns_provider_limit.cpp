@@ -1,4 +1,4 @@
-// A DNS provider that gets a file, but cannot do all that the spec asks.
+// Reports a DNS provider for which the plan writes a file, but which cannot do all that the spec asks.
 #include <optional>
 
 #include "planner/analysis/geodns/provider_limits.hpp"

@@ -1,4 +1,4 @@
-// Edges to which DNS sends clients, though the plan does not configure their load balancers.
+// Reports edges to which DNS sends clients, though the plan does not configure their load balancers.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -14,7 +14,7 @@ std::vector<text::Finding> check(const Facts& facts) {
   constexpr std::size_t kNamed = 4;
   if (!facts.dns || facts.cluster.services_unread) return {};
   const model::Topology& topology = facts.cluster.topology;
-  // edge-home-without-loadbalancer reports these.
+  // The rule edge-home-without-loadbalancer reports an edge whose home regions all lack an entry.
   if (std::ranges::any_of(facts.edges.edges, [&](const edges::EdgeReach& reach) {
         return reach.without_entry.size() == topology.places[reach.edge].home.size();
       }))

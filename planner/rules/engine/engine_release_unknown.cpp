@@ -1,4 +1,4 @@
-// Releases of Docker Engine that came after the table of engine facts.
+// Reports releases of Docker Engine that are newer than swarmplan's table of engine behaviour.
 #include <fmt/format.h>
 
 #include "planner/base/docker/release.hpp"
@@ -7,7 +7,7 @@
 namespace planner::rules::engine_release_unknown {
 namespace {
 
-/// One finding, however many such releases the Swarm has.
+/// Returns at most one finding, however many such releases the Swarm has.
 std::vector<text::Finding> check(const Facts& facts) {
   if (facts.cluster.control != model::Control::centralized) return {};
   for (const model::EngineGroup& group : facts.cluster.engines) {

@@ -1,4 +1,5 @@
-// A loss after which [goals] promises that the application works, but a part stops or is not known to work.
+// Reports a loss that [goals] requires the application to survive, but after which a part stops or is not known to
+// work.
 #include <fmt/format.h>
 
 #include "planner/base/text/wording.hpp"
@@ -8,7 +9,7 @@
 namespace planner::rules::application_goal_missed {
 namespace {
 
-/// A finding for a stack file stands on the part, because the goal is in another file.
+/// A finding for a stack file points to the part, because the goal is in another file.
 std::vector<text::Finding> findings_of(const Facts& facts, bool of_file) {
   std::vector<text::Finding> findings;
   const PartFindings parts(facts);

@@ -1,4 +1,4 @@
-// The application is expected to be down for longer than the goal availability allows.
+// Reports that the application is expected to be down for longer than the availability goal allows.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -11,7 +11,7 @@
 namespace planner::rules::availability_goal_missed {
 namespace {
 
-/// For the shared storage it returns the first service that uses some.
+/// Returns the part that causes `downtime`. For shared storage, returns the first service that uses such storage.
 const application::Part& part_of(const Facts& facts, const availability::PartDowntime& downtime) {
   return *std::ranges::find_if(facts.application.parts, [&](const application::Part& part) {
     if (downtime.id == availability::kSharedStorageId) return !part.service.data.systems.empty();
@@ -44,7 +44,7 @@ std::vector<text::Finding> check(const Facts& facts) {
            .help = help(facts)}};
 }
 
-/// The finding stands on the service that causes most, because the goal is in another file.
+/// The finding points to the service that causes the most downtime, because the goal is in another file.
 std::vector<text::Finding> check_file(const FileAndLayout& in) {
   if (in.facts == nullptr || !in.facts->availability) return {};
   std::vector<text::Finding> findings = check(*in.facts);

@@ -1,4 +1,4 @@
-// A failure rate by which something is down for most of the time, or fails every few minutes.
+// Reports a failure rate by which something is down for most of the time, or fails every few minutes.
 #include <fmt/format.h>
 
 #include "planner/base/text/wording.hpp"

@@ -1,4 +1,4 @@
-// A running Swarm in which no node, or no worker, is Ready.
+// Reports a running Swarm in which no node, or no worker, is Ready.
 #include "planner/rules/down_together.hpp"
 #include "planner/rules/rule.hpp"
 
@@ -10,7 +10,7 @@ std::vector<text::Finding> check(const live::Dump& dump) {
   if (!down) return {};
   return {{.severity = text::Severity::warning,
            .message = (down->with_managers ? "all nodes are down: " : "all workers are down: ") + down->cause,
-           .where = {.line = 1, .column = 1},  // before the findings on single nodes
+           .where = {.line = 1, .column = 1},  // This position sorts before the findings on single nodes.
            .help = down->fix}};
 }
 

@@ -1,4 +1,4 @@
-// A running Swarm whose leader is new, or was missing a moment ago.
+// Reports a running Swarm whose leader is new, or was missing a moment ago.
 #include <fmt/format.h>
 
 #include "planner/base/text/wording.hpp"

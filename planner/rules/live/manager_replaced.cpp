@@ -1,4 +1,4 @@
-// Managers of a running Swarm whose machine has joined again as another node.
+// Reports managers of a running Swarm whose machine has joined again as another node.
 #include <fmt/format.h>
 
 #include "planner/rules/return_words.hpp"

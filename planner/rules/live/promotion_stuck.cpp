@@ -1,4 +1,4 @@
-// Nodes of a running Swarm that were promoted and have not joined the managers.
+// Reports nodes of a running Swarm that were promoted and have not joined the managers.
 #include <fmt/format.h>
 
 #include "planner/base/text/wording.hpp"

@@ -1,4 +1,4 @@
-// Docker's error, or `docker info`, of a Swarm without a leader.
+// Reports a Swarm that has no leader according to Docker's error message or to `docker info`.
 #include <fmt/format.h>
 
 #include "planner/base/text/wording.hpp"

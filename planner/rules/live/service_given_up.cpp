@@ -1,4 +1,4 @@
-// Services of a running Swarm whose restart policy has left slots empty.
+// Reports services of a running Swarm whose restart policy has left slots empty.
 #include <fmt/format.h>
 
 #include "planner/base/text/wording.hpp"
@@ -29,7 +29,7 @@ std::vector<text::Finding> check(const Facts& facts) {
   if (!facts.dump) return findings;
   for (const GivenUp& given_up : given_up_in(*facts.dump)) {
     const ServiceNow* service = facts.swarm_now.find(given_up.service->name);
-    if (service == nullptr || !service->given_up) continue;  // it is meant to run once
+    if (service == nullptr || !service->given_up) continue;  // The service is meant to run once.
     const std::string error = service->error.empty() ? "" : ". Docker says " + error_words(*service);
     findings.push_back({.severity = service->rejected ? text::Severity::error : text::Severity::warning,
                         .message = fmt::format("{}: {}{}", what_is_missing(given_up), service->given_up->why, error),

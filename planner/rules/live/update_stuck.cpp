@@ -1,4 +1,4 @@
-// Updates of services that are in progress and do not advance.
+// Reports updates of services that are in progress and do not advance.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -12,14 +12,15 @@
 namespace planner::rules::update_stuck {
 namespace {
 
-constexpr double kLongestStep = 30 * 60;  // seconds for a pull and a start; our threshold, Docker states none
+/// A pull and a start may take this many seconds. The threshold is our own, because Docker states none.
+constexpr double kLongestStep = 30 * 60;
 
 struct Progress {
-  std::int64_t newest = 0;                    // when the last task was created
-  std::int64_t youngest = -1;                 // in a table: the least age of a task
-  int wanted = 0, old = 0;                    // tasks that should run, and those of them that run another image
-  std::set<std::string_view> images;          // of the tasks that should run, without digests
-  const live::DumpedTask* waiting = nullptr;  // one with the new image that has no node
+  std::int64_t newest = 0;                    // The last task was created at this time.
+  std::int64_t youngest = -1;                 // The youngest task in a table is this many seconds old.
+  int wanted = 0, old = 0;                    // `wanted` tasks should run, and `old` of them run another image.
+  std::set<std::string_view> images;          // The tasks that should run have these images, without digests.
+  const live::DumpedTask* waiting = nullptr;  // This task has the new image and no node.
 };
 
 std::string_view without_digest(std::string_view image) { return image.substr(0, image.find('@')); }
@@ -46,7 +47,8 @@ std::map<std::string_view, Progress> progress_by_service(const live::Dump& dump)
 
 double seconds_of(const model::Text& duration) { return docker::parse_docker_duration(*duration).value_or(0); }
 
-/// Whether no task was replaced for longer than one step may take. Without tasks, whether all steps are overdue.
+/// Returns true if no task was replaced for longer than one step may take. If the dump has no tasks, returns true if
+/// the time for all steps has passed.
 bool is_overdue(const live::Dump& dump, const live::DumpedService& service, const Progress& progress) {
   const model::UpdatePolicy& policy = service.update_state == "updating" ? *service.update : *service.rollback;
   const double step =
@@ -101,11 +103,11 @@ std::vector<text::Finding> check(const live::Dump& dump) {
   std::vector<text::Finding> findings;
   for (const live::DumpedService& service : dump.services) {
     const Progress& progress = by_service[service.id];
-    const bool has_no_room = progress.waiting != nullptr && progress.waiting->why.starts_with("no suitable node");
+    const bool has_no_node = progress.waiting != nullptr && progress.waiting->why.starts_with("no suitable node");
     if (service.listed && progress.images.size() > 1 && static_cast<double>(progress.youngest) > kLongestStep)
       findings.push_back(mixed_finding(service, progress));
     if ((service.update_state == "updating" || service.update_state == "rollback_started") &&
-        (has_no_room || is_overdue(dump, service, progress)))
+        (has_no_node || is_overdue(dump, service, progress)))
       findings.push_back(finding_of(dump, service, progress));
   }
   return findings;

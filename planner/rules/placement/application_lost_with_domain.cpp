@@ -1,4 +1,4 @@
-// A part of the application that the loss of one node or failure domain stops.
+// Reports a part of the application that the loss of one node or failure domain stops.
 #include <algorithm>
 #include <set>
 
@@ -12,7 +12,7 @@ namespace {
 using application::Cause;
 using application::Kind;
 
-/// The rules that may have said the same about the part.
+/// Returns the rules that may have said the same about the part.
 std::span<const std::string_view> same_rules(const application::PartOutcome& hit) {
   using Names = std::vector<std::string_view>;
   static const Names kEntry{"all-loadbalancers-in-one-domain"};
@@ -21,24 +21,24 @@ std::span<const std::string_view> same_rules(const application::PartOutcome& hit
   static const Names kData{"volume-left-behind", "path-on-each-node", "stack-unplaceable", "hostname-pinned"};
   static const Names kPinned{"stack-unplaceable", "hostname-pinned", "spread-single-value"};
   static const Names kRestart{"replica-not-replaced"};
-  static const Names kRoom{"replicas-do-not-fit-after-loss", "replicas-do-not-fit", "capacity-goal-missed"};
+  static const Names kCapacity{"replicas-do-not-fit-after-loss", "replicas-do-not-fit", "capacity-goal-missed"};
   if (hit.part->kind == Kind::entry) return kEntry;
   if (hit.part->kind == Kind::database) return kDatabase;
   if (hit.part->kind == Kind::storage) return kStorage;
   if (hit.part->service.restart_blocker == application::RestartBlocker::used_up)
-    return {};  // no other rule says that none is left
+    return {};  // No other rule says that no restart attempt is left.
   switch (hit.outcome.cause) {
     case Cause::data: return kData;
     case Cause::pinned: return kPinned;
-    case Cause::room: return kRoom;
+    case Cause::room: return kCapacity;
     case Cause::too_few:
     case Cause::attempts: return kRestart;
     default: return {};
   }
 }
 
-/// A finding on a lack of room stands on the first of the services that it names.
-bool is_named_for_room(const Facts& facts, const application::PartOutcome& hit) {
+/// Returns true if a finding on a lack of capacity names the part. Such a finding points only to its first service.
+bool is_named_for_capacity(const Facts& facts, const application::PartOutcome& hit) {
   if (hit.outcome.cause != Cause::room || !facts.capacity) return false;
   const std::string_view asked = model::count_places(facts.cluster.topology, model::Level::zone) > 1 ? "zone" : "node";
   const auto level = std::ranges::find(facts.capacity->levels, asked, &capacity::LevelCapacity::level);
@@ -63,7 +63,7 @@ std::vector<text::Finding> findings_of(const Facts& facts, bool only_tasks) {
         findings.emplace_back(parts.of(weak.hit, weak.worst, application::any_of_names(weak.lost, " or ")));
     finding.severity = text::Severity::warning;
     finding.same_as = same_rules(weak.hit);
-    if (is_named_for_room(facts, weak.hit)) finding.place.clear();
+    if (is_named_for_capacity(facts, weak.hit)) finding.place.clear();
   }
   return findings;
 }

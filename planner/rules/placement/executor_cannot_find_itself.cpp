@@ -1,4 +1,4 @@
-// Appwrite's executor with a host name that is not part of the name of its container.
+// Reports Appwrite's executor if its host name is not part of the name of its container.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -18,10 +18,10 @@ bool looks_for_itself(const model::Service& service) {
          !stackfile::is_executor_before(service, kFirstMinorThatLooks);
 }
 
-/// `container`: the known part of the container's name. `keys`: of the service. Docker's filter matches any part of a
-/// name. Of Swarm's templates, those of the service and the task give such a part.
-std::vector<text::Finding> judge(const model::Service& service, const yaml::YamlValue& keys,
-                                 const std::string& container, bool stack_known) {
+/// `container` is the known part of the container's name, and `keys` is the YAML of the service. Docker's filter
+/// matches any part of a name. Swarm's templates for the service and the task expand to such a part.
+std::vector<text::Finding> check_hostname(const model::Service& service, const yaml::YamlValue& keys,
+                                          const std::string& container, bool stack_known) {
   const model::Text hostname = docker::read_text(keys.get("hostname"));
   if (!looks_for_itself(service) || hostname.how() == model::Given::at_deploy) return {};
   const auto has = [&](std::string_view part) { return hostname->find(part) != std::string::npos; };
@@ -56,14 +56,14 @@ std::vector<text::Finding> check(const Facts& facts) {
                                   : own_name
                                       ? *own_name
                                       : fmt::format("{}-{}-1", text::lower_case(facts.cluster.name), service.name);
-    for (text::Finding& finding : judge(service, service.other_keys, container, true))
+    for (text::Finding& finding : check_hostname(service, service.other_keys, container, true))
       findings.push_back(std::move(finding));
   }
   return findings;
 }
 
 std::vector<text::Finding> check_service(const ServiceInFile& in) {
-  return judge(in.service, in.written.value, "_" + in.service.name, false);
+  return check_hostname(in.service, in.written.value, "_" + in.service.name, false);
 }
 
 }  // namespace

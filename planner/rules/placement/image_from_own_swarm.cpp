@@ -1,4 +1,4 @@
-// Images that come from a registry which can be lost together with the tasks that need it.
+// Reports images that come from a registry which can be lost together with the tasks that need it.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -21,7 +21,7 @@ bool keeps_images_in_bucket(const model::Service& registry) {
   });
 }
 
-/// It has several tasks, and all of them have the same images.
+/// Returns true if the registry has several tasks, and all of them have the same images.
 bool outlives_a_node(const model::Service& registry, const stackfile::DataPlaces& places) {
   if (!registry.is_global() && registry.count() < 2) return false;
   return keeps_images_in_bucket(registry) || places.of(registry).reach == stackfile::Reach::all;
@@ -39,7 +39,8 @@ text::Finding finding_on(const stackfile::OwnRegistry& registry, const std::vect
   std::vector<std::string> names;
   names.reserve(users.size());
   for (const model::Service* user : users) names.push_back(user->declared_name());
-  names.erase(std::unique(names.begin(), names.end()), names.end());  // the parts of one service
+  // The per-zone copies of one service have the same declared name.
+  names.erase(std::unique(names.begin(), names.end()), names.end());
   const std::string source = source_words(registry);
   return {.severity = fragile ? text::Severity::warning : text::Severity::info,
           .message = fmt::format("the image of {} comes from {}: while that registry is down, a task cannot start on a "
@@ -59,7 +60,7 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
   const stackfile::OwnRegistries registries(in.stack.services);
   std::map<std::string, std::pair<stackfile::OwnRegistry, std::vector<const model::Service*>>> by_address;
   for (const model::Service& service : in.stack.services) {
-    if (service.is_global() || service.is_job()) continue;  // their tasks never move
+    if (service.is_global() || service.is_job()) continue;  // The tasks of such services never move.
     if (const std::optional<stackfile::OwnRegistry> registry = registries.of(service))
       by_address.try_emplace(registry->address, *registry, 0).first->second.second.push_back(&service);
   }

@@ -1,4 +1,4 @@
-// A service that reaches a server on the node of its task, and that Swarm may move to another node.
+// Reports a service that reaches a server on the node of its task, and that Swarm may move to another node.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -22,10 +22,10 @@ constexpr std::string_view kOwnNode =
 struct Use {
   std::string host;
   text::SourceRange where;
-  int port = 0;  // 0: not known
+  int port = 0;  // The port is 0 if it is not known.
 };
 
-/// By the name of each entry of extra_hosts, its address.
+/// Returns the name and the address of each entry of extra_hosts.
 std::vector<model::Pair> extra_hosts_of(const yaml::YamlField& written) {
   std::vector<model::Pair> hosts = stackfile::read_pairs(written.value.get("extra_hosts"));
   for (auto& [name, address] : hosts) {
@@ -74,7 +74,7 @@ std::vector<Use> uses_of(const model::Service& service, const yaml::YamlField& w
   return uses.empty() ? entries : uses;
 }
 
-/// Every node passes these on to a task of the stack.
+/// Returns the ports that every node forwards to a task of the stack.
 std::set<int> ports_of_mesh(const stackfile::StackFile& stack) {
   std::set<int> ports;
   for (const model::Service& service : stack.services)

@@ -1,4 +1,4 @@
-// Schedulers of Appwrite that run several times, or that nothing starts.
+// Reports schedulers of Appwrite that run several times, or that nothing starts.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -32,7 +32,7 @@ std::vector<text::Finding> in_swarm(const model::Service& service) {
                     "give it one replica; Swarm starts it on another node when its node fails")};
 }
 
-/// The price of running them once without a Swarm: nothing moves them.
+/// Without a Swarm, schedulers that run on one host stop with that host, because nothing moves them.
 void add_started_by_hand(const Facts& facts, std::vector<text::Finding>& findings) {
   const yaml::YamlValue* services = facts.cluster.compose_source.tree.root().get("services");
   if (services == nullptr) return;

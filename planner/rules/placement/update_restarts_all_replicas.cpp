@@ -1,4 +1,4 @@
-// Services whose update settings stop all replicas before a new one runs.
+// Reports services whose update settings stop all replicas before a new one runs.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -39,7 +39,8 @@ text::Finding hint_on_parallelism(const UpdatedStack& stack, const UpdatedServic
 }
 
 std::vector<text::Finding> hints_on_parallelism(const UpdatedStack& stack) {
-  std::set<std::string_view> covered;  // members have a rule of their own, and the parts of a service share one hint
+  // Quorum members have a rule of their own, and the per-zone copies of a service share one hint.
+  std::set<std::string_view> covered;
   for (const model::DataQuorum& quorum : stack.quorums) covered.insert(quorum.services.begin(), quorum.services.end());
   std::vector<text::Finding> findings;
   for (const UpdatedService& each : stack.services) {

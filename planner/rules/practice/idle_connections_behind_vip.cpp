@@ -1,5 +1,5 @@
-// A database that its clients reach through a virtual IP, which forgets idle connections. libnetwork sets no timeout
-// (service_linux.go), so that of the kernel holds: tcp_timeouts in net/netfilter/ipvs/ip_vs_proto_tcp.c.
+// Reports a database that its clients reach through a virtual IP, which forgets idle connections. libnetwork sets no
+// timeout (service_linux.go), so the kernel's applies: see tcp_timeouts in net/netfilter/ipvs/ip_vs_proto_tcp.c.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -16,10 +16,10 @@
 namespace planner::rules::idle_connections_behind_vip {
 namespace {
 
-constexpr int kForgottenAfter = 900;  // seconds
+constexpr int kForgottenAfter = 900;  // The unit is seconds.
 
-/// Databases that leave the keepalive to the kernel. Redis and MongoDB set a short one themselves.
-bool keeps_quiet(const model::Service& service) {
+/// Returns true for databases that leave the keepalive to the kernel. Redis and MongoDB set a short one themselves.
+bool uses_kernel_keepalive(const model::Service& service) {
   const std::string_view product = stackfile::database_served(service);
   return product == "PostgreSQL" || product == "MySQL" || product == "MariaDB";
 }
@@ -30,7 +30,8 @@ bool has_virtual_ip(const model::Service& service) {
          std::ranges::none_of(service.networks, is_host);
 }
 
-/// True for the time after which an idle connection is probed or closed: "tcp_keepalives_idle", "wait_timeout".
+/// Returns true if `key` sets the time after which an idle connection is probed or closed, as "tcp_keepalives_idle" and
+/// "wait_timeout" do.
 bool limits_idle_time(std::string key) {
   std::erase_if(key, [](char letter) { return !text::is_ascii_alnum(letter); });
   return systems::contains_any(key, {"keepalivesidle", "keepaliveidle", "keepalivetime", "keepidle",
@@ -41,7 +42,7 @@ bool limits_idle_time(std::string key) {
 /// `key` and `value` are in lower case. A variable without a default may have any value.
 bool is_short_enough(std::string_view key, std::string value) {
   if (value.starts_with('$')) return true;
-  if (value.ends_with("min")) value.erase(value.rfind("in"));  // Docker writes minutes as m
+  if (value.ends_with("min")) value.erase(value.rfind("in"));  // Docker writes minutes as m.
   int number = 0;
   const auto [end, error] = std::from_chars(value.data(), value.data() + value.size(), number);
   const bool plain = error == std::errc() && end == value.data() + value.size();
@@ -50,7 +51,7 @@ bool is_short_enough(std::string_view key, std::string value) {
   return seconds > 0 && seconds < kForgottenAfter;
 }
 
-/// Its command, its variables and its sysctls, in lower case: "name=value name=value".
+/// Returns the service's command, variables and sysctls in lower case: "name=value name=value".
 std::string assignments_of(const model::Service& service, const yaml::YamlField& written) {
   const systems::ProgramSettings settings = systems::settings_of(service);
   std::string all = settings.text;
@@ -72,7 +73,7 @@ bool keeps_connections_alive(const model::Service& service, const yaml::YamlFiel
   });
 }
 
-/// True if the client calls the database by a name that resolves to the address of a task.
+/// Returns true if the client calls the database by a name that resolves to the address of a task.
 bool names_the_task(const systems::NamedService& client, std::size_t database,
                     std::span<const systems::NamedService> services, const systems::ServiceNames& names) {
   const systems::NamedService& named = services[database];
@@ -101,7 +102,7 @@ text::Finding finding_on(const model::Service& database, const std::vector<std::
 }
 
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {
-  if (std::ranges::none_of(stack.services, keeps_quiet)) return {};
+  if (std::ranges::none_of(stack.services, uses_kernel_keepalive)) return {};
   const std::span<const yaml::YamlField> written = stackfile::written_services(stack);
   const std::vector<systems::NamedService> services = named_services(stack);
   const systems::ServiceNames names(services);
@@ -109,7 +110,8 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   std::vector<text::Finding> findings;
   for (std::size_t number = 0; number < services.size(); ++number) {
     const model::Service& database = stack.services[number];
-    if (!keeps_quiet(database) || !has_virtual_ip(database) || keeps_connections_alive(database, written[number]))
+    if (!uses_kernel_keepalive(database) || !has_virtual_ip(database) ||
+        keeps_connections_alive(database, written[number]))
       continue;
     std::vector<std::string> clients;
     for (std::size_t i = 0; i < services.size(); ++i) {

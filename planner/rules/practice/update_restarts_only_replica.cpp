@@ -1,11 +1,11 @@
-// Services with one replica that each update interrupts, and whose user has not asked for anything else.
+// Reports services with one replica that each update interrupts, and whose user has not asked for anything else.
 #include "planner/rules/only_replica.hpp"
 #include "planner/rules/quorum_members.hpp"
 
 namespace planner::rules::update_restarts_only_replica {
 namespace {
 
-/// update-restarts-all-replicas reports the others.
+/// The rule update-restarts-all-replicas reports the services that have update settings without an order.
 bool may_accept_gap(const model::Service& service) { return !leaves_update_order_open(service); }
 
 std::vector<text::Finding> check_file(const FileAndLayout& in) {

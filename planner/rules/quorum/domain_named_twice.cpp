@@ -1,4 +1,4 @@
-// Declared failure domains whose names differ only in case.
+// Reports declared failure domains whose names differ only in case.
 #include <fmt/format.h>
 
 #include <map>
@@ -15,7 +15,7 @@ std::vector<text::Finding> check(const Facts& facts) {
   if (facts.dump) return findings;
   std::map<std::string, const model::FailureDomain*> known;
   for (const model::FailureDomain& domain : facts.cluster.topology.domains) {
-    if (domain.place) continue;  // places that differ only in case make the spec invalid
+    if (domain.place) continue;  // Places that differ only in case make the spec invalid.
     const auto [first, fresh] = known.emplace(text::lower_case(domain.id), &domain);
     if (fresh) continue;
     findings.push_back({.severity = text::Severity::warning,

@@ -1,4 +1,4 @@
-// A heartbeat that is too short for the managers that one domain takes with it.
+// Reports a heartbeat that is too short for nodes to find another manager when one domain takes several managers down.
 #include <fmt/format.h>
 
 #include <cmath>

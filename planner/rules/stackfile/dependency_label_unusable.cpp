@@ -1,4 +1,4 @@
-// Labels of swarmplan that have no effect, and names in swarmplan.uses that do not exist.
+// Reports labels of swarmplan that have no effect, and names in swarmplan.uses that do not exist.
 #include <algorithm>
 #include <set>
 
@@ -14,7 +14,7 @@ bool has_such_label(const systems::NamedService& named) {
          std::ranges::any_of(named.container_labels, systems::is_for_swarmplan);
 }
 
-/// The names may also be those of the other files, and of the layout.
+/// A label may also name the services of the other files and of the layout.
 std::vector<text::Finding> check(const FileAndLayout& in) {
   std::vector<systems::NamedService> services = named_services(in.stack);
   if (std::ranges::none_of(services, has_such_label)) return {};
@@ -27,7 +27,7 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
     if (!own.contains(service.name)) services.push_back({&service});
   std::vector<model::DataQuorum> quorums = quorums_of(in.stack, in.layout.quorums);
   for (const stackfile::StackFile& file : in.files)
-    if (!file.services.empty() && !file.services.front().stack().empty())  // another stack
+    if (!file.services.empty() && !file.services.front().stack().empty())  // The file belongs to another stack.
       for (model::DataQuorum& quorum : quorums_of(file)) quorums.push_back(std::move(quorum));
   std::vector<text::Finding> findings = systems::find_roles(services, quorums).in_label;
   std::erase_if(findings, [&](const text::Finding& finding) { return !own.contains(finding.place); });

@@ -1,4 +1,4 @@
-// Addresses that name a service which the plan leaves out because of its profile.
+// Reports addresses that name a service which the plan leaves out because of its profile.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -13,7 +13,7 @@ namespace {
 
 bool is_in_host_name(char c) { return text::is_ascii_alnum(c) || c == '-' || c == '_' || c == '.'; }
 
-/// Whether the name of a variable or option says that its value is an address: DB_HOST does, DB_TYPE does not.
+/// Returns whether the name of a variable or option says that its value is an address: DB_HOST does, DB_TYPE does not.
 bool is_for_address(std::string_view name) {
   constexpr std::array<std::string_view, 9> kWords{"host",     "server", "addr",  "url",     "uri",
                                                    "endpoint", "broker", "nodes", "upstream"};
@@ -27,8 +27,9 @@ bool names_host(std::string_view value, std::string_view host, bool is_address) 
     const std::string_view before = value.substr(0, at), after = value.substr(at + host.size());
     if ((!before.empty() && is_in_host_name(before.back())) || (!after.empty() && is_in_host_name(after.front())))
       continue;
-    if (after.substr(0, after.find_first_of("/ ,")).find('@') != after.npos) continue;  // a user or a password
-    // At least four digits, or 80 or 443: postgres:16 is an image.
+    // The match is in a user name or a password.
+    if (after.substr(0, after.find_first_of("/ ,")).find('@') != after.npos) continue;
+    // A port must have at least four digits, or be 80 or 443, because postgres:16 is an image.
     const std::string_view port =
         after.starts_with(':') ? after.substr(1, after.find_first_not_of("0123456789", 1) - 1) : "";
     if (before.ends_with("://") || before.ends_with('@') || text::lower_case(before).ends_with("host=")) return true;
@@ -39,7 +40,7 @@ bool names_host(std::string_view value, std::string_view host, bool is_address) 
   return false;
 }
 
-/// The variables of the service that name the host, and "its command".
+/// Returns the variables of the service that name the host, and "its command" if the command or the entrypoint does.
 std::vector<std::string> users_of(const model::Service& service, const std::string& host) {
   std::vector<std::string> users;
   for (const model::Pair& each : service.env)
@@ -59,7 +60,7 @@ bool resolves(const model::Cluster& cluster, const std::string& host) {
   });
 }
 
-/// One finding for all services that use the name.
+/// Adds one finding for all services that use the name.
 void check_name(const Facts& facts, const std::string& absent, const std::string& host,
                 std::vector<text::Finding>& findings) {
   if (resolves(facts.cluster, host)) return;

@@ -1,4 +1,4 @@
-// Services of a recipe that lack settings of the service that they replace.
+// Reports services of a recipe that lack settings of the service that they replace.
 #include <fmt/format.h>
 
 #include <algorithm>

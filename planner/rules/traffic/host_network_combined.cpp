@@ -1,4 +1,4 @@
-// A service on the network of its node and on another one. Docker deploys it, and then rejects each task.
+// Reports a service that is on the host network and on another one. Docker deploys it, and then rejects each task.
 #include <fmt/format.h>
 
 #include <algorithm>

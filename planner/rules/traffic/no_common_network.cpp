@@ -1,4 +1,4 @@
-// Services that have the address of another service, and share no network with it.
+// Reports services that have the address of another service, and share no network with it.
 #include <fmt/format.h>
 
 #include <algorithm>

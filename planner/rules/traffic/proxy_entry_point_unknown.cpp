@@ -1,4 +1,4 @@
-// A router of Traefik on entry points that no Traefik of the stack has, or whose ports it does not publish.
+// Reports a router of Traefik on entry points that no Traefik of the stack has, or whose ports it does not publish.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -14,7 +14,8 @@
 namespace planner::rules::proxy_entry_point_unknown {
 namespace {
 
-/// Of all proxies that read the labels of services, in lower case. Empty if the flags may not show them all.
+/// Returns the lower-case entry points of all proxies that read service labels, or none if the flags may not show them
+/// all.
 std::set<std::string> entry_points_in(const FileAndLayout& in) {
   std::set<std::string> names;
   for (const model::Service* proxy : traefiks_for(in)) {
@@ -51,7 +52,8 @@ std::set<std::string> unpublished_entry_points(const model::Service& proxy) {
   return names;
 }
 
-/// Only for a service that has no other way in. Its clients may all be inside the Swarm, so this is a hint.
+/// Reports a service only if no other route leads to it. Its clients may all be inside the Swarm, so the finding is a
+/// hint.
 std::optional<text::Finding> behind_unpublished(const RoutedService& routed, const std::set<std::string>& unpublished) {
   const model::Service& service = *routed.service;
   if (!service.ports.empty()) return std::nullopt;

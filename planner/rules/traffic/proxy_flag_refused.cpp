@@ -1,4 +1,4 @@
-// A flag of another major version, with which Traefik does not start.
+// Reports a flag of another major version, with which Traefik does not start.
 #include <fmt/format.h>
 
 #include "planner/base/catalogue/traefik_dated_flags.hpp"

@@ -1,4 +1,4 @@
-// A service that asks for updates without a gap, behind a Traefik that learns too late that a task has stopped.
+// Reports a service that asks for updates without a gap, behind a Traefik that learns too late that a task has stopped.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -27,7 +27,8 @@ bool looks_often_enough(const model::Service& proxy) {
   });
 }
 
-/// Null if some Traefik looks often enough, because labels do not say for which proxy they are.
+/// Returns a Traefik that polls too rarely. Returns null if any Traefik polls often enough, because labels do not say
+/// for which proxy they are.
 const model::Service* slow_proxy(const FileAndLayout& in) {
   const model::Service* slow = nullptr;
   for (const model::Service* proxy : traefiks_for(in)) {
@@ -43,7 +44,7 @@ bool has_label(const model::Service& service, bool (*wanted)(const std::string& 
       service.labels, [&](const model::Pair& label) { return wanted(text::lower_case(*label.name), label.value); });
 }
 
-/// Traefik then sends requests to the virtual address, or to one that the label gives.
+/// Returns true if the label makes Traefik send requests to the virtual IP, or to an address that the label gives.
 bool is_not_reached_by_task(const std::string& key, const model::Text& value) {
   return key.starts_with("traefik.") && ((key.ends_with(".lbswarm") && text::lower_case(*value) != "false") ||
                                          key.ends_with(".loadbalancer.server.url"));

@@ -1,4 +1,4 @@
-// A Traefik router whose middleware or service Traefik cannot find.
+// Reports a Traefik router whose middleware or service Traefik cannot find.
 #include <fmt/format.h>
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// A service with a route in Traefik, on a network that Traefik is not on.
+// Reports a service with a route in Traefik, on a network that Traefik is not on.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -11,7 +11,7 @@
 namespace planner::rules::proxy_network_missing {
 namespace {
 
-/// The network on which Traefik is told to reach the service; a missing value if nothing names one.
+/// Returns the network on which Traefik is told to reach the service, or a missing value if nothing names one.
 model::Text chosen_network(const RoutedService& routed, const std::vector<TraefikFlag>& flags) {
   for (const char* name : {"traefik.swarm.network", "traefik.docker.network"})
     if (const model::Pair* label = routed.labels.find(name)) return label->value;

@@ -1,4 +1,4 @@
-// Two services that give their different Traefik routers the same name.
+// Reports two services that give their different Traefik routers the same name.
 #include <fmt/format.h>
 
 #include <map>
@@ -12,10 +12,10 @@ namespace {
 struct Definition {
   const RoutedService* routed = nullptr;
   const TraefikObject* router = nullptr;
-  std::string target;  // the service of Traefik; empty if it is not known
+  std::string target;  // `target` names the router's Traefik service, and is empty if that is not known.
 };
 
-/// Of all definitions of a name, the first one, and the first that differs from it.
+/// Definitions holds the first definition of a name, and the first definition that differs from it.
 struct Definitions {
   Definition first;
   std::optional<Definition> other = {};
@@ -49,7 +49,7 @@ std::map<std::string, Definitions> definitions_in(const std::vector<RoutedServic
 
 std::vector<text::Finding> check(const FileAndLayout& in) {
   const TraefikSetup setup = traefik_setup_of(in);
-  if (setup.count > 1) return {};  // each may read other services
+  if (setup.count > 1) return {};  // Each Traefik may read different services.
   const std::vector<RoutedService> services = routed_services(in.stack, setup);
   const std::map<std::string, Definitions> by_name = definitions_in(services);
   std::vector<text::Finding> findings;

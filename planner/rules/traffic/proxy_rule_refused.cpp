@@ -1,4 +1,4 @@
-// The rule of a Traefik router that this version refuses, or that no request can match.
+// Reports the rule of a Traefik router that this version refuses, or that no request can match.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -13,7 +13,7 @@ namespace planner::rules::proxy_rule_refused {
 namespace {
 
 struct Mistake {
-  std::string why;  // it follows "the router web"; empty if the rule has no mistake
+  std::string why;  // The text follows "the router web", and is empty if the rule has no mistake.
   bool partial = false;
 };
 
@@ -33,7 +33,7 @@ Mistake mistake_in(std::string_view rule, const RuleSyntax& syntax) {
       return {fmt::format(kRefused, why)};
   const bool has_choices = rule.find("||") != std::string_view::npos || rule.find('!') != std::string_view::npos;
   for (const TraefikMatcher& matcher : read.matchers)
-    if (const std::string why = why_matcher_is_idle(matcher, syntax); !why.empty())
+    if (const std::string why = why_matcher_never_matches(matcher, syntax); !why.empty())
       return {
           fmt::format("has a value in its rule that nothing matches ({})", why),
           has_choices || read.form == TraefikRule::Form::unseen || (syntax.version == 2 && matcher.values.size() > 1)};
@@ -45,7 +45,7 @@ std::string help_for(std::string_view rule, const RuleSyntax& syntax) {
   std::string corrected;
   std::size_t done = 0;
   for (const TraefikMatcher& matcher : read_traefik_rule(rule).matchers) {
-    if (why_matcher_is_refused(matcher, syntax).empty() && why_matcher_is_idle(matcher, syntax).empty()) continue;
+    if (why_matcher_is_refused(matcher, syntax).empty() && why_matcher_never_matches(matcher, syntax).empty()) continue;
     corrected += rule.substr(done, matcher.begin - done);
     corrected += corrected_matcher(matcher, syntax, matcher.end - matcher.begin == rule.size());
     done = matcher.end;
@@ -59,14 +59,14 @@ std::string help_for(std::string_view rule, const RuleSyntax& syntax) {
 /// A mistake that the written rule has too does not depend on the default of a variable.
 std::optional<RouterFault> fault_in(const TraefikObject& router, const RuleSyntax& syntax) {
   const model::Text& rule = router.option("rule");
-  std::string judged = rule ? docker::escape_dollars(*rule) : *rule;
-  const Mistake mistake = judged.empty() ? Mistake() : mistake_in(judged, syntax);
+  std::string checked = rule ? docker::escape_dollars(*rule) : *rule;
+  const Mistake mistake = checked.empty() ? Mistake() : mistake_in(checked, syntax);
   if (mistake.why.empty()) return std::nullopt;
   const bool is_written = rule.is_assumed() && mistake_in(rule.written, syntax).why == mistake.why;
-  if (is_written) judged = rule.written;
+  if (is_written) checked = rule.written;
   return RouterFault{.router = &router,
                      .why = mistake.why,
-                     .help = help_for(judged, syntax),
+                     .help = help_for(checked, syntax),
                      .where = rule.where,
                      .partial = mistake.partial,
                      .assumed = rule.is_assumed() && !is_written};
@@ -90,7 +90,7 @@ std::optional<RouterFault> name_without_tls(const TraefikObject& router) {
                      .assumed = rule.is_assumed()};
 }
 
-/// 0 if it is not known.
+/// Returns the version of the router's rule syntax, or 0 if it is not known.
 int syntax_version(const TraefikObject& router, const TraefikSetup& setup) {
   const model::Text& own = router.option("rulesyntax");
   if (own.is_given()) return own == "v2" ? 2 : own == "v3" ? 3 : 0;

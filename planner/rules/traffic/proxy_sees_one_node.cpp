@@ -1,4 +1,4 @@
-// A proxy that finds its routes among the containers on its own node.
+// Reports a proxy that finds its routes among the containers on its own node.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -14,7 +14,7 @@
 namespace planner::rules::proxy_sees_one_node {
 namespace {
 
-/// A plan holds its services to the workers by a label.
+/// A plan constrains its services to the workers by a label.
 bool is_on_workers(const model::Service& service) {
   return held_to_role(service, "worker") != nullptr ||
          std::ranges::any_of(service.constraints,
@@ -26,7 +26,7 @@ bool never_meet(const model::Service& one, const model::Service& other) {
          (held_to_role(other, "manager") != nullptr && is_on_workers(one));
 }
 
-/// True if each node that runs the proxy has a task of the service too, as far as the constraints show.
+/// Returns true if each node that runs the proxy has a task of the service too, as far as the constraints show.
 bool always_meet(const model::Service& proxy, const model::Service& service) {
   const auto proxy_has = [&](const model::Text& constraint) {
     const std::optional<docker::Constraint> own = docker::parse_constraint(*constraint);
@@ -44,7 +44,8 @@ bool always_meet(const model::Service& proxy, const model::Service& service) {
                              [&](const model::Text& each) { return is_pin(each) && proxy_has(each); });
 }
 
-/// Why the proxy does not pass requests to the service; Kind::none if it does, or is not asked to.
+/// Returns the reason why the proxy does not pass requests to the service. The kind is `none` if the proxy passes them,
+/// or is not asked to.
 text::Bearing bearing_on(const model::Service& proxy, const model::Service& service, const yaml::YamlField& written) {
   const bool on_service = route_label(split_defaults(service.labels)) != nullptr;
   const bool on_containers = route_label(split_defaults(stackfile::read_pairs(written.value.get("labels")))) != nullptr;
@@ -60,8 +61,8 @@ text::Bearing bearing_on(const model::Service& proxy, const model::Service& serv
   return {text::Bearing::Kind::doubt, sees + ", so requests arrive only while Swarm happens to run both on one node"};
 }
 
-/// The services of all files that have the provider docker. None if another one has only the provider swarm, because
-/// labels do not say for which proxy they are.
+/// Returns the services of all files that have the provider docker. Returns none if another proxy has only the provider
+/// swarm, because labels do not say for which proxy they are.
 std::vector<const model::Service*> proxies_of_containers(const FileAndLayout& in) {
   std::vector<const model::Service*> proxies;
   for (const model::Service* proxy : traefiks_for(in)) {
@@ -141,7 +142,8 @@ void add_findings_behind(const ContainerProxy& kind, const FileAndLayout& in, st
       routed.push_back(&in.stack.services[i]);
   if (routed.empty()) return;
   const std::vector<const model::Service*> proxies = services_running(kind, in);
-  if (proxies.empty() && has_some_proxy(in.stack)) return;  // what it asks for is left from another setup
+  // The settings that ask for a route are left over from another setup.
+  if (proxies.empty() && has_some_proxy(in.stack)) return;
   for (const model::Service* service : routed)
     if (std::optional<text::Finding> finding = finding_behind(kind, proxies, *service))
       findings.push_back(std::move(*finding));
