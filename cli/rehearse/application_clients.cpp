@@ -33,17 +33,18 @@ using planner::drills::LoggedRequest;
 constexpr const char* kRequestLog = "/run/rehearsal/requests";
 constexpr const char* kWriteLog = "/run/rehearsal/writes";
 
-// Seconds.
+// The times are in seconds.
 constexpr double kBetweenLooks = 0.02;
 constexpr double kLongestRequest = 5;
 constexpr double kLongestWrite = 10;
 constexpr double kLongestRead = 30;
 constexpr double kAllReads = 60;
-constexpr int kMostReads = 3;  // that succeed; a replica may be behind for a moment
-/// Each node takes the tasks in turn. If it got only one request at a time, all nodes might choose the lost task.
+constexpr int kMostReads = 3;  // Successful reads are repeated, because a replica may lag for a moment.
+/// The probe sends this many requests to a node before it moves on. Each node picks the tasks round-robin, so with only
+/// one request each, all nodes might pick the lost task.
 constexpr std::size_t kRequestsOfTurn = 3;
 
-/// One line is one write, so the lines of several processes do not mix.
+/// Appends the line with a single write(), so that the lines of several processes do not mix.
 [[noreturn]] void log_and_end(const char* log, LoggedRequest request) {
   request.end = now();
   const std::string line = planner::drills::log_line(request);
@@ -57,7 +58,8 @@ RequestLog read_log(const char* log) {
   return planner::drills::read_request_log(text.str());
 }
 
-/// A port that only nodes with a task have is tried on the next node too, as a load balancer would do.
+/// If the port is open only on nodes with a task, a refused request is retried on the next node, as a load balancer
+/// would do.
 [[noreturn]] void send_request(const planner::drills::Probe& probe, const std::vector<std::string>& entries,
                                std::size_t turn) {
   const auto send = probe.is_https ? https_to_address : http_to_address;
@@ -92,7 +94,7 @@ RequestLog read_log(const char* log) {
   }
 }
 
-[[noreturn]] void be_probe(const planner::drills::Probe& probe, const std::vector<std::string>& entries) {
+[[noreturn]] void run_probe_client(const planner::drills::Probe& probe, const std::vector<std::string>& entries) {
   std::size_t sent = 0;
   const auto start = [&] {
     const pid_t request = fork();
@@ -112,8 +114,9 @@ RequestLog read_log(const char* log) {
               {start, 0, outcome.ok(), number, entry, outcome.ok() ? "" : failure_of(outcome, kLongestWrite)});
 }
 
-/// It stays with an entry until a write fails there.
-[[noreturn]] void be_writer(const std::string& line, const std::vector<std::string>& entries, std::int64_t& number) {
+/// The writer stays with one node until a write fails there.
+[[noreturn]] void run_writer_client(const std::string& line, const std::vector<std::string>& entries,
+                                    std::int64_t& number) {
   std::map<pid_t, std::size_t> turn_of;
   std::size_t turn = 0;
   const auto start = [&] {
@@ -129,7 +132,7 @@ RequestLog read_log(const char* log) {
   });
 }
 
-/// All that it starts ends with it, because it is the first process of a namespace.
+/// Forks a client as the init process of a PID namespace, so that all its children end with it.
 pid_t start_client(const std::string& network, const std::function<void()>& work) {
   const pid_t client = fork_into(CLONE_NEWPID | CLONE_NEWNS);
   if (client < 0) throw Error(ExitCode::machine, fmt::format("a client cannot be started: {}", std::strerror(errno)));
@@ -163,16 +166,17 @@ void ApplicationClients::start(const std::vector<planner::drills::EngineIndex>& 
   const RequestLog before = writes();
   entries_.clear();
   for (const planner::drills::EngineIndex engine : engines) entries_.push_back(context_.engines[engine].address);
-  // The writer goes on where it has last succeeded.
+  // The writer continues on the node where it last succeeded.
   const auto last = std::find_if(before.rbegin(), before.rend(), std::mem_fn(&LoggedRequest::answered));
   if (const auto same = last == before.rend() ? entries_.end() : std::ranges::find(entries_, last->entry);
       same != entries_.end())
     std::rotate(entries_.begin(), same, entries_.end());
   for (const char* log : {kRequestLog, kWriteLog}) std::ofstream{log};
   const std::string network = network_file(machine_of_clients(context_.plan));
-  if (application_.probe) running_.push_back(start_client(network, [&] { be_probe(*application_.probe, entries_); }));
+  if (application_.probe)
+    running_.push_back(start_client(network, [&] { run_probe_client(*application_.probe, entries_); }));
   if (!application_.write.empty())
-    running_.push_back(start_client(network, [&] { be_writer(application_.write, entries_, *last_number_); }));
+    running_.push_back(start_client(network, [&] { run_writer_client(application_.write, entries_, *last_number_); }));
 }
 
 void ApplicationClients::stop() {
@@ -195,8 +199,8 @@ bool ApplicationClients::are_steady() const {
 ReadNumbers ApplicationClients::find_missing(const std::set<std::int64_t>& numbers) const {
   const InNetwork inside(network_file(machine_of_clients(context_.plan)));
   if (!inside.entered() || entries_.empty()) return {.failure = "no node is left"};
-  // A pipe exits with 0 although its first command has failed. A store that has lost all would still have the last
-  // write.
+  // A pipe exits with 0 even if its first command has failed. Empty output therefore counts as a failure after a
+  // successful write, because even a store that has lost its data would have that write.
   const RequestLog written = writes();
   const bool has_just_written = !written.empty() && written.back().answered;
   ReadNumbers best;

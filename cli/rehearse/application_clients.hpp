@@ -1,6 +1,8 @@
 #pragma once
-// The clients of the rehearsed application: the probe, the writer and the reader. They run on a machine of their own
-// that no drill touches.
+// This file runs the clients that test the user's application in a rehearsal, which boots a Swarm on this machine and
+// causes failures (drills) in it. The probe sends the HTTP request of --probe, the writer stores increasing numbers
+// with the command of --write, and the reader lists the stored numbers with the command of --read. The clients run on a
+// simulated machine of their own, which no drill touches.
 #include <sys/types.h>
 
 #include <cstdint>
@@ -17,42 +19,51 @@ inline namespace rehearse {
 
 using RequestLog = std::vector<planner::drills::LoggedRequest>;
 
+/// ReadNumbers holds the result of looking for written numbers in the output of --read.
 struct ReadNumbers {
-  std::optional<std::set<std::int64_t>> missing = {};  // nullopt: --read never succeeded
-  std::string failure = {};                            // why not
-  std::string printed = {};                            // if it did
+  /// `missing` lists the numbers that --read did not print. Nullopt means that --read never succeeded.
+  std::optional<std::set<std::int64_t>> missing = {};
+  /// `failure` says why --read failed, if it never succeeded.
+  std::string failure = {};
+  /// `printed` holds an excerpt of the output, if --read succeeded.
+  std::string printed = {};
 };
 
-/// The machine of the clients follows those of the engines.
+/// Returns the index of the clients' simulated machine, which comes after the machines of the Docker engines.
 planner::drills::MachineIndex machine_of_clients(const planner::drills::RehearsalPlan& plan);
 
 class ApplicationClients {
  public:
-  /// Keeps the reference.
+  /// `context` must outlive this object.
   explicit ApplicationClients(const RehearsalContext& context);
   ~ApplicationClients();
   ApplicationClients(const ApplicationClients&) = delete;
   ApplicationClients& operator=(const ApplicationClients&) = delete;
 
-  /// Starts the probe and the writer anew, with empty logs. They ask these engines.
+  /// Restarts the probe and the writer with empty logs. Both send their requests to `engines`.
   void start(const std::vector<planner::drills::EngineIndex>& engines);
   void stop();
 
+  /// Returns the log of the probe since the last `start`.
   RequestLog requests() const;
+  /// Returns the log of the writer since the last `start`.
   RequestLog writes() const;
 
-  /// True if nothing has failed for a while, and without clients.
+  /// Returns true if the probe and the writer have had answers and no failure for some seconds. A client that the user
+  /// has not asked for counts as steady.
   bool are_steady() const;
 
-  /// Runs --read until one run shows all `numbers`, or a few times. Returns its best run.
+  /// Runs --read a few times, or until one run prints all `numbers`. Returns the run that lacked the fewest.
   ReadNumbers find_missing(const std::set<std::int64_t>& numbers) const;
 
  private:
   const RehearsalContext& context_;
   const planner::drills::RehearsedApplication& application_;
-  std::vector<std::string> entries_;  // addresses
+  /// The clients send their requests to these node addresses.
+  std::vector<std::string> entries_;
   std::vector<pid_t> running_;
-  std::int64_t* last_number_;  // shared with the writers, so that no number is used twice
+  /// The counter is in memory shared with the writer processes, so that no number is used twice.
+  std::int64_t* last_number_;
 };
 
 }  // namespace rehearse

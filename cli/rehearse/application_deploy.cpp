@@ -24,7 +24,7 @@ using planner::drills::Deployment;
 
 constexpr int kFirstNewClient = 23;
 
-/// The client would ask another engine, or not start.
+/// These variables would make the Docker client use another engine, or fail to start.
 constexpr std::array kVariablesOfClient{
     "DOCKER_HOST=", "DOCKER_CONTEXT=", "DOCKER_CONFIG=", "DOCKER_TLS", "DOCKER_CERT_PATH=", "DOCKER_API_VERSION=",
     "LD_"};
@@ -55,7 +55,7 @@ Json call_api(const RehearsalContext& context, const HttpRequest& request) {
   return Json::parse(reply.body, nullptr, false);
 }
 
-/// Letters and digits, which every program takes as a password.
+/// Returns only letters and digits, which every program accepts in a password.
 std::string random_value() {
   std::random_device source;
   return fmt::format("{:08x}{:08x}{:08x}{:08x}", source(), source(), source(), source());
@@ -102,7 +102,7 @@ Command deploy_command(const RehearsalContext& context, const Deployment& deploy
   return command;
 }
 
-/// Returns Docker's words if it refuses the stack.
+/// Returns Docker's error if it refuses the stack, or an empty string on success.
 std::string deploy(const RehearsalContext& context, const Deployment& deployment) {
   const Command command = deploy_command(context, deployment);
   Outcome outcome;

@@ -1,6 +1,7 @@
 #pragma once
-// Deploys the user's own stack files. Docker's client reads them as they are, while no node takes tasks. Then each
-// service is created again from what Docker has made of it, with the changes that keep it inside the rehearsal.
+// This file deploys the user's stack files in a rehearsal, which is a test Swarm of real Docker engines on this
+// machine. First `docker stack deploy` reads the files while no node accepts tasks. Then each service is created again
+// from the ServiceSpec that Docker made, with the changes that isolate it from the real machine.
 #include <map>
 #include <string>
 #include <vector>
@@ -12,24 +13,28 @@ namespace cli {
 inline namespace rehearse {
 
 struct DeployedApplication {
-  std::string refusal;  // what Docker said if it refused a stack: a sentence, then its lines
-  std::map<std::string, std::string> services = {};  // the ServiceSpec of each, by its name
+  /// `refusal` explains why Docker refused a stack, in one sentence followed by Docker's output. The text is empty on
+  /// success.
+  std::string refusal;
+  /// `services` maps the name of each service to its ServiceSpec, as JSON of the Engine API.
+  std::map<std::string, std::string> services = {};
+  /// The mounts of the services need these paths on every node.
   std::vector<planner::drills::NodePath> paths = {};
 };
 
-/// Does not wait for the tasks. Reports what it has changed as notes. Throws Error.
+/// Deploys all stacks without waiting for their tasks, and reports each change to the services as a note. Throws Error.
 DeployedApplication deploy_application(RehearsalContext& context);
 
-/// Does not wait for the tasks. Throws Error.
+/// Sets the number of replicas without waiting for the tasks. Throws Error.
 void scale_service(RehearsalContext& context, const std::string& name, int replicas);
 
-/// As it was deployed; 0 if it is global or a job.
+/// Returns the number of replicas with which the service was deployed, or 0 for a global service or a job.
 int replicas_of(const DeployedApplication& deployed, const std::string& name);
 
-/// Does not wait for the tasks. Throws Error.
+/// Removes a service and creates it again, without waiting for its tasks. Throws Error.
 void recreate_service(RehearsalContext& context, const DeployedApplication& deployed, const std::string& name);
 
-/// Removes all services and all their data, and creates them as at first. Does not wait for the tasks. Throws Error.
+/// Removes all services with all their data and creates them again, without waiting for the tasks. Throws Error.
 void deploy_again(RehearsalContext& context, const DeployedApplication& deployed);
 
 }  // namespace rehearse

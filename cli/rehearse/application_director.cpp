@@ -1,5 +1,5 @@
-// Runs a whole rehearsal of the user's own application inside the sandbox: loads the images, forms the Swarm, deploys
-// the stack, and runs drills until every service that matters has lost a task.
+// This file runs a whole rehearsal of the user's own application inside the sandbox: loads the images, forms the Swarm,
+// deploys the stack, and runs drills until every service that matters has lost a task.
 #include <fmt/format.h>
 #include <unistd.h>
 
@@ -26,7 +26,7 @@ void start_nodes(RehearsalContext& context, const ApplicationFiles& files) {
   context.speaker.doing(0, "making the disks of the nodes");
   set_up_machines(context);
   files.disk.mount_in_sandbox(context.programs);
-  furnish_disks(context.engines, context.plan);
+  create_node_disks(context.engines, context.plan);
   load_images(context, files.archives);
   const bool has_ipvs = kernel_has_ipvs(context.programs);
   if (!has_ipvs)
@@ -47,7 +47,7 @@ void note_what_is_not_tried(const RehearsalContext& context, const ApplicationCl
     context.speaker.note(fmt::format("No task of {} ran when the drills began.", planner::text::join(idle, " or ")));
   std::vector<std::string> optional;
   for (const planner::drills::ApplicationService& service : context.plan.application->services)
-    if (!service.to_hit) optional.push_back(service.name);
+    if (!service.is_drill_target) optional.push_back(service.name);
   if (!optional.empty() && context.plan.application->chooses_drills)
     context.speaker.note(fmt::format("The report does not require {}, so no drill was chosen for {}.",
                                      planner::text::enumerate(optional), optional.size() == 1 ? "it" : "them"));
@@ -91,14 +91,15 @@ bool comes_up(RehearsalContext& context, ApplicationClients& clients) {
   return why.empty();
 }
 
-/// Says which drill comes next: those that the user has named, or those that hit what no drill has hit.
+/// DrillOrder picks the next drill. It follows the user's list, or else chooses drills that hit the services not yet
+/// hit.
 class DrillOrder {
  public:
   explicit DrillOrder(RehearsalContext& context) : context_(context) {
     const std::vector<planner::drills::ApplicationService>& services = context.plan.application->services;
-    const bool any_matters = std::ranges::any_of(services, &planner::drills::ApplicationService::to_hit);
+    const bool any_matters = std::ranges::any_of(services, &planner::drills::ApplicationService::is_drill_target);
     for (std::size_t service = 0; service < services.size(); ++service)
-      if (services[service].to_hit || !any_matters) unhit_.insert(service);
+      if (services[service].is_drill_target || !any_matters) unhit_.insert(service);
   }
 
   bool is_done(std::size_t drills_run) const {
@@ -115,7 +116,7 @@ class DrillOrder {
     return chosen;
   }
 
-  /// The services that it was meant to hit and did not.
+  /// Returns the services that should have lost a task in some drill, but have not.
   std::vector<std::string> unhit() const {
     const RehearsedApplication& application = *context_.plan.application;
     std::vector<std::string> names;
@@ -128,8 +129,9 @@ class DrillOrder {
   std::set<std::size_t> unhit_;
 };
 
-/// The report's promises are for tasks that Swarm has spread. It places new ones evenly, but moves none back to a node
-/// that has returned. Returns false if that concerns a service with data, which scaling could break.
+/// Rebalances the tasks, because the report's guarantees assume that they are spread. Swarm places new tasks evenly,
+/// but moves none back to a node that has returned. Returns false if an unbalanced service has data, which scaling
+/// could break.
 bool spread_tasks_again(RunningApplication& running, const planner::drills::TaskCensus& at_first) {
   RehearsalContext& context = running.context;
   for (const std::size_t index : planner::drills::bunched_services(context.plan, at_first, wait_for_census(context))) {
@@ -145,8 +147,8 @@ bool spread_tasks_again(RunningApplication& running, const planner::drills::Task
   return true;
 }
 
-/// Each drill begins with an application that works, and with fresh writes that it could lose. Returns false after it
-/// has said why it does not work.
+/// Each drill begins with a working application, and with fresh writes that could be lost. If the application does not
+/// work, reports why and returns false.
 bool prepare_next_drill(RunningApplication& running, const planner::drills::TaskCensus& at_first,
                         std::size_t drills_run) {
   RehearsalContext& context = running.context;

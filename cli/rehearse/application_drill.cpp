@@ -23,12 +23,12 @@ using planner::drills::EngineIndex;
 using planner::drills::TaskCensus;
 using Numbers = std::set<std::int64_t>;
 
-// Seconds.
+// The times are in seconds.
 constexpr double kFirstRequests = 15;
-constexpr double kShortestLoss = 15;  // requests that hang must have time to fail
+constexpr double kShortestLoss = 15;  // Requests that hang must have time to fail.
 
-/// A poor link is repaired before the application is watched. Requests come and go on it, so the application has
-/// stopped only if it answered none in the second half of that time.
+/// A poor link is repaired before the application is watched. Requests fail intermittently on such a link, so the
+/// application counts as stopped only if it answered none in the second half of the time until the repair.
 planner::drills::ClientSeen client_seen(const RequestLog& log, double lost_at, std::optional<double> repaired_at) {
   planner::drills::ClientSeen seen = planner::drills::client_seen(log, lost_at, now());
   seen.fails_at_end = !planner::drills::is_steady(log, now());
@@ -134,7 +134,7 @@ void ApplicationDrill::find_moved_data(const TaskCensus& after, const std::vecto
   for (const std::size_t index : services_on(before_, all_engines_)) {
     const ApplicationService& service = application_.services[index];
     const bool has_moved = running.contains(index) && !stayed.contains(index);
-    if (has_moved && service.to_hit && service.has_local_data) seen_.moved_data.push_back(service.name);
+    if (has_moved && service.is_drill_target && service.has_local_data) seen_.moved_data.push_back(service.name);
   }
 }
 
@@ -172,7 +172,7 @@ void ApplicationDrill::watch_loss(double lost_at) {
         started && !seen_.interrupted.empty() && drill_.application->promised())
       seen_.restarted_s = *started - lost_at;
   } else {
-    compare_tasks(before_);  // without a quorum, Swarm neither lists tasks nor starts any
+    compare_tasks(before_);  // Without a quorum, Swarm neither lists tasks nor starts any.
     if (application_.has_clients()) pause_for(std::max(0.0, lost_at + kShortestLoss - now()));
     wait_until(seen_.without_task.empty() ? application_.wait_s : 0, [&] { return clients_.are_steady(); });
   }
@@ -183,11 +183,13 @@ void ApplicationDrill::watch_loss(double lost_at) {
   if (application_.write.empty()) return;
   seen_.writer = client_seen(clients_.writes(), lost_at, repaired_at);
   add_acknowledged(lost_at);
-  if (!seen_.writer->fails_at_end) count_writes();  // while a store waits for its node, its numbers are not gone
+  // While a store waits for its node, its numbers are unreadable but not lost.
+  if (!seen_.writer->fails_at_end) count_writes();
 }
 
-/// A program that does not reconnect hides the stored numbers. Jobs may change them, so they run again only if a store
-/// has started without its data, and may lack its tables. Returns whether they can be read now.
+/// Restarts the stateless services, because a program that does not reconnect hides the stored numbers. Jobs may change
+/// the numbers, so jobs run again only if a store has started without its data and may lack its tables. Returns whether
+/// the numbers can be read now.
 bool ApplicationDrill::restart_for_reading() {
   doing("restarting the services that have no data");
   for (const ApplicationService& service : application_.services)
@@ -214,7 +216,7 @@ void ApplicationDrill::watch_return() {
   const bool can_be_read = running_.works || ((!lost_ || lost_->empty()) && restart_for_reading());
   const bool was_read = can_be_read && count_writes();
   seen_.writes = {.acknowledged = static_cast<int>(acknowledged_.size()), .read_failure = read_failure_};
-  if (!lost_ || (lost_->empty() && !was_read)) return;  // an earlier read says nothing about the time since
+  if (!lost_ || (lost_->empty() && !was_read)) return;  // An earlier read says nothing about the time since.
   if (was_read)
     std::ranges::set_difference(acknowledged_, *lost_, std::inserter(running_.stored, running_.stored.end()));
   seen_.writes->lost = static_cast<int>(lost_->size());

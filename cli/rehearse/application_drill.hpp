@@ -1,5 +1,7 @@
 #pragma once
-// One drill of the user's own application: its clients run through the loss and the return, and its writes are counted.
+// This file runs one drill, which is a deliberate failure or update in a test Swarm, against the user's application.
+// Test clients send requests and write numbers while the nodes are lost and after they return. The drill then counts
+// the acknowledged writes that are gone.
 #include <cstdint>
 #include <set>
 
@@ -9,15 +11,19 @@
 namespace cli {
 inline namespace rehearse {
 
+/// RunningApplication holds the state of the deployed application that carries over from one drill to the next.
 struct RunningApplication {
   RehearsalContext& context;
   ApplicationClients& clients;
   const DeployedApplication& deployed;
-  bool works = true;                   // false after a drill from which it has not come back
-  std::set<std::int64_t> stored = {};  // the writes of earlier drills that were still there after the last one
+  /// The flag is false after a drill from which the application has not recovered.
+  bool works = true;
+  /// `stored` holds the numbers written in earlier drills that were still stored after the last drill.
+  std::set<std::int64_t> stored = {};
 };
 
-/// The application must work, and the log of its clients must have the writes since the last drill.
+/// Runs the drill and returns the observations. `number` counts the drills from 0, for the progress display. The
+/// application must be working, and the log of its clients must have the writes since the last drill.
 planner::drills::DrillSeen run_application_drill(RunningApplication& running, const planner::drills::Drill& drill,
                                                  int number);
 

@@ -19,13 +19,15 @@ using planner::drills::EngineIndex;
 using planner::drills::TaskPhase;
 using planner::drills::TaskProgress;
 
-// Seconds.
+// The times are in seconds.
 constexpr double kAtRest = 4;
 constexpr double kAfterFailure = 25;
-constexpr double kHopeless = 12;        // at rest while a needed service has no task
-constexpr double kLongestWatch = 900;   // besides --wait; a health check may have a long start period
-constexpr double kLongestSilence = 30;  // of the managers
-constexpr double kPatienceIfBusy = 3;   // times the usual
+/// The watch gives up after Swarm has rested this long while a needed service has no task.
+constexpr double kHopeless = 12;
+/// The limit is added to --wait. It is high because a health check may have a long start period.
+constexpr double kLongestWatch = 900;
+constexpr double kLongestSilence = 30;  // The managers count as stalled after this time without an answer.
+constexpr double kPatienceIfBusy = 3;   // A busy machine multiplies the usual wait by this factor.
 constexpr std::size_t kServicesShown = 4;
 constexpr const char* kLogLines = "10";
 
@@ -43,7 +45,7 @@ std::string indented(const std::string& text) {
   return lines;
 }
 
-/// Of the latest task that has failed, or else of the latest one.
+/// Returns the state and the log of the service's latest failed task, or else of its latest task.
 std::string task_lines(const RehearsalContext& context, const TaskProgress& tasks, std::size_t service) {
   const CensusTask* shown = nullptr;
   const auto has_ended = [](const CensusTask& task) { return task.phase >= TaskPhase::complete; };
@@ -71,7 +73,7 @@ std::string task_lines(const RehearsalContext& context, const TaskProgress& task
   return head + indented(logs.out + logs.err + checks.substr(0, checks.find('\n')));
 }
 
-/// Empty if the client is steady, or has not failed.
+/// Describes how the client failed. Returns an empty string if it is steady or has never failed.
 std::string client_failure(const std::string& client, const RequestLog& log) {
   if (planner::drills::is_steady(log, now())) return "";
   const planner::drills::ClientSeen seen = planner::drills::client_seen(log, 0, now());
@@ -90,7 +92,7 @@ std::string failures_of_clients(const ApplicationClients& clients) {
 /// A program that fails some seconds after its start looks healthy until then, so a start gets more time to show it.
 double rest_needed(const planner::drills::RehearsedApplication& application, const TaskProgress& tasks, bool is_start) {
   if (!is_start) return kAtRest;
-  const auto matters = [&](std::size_t service) { return application.services[service].to_hit; };
+  const auto matters = [&](std::size_t service) { return application.services[service].is_drill_target; };
   if (std::ranges::any_of(tasks.failing(), matters))
     return std::min(kAfterFailure, std::max(application.wait_s, kAtRest));
   return application.has_clients() ? kAtRest : kHopeless;
@@ -116,11 +118,12 @@ ApplicationWatch watch_until_clear(RehearsalContext& context, const ApplicationC
     const double at_rest = tasks.at_rest_for(now());
     watch.answers = clients.are_steady();
     watch.complete = at_rest >= rest_needed(application, tasks, is_start) &&
-                     !lacks_task(application, tasks, &ApplicationService::to_hit);
-    const bool lacks_member = at_rest >= kHopeless && lacks_task(application, tasks, &ApplicationService::to_hit);
+                     !lacks_task(application, tasks, &ApplicationService::is_drill_target);
+    const bool lacks_member =
+        at_rest >= kHopeless && lacks_task(application, tasks, &ApplicationService::is_drill_target);
     if (watch.answers && (watch.complete || lacks_member)) return true;
     if (at_rest >= kHopeless && lacks_task(application, tasks, &ApplicationService::needed)) return true;
-    if (watch.answers && at_rest > 0) return false;  // it ends above, or when a task fails
+    if (watch.answers && at_rest > 0) return false;  // The wait ends in a check above, or after a task fails.
     const double waited = tasks.without_progress_for(now());
     return tasks.is_rejected() || (waited > patience && (waited > kPatienceIfBusy * patience || !is_slowed_down()));
   });
@@ -175,7 +178,8 @@ void say_why_not_up(const RehearsalContext& context, const ApplicationClients& c
   std::vector<std::size_t> shown;
   std::vector<std::string> names;
   for (const std::size_t service : broken)
-    if (application.services[service].to_hit) names.push_back(application.services[shown.emplace_back(service)].name);
+    if (application.services[service].is_drill_target)
+      names.push_back(application.services[shown.emplace_back(service)].name);
   std::string text = fmt::format("no task of {} keeps running.", planner::text::join(names, " or "));
   if (names.empty()) {
     text = failures_of_clients(clients);
@@ -185,7 +189,7 @@ void say_why_not_up(const RehearsalContext& context, const ApplicationClients& c
       text += " Check that option, or raise --wait if the application only needs longer.";
     shown.assign(broken.begin(), broken.end());
     for (std::size_t service = 0; service < application.services.size(); ++service)
-      if (application.services[service].to_hit) shown.push_back(service);
+      if (application.services[service].is_drill_target) shown.push_back(service);
   }
   if (watch.too_busy)
     text = "The application had not come up when the time was over: " + text;

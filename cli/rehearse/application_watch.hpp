@@ -1,5 +1,8 @@
 #pragma once
-// Waits until the rehearsed application works or clearly does not, and says why it does not.
+// This file waits until the user's application in a rehearsal (a test Swarm on this machine) works or clearly fails,
+// and explains a failure. It watches the test clients and the census, which is the list of all tasks at one moment.
+// Swarm is "at rest" when it has no task to start, and the clients are "steady" after some seconds of answers without a
+// failure.
 #include <string>
 #include <vector>
 
@@ -9,32 +12,40 @@
 namespace cli {
 inline namespace rehearse {
 
-/// From the first of these engines that is a manager and answers.
+/// Lists the tasks through the first manager among the sorted `engines` that answers. Returns nullopt if none answers.
 std::optional<planner::drills::TaskCensus> take_census(RehearsalContext& context,
                                                        const std::vector<planner::drills::EngineIndex>& engines);
 
-/// The same from any manager. One that has just returned may refuse for a while. Throws Error.
+/// Lists the tasks through any manager. Retries, because a manager that has just returned may refuse for a while.
+/// Throws Error on timeout.
 planner::drills::TaskCensus wait_for_census(RehearsalContext& context);
 
+/// ApplicationWatch describes the application at the end of the wait.
 struct ApplicationWatch {
   planner::drills::TaskProgress tasks;
-  bool answers = false;        // the clients are steady
-  bool complete = false;       // the services that matter have a task, and Swarm is at rest
-  bool is_up = false;          // by the clients, and without any by the tasks
-  bool too_busy = false;       // it is not up, but the load on the machine may be the cause
-  bool engines_stall = false;  // the managers are silent, or an engine has yet to start a container
+  /// If true, the clients are steady.
+  bool answers = false;
+  /// If true, Swarm is at rest, and each required service and each member of a required data cluster has a task.
+  bool complete = false;
+  /// `is_up` equals `answers` if there are clients. Without clients, it says whether each required service has a task.
+  bool is_up = false;
+  /// If true, the application is not up, but the load on the machine may be the cause.
+  bool too_busy = false;
+  /// If true, the managers do not answer, or an engine has yet to start a container.
+  bool engines_stall = false;
 };
 
-/// Ends when Swarm is at rest and the clients are steady, or when nothing more is to be expected. Only the tasks on
-/// `engines` count. The managers among `asked` have the quorum.
+/// Waits until Swarm is at rest and the clients are steady, or until no more progress can be expected. Only the tasks
+/// on `engines` count. The census comes from the managers among `asked`, which must have the quorum.
 ApplicationWatch watch_application(RehearsalContext& context, const ApplicationClients& clients,
                                    const std::vector<planner::drills::EngineIndex>& engines,
                                    const std::vector<planner::drills::EngineIndex>& asked);
 
-/// The same after the deploy, on all engines.
+/// Works like watch_application on all engines, for the first start after a deploy.
 ApplicationWatch watch_start(RehearsalContext& context, const ApplicationClients& clients);
 
-/// Says why: a sentence, then the state and the last log lines of the tasks that may be the cause.
+/// Reports why the application is not up. One sentence is followed by the state and the last log lines of the tasks
+/// that may be the cause.
 void say_why_not_up(const RehearsalContext& context, const ApplicationClients& clients, const ApplicationWatch& watch);
 
 }  // namespace rehearse

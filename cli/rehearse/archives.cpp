@@ -20,9 +20,9 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr int kGrowth = 3;  // of what is compressed
+constexpr int kGrowth = 3;  // Compressed data is assumed to grow by this factor when it is unpacked.
 
-/// For the commands that save images, which must not overwrite an archive.
+/// Returns free file names for the commands that save images, which must not overwrite an archive.
 std::vector<std::string> unused_names(std::size_t count) {
   std::vector<std::string> files;
   for (int number = 1; files.size() < count; ++number) {
@@ -32,14 +32,14 @@ std::vector<std::string> unused_names(std::size_t count) {
   return files;
 }
 
-/// The entries with which the kernel hands programs for other processors to an emulator.
+/// Returns the binfmt_misc entries, with which the kernel hands programs for other processors to an emulator.
 std::vector<std::string> registered_emulators() {
   const fs::path folder = "/proc/sys/fs/binfmt_misc";
   std::vector<std::string> entries;
   if (std::string status; !(std::ifstream(folder / "status") >> status) || status != "enabled") return entries;
   std::error_code failed;
   for (const fs::directory_entry& entry : fs::directory_iterator(folder, failed)) {
-    if (entry.path().filename() == "register") continue;  // it can only be written
+    if (entry.path().filename() == "register") continue;  // That file is write-only.
     std::ifstream file(entry.path());
     entries.emplace_back(std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>());
   }

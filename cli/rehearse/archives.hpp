@@ -1,5 +1,6 @@
 #pragma once
-// Checks the archives of --images before anything boots, and without being root.
+// This file checks that the `docker save` archives given to `rehearse --images` can supply the images of the user's
+// stack. The check runs before any Docker engine boots, and does not need root.
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -10,8 +11,9 @@
 namespace cli {
 inline namespace rehearse {
 
-/// Returns the bytes that the images are expected to have when they are unpacked, and warns of what is doubtful. If the
-/// archives cannot work, it throws Error with exit code 2 and the commands that make good ones.
+/// Returns the estimated size in bytes of the unpacked images, and prints warnings about possible problems. `wanted`
+/// lists the images of the stack. If the archives cannot work, throws Error with exit code 2 and the commands that
+/// create good ones.
 std::int64_t check_archives(const std::vector<std::string>& archives,
                             const std::vector<planner::drills::WantedImage>& wanted, Streams& streams);
 

@@ -24,19 +24,20 @@ namespace {
 
 using planner::drills::TaskEndpoint;
 
-constexpr double kPause = 0.25;  // seconds; Swarm gives the nodes 2 s to learn that a task will stop
+constexpr double kPause = 0.25;  // The unit is seconds. Swarm gives the nodes 2 s to learn that a task will stop.
 constexpr std::size_t kDigitsOfNetwork = 9;
 constexpr int kDiagnosticPort = 23771;
 constexpr const char* kInputFile = "/run/balancer";
 constexpr const char* kIngress = "ingress_sbox";
 
-/// The namespace in which an engine balances for one network. The engine creates it anew with the network's first task.
+/// BalancedNetwork tracks the namespace in which an engine balances the load of one network. The engine creates the
+/// namespace anew with the network's first task.
 struct BalancedNetwork {
   bool forwards = false;
   std::string id = {};
-  std::string rules = {};  // those that it has; empty: none yet
+  std::string rules = {};  // These iptables rules are installed. The text is empty at first.
   std::set<std::string> addresses = {};
-  // Of the ingress network.
+  // Only the ingress network uses the next two fields.
   std::string on_bridge = {};
   std::string node_rules = {};
 };
@@ -79,7 +80,7 @@ bool set_rules(const Programs& programs, const std::string& rules) {
   return feed(programs, {"iptables-restore", "--wait", "--noflush"}, rules);
 }
 
-/// The address of this namespace on the bridge of the node; empty if it has none yet.
+/// Returns the address of this namespace on the node's bridge, or an empty string if it has none yet.
 std::string address_on_bridge(const Programs& programs) {
   std::istringstream words(run_program({{programs.ip, "-4", "-brief", "address", "show", "eth1"}, {}}).out);
   std::string device, state, address;
@@ -87,8 +88,8 @@ std::string address_on_bridge(const Programs& programs) {
   return address.substr(0, address.find('/'));
 }
 
-/// Makes this namespace answer for the virtual addresses, and pass on their connections. They are not on eth0,
-/// because the engine removes one from there with the last task of its service.
+/// Makes this namespace answer for the virtual addresses, and forward their connections. The addresses are not put on
+/// eth0, because the engine removes an address from there with the last task of its service.
 bool serve(const Programs& programs, const std::vector<TaskEndpoint>& endpoints, BalancedNetwork& network) {
   std::set<std::string> addresses;
   for (const TaskEndpoint& endpoint : endpoints)
@@ -105,7 +106,7 @@ bool serve(const Programs& programs, const std::vector<TaskEndpoint>& endpoints,
   return set_rules(programs, planner::drills::balancer_rules(endpoints, network.rules.empty()));
 }
 
-/// Leads the published ports of the node to the ingress network.
+/// Forwards the published ports of the node to the ingress network.
 void publish_ports(const Programs& programs, const std::string& namespace_file,
                    const std::vector<TaskEndpoint>& endpoints, BalancedNetwork& ingress) {
   if (ingress.on_bridge.empty())
@@ -139,7 +140,7 @@ bool kernel_has_ipvs(const Programs& programs) {
 }
 
 void be_balancer(const Programs& programs, bool has_ipvs) {
-  // A new namespace may get the number of the one before it, so the time of its creation counts too.
+  // A new namespace may reuse the inode of an old one, so the key includes the creation time.
   std::map<std::tuple<ino_t, time_t, long>, BalancedNetwork> known;
   for (;; pause_for(kPause)) {
     decltype(known) present;

@@ -15,7 +15,7 @@ namespace cli {
 inline namespace rehearse {
 namespace {
 
-/// Empty if it can be started.
+/// Returns why the script cannot be started, or an empty string if it can.
 std::string mistake_in_script(const std::string& path) {
   if (std::error_code failed; !std::filesystem::is_regular_file(path, failed)) return "there is no file " + path;
   if (access(path.c_str(), X_OK) != 0) return fmt::format("{0} is not executable; run chmod +x {0}", path);

@@ -1,5 +1,7 @@
 #pragma once
-// The commands of --write and --read as the shell gets them, the usual mistakes in them, and how they failed.
+// This file prepares and checks the shell commands that the user gives to `rehearse --write` and `--read`, and
+// describes their failures. The first command stores a number in the application under test, and the second prints the
+// stored numbers. In all functions, `line` is the user's command line and `limit` is a timeout in seconds.
 #include <string>
 
 #include "cli/process/process.hpp"
@@ -7,22 +9,25 @@
 namespace cli {
 inline namespace rehearse {
 
-/// Appends "$1", unless the line names it.
+/// Appends "$1", which stands for the number to store, unless the line already uses it.
 std::string with_number(const std::string& line);
 
-/// The first word; empty if only the shell can tell what it means.
+/// Returns the first word of the line, or an empty string if only the shell can tell what that word means.
 std::string program_of(const std::string& line);
 
-/// Runs nothing. Throws Error if the shell cannot read the line, or cannot start its first word.
+/// Throws Error, naming `option`, if the shell cannot parse the line or cannot start its program. Does not run the
+/// line.
 void check_command(const std::string& option, const std::string& line);
 
-/// It has the user's variables, except those that would lead it out of the rehearsal.
+/// Builds a call of /bin/sh for the line, with SWARMPLAN_ENTRY set to `entry`, the address of a node. The command
+/// inherits the environment, except for the proxy and Docker variables, which would direct it away from the test Swarm.
 Command users_command(const std::string& line, const std::string& entry, double limit);
 
-/// One line, with " / " for each line break. Of a long text it has the start and the end, where programs put the cause.
+/// Condenses output to one line, with " / " for each line break. Keeps only the start and the end of a long text, where
+/// programs put the cause.
 std::string excerpt_of(const std::string& printed);
 
-/// "exit code 1, and it printed: no such table"
+/// Describes a failed run, for example as "exit code 1, and it printed: no such table".
 std::string failure_of(const Outcome& outcome, double limit);
 
 }  // namespace rehearse

@@ -30,12 +30,12 @@ CoveredInputs::CoveredInputs(const std::vector<std::string>& inputs, const std::
       return path.starts_with(folder + "/") && device_of(path) != device_of(folder);
     };
     if (missing) continue;
-    if (input.starts_with("/run/")) keep(input);  // it may lead through a link
-    if (path.starts_with("/run/") || std::ranges::any_of(overlaid, hides)) keep(path);
+    if (input.starts_with("/run/")) open_handle(input);  // The path may lead through a symbolic link.
+    if (path.starts_with("/run/") || std::ranges::any_of(overlaid, hides)) open_handle(path);
   }
 }
 
-void CoveredInputs::keep(const std::string& path) {
+void CoveredInputs::open_handle(const std::string& path) {
   if (!handles_.contains(path)) handles_[path] = open(path.c_str(), O_PATH | O_CLOEXEC);
 }
 

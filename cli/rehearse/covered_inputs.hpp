@@ -1,6 +1,7 @@
 #pragma once
-// The user's files that the mounts of a sandbox would hide: those in /run, such as on a USB drive, and those on a file
-// system of their own below an overlay, such as /var/www.
+// This file keeps the user's input files visible in the sandbox, the mount namespace in which the command `rehearse`
+// runs its Docker engines. The sandbox's mounts would hide files in /run, such as those on a USB drive, and files on a
+// separate file system below an overlay mount, such as /var/www.
 #include <map>
 #include <string>
 #include <vector>
@@ -10,19 +11,21 @@ inline namespace rehearse {
 
 class CoveredInputs {
  public:
-  /// Opens those of `inputs` that will be hidden. The folders of `overlaid` are about to get an overlay.
+  /// Opens the paths among `inputs` that will be hidden. The folders in `overlaid` are about to get an overlay mount.
   CoveredInputs(const std::vector<std::string>& inputs, const std::vector<std::string>& overlaid);
   ~CoveredInputs();
   CoveredInputs(const CoveredInputs&) = delete;
   CoveredInputs& operator=(const CoveredInputs&) = delete;
 
-  /// Mounts each at its path again. One that fails stays missing, and its reader says so.
+  /// Bind-mounts each opened input at its original path. If a mount fails, the code that reads the input later reports
+  /// it as missing.
   void uncover() const;
 
  private:
-  void keep(const std::string& path);
+  void open_handle(const std::string& path);
 
-  std::map<std::string, int> handles_;  // by path, so that a folder comes before what is in it
+  /// `handles_` maps each path to its file descriptor. The order puts a folder before its contents.
+  std::map<std::string, int> handles_;
 };
 
 }  // namespace rehearse

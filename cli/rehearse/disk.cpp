@@ -23,14 +23,15 @@ namespace cli {
 inline namespace rehearse {
 namespace {
 
-constexpr std::int64_t kRoomForData = std::int64_t{100} << 30;  // at most; the file takes only what is written
+/// The application's data may grow to this size. The file is sparse, so it uses only the space that is written.
+constexpr std::int64_t kSpaceForData = std::int64_t{100} << 30;
 constexpr int kMostDevicesTried = 20;
 
 [[noreturn]] void fail(const std::string& what) {
   throw Error(ExitCode::machine, fmt::format("{}: {}", what, std::strerror(errno)));
 }
 
-/// A loop device that the kernel frees when nobody has it open or mounted.
+/// The kernel frees the loop device when nobody has it open or mounted.
 struct LoopDevice {
   std::string path;
   int handle = -1;
@@ -48,7 +49,7 @@ LoopDevice attach(int file) {
       close(control);
       return device;
     }
-    if (errno != EBUSY) break;  // otherwise another program took it first
+    if (errno != EBUSY) break;  // EBUSY means that another program took the device first.
     close(device.handle);
   }
   fail("the disks of the nodes need a loop device and Linux 5.8 or later, and no such device can be set up here");
@@ -69,12 +70,12 @@ Disk::Disk(std::int64_t needed) {
                             "name a folder on another disk: sudo TMPDIR=FOLDER swarmplan rehearse …",
                             gigabytes(needed), gigabytes(usable), folder));
   file_ = open(folder.c_str(), O_TMPFILE | O_RDWR | O_CLOEXEC, 0600);
-  if (file_ < 0) {  // not every file system has files without a name
+  if (file_ < 0) {  // Not every file system supports unnamed files.
     std::string name = folder + "/swarmplan-XXXXXX";
     file_ = mkostemp(name.data(), O_CLOEXEC);
     if (file_ >= 0) unlink(name.c_str());
   }
-  if (file_ < 0 || ftruncate(file_, std::min(usable, needed + kRoomForData)) != 0)
+  if (file_ < 0 || ftruncate(file_, std::min(usable, needed + kSpaceForData)) != 0)
     fail(folder + " cannot hold the disks of the nodes");
 }
 
@@ -82,7 +83,7 @@ Disk::~Disk() { close(file_); }
 
 void Disk::mount_in_sandbox(const Programs& programs) const {
   const LoopDevice device = attach(file_);
-  // Nothing on it outlives this machine, so it needs neither a journal nor barriers.
+  // Nothing on the disk has to survive a crash of this machine, so it needs neither a journal nor barriers.
   expect_success(run_program({{find_program(programs.path, "mkfs.ext4"), "-q", "-F", "-m", "0", "-O", "^has_journal",
                                "-E", "lazy_itable_init=1,nodiscard", device.path},
                               programs.environment}),

@@ -1,6 +1,7 @@
 #pragma once
-// The disk of a rehearsal: a file without a name, with a file system that only the sandbox has mounted. The kernel
-// frees both when the last process ends, also after kill -9.
+// This file provides the temporary disk for the images and the nodes of a rehearsal, which is a test Swarm on this
+// machine. The disk is an unnamed file with a file system that is mounted only in the rehearsal's namespaces (the
+// sandbox). The kernel frees both when the last process ends, even after kill -9.
 #include <cstdint>
 #include <string>
 
@@ -9,6 +10,7 @@
 namespace cli {
 inline namespace rehearse {
 
+/// The disk is mounted here in the sandbox.
 constexpr const char* kDisk = "/run/rehearsal/disk";
 
 class Disk {
@@ -19,10 +21,10 @@ class Disk {
   Disk(const Disk&) = delete;
   Disk& operator=(const Disk&) = delete;
 
-  /// True if the folder is a tmpfs, so that the disk takes memory.
+  /// Returns true if the file is on a tmpfs, so that the disk uses memory.
   bool is_in_memory() const { return in_memory_; }
 
-  /// Inside the sandbox: formats the file and mounts it on kDisk. Throws Error.
+  /// Formats the file and mounts it on kDisk. Call it inside the sandbox. Throws Error.
   void mount_in_sandbox(const Programs& programs) const;
 
  private:

@@ -1,6 +1,7 @@
 #pragma once
-// Finds the nodes that Swarm has marked Down. A healthy one is Ready again within seconds, which a list of nodes that
-// is asked for now and then can miss, so this reads the events of the managers.
+// This file finds the nodes that Swarm has marked Down during a rehearsal, which is a test Swarm on this machine. A
+// healthy node is Ready again within seconds, so polling the list of nodes could miss it. The code reads the managers'
+// `docker events` instead.
 #include <chrono>
 #include <vector>
 
@@ -9,7 +10,8 @@
 namespace cli {
 inline namespace rehearse {
 
-/// Sorted. `witnesses` are managers that have run all the time; each remembers its last 256 events.
+/// Returns the sorted indices of the nodes that were marked Down after `since`. `witnesses` are the managers to ask,
+/// which must have run the whole time. Each manager remembers its last 256 events.
 std::vector<planner::drills::EngineIndex> marked_down_since(RehearsalContext& context,
                                                             const std::vector<planner::drills::EngineIndex>& witnesses,
                                                             std::chrono::system_clock::time_point since);

@@ -13,9 +13,9 @@ namespace {
 
 using planner::drills::CensusTask;
 
-// Seconds.
+// The times are in seconds.
 constexpr double kLongestUpdate = 3600;
-constexpr double kLongestPending = 60;  // Swarm would wait for a node for ever
+constexpr double kLongestPending = 60;  // Swarm itself would wait for a suitable node forever.
 
 nlohmann::json update_status(RehearsalContext& context, const std::string& service) {
   const HttpReply reply = ask_api(first_manager(context), {"/services/" + service});
@@ -23,7 +23,7 @@ nlohmann::json update_status(RehearsalContext& context, const std::string& servi
   return json.is_object() ? json.value("UpdateStatus", nlohmann::json::object()) : nlohmann::json::object();
 }
 
-/// Returns the state of the newest task if no node suits it; otherwise nothing.
+/// Returns the state of the newest task if no node suits it, or else an empty string. Also sets `update.had_no_task`.
 std::string look_at_tasks(RehearsalContext& context, const std::string& service, ForcedUpdate& update) {
   const std::optional<planner::drills::TaskCensus> census = take_census(context, all_on(context));
   if (!census) return "";

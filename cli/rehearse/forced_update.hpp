@@ -1,5 +1,6 @@
 #pragma once
-// The drill of --update: a rolling update that changes nothing, with the service's own settings for updates.
+// This file runs `docker service update --force` in the test Swarm, for `rehearse --update`. This rolling update
+// replaces the tasks without changing the service, and follows the service's own update settings.
 #include <string>
 
 #include "cli/rehearse/rehearsal_context.hpp"
@@ -7,12 +8,15 @@
 namespace cli {
 inline namespace rehearse {
 
+/// ForcedUpdate holds the result of the update.
 struct ForcedUpdate {
-  std::string failure;       // why it did not end well, as a clause; empty if it did
-  bool had_no_task = false;  // for a while
+  /// `failure` says in a clause why the update did not complete. The text is empty on success.
+  std::string failure;
+  /// If true, the service had no running task at some moment of the update.
+  bool had_no_task = false;
 };
 
-/// Waits for its end.
+/// Starts the update, and waits until it completes, fails or times out.
 ForcedUpdate force_update(RehearsalContext& context, const planner::drills::ApplicationService& service);
 
 }  // namespace rehearse

@@ -20,7 +20,7 @@ namespace cli {
 inline namespace rehearse {
 namespace {
 
-/// Each step returns 0, or the number of its error.
+/// Each step returns 0 or an errno value.
 class Connection {
  public:
   Connection(int family, double limit)
@@ -70,7 +70,7 @@ class Connection {
   double end_;
 };
 
-/// The body of an answer to HTTP/1.0 is never in chunks.
+/// Uses HTTP/1.0 if the body of the answer is needed, because that body is then never chunked.
 std::string text_of(const HttpRequest& request) {
   std::string head = fmt::format("{} {} HTTP/1.{}\r\nHost: {}\r\nUser-Agent: swarmplan\r\nConnection: close\r\n",
                                  request.method, request.path, request.status_only ? 1 : 0, request.host);

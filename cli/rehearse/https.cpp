@@ -17,7 +17,7 @@ std::string find_curl() {
 }
 
 HttpReply https_to_address(const std::string& address, int port, const HttpRequest& request) {
-  constexpr int kCannotConnect = 7;  // an exit code of curl
+  constexpr int kCannotConnect = 7;  // curl exits with this code.
   std::vector<std::string> words{find_curl(), "--disable", "--silent", "--show-error", "--insecure", "--globoff"};
   words.insert(words.end(), {"--output", "/dev/null", "--write-out", "%{http_code}"});
   words.insert(words.end(), {"--max-time", fmt::to_string(request.limit)});

@@ -1,5 +1,6 @@
 #pragma once
-// One HTTPS request of the probe, through curl. Any certificate is accepted, because a rehearsal reaches no authority.
+// This file sends the HTTPS requests of `rehearse --probe` to the application under test, using curl. Any certificate
+// is accepted, because the test Swarm cannot reach a certificate authority.
 #include <string>
 
 #include "cli/rehearse/http.hpp"
@@ -7,10 +8,10 @@
 namespace cli {
 inline namespace rehearse {
 
-/// Throws Error if it is missing.
+/// Returns the path of curl. Throws Error if curl is not installed.
 std::string find_curl();
 
-/// As `http_to_address`, for a GET of which only the status matters.
+/// Sends a GET request to an IPv4 address. The reply has the status or the failure, but no body.
 HttpReply https_to_address(const std::string& address, int port, const HttpRequest& request);
 
 }  // namespace rehearse

@@ -12,9 +12,9 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr double kLongestLoad = 3600;  // seconds for one archive
+constexpr double kLongestLoad = 3600;  // Loading one archive may take this many seconds.
 
-/// Gives a node the records of the images, and for each layer a link to its shared files.
+/// Gives a node the metadata of the images, and for each layer a link to the shared files.
 void link_layers(const fs::path& data) {
   const fs::path shared = kLayersOnDisk;
   const fs::copy_options whole = fs::copy_options::recursive | fs::copy_options::copy_symlinks;

@@ -1,6 +1,7 @@
 #pragma once
-// Gives the images in the archives of `docker save` to the engines. One engine unpacks them, and all engines share its
-// layers, so the disk holds each image once however many nodes there are.
+// This file loads the archives of `docker save` into the Docker engines of a rehearsal, which is a test Swarm on this
+// machine. One engine unpacks the images and all engines share its layers, so the disk holds each image once, however
+// many nodes there are.
 #include <string>
 #include <vector>
 
@@ -9,7 +10,8 @@
 namespace cli {
 inline namespace rehearse {
 
-/// All engines must be off and have their disks. Throws Error.
+/// Makes the images in the files `archives` available on every engine. All engines must be stopped, and their folders
+/// must exist (see create_node_disks). Throws Error.
 void load_images(RehearsalContext& context, const std::vector<std::string>& archives);
 
 }  // namespace rehearse

@@ -25,7 +25,7 @@ constexpr std::array kBridgeFilters{"/proc/sys/net/bridge/bridge-nf-call-arptabl
                                     "/proc/sys/net/bridge/bridge-nf-call-iptables",
                                     "/proc/sys/net/bridge/bridge-nf-call-ip6tables"};
 constexpr const char* kProfiles = "/sys/kernel/security/apparmor/profiles";
-constexpr const char* kNetworkOfMachine = "/proc/1/ns/net";  // each namespace has its own filters
+constexpr const char* kNetworkOfMachine = "/proc/1/ns/net";  // Each network namespace has its own filters.
 
 std::vector<std::string> words_of_file(const std::string& path) {
   std::ifstream file(path);
@@ -49,8 +49,8 @@ void raise_arp_limits(const std::string& record, std::size_t engines) {
     std::ofstream saved(record);
     for (const long value : values) saved << value << '\n';
   }
-  const long wanted = static_cast<long>(engines * engines) * 2;  // adds up for concurrent rehearsals
-  for (std::size_t i = values.size(); i-- > 0;)                  // the largest first: the kernel requires this order
+  const long wanted = static_cast<long>(engines * engines) * 2;  // The increases of concurrent rehearsals add up.
+  for (std::size_t i = values.size(); i-- > 0;)  // The kernel requires the largest limit to be raised first.
     std::ofstream(kArpLimits[i]) << values[i] + wanted;
 }
 
@@ -79,7 +79,7 @@ void unload_bridge_filter(const std::string& record) {
   if (std::ranges::all_of(kBridgeFilters, is_off)) syscall(SYS_delete_module, "br_netfilter", O_NONBLOCK);
 }
 
-/// The first engine loads this profile of AppArmor.
+/// Records that Docker's AppArmor profile is absent, before the first engine loads it.
 void note_missing_profile(const std::string& record) {
   if (is_there(kProfiles) && !file_has_word(kProfiles, "docker-default")) create_file(record);
 }
@@ -92,13 +92,13 @@ bool has_confined_process() {
   return false;
 }
 
-/// An engine of the machine that has started meanwhile loads it again for its next container.
+/// If the machine's own engine has started meanwhile, it loads the profile again for its next container.
 void remove_profile(const std::string& record) {
   if (is_there(record) && !has_confined_process())
     std::ofstream("/sys/kernel/security/apparmor/.remove") << "docker-default";
 }
 
-// The files in the folder.
+// These files in the folder record the earlier state.
 constexpr const char* kArpRecord = "/neighbours";
 constexpr const char* kFilterRecord = "/without-br_netfilter";
 constexpr const char* kProfileRecord = "/without-profile";

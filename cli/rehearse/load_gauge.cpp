@@ -19,14 +19,14 @@ namespace {
 
 constexpr const char* kLoadLog = "/run/load";
 
-// Seconds.
+// The times are in seconds.
 constexpr double kBetweenSamples = 1;
 constexpr double kWorkOfSample = 0.02;
 
 double processor_time() { return static_cast<double>(std::clock()) / CLOCKS_PER_SEC; }
 
-/// How much longer than its processor time a piece of work takes. This also sees a limit of our control group, and a
-/// host that is slow to run our virtual machine.
+/// Returns the ratio of wall time to CPU time for a piece of work. The ratio also reveals a limit of our control group,
+/// and a host that is slow to run our virtual machine.
 double own_slowdown() {
   const double due = now() + kBetweenSamples;
   pause_for(kBetweenSamples);
@@ -35,8 +35,8 @@ double own_slowdown() {
   return (now() - due) / (processor_time() - before);
 }
 
-/// The other threads that run or wait to run, for each processor. The containers share one control group,
-/// so they can keep each other waiting while this process is not slowed down.
+/// Returns the number of other runnable threads per processor. The containers share one control group, so they can keep
+/// each other waiting while this process is not slowed down.
 double threads_for_each_processor() {
   std::ifstream file("/proc/stat");
   double processors = 0, threads = 0;

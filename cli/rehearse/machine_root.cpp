@@ -29,7 +29,7 @@ using planner::drills::Sharing;
 
 constexpr std::array kDevices{"/dev/null", "/dev/zero", "/dev/full", "/dev/random", "/dev/urandom", "/dev/tty"};
 
-void furnish_root(const fs::path& root) {
+void create_node_root(const fs::path& root) {
   for (const char* folder : {"etc/docker", "proc", "dev", "run", "tmp", "var/lib/docker"})
     fs::create_directories(root / folder);
   fs::permissions(root / "tmp", fs::perms::all | fs::perms::sticky_bit);
@@ -59,8 +59,9 @@ std::map<std::string, std::string> shared_folders(const MachineDisk& disk) {
           {folder_of(Sharing::all), std::string(kDisk) + "/all"}};
 }
 
-/// Where the sandbox sees a path of a node. Removes the copied links on the way, which might lead to the real machine.
-fs::path clear_way_to(const MachineDisk& disk, const std::string& path) {
+/// Translates a path of a node to its path in the sandbox. Deletes copied symbolic links along the path, because they
+/// might lead to the real machine.
+fs::path sandbox_path_without_links(const MachineDisk& disk, const std::string& path) {
   fs::path seen = disk.root, rest = path;
   for (const auto& [on_node, on_disk] : shared_folders(disk)) {
     if (!path.starts_with(on_node + "/")) continue;
@@ -74,7 +75,7 @@ fs::path clear_way_to(const MachineDisk& disk, const std::string& path) {
   return seen;
 }
 
-/// Anybody may write to it, because the user of an image is not known.
+/// Creates a file or folder that anybody may write to, because the user of an image is not known.
 void create_empty(const fs::path& path, const NodePath& wanted) {
   if (wanted.is_file)
     std::ofstream{path};
@@ -97,7 +98,7 @@ bool mount_same(const std::string& from, const std::string& to, unsigned long fl
          mount(nullptr, to.c_str(), nullptr, MS_BIND | MS_REMOUNT | MS_RDONLY, nullptr) == 0;
 }
 
-void furnish_disks(Engines& engines, const planner::drills::RehearsalPlan& plan) {
+void create_node_disks(Engines& engines, const planner::drills::RehearsalPlan& plan) {
   std::map<std::string, std::size_t> numbers;
   const auto folder = [&](const char* kind, const std::string& name) {
     return fmt::format("{}/{}-{}", kDisk, kind, numbers.emplace(name, numbers.size()).first->second);
@@ -106,14 +107,14 @@ void furnish_disks(Engines& engines, const planner::drills::RehearsalPlan& plan)
   for (Engine& engine : engines) {
     const planner::drills::RehearsedEngine& planned = plan.engines[engine.number];
     engine.disk = {folder("node", planned.name), folder("zone", planned.zone), folder("region", planned.region)};
-    furnish_root(engine.disk->root);
+    create_node_root(engine.disk->root);
     for (const auto& [on_node, on_disk] : shared_folders(*engine.disk)) fs::create_directories(on_disk);
   }
 }
 
 std::string enter_root(const MachineDisk& disk, const std::string& folder, const Programs& programs) {
   const std::string& root = disk.root;
-  // Otherwise the end of the old root would also unmount the network namespaces of the sandbox.
+  // Without private mounts, detaching the old root would also unmount the network namespaces of the sandbox.
   if (mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0 || !mount_same(root, root, 0)) return root;
   std::vector<std::string> read_only(kPathsOfPrograms.begin(), kPathsOfPrograms.end());
   read_only.insert(read_only.end(), programs.folders.begin(), programs.folders.end());
@@ -122,25 +123,26 @@ std::string enter_root(const MachineDisk& disk, const std::string& folder, const
   for (const auto& [on_node, on_disk] : shared_folders(disk))
     if (!mount_same(on_disk, root + on_node, 0)) return on_node;
   if (!mount_same(kLayersOnDisk, root + kLayersOnNode, MS_RDONLY)) return kLayersOnNode;
-  if (!mount_same("/sys", root + "/sys", MS_REC)) return "/sys";  // for the control groups
+  if (!mount_same("/sys", root + "/sys", MS_REC)) return "/sys";  // The engine needs the control groups.
   if (!mount_new("proc", root + "/proc", nullptr)) return "/proc";
   if (!mount_devices(root)) return "/dev";
   if (!mount_new("tmpfs", root + "/run", "mode=755") || !mount_same(folder, root + folder, 0)) return "/run";
   if (chdir(root.c_str()) != 0 || syscall(SYS_pivot_root, ".", ".") != 0 || umount2(".", MNT_DETACH) != 0 ||
       chdir("/") != 0)
     return "pivot_root";
-  return mount(nullptr, "/", nullptr, MS_REC | MS_SHARED, nullptr) == 0 ? "" : "/";  // as systemd does
+  // The root becomes a shared mount, as under systemd.
+  return mount(nullptr, "/", nullptr, MS_REC | MS_SHARED, nullptr) == 0 ? "" : "/";
 }
 
 void provide_paths(Engine& engine, const Programs& programs, std::vector<NodePath> paths) {
   for (const NodePath& wanted : paths)
     for (const std::string& on_node : planner::drills::paths_on_node(wanted, engine.name))
-      if (!fs::exists(clear_way_to(*engine.disk, on_node))) engine.disk->provided.push_back(on_node);
-  // Copies come first, and a folder before what is in it.
+      if (!fs::exists(sandbox_path_without_links(*engine.disk, on_node))) engine.disk->provided.push_back(on_node);
+  // Copies come first, and a folder comes before its contents.
   std::ranges::sort(paths, {}, [](const NodePath& each) { return std::pair(each.copy_of.empty(), each.path); });
   for (const NodePath& wanted : paths)
     for (const std::string& on_node : planner::drills::paths_on_node(wanted, engine.name)) {
-      const fs::path path = clear_way_to(*engine.disk, on_node);
+      const fs::path path = sandbox_path_without_links(*engine.disk, on_node);
       if (fs::exists(path)) continue;
       fs::create_directories(path.parent_path());
       if (wanted.copy_of.empty() || !fs::exists(wanted.copy_of)) {
@@ -154,7 +156,8 @@ void provide_paths(Engine& engine, const Programs& programs, std::vector<NodePat
 }
 
 void remove_provided_paths(Engine& engine) {
-  for (const std::string& on_node : engine.disk->provided) fs::remove_all(clear_way_to(*engine.disk, on_node));
+  for (const std::string& on_node : engine.disk->provided)
+    fs::remove_all(sandbox_path_without_links(*engine.disk, on_node));
   engine.disk->provided.clear();
 }
 

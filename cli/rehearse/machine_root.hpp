@@ -1,6 +1,7 @@
 #pragma once
-// The file system of a node that runs the user's own images. It has the programs of the real machine, read-only, and
-// the kernel's /sys. It lacks the user's files, devices and engine.
+// This file builds the root file system of a node that runs the user's images in a rehearsal, which is a test Swarm in
+// namespaces (the sandbox) on this machine. A node sees the programs of the real machine, read-only, and the kernel's
+// /sys. It does not see the user's files, devices or Docker engine.
 #include <string>
 #include <vector>
 
@@ -10,24 +11,27 @@
 namespace cli {
 inline namespace rehearse {
 
-/// On the disk and on each node: the layers of the images.
+/// All nodes share the image layers. The sandbox sees them at the first path, and each node at the second.
 constexpr const char* kLayersOnDisk = "/run/rehearsal/disk/layers";
 constexpr const char* kLayersOnNode = "/.rehearsal/layers";
 
-/// Makes a bind mount, and creates its target if that is missing. `flags` may have MS_REC and MS_RDONLY.
+/// Makes a bind mount, and creates its target if that is missing. `flags` may have MS_REC and MS_RDONLY. Returns false
+/// on failure.
 bool mount_same(const std::string& from, const std::string& to, unsigned long flags);
 
-/// Creates the folders of all engines on the disk, and sets Engine::disk.
-void furnish_disks(Engines& engines, const planner::drills::RehearsalPlan& plan);
+/// Creates the root folder of each node and the folders that nodes share on the rehearsal's disk, and sets
+/// Engine::disk.
+void create_node_disks(Engines& engines, const planner::drills::RehearsalPlan& plan);
 
-/// Makes it the root of this process, which must have mounts of its own. `folder` of the sandbox keeps its path.
-/// Returns the step that failed, with errno set; empty if none did.
+/// Makes `disk.root` the root of this process, which must have its own mount namespace. The sandbox's `folder` stays
+/// visible at the same path. Returns an empty string on success, or else the step that failed, with errno set.
 std::string enter_root(const MachineDisk& disk, const std::string& folder, const Programs& programs);
 
-/// Creates or copies what does not exist yet. Throws Error.
+/// Creates the mount sources in `paths` that the node lacks, either empty or as copies from the real machine. Throws
+/// Error.
 void provide_paths(Engine& engine, const Programs& programs, std::vector<planner::drills::NodePath> paths);
 
-/// Removes what `provide_paths` has created, with all that was written to it.
+/// Removes the paths that `provide_paths` has created, with all their contents.
 void remove_provided_paths(Engine& engine);
 
 }  // namespace rehearse

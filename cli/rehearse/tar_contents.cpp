@@ -1,4 +1,4 @@
-// Source: the formats ustar and pax of POSIX, and GNU tar's long names and large numbers.
+// The reader follows the POSIX formats ustar and pax, and GNU tar's long names and large numbers.
 #include "cli/rehearse/tar_contents.hpp"
 
 #include <algorithm>
@@ -14,7 +14,7 @@ namespace {
 
 constexpr std::size_t kTarBlock = 512;
 constexpr std::uint64_t kLargestText = 4 << 20;
-constexpr std::uint64_t kMostText = 128 << 20;  // of all members together
+constexpr std::uint64_t kMostText = 128 << 20;  // The limit applies to all members together.
 constexpr std::uint64_t kLargestMember = std::uint64_t{1} << 56;
 
 struct TarHeader {
@@ -23,12 +23,12 @@ struct TarHeader {
   std::uint64_t size = 0;
 };
 
-/// What extended headers say about the member that follows them, by the keys of pax.
+/// TarOverrides maps pax keys to the values that extended headers set for the next member.
 using TarOverrides = std::map<std::string, std::string>;
 
 std::string up_to_nul(std::string_view field) { return std::string(field.substr(0, field.find('\0'))); }
 
-/// 0 if the text does not begin with a number.
+/// Returns 0 if the text does not begin with a number.
 std::uint64_t leading_number(std::string_view text, int base) {
   text.remove_prefix(std::min(text.find_first_not_of(' '), text.size()));
   std::uint64_t number = 0;
@@ -36,7 +36,7 @@ std::uint64_t leading_number(std::string_view text, int base) {
   return number;
 }
 
-/// Octal, or for 8 GiB and more binary after a first byte of 128.
+/// A number is octal. From 8 GiB on it is binary, after a first byte of 128.
 std::uint64_t number_in_header(std::string_view field) {
   if (field.front() != '\x80') return leading_number(field, 8);
   std::uint64_t number = 0;
@@ -44,7 +44,7 @@ std::uint64_t number_in_header(std::string_view field) {
   return number;
 }
 
-/// Nullopt if the checksum is wrong.
+/// Returns nullopt if the checksum is wrong.
 std::optional<TarHeader> header_in(std::string block) {
   const std::uint64_t checksum = number_in_header(block.substr(148, 8));
   block.replace(148, 8, 8, ' ');
@@ -53,7 +53,8 @@ std::optional<TarHeader> header_in(std::string block) {
   if (sum != checksum) return std::nullopt;
   TarHeader header{block[156], up_to_nul(block.substr(0, 100)), up_to_nul(block.substr(157, 100)),
                    number_in_header(block.substr(124, 12))};
-  const bool has_prefix = up_to_nul(block.substr(257, 6)) == "ustar";  // GNU tar has "ustar ", and other fields there
+  // GNU tar writes "ustar ", and has other fields in place of the prefix.
+  const bool has_prefix = up_to_nul(block.substr(257, 6)) == "ustar";
   if (has_prefix) header.name = up_to_nul(block.substr(345, 155)) + "/" + header.name;
   return header;
 }
@@ -77,7 +78,7 @@ void apply_overrides(const TarOverrides& overrides, TarHeader& header) {
   if (overrides.contains("size")) header.size = leading_number(overrides.at("size"), 10);
 }
 
-/// "/a/b" for "./a//b".
+/// Normalises a name, so that "./a//b" becomes "/a/b".
 std::string from_top(const std::string& name) {
   return ("/" / std::filesystem::path(name).relative_path()).lexically_normal().string();
 }
@@ -92,7 +93,7 @@ class TarReader {
   explicit TarReader(const std::string& path) : file_(path) { contents_.is_compressed = file_.is_compressed(); }
 
   TarContents read() && {
-    // Docker does not miss the blocks of zeros at the end.
+    // Docker does not require the blocks of zeros at the end.
     for (std::string block = file_.read(kTarBlock); block.find_first_not_of('\0') != std::string::npos;
          block = file_.read(kTarBlock)) {
       const std::optional<TarHeader> header = block.size() == kTarBlock ? header_in(block) : std::nullopt;
@@ -104,7 +105,8 @@ class TarReader {
   }
 
  private:
-  /// Empty if there is too much to keep. Nullopt if the archive ends before.
+  /// Returns the member's data, or an empty string if it is too large to keep. Returns nullopt if the archive is cut
+  /// off.
   std::optional<std::string> data_of(const TarHeader& header) {
     if (header.size > kLargestMember) return std::nullopt;
     const bool is_kept = header.size <= kLargestText;
@@ -122,7 +124,7 @@ class TarReader {
     const std::string name = from_top(header.name);
     if (header.type == '1') contents_.members[name] = {"", from_top(header.link)};
     if (header.type == '2') contents_.members[name] = {"", header.link};
-    if (header.type >= '1' && header.type <= '6') return true;  // links, devices, folders and pipes have no data
+    if (header.type >= '1' && header.type <= '6') return true;  // Links, devices, folders and pipes have no data.
     const std::optional<std::string> data = data_of(header);
     if (!data) return false;
     const bool is_kept = looks_like_json(*data) && (kept_ < kMostText || name == "/manifest.json");
@@ -146,7 +148,7 @@ class TarReader {
   std::uint64_t kept_ = 0;
 };
 
-/// Replaces the first part of a path that is a link by its target. Nullopt if no part is a link.
+/// Replaces the first component of the path that is a link by its target. Returns nullopt if there is no link.
 std::optional<std::string> through_first_link(const std::string& path, const TarContents& contents) {
   for (std::size_t end = 0; end != std::string::npos;) {
     end = path.find('/', end + 1);

@@ -1,6 +1,7 @@
 #pragma once
-// The files of a tar archive, with the text of those that are JSON. The archive may have gigabytes and be compressed,
-// and the file that says which others matter comes last, so the program tar would have to read it three times.
+// This file lists the files of a tar archive and keeps the text of its JSON files, in one pass. It is used to inspect
+// the archives of `docker save`. Such an archive may have gigabytes and be compressed, and its manifest.json comes
+// last, so the program tar would have to read it three times.
 #include <map>
 #include <optional>
 #include <string>
@@ -8,17 +9,23 @@
 namespace cli {
 inline namespace rehearse {
 
+/// TarMember describes a file or a link in the archive.
 struct TarMember {
-  std::string json;  // empty for other files, and for very large ones
-  std::string link;  // the target of a symbolic link; that of a hard link begins with "/"
+  /// The text is empty if the file is not JSON or is very large.
+  std::string json;
+  /// `link` holds the target if the member is a symbolic or hard link. The target of a hard link begins with "/".
+  std::string link;
 };
 
 struct TarContents {
-  std::map<std::string, TarMember> members;  // without folders; the names begin with "/"
+  /// The keys are paths that begin with "/". Folders are not listed.
+  std::map<std::string, TarMember> members;
   bool is_compressed = false;
-  bool is_broken = false;  // it ends within a member, or has something that is not a header
+  /// If true, the archive ends within a member or has an invalid header.
+  bool is_broken = false;
 
-  /// Follows links, as if the archive were unpacked. Nullopt if they lead to no file.
+  /// Returns TarMember::json of the file at `path`, or nullopt if there is no such file. Follows links as if the
+  /// archive were unpacked.
   std::optional<std::string> json_of(const std::string& path) const;
 };
 

@@ -18,7 +18,7 @@ namespace cli {
 inline namespace rehearse {
 namespace {
 
-/// The name of the program; empty for a file that is not compressed.
+/// Returns the name of the program that compressed the file, or an empty string for an uncompressed file.
 std::string compressor_of(const std::string& path) {
   std::array<char, 6> bytes{};
   std::ifstream(path, std::ios::binary).read(bytes.data(), bytes.size());
@@ -26,12 +26,12 @@ std::string compressor_of(const std::string& path) {
   if (start.starts_with("\x1f\x8b")) return "gzip";
   if (start.starts_with("BZh")) return "bzip2";
   if (start.starts_with("\3757zXZ")) return "xz";
-  const bool is_skippable_frame = start.substr(1).starts_with("\x2a\x4d\x18");  // pzstd begins with one
+  const bool is_skippable_frame = start.substr(1).starts_with("\x2a\x4d\x18");  // pzstd writes such a frame first.
   if (start.starts_with("\x28\xb5\x2f\xfd") || is_skippable_frame) return "zstd";
   return "";
 }
 
-[[noreturn]] void be_unpacker(const std::string& program, int file, int pipe) {
+[[noreturn]] void exec_unpacker(const std::string& program, int file, int pipe) {
   lift_memory_limit();
   dup2(file, STDIN_FILENO);
   dup2(pipe, STDOUT_FILENO);
@@ -54,7 +54,7 @@ UnpackedFile::UnpackedFile(const std::string& path) {
   if (program.empty()) return;
   std::array<int, 2> ends{-1, -1};
   if (pipe2(ends.data(), O_CLOEXEC) == 0) unpacker_ = fork();
-  if (unpacker_ == 0) be_unpacker(program, source_, ends[1]);
+  if (unpacker_ == 0) exec_unpacker(program, source_, ends[1]);
   close(source_);
   close(ends[1]);
   source_ = ends[0];

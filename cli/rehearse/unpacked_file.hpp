@@ -1,5 +1,6 @@
 #pragma once
-// Reads a file from its start to its end, through gzip, bzip2, xz or zstd if one of them has compressed it.
+// This code reads a file sequentially, and decompresses it with the program gzip, bzip2, xz or zstd if necessary. It is
+// used to read the archives of `docker save`.
 #include <sys/types.h>
 
 #include <cstdint>
@@ -18,14 +19,16 @@ class UnpackedFile {
 
   bool is_compressed() const { return unpacker_ > 0; }
 
-  /// Returns fewer bytes only at the end, which is also where compressed data are damaged.
+  /// Returns the next `bytes` decompressed bytes. Returns fewer only at the end of the file or at damaged compressed
+  /// data.
   std::string read(std::size_t bytes);
 
-  /// Returns whether there were that many. Those of a plain file are not read.
+  /// Skips `bytes` bytes, and returns false if fewer were left. In an uncompressed file it seeks instead of reading.
   bool skip(std::uint64_t bytes);
 
  private:
-  int source_ = -1;  // the file, or a pipe from the unpacker
+  /// The descriptor refers to the file itself, or to a pipe from the decompressing process.
+  int source_ = -1;
   pid_t unpacker_ = -1;
 };
 
