@@ -17,7 +17,7 @@
 namespace cli {
 namespace {
 
-/// Signals that would end the process wait until it is destroyed.
+/// PostponedSignals blocks the signals that would end the process for as long as the object lives.
 class PostponedSignals {
  public:
   PostponedSignals() {
@@ -42,7 +42,7 @@ void allow_many_open_files() {
   setrlimit(RLIMIT_NOFILE, &limit);
 }
 
-/// The same for all names of a file, which need not exist.
+/// Returns a key that is the same for all names of a file. The file need not exist.
 std::string identity_of_file(const std::filesystem::path& place) {
   const std::optional<struct stat> info = look_at(place);
   return info ? fmt::format("{} {}", info->st_dev, info->st_ino) : place.string();
@@ -103,7 +103,7 @@ std::vector<PlacedChange> place_changes(std::span<const ChangedFile> files) {
 void write_changed_files(std::span<const ChangedFile> files) {
   const std::vector<PlacedChange> changes = place_changes(files);
   allow_many_open_files();
-  const PostponedSignals postponed;  // during staging too, or they would leave temporary files
+  const PostponedSignals postponed;  // A signal during staging would leave temporary files.
   std::vector<std::string> made;
   try {
     stage_and_commit(changes, made);

@@ -1,5 +1,6 @@
 #pragma once
-// Changes to several of the user's files, which may lie in any folders: makes them, or prints them as a patch.
+// This file writes new contents to several of the user's files, all or none, or prints the changes as a patch. The
+// options --fix and --diff use these functions. The files may be in different folders.
 #include <filesystem>
 #include <optional>
 #include <span>
@@ -11,33 +12,41 @@
 
 namespace cli {
 
+/// ChangedFile describes a file to create or to rewrite.
 struct ChangedFile {
-  std::string path;                              // as the user or the spec named it
-  std::optional<planner::intake::Input> before;  // as open_input read it; nullopt: a new file, which must not exist
-  std::string text;                              // decoded; it is written in the encoding of `before`
-  bool secret = false;                           // of a new file: mode 600
+  /// The path is spelled as on the command line or in the spec (the TOML file that describes the Swarm).
+  std::string path;
+  /// `before` holds the file as open_input read it. Nullopt marks a new file, which must not exist yet.
+  std::optional<planner::intake::Input> before;
+  /// The new content is decoded text. It is written in the encoding of `before`.
+  std::string text;
+  /// If true, a new file gets the mode 600.
+  bool secret = false;
 };
 
-/// All files change or none. Creates missing folders, and removes them again on failure. Throws Error.
-/// New files come first, then the others in their order; SIGKILL or a power cut may stop it between two of them.
-/// Call undo_interrupted_write before reading a file that may be changed.
+/// Writes all files or none. Creates missing folders, and removes them again on failure. Throws Error. New files are
+/// written first, then the others in the given order; SIGKILL or a power cut may stop the work between two files. Call
+/// undo_interrupted_write before reading a file that may be changed.
 void write_changed_files(std::span<const ChangedFile> files);
 
-/// A patch that `git apply` applies in the working folder, with the same bytes as the result of write_changed_files.
-/// Where that is not possible, a note on standard error says what to do.
+/// Prints a patch that `git apply`, run in the working folder, turns into the same bytes that write_changed_files would
+/// write. Where a patch cannot do that, a note on standard error says what to do.
 void print_patch(std::span<const ChangedFile> files, Streams& streams);
 
-/// The diff of one existing file under its path as it is, for `patch -p0`.
+/// Prints the diff of one existing file for `patch -p0`. The header has the file's path as it was given.
 void print_diff(const ChangedFile& file, Streams& streams);
 
+/// PlacedChange pairs a changed file with its real path.
 struct PlacedChange {
   const ChangedFile* file;
-  std::filesystem::path place;  // absolute and without symbolic links
-  bool hard_link = false;       // of an earlier file
+  /// The path is absolute and has no symbolic links.
+  std::filesystem::path place;
+  /// If true, the file is a hard link to an earlier file of the list.
+  bool hard_link = false;
 };
 
-/// Leaves out the files that stay as they are, and those that are named again. Throws Error with exit code 2 if two
-/// names of one file are to get different texts.
+/// Resolves the real path of each file, and leaves out unchanged files and duplicates. Throws Error with exit code 2 if
+/// two names of one file would get different texts.
 std::vector<PlacedChange> place_changes(std::span<const ChangedFile> files);
 
 }  // namespace cli

@@ -1,5 +1,5 @@
-// Prints changed files as a patch. It has no lines "diff --git": git takes their paths from the top of the repository,
-// and in a subfolder it would skip them without a word.
+// This file prints changed files as a patch. The patch has no "diff --git" lines, because git reads their paths
+// relative to the top of the repository, and in a subfolder it would silently skip the files.
 #include <fmt/format.h>
 
 #include <filesystem>
@@ -22,7 +22,8 @@ bool is_utf16(const ChangedFile& file) {
   return file.before && file.before->form.saved.encoding != planner::intake::Encoding::utf8;
 }
 
-/// The bytes of the file, except that no program reads a patch of UTF-16, and that people need lines.
+/// Encodes `text` as the file is saved, with two exceptions. UTF-16 stays decoded, because no program reads such a
+/// patch, and human readers get line feeds in place of lone carriage returns.
 std::string text_in_diff(const ChangedFile& file, const std::string& text, planner::text::DiffFor reader) {
   if (!file.before || is_utf16(file)) return text;
   planner::intake::SavedAs saved = file.before->form.saved;
@@ -30,7 +31,8 @@ std::string text_in_diff(const ChangedFile& file, const std::string& text, plann
   return planner::intake::encode(text, saved);
 }
 
-/// Quoted as in C where a name could be misread. Without a tab after it, patch ends a name at its first space.
+/// Quotes the name as in C if it could be misread. A plain name with a space gets a trailing tab, because `patch` would
+/// otherwise end the name at the space.
 std::string name_in_header(const std::string& name, planner::text::DiffFor reader) {
   const bool is_plain = name.find_first_of("\"\\\t\r\n") == std::string::npos && !name.ends_with(' ') &&
                         !name.starts_with(' ') && planner::text::visible_text(name) == name;
@@ -44,8 +46,9 @@ std::string name_in_header(const std::string& name, planner::text::DiffFor reade
   return quoted + '"';
 }
 
-/// How many folders at the start of `name` are also the end of `here`, as for db/stack.yml in /repository/db. If they
-/// are the way from the top of its repository, git takes the name for one from there, and changes the wrong file.
+/// Counts the folders at the start of `name` that are also the end of `here`, as for db/stack.yml in /repository/db. If
+/// these folders are the path from the top of the repository, git reads the name relative to the top, and changes the
+/// wrong file.
 int repeated_folders(const std::filesystem::path& name, const std::filesystem::path& here) {
   int repeated = 0, count = 0;
   std::string start;
@@ -59,7 +62,7 @@ int repeated_folders(const std::filesystem::path& name, const std::filesystem::p
 
 std::string patch_header(const ChangedFile& file, const std::filesystem::path& name, const std::filesystem::path& here,
                          planner::text::DiffFor reader) {
-  // With the repeated folder in place of a/ and b/, git removes one folder however it takes the name.
+  // With the repeated folder in place of a/ and b/, git strips one folder under either reading of the name.
   const bool repeats = repeated_folders(name, here) == 1;
   const auto side = [&](const char* usual) {
     return name_in_header(((repeats ? here.filename() : usual) / name).string(), reader);

@@ -1,4 +1,4 @@
-// migrate and maintain: print steps that change a running Swarm.
+// This file implements the commands `migrate` and `maintain`, which print steps that change a running Swarm.
 #include "cli/ask_swarm.hpp"
 #include "cli/commands.hpp"
 #include "cli/console/colours.hpp"
@@ -11,7 +11,7 @@
 namespace cli {
 namespace {
 
-/// The command line again, without --format. Leaves out empty words.
+/// Rebuilds the command line, without --format and without empty words.
 std::string typed_again(std::vector<std::string> words, const LiveArguments& swarm,
                         const planner::model::PlaceLabels& places, const VariableArguments& variables = {}) {
   const auto add = [&](const char* option, const std::string& value) {

@@ -1,4 +1,5 @@
-// suggest: prints the best layout of the managers and of each data quorum, or writes it into the spec.
+// This file implements the command `suggest`, which prints the best layout of the managers and of each data quorum, or
+// writes that layout into the spec.
 #include "cli/commands.hpp"
 #include "cli/console/colours.hpp"
 #include "cli/input_text.hpp"

@@ -44,7 +44,7 @@ std::string text_if_readable(const std::filesystem::path& path) {
   std::istringstream no_input;
   try {
     return open_input(path.string(), no_input).text;
-  } catch (const Error&) {  // a command that needs the file says why it cannot be read
+  } catch (const Error&) {  // A command that needs the file reports why it cannot be read.
     return "";
   }
 }
@@ -99,7 +99,7 @@ Arguments with_default_input(Arguments arguments, Streams& streams) {
     lint->path_was_found = true;
   } else {
     report->spec = compose_file;
-    const bool has_heading = report->format == "text" && report->against.empty();  // which names the file
+    const bool has_heading = report->format == "text" && report->against.empty();  // The heading names the file.
     if (!has_heading && !quiet) tell(streams, "no file is named: reading {}\n", compose_file);
   }
   if (!quiet) tell_of_override(compose_file, lint != nullptr ? "name both files with -c" : "name both files", streams);

@@ -1,5 +1,6 @@
 #pragma once
-// The file that a command reads if none is named.
+// This file chooses the file that a command reads if the command line names none. The first choice is the default spec
+// (the TOML file that describes the Swarm), and the second is the compose file in the working folder.
 #include <filesystem>
 #include <string>
 #include <string_view>
@@ -10,31 +11,37 @@
 
 namespace cli {
 
+/// Returns true if the path leads to a regular file.
 bool is_file_at(const std::filesystem::path& path);
 
-/// The text of a file that the user has not named; empty if it cannot be read.
+/// Returns the text of a file, or an empty string if the file cannot be read. It is meant for files that the user has
+/// not named.
 std::string text_if_readable(const std::filesystem::path& path);
 
-/// The names of the YAML files in a folder, sorted.
+/// Returns the sorted names of the YAML files in a folder.
 std::vector<std::string> yaml_files_in(const std::filesystem::path& folder);
 
-/// The files that may be the application of a folder.
+/// ComposeFiles lists the candidates for the compose file of a folder.
 struct ComposeFiles {
-  /// The first file with a standard name. Without one, all that are named like a compose file and have services.
+  /// `names` holds the first file with a standard name, such as compose.yaml. If there is none, the list has all files
+  /// that are named like a compose file and define services.
   std::vector<std::string> names;
   bool has_standard_name = false;
 
-  /// Empty if there is none, or several.
+  /// Returns the only candidate, or an empty string if there are none or several.
   std::string only() const { return names.size() == 1 ? names.front() : ""; }
 };
 
 ComposeFiles compose_files_in(const std::filesystem::path& folder);
 
-/// Compose adds such a file by itself, and `docker stack deploy` does not. It is often meant for development alone.
+/// Tells the user if an override file, such as compose.override.yml, exists and was not read. Compose adds such a file
+/// by itself, but `docker stack deploy` does not, and it is often meant only for development. `how_to_add` is the
+/// advice at the end of the message.
 void tell_of_override(const std::filesystem::path& compose_file, std::string_view how_to_add, Streams& streams);
 
-/// For arguments that name no input, and so have kDefaultSpec. If the working folder has no such file, `report` and
-/// `lint` get its compose file instead. Throws Error with exit code 2 if there is nothing to read.
+/// Completes arguments that name no input, and therefore hold the file name kDefaultSpec. If the working folder has no
+/// such file, the commands `report` and `lint` get the folder's compose file instead. Throws Error with exit code 2 if
+/// there is nothing to read, or if there are several candidates.
 Arguments with_default_input(Arguments arguments, Streams& streams);
 
 }  // namespace cli

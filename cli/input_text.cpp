@@ -1,4 +1,4 @@
-// Joins the bytes that cli/input reads to the steps of planner::intake.
+// This file passes the bytes that cli/input reads to the decoding steps of planner::intake.
 #include "cli/input_text.hpp"
 
 #include <optional>
@@ -40,7 +40,7 @@ void add_pieces(const std::string& name, std::string_view bytes, planner::intake
                                            finding.where.column, finding.message, finding.rule, finding.help));
 }
 
-/// Once the files are joined, a value of JSON that does not end would take the next file.
+/// Checks one file of a dump. After joining, an unterminated JSON value would swallow the next file.
 void require_part(const std::string& name, std::string_view text) {
   require_kind(name, text, planner::intake::Wanted::dump, "");
   if (const auto mistake = planner::intake::syntax_error_of_dump(text, shown_name(name))) refuse_input(*mistake);

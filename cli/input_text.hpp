@@ -1,5 +1,7 @@
 #pragma once
-// Reads what the user names as text, through planner::intake, and writes it back as it was saved.
+// This file reads the user's input files as UTF-8 text, and writes a changed text back in the file's original encoding.
+// The module planner::intake does the decoding. An input is, for example, a stack file, a spec (the TOML file that
+// describes a Swarm) or a dump (saved output of Docker about a running Swarm).
 #include <iosfwd>
 #include <string>
 #include <string_view>
@@ -14,34 +16,38 @@ namespace cli {
 using planner::intake::Input;
 using planner::intake::Latin1;
 
-/// A file, or standard input for "-". A large dump is read in pieces. Throws Error with exit code 2, as read_input
-/// does.
+/// Reads and decodes a file, or standard input for "-". A large dump is read in pieces. `latin1` says whether bytes
+/// that are not UTF-8 are kept or read as Windows-1252. Throws Error with exit code 2 if the input is unreadable or too
+/// large.
 Input open_input(const std::string& name, std::istream& in, Latin1 latin1 = Latin1::keep);
 
-/// Tells the user what was passed over or guessed.
+/// Prints a note on the lines that decoding skipped and on an encoding that it guessed. `form` records both.
 void tell_notes(const std::string& name, const planner::intake::Form& form, Streams& streams);
 
-/// Both of the above.
+/// Calls open_input and tell_notes, and returns the text.
 std::string read_text(const std::string& name, Streams& streams, Latin1 latin1 = Latin1::keep);
 
-/// A spec, or the files of one dump as one text. Throws Error with exit code 2 at the file that is no part of a dump.
+/// Reads the file `name`. If it is a dump, `parts` may name further files of that dump, which are joined to it. Throws
+/// Error with exit code 2 if there are several files and one of them is not part of a dump.
 std::string read_with_parts(const std::string& name, const std::vector<std::string>& parts, Streams& streams);
 
+/// NamedInput holds the name and the decoded text of a file.
 struct NamedInput {
   std::string name, text;
 };
 
-/// The same for files that are read already; at least one.
+/// Works like read_with_parts on files that have been read already. The list must not be empty.
 std::string join_parts(std::vector<NamedInput> parts);
 
-/// Refuses a text that clearly is of another kind than `who`, a command or an option, needs.
+/// Throws Error with exit code 2 if the text clearly is not the `wanted` kind of file. `who` names the command or
+/// option that needs the file, for the message.
 void require_kind(const std::string& name, std::string_view text, planner::intake::Wanted wanted, std::string_view who);
 
-/// Throws Error with exit code 2 if writing a new text would lose something of the file.
+/// Throws Error with exit code 2 if rewriting the file would lose content, such as lines that decoding skipped.
 void require_rewritable(const std::string& path, const Input& before);
 
-/// Replaces the file, which was read as `before`, and keeps its encoding. Throws Error with exit code 2 if something of
-/// the file would be lost, and with 3 if it cannot be written.
+/// Replaces the file, which was read as `before`, and keeps its encoding. Throws Error with exit code 2 if
+/// require_rewritable refuses the file, and with exit code 3 if the file cannot be written.
 void rewrite_text(const std::string& path, const Input& before, const std::string& text);
 
 }  // namespace cli

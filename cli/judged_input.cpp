@@ -11,8 +11,8 @@
 namespace cli {
 namespace {
 
-/// Of the kinds that are told by their content, only a stack file is wanted as one and refused as a layout. If the
-/// content does not tell, the name of one of `several` files does.
+/// Among the kinds of file that are recognised by content, only a stack file is accepted as a stack and refused as a
+/// layout. If the content is ambiguous and `several` files were given, the file name decides.
 bool is_stack_file(const std::string& name, const std::string& text, bool several) {
   using planner::intake::refuse_kind;
   using planner::intake::Wanted;

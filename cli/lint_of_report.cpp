@@ -26,7 +26,7 @@ bool has_lint_settings(planner::lint::LintInput input, const planner::text::Sour
   try {
     const LintSettings settings = read_settings(plain, sources, input, streams);
     return !settings.choices.empty() || settings.config_invalid;
-  } catch (const Error&) {  // there is a file, and it cannot be read
+  } catch (const Error&) {  // A config file exists, but cannot be read.
     return true;
   }
 }

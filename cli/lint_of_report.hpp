@@ -1,5 +1,6 @@
 #pragma once
-// The findings of `lint` on the stack files of a report.
+// This file runs the checks of the command `lint` on the stack files that were given to the command `report`, so that
+// the report can include the findings. The layout is the input that describes the nodes.
 #include <string>
 #include <vector>
 
@@ -9,15 +10,17 @@
 
 namespace cli {
 
-/// The same input for `lint`. Several stack files without a stack name are one deployment.
+/// Converts the input of a report to the input of `lint`. Several stack files without a stack name are merged into one
+/// deployment. `as_saved` has the errors about how the files are saved, such as their encoding.
 planner::lint::LintInput lint_input_of(const std::string& layout_name,
                                        const std::vector<planner::model::GivenStack>& stacks,
                                        std::vector<planner::text::Finding> as_saved);
 
-/// A report counts the findings of all default rules, whatever [lint] says.
+/// Returns true if the user has [lint] settings that choose rules, or a config file that is invalid. A plain `lint` may
+/// then differ from the report, which always counts the findings of all default rules.
 bool has_lint_settings(planner::lint::LintInput input, const planner::text::Sources& sources, Streams& streams);
 
-/// Empty if `files` has no stack files.
+/// Runs `lint` on `asked`, which comes from lint_input_of. Returns no findings if `files` has no stack files.
 std::vector<planner::text::Finding> lint_stacks(const std::string& layout_name, const std::string& layout_text,
                                                 const planner::lint::LintInput& asked,
                                                 planner::model::InputFiles files);

@@ -1,5 +1,7 @@
 #pragma once
-// The steps of `lint` that touch files and streams: finding files, settings, the baseline, fixes and outputs.
+// This file declares the steps of the command `lint` that touch files and streams: finding files, reading settings,
+// applying the baseline, fixing files and printing findings. A baseline is a file that lists known findings, which are
+// not reported again. A spec is the TOML file that describes a Swarm.
 #include <filesystem>
 #include <functional>
 #include <map>
@@ -20,112 +22,136 @@
 
 namespace cli {
 
+/// LeftAlone names a file or folder that is not linted, with the reason.
 struct LeftAlone {
   std::string path, why;
 };
 
-/// The files that lint may know: *.toml, *.yml, *.yaml and *.json.
+/// FilesInFolder holds the result of searching a folder for files that `lint` may understand: *.toml, *.yml, *.yaml and
+/// *.json.
 struct FilesInFolder {
-  std::vector<std::string> files;  // sorted by path
-  std::vector<LeftAlone> left;     // folders, and files with one of these endings
+  /// The list is sorted by path.
+  std::vector<std::string> files;
+  /// `left` lists the folders that were skipped, and the skipped files that have one of these extensions.
+  std::vector<LeftAlone> left;
   std::vector<LeftAlone> unreadable;
 };
 
-/// Honours .gitignore files: those in the folder, below it, and above it in the same git repository. Leaves out hidden
-/// files and folders, symbolic links, node_modules, and what `swarmplan plan` wrote.
+/// Searches a folder recursively. Honours the .gitignore files in the folder, below it, and above it in the same git
+/// repository. Leaves out hidden files and folders, symbolic links, node_modules, and the output of `swarmplan plan`.
 FilesInFolder find_files(const std::string& folder);
 
 struct LintSettings {
-  std::vector<planner::lint::RuleChoice> choices;  // later ones win
-  std::vector<planner::text::Finding> findings;    // errors in them
-  planner::text::Sources sources;                  // the files with errors
-  std::string config;                              // swarmplan.toml, or the file of --config; empty if none was read
+  /// Each choice configures rules, and later choices win.
+  std::vector<planner::lint::RuleChoice> choices;
+  /// `findings` lists the errors in the settings.
+  std::vector<planner::text::Finding> findings;
+  /// `sources` holds the texts of the files with such errors.
+  planner::text::Sources sources;
+  /// `config` names the config file: swarmplan.toml, or the file of --config. The name is empty if none was read.
+  std::string config;
   bool config_invalid = false;
 };
 
-/// Reads the config file and the section [lint] of the specs in `input`. Takes files with nothing but settings out of
-/// `input.order`, since there is nothing to judge in them. Throws Error with exit code 2 for an unknown rule on the
-/// command line and for an unreadable file.
+/// Reads the config file and the [lint] section of the specs in `input`. Removes files that have only settings from
+/// `input.order`, because they have nothing to check. Throws Error with exit code 2 for an unknown rule on the command
+/// line and for an unreadable file.
 LintSettings read_settings(const LintArguments& arguments, const planner::text::Sources& sources,
                            planner::lint::LintInput& input, Streams& streams);
 
-/// The name of a file in the settings: absolute, as RuleChoice::folder is. Others stay as they are.
+/// Returns the absolute path of a file, for comparison with RuleChoice::folder. Returns the name unchanged if no such
+/// file exists.
 std::string absolute_path(const std::string& file);
 
-/// What a run has looked at.
+/// LintRun lists the files that a run of `lint` has read, and the folders that it has searched.
 struct LintRun {
   const planner::text::Sources& sources;
-  const std::vector<std::string>& folders;  // that were searched
-  /// Every file could be read and is valid. Otherwise findings may be missing, also in other files: a broken spec gives
-  /// its stack files no layout.
+  const std::vector<std::string>& folders;
+  /// If true, every file could be read and is valid. Otherwise findings may be missing, even in other files, because
+  /// the stack files of a broken spec cannot be checked against its nodes.
   bool complete = true;
 };
 
-/// Writes nothing after a run that is not complete, and prints its errors instead.
+/// Writes the findings to `file` as a baseline. If the run is not complete, prints its errors and writes nothing.
 void write_baseline(const std::string& file, const std::vector<planner::text::Finding>& findings, const LintRun& run,
                     Streams& streams);
 
-/// Takes the findings of the baseline away and returns what else it says. An empty name is no baseline.
+/// Removes the findings that the baseline `file` lists. Returns their number, and the lines of the baseline whose
+/// findings have been fixed. Does nothing if `file` is an empty name.
 planner::lint::Compared take_known(const std::string& file, const LintRun& run,
                                    std::vector<planner::text::Finding>& findings, Streams& streams);
 
-/// The same, and tells the user. Returns false if the baseline lists mended findings and must not.
+/// Calls apply_baseline and tells the user the result. Returns false if --strict-baseline is set and the baseline lists
+/// findings that have been fixed.
 bool pass_over_known(const LintArguments& arguments, const LintRun& run, const LintSettings& settings,
                      std::vector<planner::text::Finding>& findings, Streams& streams);
 
+/// Fix describes the automatic fixes of one file.
 struct Fix {
   std::string file;
-  std::string before;  // its text when it was read
-  std::string text;    // the new one
-  int findings = 0;    // fewer than before
+  /// `before` holds the text as it was read.
+  std::string before;
+  /// `text` has the fixes applied.
+  std::string text;
+  /// The fixed text has this many fewer findings.
+  int findings = 0;
 };
 
 struct Fixes {
   std::vector<Fix> files;
-  int unsafe = 0;  // findings that only --unsafe mends
+  /// `unsafe` counts the findings that only --unsafe would fix.
+  int unsafe = 0;
 };
 
-/// Judges all files with these texts.
+/// A LintFunction lints all files, using the texts in `sources`.
 using Judge = std::function<planner::lint::Linted(const planner::text::Sources& sources)>;
 
-/// `linted`: the findings in `sources`. `options.merged` holds for all files; otherwise it is found out for each.
+/// Fixes the stack files in memory, and calls `judge` to lint them again between rounds. `linted` has the findings in
+/// `sources`. If `options.merged` is true, every file counts as deployed together with others; otherwise only those do
+/// that share their folder with another stack file.
 Fixes find_fixes(const planner::text::Sources& sources, planner::lint::Linted linted,
                  const planner::lint::MendOptions& options, const Judge& judge);
 
-/// How the files that were read are saved.
+/// Forms maps the name of each file that was read to how it is saved, such as its encoding and line endings.
 using Forms = std::map<std::string, planner::intake::Form>;
 
-/// Takes out the files that would lose something if they were rewritten, and tells the user.
+/// Removes the files that would lose content if they were rewritten, and tells the user.
 void spare_pasted_files(Fixes& fixes, const Forms& forms, Streams& streams);
 
 /// Changes all files or none. Throws Error with exit code 3 if one cannot be written.
 void write_fixes(const Fixes& fixes, const Forms& forms, bool quiet, Streams& streams);
 
-/// Prints a diff of each file, which `patch -p0` takes unless it goes to a terminal. Returns 1 if there is one.
+/// Prints a diff of each file, which `patch -p0` accepts unless it was printed to a terminal. Returns exit code 1 if
+/// there is any diff.
 ExitCode print_fixes(const Fixes& fixes, const Forms& forms, Streams& streams);
 
+/// FormatAndFile holds one value of --format FORMAT=FILE. An empty `file` means standard output.
 struct FormatAndFile {
-  std::string format, file;  // file: empty for standard output
+  std::string format, file;
 };
 
-/// Throws Error with exit code 2 for two outputs in one place.
+/// Parses the values of --format. Throws Error with exit code 2 if two outputs have the same destination.
 std::vector<FormatAndFile> outputs_of(const LintArguments& arguments);
 
-/// Throws Error with exit code 2 if an output would be written over one of these files.
+/// Throws Error with exit code 2 if an output would overwrite one of the `inputs`.
 void spare_inputs(const std::vector<FormatAndFile>& outputs, const std::set<std::string>& inputs);
 
-/// Text and Markdown show `for_readers`, which may lack minor hints. The formats for programs have all of `linted`.
+/// Writes the findings to each output. Text and Markdown show `for_readers`, which may lack minor hints. The
+/// machine-readable formats show all of `linted`.
 void print_findings(const std::vector<FormatAndFile>& outputs, const planner::lint::Linted& linted,
                     const planner::lint::Linted& for_readers, const planner::text::Sources& sources, bool quiet,
                     Streams& streams);
 
+/// Renamed holds findings and source texts whose file names have been made relative to a folder.
 struct Renamed {
   std::vector<planner::text::Finding> findings;
   planner::text::Sources sources;
 };
 
+/// Returns the path of `file` relative to `folder`. A name that is not a file, as for standard input, stays unchanged.
 std::string name_from(const std::filesystem::path& folder, const std::string& file);
 
+/// Returns copies of the findings and the sources with relative_file_name applied to the file names.
 Renamed rename_from(const std::filesystem::path& folder, const std::vector<planner::text::Finding>& findings,
                     const planner::text::Sources& sources);
 

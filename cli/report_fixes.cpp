@@ -53,14 +53,14 @@ void add_missing_recipes(const std::vector<MissingRecipe>& missing, planner::mod
   }
 }
 
-/// One run of the planner, and the files as they were read for it.
+/// FixRun computes the fixes once, and remembers the files as they were read.
 class FixRun {
  public:
   FixRun(const JudgedInput& input, const ReportArguments& arguments, Streams& streams) : streams_(streams) {
     planner::model::InputFiles files = input.files(read_, arguments.variables, arguments.places, arguments.root);
     if (has_lint_settings(lint_input_of(input.layout.name, input.stacks, {}), read_, streams))
       files.typed.lint = " --no-config";
-    if (arguments.fix)  // for the compose files of a spec
+    if (arguments.fix)  // The compose files of a spec may be half written too.
       files.read = [read = files.read](const std::string& path) {
         undo_interrupted_write(path);
         return read(path);
@@ -99,7 +99,7 @@ class FixRun {
   }
 
  private:
-  /// Returns why the file must not be written; empty if it may.
+  /// Returns why the file must not be written, or an empty string if it may be.
   std::string open(const std::string& path) {
     std::error_code failed;
     if (!std::filesystem::is_regular_file(path, failed)) return fmt::format("{} is not a file", path);

@@ -1,23 +1,26 @@
 #pragma once
-// report --fix and --diff.
+// This file implements `report --fix`, which edits the user's files so that the application survives more failures, and
+// `report --diff`, which prints those edits as a patch. A fix may replace a service with a recipe, which is a tested,
+// replicated setup in a stack file of its own. `input` holds the texts of the files to fix.
 #include "cli/arguments.hpp"
 #include "cli/console/error.hpp"
 #include "cli/judged_input.hpp"
 
 namespace cli {
 
-/// Prints the patch. Returns 1 if it has edits.
+/// Prints the patch for --diff. Returns exit code 1 if the patch has edits.
 ExitCode print_report_fixes(const JudgedInput& input, const ReportArguments& arguments, Streams& streams);
 
 /// Repairs the files of the command line that an interrupted --fix has left half written.
 void undo_interrupted_fixes(const ReportArguments& arguments);
 
-/// Changes the files, and gives `input` their new texts and `arguments` the labels to be set. Returns nullopt if the
-/// caller has to print the report on them, because the arguments ask for more than one screen.
+/// Writes the fixed files. Normally it then prints the short report and returns the exit code. With --details, --quiet
+/// or a format other than text, it returns nullopt, and the caller must print the report. For that purpose `input` gets
+/// the new texts, and `arguments` gets the node labels that the user is told to set.
 std::optional<ExitCode> make_report_fixes(JudgedInput& input, ReportArguments& arguments, Streams& streams);
 
-/// Tells the user of the recipes that the stack files name and that the command line lacks. Returns true if there are
-/// any.
+/// Prints a note for each recipe file that the stack files refer to but the command line lacks. Returns true if there
+/// is any.
 bool tell_of_missing_recipes(const JudgedInput& input, Streams& streams);
 
 }  // namespace cli

@@ -40,12 +40,13 @@ const LockedFolder& lock_folder_of(const std::string& path, LockedFolders& folde
   return folders.try_emplace(folder, folder).first->second;
 }
 
-/// "old" or "new". With the inode in its name, a copy that came with a repository belongs to no file.
+/// Returns the path of a copy; `which` is "old" or "new". The name includes the inode, so that a copy that came with a
+/// repository matches no file.
 std::string copy_of(const std::string& path, const struct stat& info, std::string_view which) {
   return fmt::format("{}.swarmplan-{}-{}", path, info.st_ino, which);
 }
 
-/// Access control lists are among them. Returns false if the new file cannot have them all.
+/// Copies the extended attributes, including access control lists. Returns false if the new file cannot have them all.
 bool copy_attributes(const std::string& from, const std::string& to) {
   std::string names(XATTR_LIST_MAX, '\0'), value(XATTR_SIZE_MAX, '\0');
   const ssize_t listed = listxattr(from.c_str(), names.data(), names.size());
@@ -62,7 +63,8 @@ bool copy_owner(const struct stat& from, const struct stat& fresh, const std::st
          chown(to.c_str(), from.st_uid, from.st_gid) == 0;
 }
 
-/// Opens a file to write it in place. Nobody else may do that now, or take its copies for those of a killed run.
+/// Opens and locks a file to write it in place. The lock keeps other runs from writing the file, and from mistaking its
+/// copies for those of a killed run.
 void open_alone(OpenFile& file, const std::string& path) {
   file.number = open(path.c_str(), O_WRONLY | O_CLOEXEC);
   if (file.number < 0) fail(path, "cannot be written");
@@ -84,14 +86,14 @@ bool fill(const OpenFile& file, std::string_view content) {
   return overwrite(file, content) && cut_to(file, content.size());
 }
 
-/// Whether writing one text over the other, interrupted anywhere, can give `text`.
+/// Returns true if an interrupted write of one text over the other can result in `text`.
 bool is_mixture(std::string_view text, std::string_view one, std::string_view other) {
   for (std::size_t i = 0; i < text.size(); ++i)
     if ((i >= one.size() || text[i] != one[i]) && (i >= other.size() || text[i] != other[i])) return false;
   return text.size() >= std::min(one.size(), other.size());
 }
 
-/// Some file systems have no hard links, others no options of rename.
+/// Tries two methods, because some file systems lack hard links and others lack the flags of renameat2.
 bool rename_to_free_name(const std::string& from, const std::string& to) {
   return renameat2(AT_FDCWD, from.c_str(), AT_FDCWD, to.c_str(), RENAME_NOREPLACE) == 0 ||
          (option_unknown() && link(from.c_str(), to.c_str()) == 0);
@@ -124,11 +126,11 @@ StagedFile::StagedFile(FileWrite write, LockedFolders& folders)
     if (old_) refuse_read_only(write_.path, *old_);
     refuse_edited(target_);
   }
-  if (!put_like_old(fresh_, kNewEnding, write_.content)) stage_in_place();
+  if (!write_with_old_metadata(fresh_, kNewEnding, write_.content)) stage_in_place();
 }
 
 /// Returns false if something would be lost when `file` takes the place of the old one.
-bool StagedFile::put_like_old(Temporary& file, const char* ending, const std::string& content) {
+bool StagedFile::write_with_old_metadata(Temporary& file, const char* ending, const std::string& content) {
   file.path = folder_.alone ? target_ + ending : fmt::format("{}{}.{}", target_, ending, getpid());
   unlink(file.path.c_str());
   const struct stat made = put(file.path, content, write_.use, old_, write_.path);
@@ -136,7 +138,7 @@ bool StagedFile::put_like_old(Temporary& file, const char* ending, const std::st
   return old_->st_nlink <= 1 && copy_owner(*old_, made, file.path) && copy_attributes(target_, file.path);
 }
 
-/// The copy of the new text comes last and goes first: while it is there, both copies are whole.
+/// The copy of the new text is created last and removed first, so both copies are complete while it exists.
 void StagedFile::stage_in_place() {
   open_alone(in_place_, target_);
   if (!write_.before) write_.before = content_of(target_);
@@ -165,13 +167,14 @@ void StagedFile::commit() {
   }
   if (write_.before) {
     exchange();
-  } else if (write_.replace) {  // only for a single file, so nothing after it can fail
+  } else if (write_.replace) {  // Only single files are written like this, so no later step can fail.
     if (rename(fresh_.path.c_str(), target_.c_str()) != 0) fail(write_.path, "cannot be written");
   } else {
     if (!rename_to_free_name(fresh_.path, target_)) fail(write_.path, "cannot be written");
     state_ = State::created;
   }
-  fsync(folder_.file.number);  // if this fails, a power cut may bring the old file back; both are whole
+  // If the sync fails, a power cut may bring the old file back, but either version is complete.
+  fsync(folder_.file.number);
 }
 
 /// Compares after the exchange, so that an edit is noticed however late it comes.
@@ -182,7 +185,7 @@ void StagedFile::exchange() {
   }
   if (!option_unknown()) fail(write_.path, "cannot be written");
   // A plain rename removes the old file, so `undo` needs a copy.
-  if (!put_like_old(old_copy_, kOldEnding, *write_.before)) fail(write_.path, "cannot be written");
+  if (!write_with_old_metadata(old_copy_, kOldEnding, *write_.before)) fail(write_.path, "cannot be written");
   refuse_edited(target_);
   if (rename(fresh_.path.c_str(), target_.c_str()) != 0) fail(write_.path, "cannot be written");
   state_ = State::replaced;

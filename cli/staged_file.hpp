@@ -1,10 +1,10 @@
 #pragma once
-// Writes files in two steps. Staging takes the space that is needed and changes no file; committing can be undone
-// without more space. Every function throws Error with exit code 3.
+// This code writes files in two steps, so that several files can change together or not at all. Staging allocates the
+// disk space and changes no file; committing can be undone without more space. Failures throw Error with exit code 3.
 //
-// The new text goes into a temporary file and takes its name. Where that would lose something (other names of
-// the file, its owner, its extended attributes), the file is written in place while its folder has copies of both
-// texts. With them the next run distinguishes a half-written file from an edited one, and puts the old text back.
+// The new text goes into a temporary file, which is renamed to the target. Where that would lose hard links, the owner
+// or extended attributes, the target is written in place while its folder has copies of both texts. With these copies
+// the next run distinguishes a half-written file from an edited one, and restores the old text.
 #include <list>
 #include <map>
 #include <optional>
@@ -14,69 +14,80 @@
 
 namespace cli {
 
-/// What is to become of one file.
+/// FileWrite describes one file to write.
 struct FileWrite {
   std::string path;
   std::string content;
+  /// `use` says whether the file is executable or private to its owner.
   Use use{};
-  bool replace = false;                 // else a file of that name is refused
-  std::optional<std::string> before{};  // the only content that may be replaced; nullopt: any
+  /// If false, an existing file of that name is an error.
+  bool replace = false;
+  /// If set, the file is replaced only while it has exactly this content.
+  std::optional<std::string> before{};
 };
 
-/// The folder of a file. Whoever is `alone` in it uses one name for the new text, and so replaces what a killed run
-/// left.
+/// LockedFolder opens the folder of a target file, and tries to lock it without waiting.
 struct LockedFolder {
   OpenFile file;
+  /// If true, this process holds the lock. It then uses fixed names for temporary files, and so replaces the leftovers
+  /// of a killed run.
   bool alone;
   explicit LockedFolder(const std::string& path);
 };
 
-/// By their paths. Files of one folder share its lock.
+/// The keys are the paths of the folders. Files in one folder share its lock.
 using LockedFolders = std::map<std::string, LockedFolder>;
 
 class StagedFile {
  public:
-  /// `folders` must outlive this object.
+  /// Stages the write. `folders` must outlive this object.
   StagedFile(FileWrite write, LockedFolders& folders);
 
-  /// Gives the file its new text. Refuses if it has another text than `before` by now.
+  /// Gives the file its new text. Throws if its content no longer equals FileWrite::before.
   void commit();
-  /// Cuts off the rest of a longer old text. This gives up space that `undo` needs, so it comes after every `commit`.
+  /// Truncates a file that was written in place to its new length. That frees space that `undo` needs, so call it only
+  /// after all files are committed.
   void trim();
-  /// Allocates no memory. If it fails, the copies of the old text stay.
+  /// Reverts `commit` without allocating memory. If that fails, the copies of the old text stay on disk.
   void undo() noexcept;
-  /// What the user has to do because `undo` failed; empty if it did not.
+  /// Returns what the user must do after a failed `undo`, or an empty string if `undo` has not failed.
   std::string damage() const;
 
  private:
-  /// A file that removes itself.
+  /// Temporary removes the file at `path` on destruction, unless `stays` is set.
   struct Temporary {
     std::string path;
     bool stays = false;
     ~Temporary();
   };
+  /// State records how `commit` changed the target, so that `undo` can revert it. `damaged` means that `undo` failed.
   enum class State { staged, created, exchanged, replaced, overwritten, damaged };
 
-  bool put_like_old(Temporary& file, const char* ending, const std::string& content);
+  bool write_with_old_metadata(Temporary& file, const char* ending, const std::string& content);
   void stage_in_place();
+  /// Swaps the temporary file with the target.
   void exchange();
+  /// Throws if the content of the file `holder` differs from FileWrite::before.
   void refuse_edited(const std::string& holder) const;
 
   FileWrite write_;
-  std::string target_;  // a link stays, what it points to changes
+  /// Symbolic links are resolved, so a link stays and the file that it points to changes.
+  std::string target_;
   std::optional<struct stat> old_;
   const LockedFolder& folder_;
   OpenFile in_place_{-1};
   Temporary old_copy_;
-  Temporary fresh_;  // the new text, and after an exchange the old one; it is removed before `old_copy_`
-  const Temporary* kept_ = nullptr;  // has the old text after a failed `undo`
+  /// The file has the new text, or the old text after an exchange. It must be removed before `old_copy_`.
+  Temporary fresh_;
+  /// `kept_` points to the file that has the old text after a failed `undo`.
+  const Temporary* kept_ = nullptr;
   State state_ = State::staged;
 };
 
-/// Commits all files in their order, or undoes those that it has changed.
+/// Commits all files in order. If one fails, undoes all of them and throws.
 void commit_together(std::list<StagedFile>& files);
 
-/// Throws if anything has that name.
+/// Throws if anything exists at `path`.
 void refuse_existing(const std::string& path);
 
 /// Repairs the file if a run was interrupted while it wrote it, and removes what that run left. Call it before reading
