@@ -1,5 +1,5 @@
-// The first sentences of a rehearsal of the user's own application: whether it survived, the figures of the worst
-// drill, and whether the report was right.
+// This file writes the first sentences of the report on a rehearsal of the user's own application. They say whether it
+// survived, give the figures of the worst drill, and say whether the prediction was right.
 #include <fmt/format.h>
 
 #include <algorithm>

@@ -1,5 +1,8 @@
 #pragma once
-// The data of a rehearsal of the user's own application: what is deployed, who asks it, and what is seen in a drill.
+// This file defines the plan and the results of a rehearsal of the user's own application. A rehearsal deploys the
+// stack on a test Swarm on this machine, causes failures (drills), and compares the effects with the predictions of
+// `swarmplan report`. Two test clients use the application: the probe sends HTTP requests (--probe), and the writer
+// stores numbers (--write) that are read back later (--read). The types that end in "Seen" hold observations.
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -9,134 +12,186 @@
 
 namespace planner::drills {
 
-/// One file of `docker stack deploy`.
+/// DeployedFile holds one stack file for `docker stack deploy`.
 struct DeployedFile {
   std::string text;
-  std::string for_old_client =
-      {};  // the same with the version 3.9; empty if `text` has a version that all clients read
+  /// `for_old_client` holds the same file with `version: "3.9"`. It is empty if all Docker clients accept the version
+  /// of `text`.
+  std::string for_old_client = {};
 };
 
-/// One call of `docker stack deploy`.
+/// Deployment describes one call of `docker stack deploy`.
 struct Deployment {
   std::string stack;
-  std::string folder;  // where its relative paths begin
+  /// Relative paths in the files start from this folder.
+  std::string folder;
   std::vector<DeployedFile> files;
 };
 
-/// A secret, a config or a network that must exist before the deploy.
+/// ExternalObject describes a secret, a config or a network that must exist before the deploy.
 struct ExternalObject {
-  std::string kind;  // as in the commands of docker: "secret"
+  /// The kind is "secret", "config" or "network", as in Docker's commands.
+  std::string kind;
   std::string name;
-  std::string file = {};  // with its value; empty: it gets a random one
+  /// `file` names the file with the value. Without a file, a secret or config gets a random value.
+  std::string file = {};
 };
 
-/// The nodes that see the same files in a mount.
+/// Sharing says which nodes see the same files in a mount.
 enum class Sharing { node, zone, region, all };
 
+/// PlannedMount says how the rehearsal provides the mount at the container path `target`.
 struct PlannedMount {
   std::string target;
   Sharing sharing = Sharing::node;
-  std::string copy_of = {};  // its source if that is relative; otherwise empty
-  std::string server = {};   // of a volume on network storage, if it names one
+  /// `copy_of` holds the source if it is a relative path, which is copied to the nodes. Otherwise the string is empty.
+  std::string copy_of = {};
+  /// `server` names the server of a volume on network storage, if the volume's options give one.
+  std::string server = {};
 };
 
 struct ApplicationService {
-  std::string name;              // as the report calls it
-  std::string deployed;          // "shop_api"
-  bool needed = false;           // the application does not work without a task of it
-  bool to_hit = false;           // it is needed, or a member of a data quorum that is
-  bool has_local_data = false;   // a task that moves leaves its data behind
-  bool may_hold_writes = false;  // also in memory, so a restart may lose them
+  /// The report uses this name.
+  std::string name;
+  /// Swarm uses this name, such as "shop_api".
+  std::string deployed;
+  /// If true, the application does not work without a task of this service.
+  bool needed = false;
+  /// If true, some drill should kill a task of the service, because it is needed or is a member of a needed data
+  /// cluster.
+  bool is_drill_target = false;
+  /// If true, a task that moves to another node leaves its data behind.
+  bool has_local_data = false;
+  /// If true, the service may store writes, perhaps only in memory, so a restart may lose them.
+  bool may_hold_writes = false;
   bool is_job = false;
-  bool is_server = false;  // it is down after it has exited, even with 0
+  /// If true, the service is down after it has exited, even with exit code 0.
+  bool is_server = false;
   std::vector<PlannedMount> mounts = {};
-  std::optional<std::vector<std::string>> constraints = {};  // in place of those that name ids, addresses or processors
+  /// If set, these constraints replace the original ones, which may name node IDs, addresses or CPU architectures.
+  std::optional<std::vector<std::string>> constraints = {};
 };
 
-/// An image that a service needs.
+/// WantedImage names an image that a service needs.
 struct WantedImage {
-  std::string written;  // in the stack file
-  std::string tagged;   // without a digest, which `docker save` does not keep
+  /// The stack file has this reference.
+  std::string written;
+  /// This reference has a tag and no digest, because `docker save` does not keep digests.
+  std::string tagged;
 };
 
-/// The request of --probe.
+/// Probe describes the HTTP request of --probe.
 struct Probe {
-  std::string host;  // for the header; empty: the address of the node
+  /// The value is sent as the Host header. If it is empty, the node's address is sent.
+  std::string host;
   int port = 0;
   std::string path;
-  bool on_mesh = true;  // every node has the port; otherwise only those with a task
+  /// If true, the routing mesh opens the port on every node. Otherwise only nodes with a task have it.
+  bool on_mesh = true;
   bool is_https = false;
 };
 
+/// RehearsedApplication holds everything that is needed to deploy and test the application.
 struct RehearsedApplication {
   std::vector<Deployment> deployments;
-  std::vector<std::string> environment;  // of the deploy: "TAG=1.4"
+  /// The deploy runs with these variables, such as "TAG=1.4".
+  std::vector<std::string> environment;
   std::vector<ExternalObject> externals;
   std::vector<ApplicationService> services;
   std::vector<WantedImage> images;
-  std::vector<std::string> copied;  // the files and folders that each node gets
-  std::int64_t memory = 0;          // bytes that all tasks are expected to need
+  /// Each node gets a copy of these files and folders.
+  std::vector<std::string> copied;
+  /// All tasks together are expected to need this many bytes.
+  std::int64_t memory = 0;
 
   std::optional<Probe> probe;
-  std::string write, read;  // commands for a shell; both or neither
-  double wait_s = 0;        // how long a program may take from its start to its first answer
+  /// The shell commands of --write and --read are either both set or both empty.
+  std::string write, read;
+  /// A program may take this many seconds from its start to its first answer.
+  double wait_s = 0;
 
-  /// RehearsalPlan::drills are then candidates, the best kind first, and the places of the tasks decide among them.
+  /// If true, RehearsalPlan::drills lists only candidates, with the preferred kind first. The rehearsal chooses among
+  /// them by where the tasks run.
   bool chooses_drills = false;
 
   bool has_clients() const { return probe || !write.empty(); }
 };
 
-/// What the report says of a drill.
+/// ApplicationPrediction holds the report's prediction for one drill.
 struct ApplicationPrediction {
   application::State state = application::State::unknown;
-  std::optional<double> restart_s = {};  // at most, until Swarm has started the lost tasks elsewhere
-  bool may_fail_over = false;            // a data quorum loses a member, and may pause to elect another
+  /// Swarm should start the lost tasks on other nodes within this many seconds.
+  std::optional<double> restart_s = {};
+  /// If true, a data cluster loses a member, and may pause for an election.
+  bool may_fail_over = false;
 
+  /// Returns true if the report guarantees that the application keeps working or recovers by itself.
   bool promised() const { return state <= application::State::recovers; }
 };
 
-/// What one client got in a drill.
+/// ClientSeen summarises the requests of one client in a drill.
 struct ClientSeen {
   int sent = 0;
   int failed = 0;
-  double longest_gap_s = 0;       // without an answer
-  bool fails_at_end = false;      // while the lost nodes were still away
-  std::string last_failure = {};  // "status 502"
-  int missed_in_gap = 0;          // the requests that failed in the longest gap, or waited through it
-  double resolution_s = 0;        // the longest time from one request to the next
+  /// The longest gap is the longest time without a successful answer, in seconds.
+  double longest_gap_s = 0;
+  /// If true, requests still failed at the end of the wait, before the lost nodes returned.
+  bool fails_at_end = false;
+  /// `last_failure` describes the last failure, such as "status 502".
+  std::string last_failure = {};
+  /// `missed_in_gap` counts the requests that failed in the longest gap, or waited through it.
+  int missed_in_gap = 0;
+  /// The resolution of the measurement is the longest time from one request to the next, in seconds.
+  double resolution_s = 0;
 };
 
-/// The writes of one drill, and those that earlier drills have left.
+/// WritesSeen counts the writes of one drill, together with those that are still stored from earlier drills.
 struct WritesSeen {
   int acknowledged = 0;
-  std::optional<int> lost = {};   // nullopt: they could not be read
-  bool all_earlier_lost = false;  // none from before the loss is left
-  std::string read_failure = {};  // of the last time that --read did not succeed
+  /// `lost` counts the acknowledged writes that are gone. Nullopt means that the writes could not be read.
+  std::optional<int> lost = {};
+  /// If true, no write from before the failure is left.
+  bool all_earlier_lost = false;
+  /// `read_failure` describes the last failure of --read.
+  std::string read_failure = {};
 };
 
+/// ServiceHit says how many of its tasks a service lost in a drill. Both numbers are 0 if the drill is a rolling
+/// update.
 struct ServiceHit {
   std::string name;
-  int tasks_lost = 0;  // both are 0 for an update
+  int tasks_lost = 0;
   int tasks = 0;
 };
 
-/// What a drill did to the application. Services are named as in ApplicationService::name.
+/// ApplicationSeen records the effects of a drill on the application. Services are named as in
+/// ApplicationService::name.
 struct ApplicationSeen {
-  std::optional<ClientSeen> requests = {};  // of --probe
-  std::optional<ClientSeen> writer = {};    // of --write
+  /// The value is set if --probe was given.
+  std::optional<ClientSeen> requests = {};
+  /// The value is set if --write was given.
+  std::optional<ClientSeen> writer = {};
   std::optional<WritesSeen> writes = {};
-  std::vector<ServiceHit> hit = {};            // they lost a task
-  std::vector<std::string> interrupted = {};   // needed ones that lost all their tasks
-  std::vector<std::string> without_task = {};  // needed ones that still had none at the end
-  std::vector<std::string> moved_data = {};    // they have local data, and a task started on another node
-  std::optional<double> restarted_s = {};      // until Swarm had started all tasks that it could
-  bool came_back = true;                       // it answered again once all nodes were back
-  std::string update_failure = {};             // why an update did not end well
-  bool redirected = false;                     // the last answer to the probe was a redirect
-  bool machine_busy = false;                   // so much that it may have caused pauses and delays
+  /// These services lost a task.
+  std::vector<ServiceHit> hit = {};
+  /// These needed services lost all their tasks.
+  std::vector<std::string> interrupted = {};
+  /// These needed services still had no task at the end of the wait.
+  std::vector<std::string> without_task = {};
+  /// These services have local data, and started on another node without it.
+  std::vector<std::string> moved_data = {};
+  /// Swarm took this many seconds to start all tasks that it could place.
+  std::optional<double> restarted_s = {};
+  /// If true, the application answered again once all nodes were back.
+  bool came_back = true;
+  /// `update_failure` says why a rolling update did not complete, and is empty otherwise.
+  std::string update_failure = {};
+  /// If true, the last answer to the probe was a redirect.
+  bool redirected = false;
+  /// If true, the machine was so busy that its load may have caused pauses and delays.
+  bool machine_busy = false;
 
-  /// The one whose requests are counted.
+  /// Returns the client whose request counts are reported: the probe if there is one, or else the writer.
   const std::optional<ClientSeen>& main_client() const { return requests ? requests : writer; }
 };
 

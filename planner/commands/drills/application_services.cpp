@@ -74,12 +74,13 @@ std::vector<ApplicationService> application_services(const stackfile::Stack& sta
     const auto found = parts.find(service.declared_name());
     if (found == parts.end()) continue;
     const application::Part& part = *found->second;
-    own.needed = part.required && service.part_of.empty();  // one zone's share of a service may be lost
-    own.to_hit = application::counts_for_verdict(part, quorums);
+    // If a service is split by zone, the share of one zone may be lost.
+    own.needed = part.required && service.part_of.empty();
+    own.is_drill_target = application::counts_for_verdict(part, quorums);
     own.may_hold_writes = own.may_hold_writes || part.service.store || part.is_member();
     own.is_job = own.is_job || part.optional == model::Optional::job;
     const bool runs_store =
-        part.service.store && service.command.empty() && service.entrypoint.empty();  // not its client
+        part.service.store && service.command.empty() && service.entrypoint.empty();  // A command may start a client.
     own.is_server = !own.is_job && (runs_store || !service.ports.empty());
   }
   return services;
@@ -96,13 +97,13 @@ std::int64_t memory_of_tasks(const stackfile::Stack& stack, std::size_t engines)
 
 std::string assume_labels(const model::Cluster& cluster, const stackfile::Stack& stack, RehearsedEngines& engines) {
   const model::Topology& topology = cluster.topology;
-  std::map<std::string_view, int> nodes_for;  // by service, as the report assumes
+  std::map<std::string_view, int> nodes_for;  // The report assumes this many nodes for each service.
   if (cluster.as_written)
     for (const model::AskedLabels& asked : cluster.as_written->labels)
       for (const std::string& service : asked.pins ? std::span<const std::string>() : asked.services)
         nodes_for.emplace(service, asked.nodes);
   stackfile::EligibleNodes eligible(topology);
-  std::map<std::string, std::set<std::string>> nodes_with;  // by label
+  std::map<std::string, std::set<std::string>> nodes_with;  // The keys are labels.
   for (const model::Service& service : stack.services) {
     const stackfile::Eligible& its = eligible.of(service);
     if (its.unseen.empty()) continue;

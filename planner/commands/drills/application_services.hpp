@@ -1,5 +1,6 @@
 #pragma once
-// What a rehearsal must know of the user's services: which are needed, which storage they share, and where they run.
+// This file collects the facts about the user's services that a rehearsal (a failure test on a local Swarm) needs:
+// which services are required, which storage they share, and on which nodes they can run.
 #include <set>
 #include <string>
 #include <vector>
@@ -10,18 +11,21 @@
 
 namespace planner::drills {
 
-/// In the order of the stack. `unnamed_stack` is the name for the services whose stack the user has not named.
-/// The paths of `also_copied` count as relative ones.
+/// Describes each service, in the order of the stack. `application` says which services are required. `unnamed_stack`
+/// is the stack name to use where the user gave none. Mount sources are copied to the nodes if they are relative paths
+/// or are listed in `also_copied`.
 std::vector<ApplicationService> application_services(const stackfile::Stack& stack,
                                                      const application::Application& application,
                                                      const std::string& unnamed_stack,
                                                      const std::set<std::string>& also_copied);
 
-/// Bytes that all tasks are expected to need: their reservations, or else a small default.
+/// Estimates the bytes of memory that all tasks need on `engines` nodes. A task counts with its reservation, or else
+/// with a small default.
 std::int64_t memory_of_tasks(const stackfile::Stack& stack, std::size_t engines);
 
-/// Where the input does not show the labels of the nodes, gives those that constraints ask for to as many nodes as the
-/// report assumes. Returns a sentence on it; empty if there was no need.
+/// If the input does not show the labels of the nodes, adds the labels that constraints require to `engines`. Each
+/// label goes to as many nodes as `swarmplan report` assumes. Returns a sentence that tells the user, or an empty
+/// string if no label was added.
 std::string assume_labels(const model::Cluster& cluster, const stackfile::Stack& stack, RehearsedEngines& engines);
 
 }  // namespace planner::drills

@@ -1,5 +1,5 @@
-// The report of a rehearsal of the user's own application: its headline, one row and one sentence for each
-// drill, broken promises, and what differed from a real Swarm.
+// This file builds the report on a rehearsal of the user's own application: the headline, one row and one sentence for
+// each drill, the broken guarantees, and the differences from a real Swarm.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -75,15 +75,15 @@ report::Section table_section(const std::vector<TriedDrill>& tried) {
                                      resolution))}};
 }
 
-report::Section doubts_section(const RehearsalPlan& plan, const RehearsalSeen& seen,
-                               const std::vector<TriedDrill>& tried) {
+report::Section uncertainties_section(const RehearsalPlan& plan, const RehearsalSeen& seen,
+                                      const std::vector<TriedDrill>& tried) {
   report::Section section{"What is not known", {}};
   bool busy = seen.too_busy;
   for (const TriedDrill& each : tried) {
-    const std::string doubt = doubt_about(plan, each.drill, each.seen);
-    if (doubt.empty()) continue;
-    section.blocks.emplace_back(report::Paragraph{doubt + ".", each.drill.title + ":", "", 0});
-    busy = busy || is_in_doubt_by_load(plan, each.drill, each.seen);
+    const std::string uncertainty = doubt_about(plan, each.drill, each.seen);
+    if (uncertainty.empty()) continue;
+    section.blocks.emplace_back(report::Paragraph{uncertainty + ".", each.drill.title + ":", "", 0});
+    busy = busy || is_inconclusive_by_load(plan, each.drill, each.seen);
   }
   if (!busy) return section;
   if (section.blocks.empty()) {
@@ -153,7 +153,7 @@ report::Story application_story(const RehearsalPlan& plan, const RehearsalSeen& 
                     table_section(tried),
                     never_up_section(seen),
                     ending_section(plan, seen),
-                    doubts_section(plan, seen, tried),
+                    uncertainties_section(plan, seen, tried),
                     disturbances_section(plan, seen),
                     drills_section(tried),
                     distance_section(plan, seen),

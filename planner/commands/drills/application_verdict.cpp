@@ -12,15 +12,17 @@ namespace {
 
 using application::State;
 
-// Until the nodes have noticed a loss, the routing mesh sends some requests to it. That is not an interruption while
-// others are answered. A writer has fewer requests under way than the probe, so its pauses are longer.
+// Until the nodes have noticed a loss, the routing mesh sends some requests to the lost node. That is not an
+// interruption while other requests are answered. The writer has fewer requests in flight than the probe, so its pauses
+// are longer.
 constexpr double kPauseOfRequests = 2;
 constexpr double kPauseOfWrites = 5;
-// It takes the tasks in turn, so with two services of two tasks three requests in a row can fail, and with three seven.
+// The routing mesh picks tasks round-robin. With two services of two tasks each, three requests in a row can fail, and
+// with three such services seven can.
 constexpr int kFailuresOfPause = 4;
 constexpr int kFailuresOfCertainPause = 8;
-constexpr double kUntilLossIsNoticed = 10;  // seconds
-constexpr double kSlowMachine = 10;         // seconds that a restart may be late, because all engines share one machine
+constexpr double kUntilLossIsNoticed = 10;  // The unit is seconds.
+constexpr double kSlowMachine = 10;  // A restart may be this many seconds late, because all engines share one machine.
 
 bool has_paused(const std::optional<ClientSeen>& client, double pause) {
   if (!client || client->failed == 0 || client->longest_gap_s < pause) return false;
@@ -29,7 +31,7 @@ bool has_paused(const std::optional<ClientSeen>& client, double pause) {
   return client->missed_in_gap >= (is_long ? 1 : kFailuresOfPause);
 }
 
-/// True if requests to a lost node cannot explain the pause.
+/// Returns true if there was a pause that requests to a lost node cannot explain.
 bool was_interrupted(const ApplicationSeen& seen) {
   const auto is_certain = [](const std::optional<ClientSeen>& client, double pause) {
     return has_paused(client, pause) &&
@@ -124,7 +126,7 @@ State state_seen(const ApplicationSeen& seen) {
     return seen.interrupted.empty() ? State::works : State::recovers;
   }
   if (fails_at_end(seen.requests) || fails_at_end(seen.writer)) return State::stops;
-  if (seen.redirected && !seen.without_task.empty()) return State::stops;  // only a proxy has answered
+  if (seen.redirected && !seen.without_task.empty()) return State::stops;  // Only a proxy has answered.
   const bool paused = has_paused(seen.requests, kPauseOfRequests) || has_paused(seen.writer, kPauseOfWrites);
   return paused ? State::recovers : State::works;
 }

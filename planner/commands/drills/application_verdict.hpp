@@ -1,5 +1,8 @@
 #pragma once
-// What the report predicts of the application in a drill, what was seen, and whether a promise was broken.
+// This file predicts what a drill (a deliberate failure in a test Swarm) does to the user's application, and compares
+// the observations with that prediction. A promise is the guarantee of `swarmplan report` that the application keeps
+// working or recovers by itself. The observations come from the tasks and from two optional test clients, which send
+// HTTP requests and write data.
 #include <optional>
 #include <string>
 #include <tuple>
@@ -10,37 +13,40 @@
 
 namespace planner::drills {
 
-/// Asks the judge, as `simulate` does.
+/// Predicts the effect of `failure` on the application, with the same evaluator as the command `simulate`.
 ApplicationPrediction predict_application(const model::Cluster& cluster, const application::Application& application,
                                           const failure::Failure& failure, failure::Simulation simulation);
 
-/// Works, recovers or stops. The clients decide, and without any the tasks of the needed services.
+/// Returns the observed state: `works`, `recovers` or `stops`. The results of the clients decide. Without clients, the
+/// tasks of the required services decide.
 application::State state_seen(const ApplicationSeen& seen);
 
-/// Seconds without an answer; nullopt without clients.
+/// Returns the longest time without a successful answer, in seconds, or nullopt if there are no clients.
 std::optional<double> longest_gap(const ApplicationSeen& seen);
 
-/// The longest time between two requests of the client that had this gap.
+/// Returns the precision of longest_gap in seconds, which is the longest time between two requests of the same client.
 std::optional<double> resolution_of(const ApplicationSeen& seen);
 
-/// One clause for each. What is better than predicted, or was not promised, breaks nothing.
-/// Nor does a pause if the drill is `disturbed`: Swarm has marked a healthy node Down, which was a condition of the
-/// promise.
+/// Returns one clause of text for each broken promise. A result that is better than predicted breaks none. `disturbed`
+/// means that Swarm marked a healthy node Down; pauses and late restarts are then excused, because the promise assumes
+/// that this does not happen.
 std::vector<std::string> broken_promises(const Drill& drill, const ApplicationSeen& seen, bool disturbed = false);
 
-/// True if a service has started on another node without its data. Where the report made a promise, it knows that such
-/// a service copies its data from others.
+/// Returns true if a service has started on another node without its data. Returns false if the report made a promise,
+/// because the report then knows that the service copies its data from its peers.
 bool leaves_data_behind(const Drill& drill, const ApplicationSeen& seen);
 
-/// True if the load on the machine cannot explain a broken promise: writes are gone, or the loss took all tasks of a
-/// service although the application was to keep working.
+/// Returns true if a promise was broken and the load on the machine cannot explain it: writes are gone, or a service
+/// lost all its tasks although the application was predicted to keep working.
 bool is_broken_on_any_machine(const Drill& drill, const ApplicationSeen& seen);
 
-/// What a user should know first: "db came back empty: 212 of 212 writes from before the loss are gone."
+/// Summarises the drill for the user, with the most important fact first. An example is "db came back empty: 212 of 212
+/// writes from before its restart are gone."
 std::string application_sentence(const Drill& drill, const ApplicationSeen& seen);
 
-/// Higher for what a user should read first: lost writes, a broken promise, an application that stays down, the state,
-/// a failed update, the pause, failed requests.
+/// DrillWeight ranks drills, so that the worst one compares greatest. The elements stand for lost writes, a broken
+/// promise, an application that stays down, the observed state, a failed update, the length of the pause, and the
+/// failed requests.
 using DrillWeight = std::tuple<bool, bool, bool, application::State, bool, double, int>;
 DrillWeight weight_of(const Drill& drill, const ApplicationSeen& seen);
 

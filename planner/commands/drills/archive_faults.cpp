@@ -14,12 +14,12 @@
 namespace planner::drills {
 namespace {
 
-/// A wanted image, and what the engines will have under its name.
+/// FoundImage pairs a wanted image with the image that the engines will have under its name.
 struct FoundImage {
   WantedImage wanted;
   const SavedArchive* archive;
   const SavedImage* saved;
-  std::string owner = {};  // if its name is borrowed
+  std::string owner = {};  // If the wanted name seems to be on the wrong image, this is that image's real name.
 };
 
 using FoundImages = std::vector<FoundImage>;
@@ -28,7 +28,7 @@ bool has_name(const SavedImage& image, const std::string& name) {
   return std::ranges::find(image.names, full_name(name)) != image.names.end();
 }
 
-/// As people write it: "redis:8".
+/// Returns the name as people write it, such as "redis:8".
 std::string short_name(const std::string& full) {
   for (const std::string_view prefix : {"docker.io/library/", "docker.io/"})
     if (full.starts_with(prefix)) return full.substr(prefix.size());
@@ -41,7 +41,7 @@ std::vector<WantedImage> wanted_of(const FoundImages& images) {
   return wanted;
 }
 
-/// "--images a.tar and b.tar"
+/// Names the archives of the images, as in "--images a.tar and b.tar".
 std::string option_with(const FoundImages& images) {
   std::vector<std::string> files;
   for (const FoundImage& image : images)
@@ -55,8 +55,8 @@ std::string names_of_found(const FoundImages& images) {
   return text::enumerate(names);
 }
 
-/// Docker opens the file of a layer only if it does not yet have that layer on top of the same ones. `loaded` has those
-/// stacks of layers, and gets the image's.
+/// Returns false if a needed layer is missing. Docker opens the file of a layer only if it does not yet have that layer
+/// on top of the same parents. `loaded` has the chains of layers loaded so far, and gets those of this image.
 bool load_layers(const SavedImage& image, std::set<std::string>& loaded) {
   std::string stack;
   for (const SavedLayer& layer : image.layers) {
@@ -67,10 +67,11 @@ bool load_layers(const SavedImage& image, std::set<std::string>& loaded) {
   return true;
 }
 
-/// The images of one archive at which `docker load` fails. It does so even if the stack does not use them.
+/// Unloadable lists the images of one archive that make `docker load` fail, which happens even if the stack does not
+/// use them.
 struct Unloadable {
   std::vector<std::string> causes;
-  std::vector<const SavedImage*> without_content;  // saving these again would not help
+  std::vector<const SavedImage*> without_content;  // Saving these images again would not help.
 };
 
 Unloadable load_archive(const SavedArchive& archive, std::set<std::string>& loaded) {
@@ -168,7 +169,7 @@ ArchiveFault fault_of_missing(const std::vector<WantedImage>& missing, const Giv
       commands_to_save(missing, file)};
 }
 
-/// "--images a.tar: redis:8 and shop/api:1 are for arm64, and this machine is amd64"
+/// Returns a text such as "--images a.tar: redis:8 and shop/api:1 are for arm64, and this machine is amd64".
 std::string other_processor(const FoundImages& images, const Processor& processor) {
   std::map<std::string, FoundImages> by_type;
   for (const FoundImage& image : images) by_type[image.saved->architecture].push_back(image);
@@ -213,7 +214,7 @@ ArchiveFault fault_of_names(const FoundImages& images, bool is_sure, const Given
           commands_of_podman(wanted_of(images), file)};
 }
 
-/// For images that are all there, and that Docker can load.
+/// Checks the architectures and the names, once all images are known to be present and loadable.
 ArchiveVerdict judge_found(const FoundImages& found, const GivenArchives& given) {
   std::set<std::string> used;
   for (const WantedImage& wanted : given.wanted) used.insert(full_name(wanted.tagged));
@@ -223,7 +224,7 @@ ArchiveVerdict judge_found(const FoundImages& found, const GivenArchives& given)
     const Runs runs = how_it_runs(image.saved->architecture, given.processor);
     if (runs == Runs::never) foreign.push_back(image);
     if (runs == Runs::emulated) emulated.push_back(image);
-    const std::optional<Borrowed> name = borrowed_name(full_name(image.wanted.tagged), *image.saved, used);
+    const std::optional<BorrowedName> name = borrowed_name(full_name(image.wanted.tagged), *image.saved, used);
     if (!name) continue;
     borrowed.emplace_back(image).owner = name->owner;
     is_surely_borrowed = is_surely_borrowed || name->is_sure;

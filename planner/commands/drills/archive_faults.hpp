@@ -1,6 +1,7 @@
 #pragma once
-// Says why the archives of --images cannot run a stack, and how to make some that can. It follows `docker load` of the
-// classic image store, which the engines of a rehearsal use.
+// This file checks whether the `docker save` archives given to `rehearse --images` can supply the images of a stack,
+// and suggests commands that create better archives. The checks follow `docker load` with the classic image store,
+// which the engines of the test Swarm use.
 // Source: github.com/moby/moby daemon/internal/image/tarexport/load.go
 #include <optional>
 #include <string>
@@ -16,23 +17,34 @@ struct SavedArchive {
   std::vector<SavedImage> images;
 };
 
+/// GivenArchives holds the input of the check.
 struct GivenArchives {
-  std::vector<SavedArchive> archives;  // in the order in which they are loaded
+  /// The archives are loaded in this order.
+  std::vector<SavedArchive> archives;
+  /// The stack needs these images.
   std::vector<WantedImage> wanted;
+  /// `processor` describes the CPU and the emulators of the machine that will run the images.
   Processor processor;
-  std::vector<std::string> new_files;  // names that the commands may write to: one, and one for each wanted image
+  /// The suggested commands may write to these file names. The list must have one more element than `wanted`.
+  std::vector<std::string> new_files;
 };
 
+/// ArchiveFault describes a problem for the user.
 struct ArchiveFault {
-  std::string text;      // leads up to the commands, if there are any, but has no mark at its end
-  std::string commands;  // one on each line
+  /// The text introduces the commands, if there are any, and has no final punctuation.
+  std::string text;
+  /// These shell commands, one on each line, fix the problem.
+  std::string commands;
 };
 
 struct ArchiveVerdict {
+  /// The value is set if the archives cannot be used.
   std::optional<ArchiveFault> refusal;
-  std::vector<ArchiveFault> warnings;  // none beside a refusal
+  /// The list is empty if there is a refusal.
+  std::vector<ArchiveFault> warnings;
 };
 
+/// Looks for images that cannot be loaded, are missing, are built for another CPU, or carry the name of another image.
 ArchiveVerdict judge_archives(const GivenArchives& given);
 
 }  // namespace planner::drills

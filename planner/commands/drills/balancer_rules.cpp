@@ -37,7 +37,7 @@ std::uint64_t take_varint(std::string_view& bytes) {
   return value;
 }
 
-/// A field of a message of Protocol Buffers. Those of an endpoint are numbers or have a length.
+/// WireField holds a field of a Protocol Buffers message. The fields of an endpoint are varints or length-delimited.
 struct WireField {
   std::uint64_t id = 0;
   int number = 0;
@@ -98,7 +98,7 @@ std::vector<TaskEndpoint> read_endpoint_table(std::string_view json) {
 
 std::string balancer_rules(std::vector<TaskEndpoint> endpoints, bool first) {
   std::ranges::sort(endpoints, {}, &TaskEndpoint::address);
-  std::map<std::string, std::vector<std::string>> destinations;  // by what a rule matches
+  std::map<std::string, std::vector<std::string>> destinations;  // Each key is the match of a rule.
   std::string known;
   for (const TaskEndpoint& endpoint : endpoints) {
     known += fmt::format("-A TASKS -d {0} -j ACCEPT\n-A TASKS -s {0} -m conntrack --ctdir REPLY -j ACCEPT\n",

@@ -1,7 +1,8 @@
 #pragma once
-// Rules for iptables that do the work of IPVS where the kernel lacks it: they pass connections for a service's virtual
-// address and published ports to its tasks in turn. The tasks come from the engine's own table, so a lost task gets
-// requests for as long as it would with IPVS. Source of the table: github.com/moby/moby libnetwork/agent.proto.
+// This file generates iptables rules that replace IPVS in a test Swarm whose kernel lacks it. The rules pass
+// connections for a service's virtual IP and published ports to its tasks, round-robin. The tasks come from the
+// engine's own endpoint table, so a lost task gets requests for as long as it would with IPVS. The table's format is
+// defined in github.com/moby/moby libnetwork/agent.proto.
 #include <string>
 #include <string_view>
 #include <vector>
@@ -16,22 +17,25 @@ struct IngressPort {
   friend auto operator<=>(const IngressPort&, const IngressPort&) = default;
 };
 
-/// A task on one network.
+/// TaskEndpoint describes the endpoint of a task on one network.
 struct TaskEndpoint {
-  std::string virtual_address;  // empty with the endpoint mode dnsrr
+  /// The service's virtual IP is empty with the endpoint mode dnsrr.
+  std::string virtual_address;
   std::string address;
   std::vector<IngressPort> ports = {};
-  bool disabled = false;  // it is about to stop: it keeps its connections, and gets no new ones
+  /// If true, the task is about to stop. It keeps its connections, but gets no new ones.
+  bool disabled = false;
 };
 
 /// Reads the JSON that the engine's diagnostic server gives for the endpoint_table of a network.
 std::vector<TaskEndpoint> read_endpoint_table(std::string_view json);
 
-/// The input of `iptables-restore --noflush` for the namespace of the network's load balancer. It replaces the chains
-/// that an earlier call has filled. `first`: it also links them to the chains of the kernel.
+/// Returns the input of `iptables-restore --noflush` for the namespace of a network's load balancer. The rules replace
+/// those of an earlier call. If `first` is true, they also hook their chains into the built-in chains.
 std::string balancer_rules(std::vector<TaskEndpoint> endpoints, bool first);
 
-/// The same for the node itself, whose published ports lead to the load balancer of the ingress network at `address`.
+/// Works like balancer_rules for the node's own namespace. The rules forward the published ports of the endpoints
+/// `of_ingress` to the load balancer of the ingress network at `address`.
 std::string node_rules(const std::vector<TaskEndpoint>& of_ingress, const std::string& address, bool first);
 
 }  // namespace planner::drills

@@ -7,7 +7,7 @@
 namespace planner::drills {
 namespace {
 
-/// "api" for registry.example/shop/api:1.4.
+/// Returns "api" for registry.example/shop/api:1.4.
 std::string last_of_path(const std::string& full) {
   const std::string last = full.substr(full.rfind('/') + 1);
   return last.substr(0, last.find(':'));
@@ -29,35 +29,36 @@ bool is_that_official_image(const SavedImage& image, const std::string& full) {
   return is_official_name(full) && mentions_product(image, full);
 }
 
-std::optional<Borrowed> borrowed_in_podman(const std::string& name, const SavedImage& image,
-                                           const std::set<std::string>& used) {
-  const std::string& owner = image.names.back();  // Podman lists the further tags first
+std::optional<BorrowedName> borrowed_in_podman(const std::string& name, const SavedImage& image,
+                                               const std::set<std::string>& used) {
+  const std::string& owner = image.names.back();  // Podman lists the further tags first.
   if (name == owner) return std::nullopt;
   if (last_of_path(name) == last_of_path(owner))
-    return used.contains(owner) ? std::optional(Borrowed{owner}) : std::nullopt;
+    return used.contains(owner) ? std::optional(BorrowedName{owner}) : std::nullopt;
   if (!is_official_name(name)) {
     const bool is_named_after_it = last_of_path(name).find(last_of_path(owner)) != std::string::npos;
-    return Borrowed{owner, used.contains(owner) && is_that_official_image(image, owner) && !is_named_after_it};
+    return BorrowedName{owner, used.contains(owner) && is_that_official_image(image, owner) && !is_named_after_it};
   }
-  // It is not the official image of that name. That may be meant, unless it is evidently there as something else.
+  // The image is not the official one of that name. That may be intended, unless it evidently serves as another image.
   const bool is_another = used.contains(owner) || is_that_official_image(image, owner);
-  return Borrowed{owner, is_another && !mentions_product(image, name)};
+  return BorrowedName{owner, is_another && !mentions_product(image, name)};
 }
 
-/// Somebody has given these tags, so they are wrong for sure only if they name two official products.
-std::optional<Borrowed> borrowed_elsewhere(const std::string& name, const SavedImage& image,
-                                           const std::set<std::string>& used) {
+/// Outside Podman, somebody has set the tags explicitly, so they are certainly wrong only if they name two official
+/// products.
+std::optional<BorrowedName> borrowed_elsewhere(const std::string& name, const SavedImage& image,
+                                               const std::set<std::string>& used) {
   std::string owner;
   for (const std::string& each : image.names)
     if (used.contains(each) && (owner.empty() || is_that_official_image(image, each))) owner = each;
   if (last_of_path(name) == last_of_path(owner)) return std::nullopt;
-  return Borrowed{owner, is_official_name(owner) && is_official_name(name) && !mentions_product(image, name)};
+  return BorrowedName{owner, is_official_name(owner) && is_official_name(name) && !mentions_product(image, name)};
 }
 
 }  // namespace
 
-std::optional<Borrowed> borrowed_name(const std::string& name, const SavedImage& image,
-                                      const std::set<std::string>& used) {
+std::optional<BorrowedName> borrowed_name(const std::string& name, const SavedImage& image,
+                                          const std::set<std::string>& used) {
   return image.writer == ImageWriter::podman ? borrowed_in_podman(name, image, used)
                                              : borrowed_elsewhere(name, image, used);
 }

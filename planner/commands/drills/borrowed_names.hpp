@@ -1,7 +1,8 @@
 #pragma once
-// Finds the names that are on the wrong image. Without -m, `podman save` writes only the first image that it is given,
-// and takes all other names for further tags of it. Its archive is like that of an image with several tags, so only the
-// names and the configuration can tell the two apart. Docker keeps such tags when it loads and saves the image again.
+// This file detects a "borrowed" name in an image archive: a tag that is attached to the wrong image. Without -m,
+// `podman save` writes only the first image that it is given, and treats all other names as further tags of that image.
+// The archive looks like that of an image that really has several tags, so only the names and the image configuration
+// can tell the two cases apart. Docker keeps such tags when it loads and saves the image again.
 // Source: github.com/containers/common libimage/save.go
 #include <optional>
 #include <set>
@@ -11,13 +12,16 @@
 
 namespace planner::drills {
 
-struct Borrowed {
-  std::string owner;  // the name that the image seems to have by right
+struct BorrowedName {
+  /// This name seems to be the real one of the image.
+  std::string owner;
+  /// If false, the user may have added the tag on purpose.
   bool is_sure = false;
 };
 
-/// `name` is one of the image's names. `used`: the full names of all images of the stack.
-std::optional<Borrowed> borrowed_name(const std::string& name, const SavedImage& image,
-                                      const std::set<std::string>& used);
+/// Checks `name`, which is one of the names of `image`, and returns nullopt if it seems right. `used` has the fully
+/// qualified names of all images in the stack.
+std::optional<BorrowedName> borrowed_name(const std::string& name, const SavedImage& image,
+                                          const std::set<std::string>& used);
 
 }  // namespace planner::drills

@@ -6,7 +6,7 @@
 namespace planner::drills {
 namespace {
 
-// Seconds.
+// The times are in seconds.
 constexpr double kShortestInterval = 0.1;
 constexpr double kLongestInterval = 5;
 constexpr double kLongestRest = 2;
@@ -19,12 +19,12 @@ constexpr std::size_t kDurationsKept = 3;
 }  // namespace
 
 void ClientPace::sent(std::int64_t request, double now) {
-  under_way_[request] = now;
+  in_flight_[request] = now;
   latest_ = {request, now};
 }
 
 void ClientPace::ended(std::int64_t request, bool answered, double now) {
-  const auto start = under_way_.extract(request);
+  const auto start = in_flight_.extract(request);
   if (!start) return;
   if (latest_ && latest_->request == request) latest_->end = now;
   if (!answered) return;
@@ -44,11 +44,11 @@ bool ClientPace::is_due(double now) const {
   const auto& [request, start, end] = *latest_;
   // A program that is starting needs the processors most.
   if (!last_answer_) return end && now >= *end + std::clamp(*end - start, kBeforeFirstAnswer, kLongestInterval);
-  if (under_way_.size() >= kMostUnderWay) return false;
+  if (in_flight_.size() >= kMostUnderWay) return false;
   if (now < start + std::clamp((start - *last_answer_) * kShareOfPause, kShortestInterval, kLongestInterval))
     return false;
   if (end) return now >= *end + std::min(*end - start, kLongestRest);
-  // The routing mesh may have sent it to a lost node. To wait for its end would look like a pause.
+  // The routing mesh may have sent the latest request to a lost node. Waiting for its end would look like a pause.
   return now >= start + std::max(limit_ / kMostUnderWay, 2 * usual_duration());
 }
 

@@ -1,6 +1,7 @@
 #pragma once
-// When a client of the rehearsed application sends its next request. All nodes share one machine, so a client that kept
-// its rate while the answers slow down would cause the outage that it measures.
+// This file decides when a test client sends its next request to the application in a rehearsal, which is a failure
+// test on a local Swarm. All nodes share one machine, so a client that kept its rate while the answers slow down would
+// cause the outage that it measures.
 #include <cstddef>
 #include <cstdint>
 #include <deque>
@@ -9,35 +10,43 @@
 
 namespace planner::drills {
 
+/// A client has at most this many unfinished requests.
 constexpr std::size_t kMostUnderWay = 5;
 
-/// Times are seconds of one monotonic clock.
+/// ClientPace paces one client. All times are seconds of one monotonic clock, and `request` is an ID that the caller
+/// chooses.
 class ClientPace {
  public:
-  /// `limit`: a request fails after this many seconds.
+  /// `limit` is the timeout of a request, in seconds.
   explicit ClientPace(double limit) : limit_(limit) {}
 
+  /// Records the start of a request.
   void sent(std::int64_t request, double now);
 
-  /// Ignores a request that is not under way.
+  /// Records the end of a request; `answered` means that it succeeded. Ignores a request that is not in flight.
   void ended(std::int64_t request, bool answered, double now);
 
+  /// Returns true if the next request should be sent now.
   bool is_due(double now) const;
 
  private:
+  /// Latest describes the request that was sent last.
   struct Latest {
     std::int64_t request = 0;
     double start = 0;
     std::optional<double> end = {};
   };
 
+  /// Returns the median of `durations_`.
   double usual_duration() const;
 
   double limit_;
-  std::map<std::int64_t, double> under_way_;  // their starts
+  /// `in_flight_` maps each unfinished request to its start time.
+  std::map<std::int64_t, double> in_flight_;
   std::optional<Latest> latest_;
   std::optional<double> last_answer_;
-  std::deque<double> durations_;  // of the last answers
+  /// The last few successful requests took this long.
+  std::deque<double> durations_;
 };
 
 }  // namespace planner::drills

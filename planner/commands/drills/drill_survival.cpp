@@ -15,7 +15,7 @@ bool has_stopped(const ApplicationSeen& seen) {
 }  // namespace
 
 bool may_only_be_slow(const Drill& drill, const ApplicationSeen& seen) {
-  // A service that the report expects to wait for its node has no task on any machine.
+  // If the report expects a service to wait for its node, that service would have no task on an idle machine either.
   const bool is_explained = !drill.application->promised() && !seen.without_task.empty();
   return seen.machine_busy && has_stopped(seen) && !is_explained && !is_broken_on_any_machine(drill, seen);
 }
@@ -29,7 +29,7 @@ Survival survival_of(const Drill& drill, const ApplicationSeen& seen) {
   return state_seen(seen) == application::State::works ? Survival::kept_working : Survival::recovered;
 }
 
-bool is_in_doubt_by_load(const RehearsalPlan& plan, const Drill& drill, const DrillSeen& seen) {
+bool is_inconclusive_by_load(const RehearsalPlan& plan, const Drill& drill, const DrillSeen& seen) {
   if (!seen.application || !differences(plan, drill, seen).empty()) return false;
   const bool may_have_survived = survival_of(drill, *seen.application) == Survival::not_known;
   return !apparent_differences(plan, drill, seen).empty() ||
@@ -39,7 +39,7 @@ bool is_in_doubt_by_load(const RehearsalPlan& plan, const Drill& drill, const Dr
 std::string doubt_about(const RehearsalPlan& plan, const Drill& drill, const DrillSeen& seen) {
   if (!seen.application || !differences(plan, drill, seen).empty()) return "";
   const ApplicationSeen& own = *seen.application;
-  if (!is_in_doubt_by_load(plan, drill, seen)) {
+  if (!is_inconclusive_by_load(plan, drill, seen)) {
     if (survival_of(drill, own) != Survival::not_known) return "";
     return fmt::format("--read failed ({}), so it is not known whether a write is gone", own.writes->read_failure);
   }

@@ -1,27 +1,29 @@
 #pragma once
-// Whether the user's own application survived a drill, and what a drill could not tell.
+// This file decides whether the user's application survived a drill, which is a deliberate failure in a test Swarm on
+// this machine. It also finds the inconclusive drills, which neither confirm nor refute the prediction of `swarmplan
+// report`. The `seen` parameters hold the observations.
 #include <string>
 
 #include "planner/commands/drills/rehearsal.hpp"
 
 namespace planner::drills {
 
-/// From good to bad.
+/// The values are ordered from best to worst.
 enum class Survival { kept_working, recovered, not_known, stopped, lost_data };
 
-/// The drill must have run with the application.
+/// Classifies the result of a drill, which must have run with the user's application.
 Survival survival_of(const Drill& drill, const ApplicationSeen& seen);
 
-/// True if the application seemed to stop, but the machine was so busy that it may not have.
+/// Returns true if the application seemed to stop, but the machine was so busy that it may only have been slow.
 bool may_only_be_slow(const Drill& drill, const ApplicationSeen& seen);
 
-/// True if the drill went badly, but the load on the machine may be the cause.
-bool is_in_doubt_by_load(const RehearsalPlan& plan, const Drill& drill, const DrillSeen& seen);
+/// Returns true if the drill went badly, but the load on the machine may be the cause.
+bool is_inconclusive_by_load(const RehearsalPlan& plan, const Drill& drill, const DrillSeen& seen);
 
-/// Says why the drill neither confirms nor refutes the report; empty if it does.
+/// Returns why the drill is inconclusive, or an empty string if it is conclusive.
 std::string doubt_about(const RehearsalPlan& plan, const Drill& drill, const DrillSeen& seen);
 
-/// True if there is such a doubt about any drill.
+/// Returns true if uncertainty_about gives a reason for any drill.
 bool leaves_doubt(const RehearsalPlan& plan, const RehearsalSeen& seen);
 
 }  // namespace planner::drills

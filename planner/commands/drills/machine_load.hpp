@@ -1,16 +1,20 @@
 #pragma once
-// Whether the machine of a rehearsal was so busy that times say nothing about the application.
+// This file decides whether the machine that runs a test Swarm was so busy that the measured times say nothing about
+// the application.
 #include <span>
 
 namespace planner::drills {
 
-/// How the machine was since the sample before.
+/// LoadSample describes the load since the previous sample.
 struct LoadSample {
-  double time = 0;      // seconds of a monotonic clock
-  double slowdown = 1;  // 3: a program got a third of a processor
+  /// The time is in seconds of a monotonic clock.
+  double time = 0;
+  /// A slowdown of 3 means that a program got a third of a processor.
+  double slowdown = 1;
 };
 
-/// True if programs ran at a third of their speed or less for half of the time. The samples are in order.
+/// Returns true if programs ran at a third of their speed or less for at least half of the sampled time between `from`
+/// and `to`. The samples must be sorted by time.
 bool was_busy(std::span<const LoadSample> samples, double from, double to);
 
 }  // namespace planner::drills

@@ -34,7 +34,7 @@ bool is_dashboard(const model::Service& service) {
   return std::ranges::any_of(service.labels, [](const model::Pair& label) { return label.value == "api@internal"; });
 }
 
-/// The host names in the rules of Traefik's routers.
+/// Returns the host names in the rules of Traefik's routers.
 std::set<std::string> routed_hosts(std::span<const model::Service> services) {
   constexpr std::string_view kStart = "Host(`";
   std::set<std::string> hosts;
@@ -55,7 +55,7 @@ bool is_host_network(const yaml::YamlField& definition) {
   return network.external && network.name.value_or(definition.key) == "host";
 }
 
-/// Sets Probe::on_mesh. Returns why no node can answer; empty if one may.
+/// Sets Probe::on_mesh. Returns why no node can answer, or an empty string if one may.
 std::string find_port(Probe& probe, const stackfile::Stack& stack) {
   std::set<int> published;
   for (const model::Service& service : stack.services)

@@ -1,5 +1,6 @@
 #pragma once
-// Reads --probe, and completes it from the stack: the kind of the port, and the host name that a proxy expects.
+// This file parses the option `rehearse --probe`, which names the HTTP request that tests whether the application is
+// up. The stack supplies the rest: whether the port is on the routing mesh, and the host name that a proxy expects.
 #include <optional>
 #include <string>
 #include <string_view>
@@ -12,11 +13,14 @@ namespace planner::drills {
 
 struct ProbeReading {
   std::optional<Probe> probe;
-  std::string error = {};  // why there is none
-  std::string note = {};   // a sentence on what was assumed
+  /// `error` says why `probe` is nullopt.
+  std::string error = {};
+  /// `note` tells the user in a sentence which host name was assumed, if any.
+  std::string note = {};
 };
 
-/// "80/health", "shop.example:80/health" or "https://shop.example/health". The port 443 means HTTPS.
+/// Accepts "80/health", "shop.example:80/health" or "https://shop.example/health". The port 443 implies HTTPS. Returns
+/// an error if the text is malformed or the stack does not publish the port.
 ProbeReading read_probe(std::string_view written, const stackfile::Stack& stack);
 
 }  // namespace planner::drills

@@ -10,8 +10,8 @@ namespace planner::drills {
 namespace {
 
 struct ProcessorType {
-  std::string_view name;         // Docker's
-  std::string_view elf_machine;  // the two bytes of e_machine in its programs, as binfmt_misc prints them
+  std::string_view name;         // Docker uses this name.
+  std::string_view elf_machine;  // The two bytes of the ELF field e_machine are written as binfmt_misc prints them.
   std::string_view also_runs;
   bool has_64_bits;
 };
@@ -32,7 +32,7 @@ const ProcessorType* processor_type(std::string_view name) {
 /// Only with the flag F does the kernel keep the emulator open. Otherwise it looks for it inside the container.
 /// Source: https://docs.kernel.org/admin-guide/binfmt-misc.html
 bool emulates_in_containers(const std::string& entry, const ProcessorType& type) {
-  constexpr std::size_t kPlaceOfMachine = 36;  // 18 bytes, in hexadecimal digits
+  constexpr std::size_t kPlaceOfMachine = 36;  // e_machine begins after 18 bytes, or 36 hexadecimal digits.
   bool is_enabled = false, is_kept_open = false, matches = false;
   std::istringstream lines(entry);
   for (std::string line; std::getline(lines, line);) {

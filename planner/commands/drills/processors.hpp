@@ -1,21 +1,26 @@
 #pragma once
-// Which images a machine can run: by its processor, or through an emulator that its kernel knows.
+// This file decides whether a machine can run an image of a given CPU architecture, either natively or through an
+// emulator that is registered with its kernel.
 #include <string>
 #include <vector>
 
 namespace planner::drills {
 
 struct Processor {
-  std::string architecture;            // "amd64", "arm64", or else as `uname -m` prints it
-  std::vector<std::string> emulators;  // the texts of the entries of /proc/sys/fs/binfmt_misc
+  /// The name is "amd64", "arm64", or else the output of `uname -m`.
+  std::string architecture;
+  /// Each string is the content of one entry in /proc/sys/fs/binfmt_misc.
+  std::vector<std::string> emulators;
 };
 
 enum class Runs { natively, emulated, never };
 
-/// Docker's name for the processor. Empty where the kernel's name for it leaves a doubt, as on a system of 32 bits.
+/// Returns Docker's name for the architecture. Returns an empty string if the kernel's name is unknown or ambiguous, as
+/// on a 32-bit system.
 std::string docker_architecture(const Processor& processor);
 
-/// `architecture` is that of an image. If either type is not known here, the answer is `natively`: Docker may try.
+/// Says how an image built for `architecture` runs on the machine. Returns `natively` if either architecture is
+/// unknown, so that Docker may try.
 Runs how_it_runs(const std::string& architecture, const Processor& processor);
 
 }  // namespace planner::drills

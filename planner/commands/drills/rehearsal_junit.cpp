@@ -1,4 +1,4 @@
-// A rehearsal as JUnit XML for CI servers: one test case per drill.
+// This file prints a rehearsal as JUnit XML for CI servers, with one test case per drill.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -20,7 +20,7 @@ double seconds_of(const NetworkDrillSeen& seen) {
   return longest + seen.recovered.value_or(0);
 }
 
-/// What the user's own application did, also where that was predicted.
+/// Describes what the user's own application did, even if that was predicted.
 std::string output_of(const Drill& drill, const DrillSeen& seen) {
   return seen.application ? application_sentence(drill, *seen.application) : "";
 }
@@ -40,8 +40,8 @@ Xml case_of(const Plan& plan, std::size_t number, const Seen& seen) {
   if (wrong.empty() && output.empty()) return start + "/>\n";
   Xml content;
   if (!wrong.empty()) content += Xml("<failure message=\"{}\">{}</failure>", wrong.front(), Xml::join(wrong, "; "));
-  if (const std::string doubt = doubt_about(plan, drill, seen.drills[number]); !doubt.empty())
-    content += Xml("<error message=\"{}\"/>", doubt);
+  if (const std::string uncertainty = doubt_about(plan, drill, seen.drills[number]); !uncertainty.empty())
+    content += Xml("<error message=\"{}\"/>", uncertainty);
   if (!output.empty()) content += Xml("<system-out>{}</system-out>", output);
   return Xml("{}>{}</testcase>\n", start, content);
 }

@@ -10,7 +10,7 @@
 namespace planner::drills {
 namespace {
 
-constexpr double kSteady = 6;  // seconds; longer than a request of the probe waits for its answer
+constexpr double kSteady = 6;  // The unit is seconds. The time is longer than the timeout of the probe.
 
 /// `requests` are in the order in which they were sent. Those before the last answer may hang at a lost task, and say
 /// nothing about the gap.

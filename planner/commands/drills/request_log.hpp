@@ -1,5 +1,7 @@
 #pragma once
-// The log of a client of the rehearsed application, and what it shows: failures, pauses, and writes that are gone.
+// Formats, parses and analyses the log of a test client, to find the failures, pauses and lost writes that a failure
+// test causes. The command `rehearse` has two such clients. The probe sends HTTP requests, and the writer stores
+// increasing numbers, which the user's --read command prints later.
 #include <cstdint>
 #include <set>
 #include <span>
@@ -11,29 +13,32 @@
 
 namespace planner::drills {
 
-/// A request of the probe, or a write. Times are seconds of one monotonic clock.
+/// LoggedRequest records one request of the probe, or one write. Times are seconds of one monotonic clock.
 struct LoggedRequest {
   double start = 0;
   double end = 0;
+  /// If true, the request succeeded. Otherwise `failure` says why it did not.
   bool answered = false;
-  std::int64_t number = 0;  // of a write; of a request of the probe its status
-  std::string entry = {};   // the address that was asked
+  /// `number` holds the number that was written, or the HTTP status for the probe.
+  std::int64_t number = 0;
+  /// The request went to this node address.
+  std::string entry = {};
   std::string failure = {};
 };
 
-/// One line, with its end.
+/// Formats the request as one line, including the newline.
 std::string log_line(const LoggedRequest& request);
 
-/// Leaves out a last line that is not complete.
+/// Parses the lines of log_line, and ignores an incomplete last line.
 std::vector<LoggedRequest> read_request_log(std::string_view text);
 
-/// True if no request has failed in the seconds before `now`, and some were answered from the start of them on.
+/// Returns true if requests have been succeeding without a failure for at least the 6 seconds before `now`.
 bool is_steady(std::span<const LoggedRequest> requests, double now);
 
-/// True if the last request of the probe was answered with a redirect.
+/// Returns true if the last request of the probe was answered with a redirect.
 bool is_redirected(std::span<const LoggedRequest> requests);
 
-/// A time without an answer.
+/// A gap is an interval without a successful answer.
 struct Gap {
   double from = 0;
   double to = 0;
@@ -41,13 +46,13 @@ struct Gap {
 
 Gap longest_gap_in(std::span<const LoggedRequest> requests, double from, double to);
 
-/// Of the requests that ended between two times.
+/// Summarises the requests that ended between `from` and `to`.
 ClientSeen client_seen(std::span<const LoggedRequest> requests, double from, double to);
 
-/// The lines of --read that are a number, with or without blanks and quotes around it.
+/// Returns the numbers in the output of --read. A number must be alone on its line, apart from blanks and quotes.
 std::set<std::int64_t> numbers_in(std::string_view text);
 
-/// The numbers of the writes that were acknowledged until `time`.
+/// Returns the numbers of the writes that were acknowledged by `time`.
 std::set<std::int64_t> acknowledged_until(std::span<const LoggedRequest> writes, double time);
 
 }  // namespace planner::drills

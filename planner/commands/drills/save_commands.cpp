@@ -14,7 +14,8 @@ namespace {
 
 bool has_digest(const WantedImage& image) { return image.written.find('@') != std::string::npos; }
 
-/// For Podman and skopeo, which need not take Docker Hub for granted. skopeo refuses a tag beside a digest.
+/// Returns the full reference for Podman and skopeo, which may not default to Docker Hub. skopeo refuses a tag beside a
+/// digest.
 std::string name_in_registry(const WantedImage& image) {
   const std::optional<docker::ImageName> name = docker::parse_image_name(image.written);
   if (!name || name->digest.empty()) return full_name(image.tagged);
@@ -49,7 +50,7 @@ std::string commands_of_podman(std::span<const WantedImage> images, const std::s
     const std::string tag = full_name(image.tagged);
     const bool is_pulled = !platform.empty();
     if (is_pulled) commands += command_line({"podman", "pull", "--platform", platform, name_in_registry(image)});
-    // What Podman builds as shop/api is localhost/shop/api, which Docker takes for another name.
+    // Podman stores an image built as shop/api under localhost/shop/api, which is a different name for Docker.
     const std::string source = is_pulled || has_digest(image) ? name_in_registry(image) : image.tagged;
     if (source != tag) commands += command_line({"podman", "tag", source, tag});
     tags.insert(tag);

@@ -1,5 +1,6 @@
 #pragma once
-// The commands that write images to an archive for --images, one on each line.
+// This file builds the shell commands that error messages suggest for saving images to the archive `file`, which the
+// user then passes to `rehearse --images`. Each result has one command on each line.
 #include <span>
 #include <string>
 
@@ -7,15 +8,16 @@
 
 namespace planner::drills {
 
-/// With a `platform`, "linux/amd64", they pull the images for it first, and need Docker 28.
+/// Returns commands for Docker. With a `platform` such as "linux/amd64", they first pull the images for that platform,
+/// and need Docker 28.
 std::string commands_to_save(std::span<const WantedImage> images, const std::string& file,
                              const std::string& platform = "");
 
-/// The same with Podman, in any release.
+/// Returns the equivalent commands for Podman, which work with any release.
 std::string commands_of_podman(std::span<const WantedImage> images, const std::string& file,
                                const std::string& platform = "");
 
-/// Takes the image from its registry, past the store of any engine.
+/// Returns a skopeo command that copies the image straight from its registry, bypassing the image store of any engine.
 std::string command_of_skopeo(const WantedImage& image, const std::string& file, const std::string& architecture);
 
 }  // namespace planner::drills

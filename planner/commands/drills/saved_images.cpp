@@ -11,13 +11,13 @@ namespace {
 
 constexpr std::size_t kDigitsOfTag = 12;
 
-/// Empty if there is no text at that place.
+/// Returns the string at `key`, or an empty string if there is none.
 std::string saved_text(const nlohmann::json& object, const char* key) {
   const auto found = object.find(key);
   return found != object.end() && found->is_string() ? found->get<std::string>() : "";
 }
 
-/// Empty if there is no list at that place.
+/// Returns the strings in the array at `key`, or an empty list if there is no array.
 std::vector<std::string> saved_texts(const nlohmann::json& object, const char* key) {
   std::vector<std::string> texts;
   const auto found = object.find(key);
@@ -63,7 +63,8 @@ WantedImage wanted_image(const std::string& written) {
   if (!name) return {written, written};
   const std::string without_digest = written.substr(0, written.find('@'));
   if (!name->tag.empty()) return {written, without_digest};
-  if (name->digest.empty()) return {written, written + ":latest"};  // docker save would write all tags
+  // Without a tag, `docker save` would write all tags.
+  if (name->digest.empty()) return {written, written + ":latest"};
   return {written, without_digest + ":" + name->digest.substr(name->digest.find(':') + 1, kDigitsOfTag)};
 }
 

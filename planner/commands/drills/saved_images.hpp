@@ -1,5 +1,6 @@
 #pragma once
-// The names of the images that a stack needs, and the images that an archive of `docker save` holds.
+// This file normalises the image names of a stack, and lists the images in an archive of `docker save`. Both are needed
+// to check that the archives given to `rehearse --images` have all images of the stack.
 #include <functional>
 #include <optional>
 #include <string>
@@ -9,35 +10,44 @@
 
 namespace planner::drills {
 
-/// An image that is named by a digest alone gets a tag that is made of it.
+/// Pairs an image reference from a stack file with the tagged name to look for in the archives. An image that is named
+/// only by a digest gets a tag made from that digest.
 WantedImage wanted_image(const std::string& written);
 
-/// "docker.io/library/redis:latest" for redis.
+/// Returns the fully qualified name, such as "docker.io/library/redis:latest" for redis.
 std::string full_name(const std::string& image);
 
-/// What has written an image, going by the names of its files. skopeo writes like Podman.
+/// ImageWriter identifies the tool that saved an image, going by the names of its layer files. skopeo counts as
+/// `podman`.
 enum class ImageWriter { other, containerd_store, podman };
 
 struct SavedLayer {
-  std::string digest;  // of its unpacked content
+  /// The digest covers the unpacked content.
+  std::string digest;
+  /// If true, the archive has the file of the layer.
   bool is_present = false;
 };
 
-/// An entry of manifest.json. Of an image for several platforms that file lists one, and only that one is loaded.
+/// SavedImage describes an entry of manifest.json. For a multi-platform image the manifest lists one platform, and only
+/// that one is loaded.
 struct SavedImage {
-  std::vector<std::string> names;  // in their full form, and in the order of the archive
+  /// The names are fully qualified, and in the order of the archive.
+  std::vector<std::string> names;
   ImageWriter writer = ImageWriter::other;
-  std::optional<std::string> config;  // the text; nullopt if the archive lacks the file
+  /// `config` holds the JSON text of the image configuration, or nullopt if the archive lacks that file.
+  std::optional<std::string> config;
 
-  // These are empty if the configuration does not tell.
+  // The remaining fields are empty if the configuration does not state them.
   std::string os, architecture;
   std::vector<SavedLayer> layers;
 };
 
-/// The text of a file of an archive, which is empty unless it is JSON. Nullopt if there is no such file.
+/// FileOfArchive returns the text of a file in the archive, which is empty unless it is JSON. Returns nullopt if there
+/// is no such file.
 using FileOfArchive = std::function<std::optional<std::string>(const std::string& path)>;
 
-/// In the order in which `docker load` takes them. Nullopt if the archive has no manifest.json of `docker save`.
+/// Returns the images in the order in which `docker load` loads them, or nullopt if the archive has no manifest.json in
+/// the format of `docker save`.
 std::optional<std::vector<SavedImage>> saved_images(const FileOfArchive& file);
 
 }  // namespace planner::drills

@@ -27,9 +27,9 @@ constexpr const char* kConstraints =
     "Constraints on ids, addresses and processors were changed or left out for these services";
 constexpr const char* kOwnSettings = "These settings came from the images, and not from the nodes";
 
-/// A node needs these for its engine.
+/// A node needs these folders for its engine.
 constexpr std::array kSystemFolders{"/proc", "/sys", "/dev", "/etc", "/run", "/var/run", "/.rehearsal"};
-/// Every real node has these, and an empty one would break the programs of an image.
+/// Every real node has these paths, and an empty one would break the programs of an image.
 constexpr std::array kSystemSettings{"/etc/localtime", "/etc/timezone", "/usr/share/zoneinfo", "/etc/passwd",
                                      "/etc/group",     "/etc/hosts",    "/etc/resolv.conf"};
 constexpr std::array kSocketsOfEngine{"/var/run/docker.sock", "/run/docker.sock"};
@@ -45,7 +45,7 @@ bool is_one_of(const Words& words, std::string_view word) {
   return std::ranges::find(words, word) != words.end();
 }
 
-/// True if one of the folders holds the path, or the path holds one.
+/// Returns true if one of the folders contains the path, or the path contains one of the folders.
 template <class Folders>
 bool meets_any(const Folders& folders, const std::string& path) {
   return std::ranges::any_of(folders, [&](std::string_view folder) {
@@ -59,14 +59,14 @@ bool looks_like_file(const std::string& path) {
   return is_one_of(kFilesWithoutEnding, name) || (dot != name.npos && is_one_of(kEndingsOfFiles, name.substr(dot + 1)));
 }
 
-/// Absolute, and without "." and "..".
+/// Makes the path absolute, and resolves "." and "..".
 std::string plain_path(const std::string& path) { return text::path_from("/", path); }
 
 std::string text_at(const Json& json, const char* pointer) { return json.value(Json::json_pointer(pointer), ""); }
 
 Json& mounts_of(Json& spec) { return spec["TaskTemplate"]["ContainerSpec"]["Mounts"]; }
 
-/// The folder on the node that a local volume binds; empty if it binds none.
+/// Returns the folder on the node that a local volume binds, or an empty string if it binds none.
 std::string bound_folder(const Json& mount) {
   const std::vector<std::string> options =
       docker::split_options(text_at(mount, "/VolumeOptions/DriverConfig/Options/o"));
@@ -117,7 +117,6 @@ Sharing SpecChanger::sharing_of(const Json& mount) const {
   return widest;
 }
 
-/// Returns where the path is on a node.
 std::string SpecChanger::provide(const Json& spec, NodePath path, Sharing sharing) {
   path.path = plain_path(path.path);
   if (sharing != Sharing::node || meets_any(kSystemFolders, path.path) || meets_any(kPathsOfPrograms, path.path) ||
@@ -208,7 +207,7 @@ void SpecChanger::change_task(Json& spec) {
     changed_[kReservations].insert(name);
   }
   const Json::json_pointer limit("/Resources/Limits/NanoCPUs");
-  if (task.value(limit, 0.0) > cpus_ * 1e9) {  // the engine would refuse it
+  if (task.value(limit, 0.0) > cpus_ * 1e9) {  // The engine would refuse such a limit.
     task[limit] = 0;
     changed_[kLimits].insert(name);
   }

@@ -1,6 +1,8 @@
 #pragma once
-// Changes a service, as Docker has read it from the stack file, so that it can run on the nodes of a rehearsal and gets
-// nothing of the real machine. The format is the ServiceSpec of Docker's Engine API.
+// This file adapts the user's services to a rehearsal, which is a test Swarm whose nodes all run on this machine. It
+// changes mounts, capabilities, resources, logging and constraints, so that the services can run there and have no
+// access to the real machine. In this file a spec is a ServiceSpec of the Docker Engine API, as Docker made it from the
+// stack file.
 #include <array>
 #include <map>
 #include <set>
@@ -12,7 +14,7 @@
 
 namespace planner::drills {
 
-/// What each node has of the real machine, read-only, so that dockerd, runc and iptables can run.
+/// Each node mounts these paths of the real machine read-only, so that dockerd, runc and iptables can run.
 inline constexpr std::array kPathsOfPrograms{"/usr",
                                              "/bin",
                                              "/sbin",
@@ -25,31 +27,41 @@ inline constexpr std::array kPathsOfPrograms{"/usr",
                                              "/etc/ld.so.cache",
                                              "/etc/protocols"};
 
-/// On each node, the folder that holds the files of one kind of sharing: "/.rehearsal/zone".
+/// Returns the folder on each node for files with that scope of sharing. For example, the nodes of a zone share
+/// "/.rehearsal/zone".
 std::string folder_of(Sharing sharing);
 
-/// A path that must exist on every node before a task can start.
+/// NodePath describes a mount source that must exist on every node before a task can start.
 struct NodePath {
-  std::string path;          // as the node sees it; may have templates such as {{.Task.Slot}}
-  std::string copy_of = {};  // a path of the real machine; empty: it starts empty
-  bool is_file = false;      // if it starts empty
-  std::string user = {};     // of the service: "1000:1000"
-  std::string service = {};  // as it is deployed
+  /// The path is as the node sees it, and may have templates such as {{.Task.Slot}}.
+  std::string path;
+  /// The content is copied from this path of the real machine. If none is given, the new path starts empty.
+  std::string copy_of = {};
+  /// `is_file` says whether a path that starts empty is a file or a folder.
+  bool is_file = false;
+  /// The service runs as this user, such as "1000:1000".
+  std::string user = {};
+  /// The service has this name in the Swarm.
+  std::string service = {};
+  /// The service has this many replicas.
   int slots = 1;
 };
 
+/// SpecChanger rewrites the specs, and collects the paths that they need and notes on the changes.
 class SpecChanger {
  public:
-  /// Keeps the reference. `cpus`: those of this machine. `engine_folders`: further ones that each node has of it.
+  /// `application` must outlive this object. `cpus` is the number of CPUs of this machine. `engine_folders` are folders
+  /// of this machine that each node mounts in addition to kPathsOfPrograms.
   SpecChanger(const RehearsedApplication& application, double cpus, std::vector<std::string> engine_folders = {})
       : application_(application), cpus_(cpus), engine_folders_(std::move(engine_folders)) {}
 
-  /// Changes all services of the application, because those that mount the same volume must agree.
+  /// Changes all services of the application in one call, because those that mount the same volume must agree.
   void change(std::vector<Json>& specs);
 
+  /// Returns the mount sources that the changed services need.
   const std::vector<NodePath>& paths() const { return paths_; }
 
-  /// One sentence for each kind of change.
+  /// Returns one sentence for the user about each kind of change that was made.
   std::vector<std::string> notes() const;
 
  private:
@@ -61,17 +73,21 @@ class SpecChanger {
   void change_mounts(Json& spec);
   void change_container(Json& spec);
   void change_task(Json& spec);
+  /// Adds a path to `paths_`, and returns its location on a node.
   std::string provide(const Json& spec, NodePath path, Sharing sharing);
 
   const RehearsedApplication& application_;
   double cpus_;
   std::vector<std::string> engine_folders_;
-  std::map<std::string, Sharing> shared_;  // by the source of a mount
+  /// The keys are mount sources.
+  std::map<std::string, Sharing> shared_;
   std::vector<NodePath> paths_;
-  std::map<std::string, std::set<std::string>> changed_;  // the things of each note, by its words
+  /// `changed_` maps the wording of each note to the services, volumes or paths that it lists.
+  std::map<std::string, std::set<std::string>> changed_;
 };
 
-/// The path with the values of its templates, once for each slot.
+/// Expands the templates in the path for the node `hostname`, once for each replica. A path without templates is
+/// returned once.
 std::vector<std::string> paths_on_node(const NodePath& path, const std::string& hostname);
 
 }  // namespace planner::drills

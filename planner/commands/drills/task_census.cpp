@@ -74,7 +74,8 @@ std::optional<TaskCensus> read_census(const RehearsalPlan& plan, std::string_vie
     const TaskPhase before = std::exchange(latest_in_slot[{task.service, task.slot}], task.phase);
     const bool is_delayed = text_at(json, "/DesiredState") == "ready";
     task.follows_failure = is_delayed && (before == TaskPhase::failed || before == TaskPhase::rejected);
-    if (is_delayed && before == TaskPhase::complete) task.wanted = false;  // a job that its restart delay repeats
+    // The service is a job that repeats after its restart delay.
+    if (is_delayed && before == TaskPhase::complete) task.wanted = false;
     if (const auto engine = engine_by_id.find(text_at(json, "/NodeID")); engine != engine_by_id.end())
       task.engine = engine->second;
   }

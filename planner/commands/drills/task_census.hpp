@@ -1,5 +1,8 @@
 #pragma once
-// The tasks of the rehearsed application at one moment, and which drill hits those that no drill has hit.
+// This file reads and queries a census, which is the list of all tasks of the application at one moment of a rehearsal.
+// A rehearsal causes failures (drills) in a test Swarm, and uses the census to choose drills until each important
+// service has lost a task. An engine is a node of that Swarm, and services are identified by their index in
+// RehearsedApplication::services.
 #include <cstddef>
 #include <optional>
 #include <set>
@@ -11,54 +14,64 @@
 
 namespace planner::drills {
 
+/// TaskPhase groups Docker's task states.
 enum class TaskPhase {
-  pending,    // no node suits it
-  preparing,  // Swarm has yet to start its container
-  starting,   // its container runs, and has yet to pass its health check
+  pending,    // No node is suitable for the task.
+  preparing,  // Swarm has yet to start the container.
+  starting,   // The container runs, but has yet to pass its health check.
   running,
-  complete,  // it exited with 0
+  complete,  // The container exited with 0.
   failed,
-  rejected,  // its node could not start it
-  ended,     // Swarm has stopped or given up on it
+  rejected,  // The node could not start the task.
+  ended,     // Swarm has stopped the task or given up on it.
 };
 
 struct CensusTask {
   std::string id;
-  std::size_t service = 0;  // in RehearsedApplication::services
-  std::string slot;         // its number, or the node of a global service
+  /// The index refers to RehearsedApplication::services.
+  std::size_t service = 0;
+  /// `slot` holds the slot number, or the node ID for a global service.
+  std::string slot;
+  /// The task is assigned to this node, if to any.
   std::optional<EngineIndex> engine;
   TaskPhase phase = TaskPhase::preparing;
-  bool wanted = true;      // Swarm wants it to run
-  std::string state = {};  // in Docker's words, with its error: "failed (task: non-zero exit (1))"
+  /// If true, Swarm wants the task to run.
+  bool wanted = true;
+  /// `state` holds Docker's state with its error, such as "failed (task: non-zero exit (1))".
+  std::string state = {};
+  /// The container ID is empty if the task has no container yet.
   std::string container = {};
-  bool follows_failure = false;  // it waits for the restart delay after one
+  /// If true, the task waits for the restart delay after its predecessor failed.
+  bool follows_failure = false;
 };
 
-/// The oldest task first.
+/// The oldest task comes first.
 using TaskCensus = std::vector<CensusTask>;
 
-/// Reads the answers of the Engine API to /tasks, /services and /nodes. Nullopt if one of them is not a list.
+/// Parses the answers of the Engine API to /tasks, /services and /nodes. Returns nullopt if one of them is not a list.
 std::optional<TaskCensus> read_census(const RehearsalPlan& plan, std::string_view tasks, std::string_view services,
                                       std::string_view nodes);
 
-/// The services with a task that runs on one of these engines, which are sorted.
+/// Returns the services that have a running task on one of `engines`, which must be sorted.
 std::set<std::size_t> services_on(const TaskCensus& census, const std::vector<EngineIndex>& engines);
 
-/// How many tasks of one service run there.
+/// Counts the running tasks of a service on `engines`, which must be sorted.
 int tasks_on(const TaskCensus& census, std::size_t service, const std::vector<EngineIndex>& engines);
 
-/// The services of which one of the losses of the plan would take several tasks `now`, and more than `at_first`.
-/// Swarm moves no task back to a node that returns.
+/// Returns the services whose tasks have become concentrated: some drill of the plan would kill several of their tasks
+/// `now`, and more than it would have `at_first`. That happens because Swarm moves no task back to a node that returns.
 std::vector<std::size_t> bunched_services(const RehearsalPlan& plan, const TaskCensus& at_first, const TaskCensus& now);
 
-/// The engines whose tasks a drill takes, sorted: those that stop, are drained, or are cut off from the managers.
+/// Returns the sorted engines that lose their tasks in a drill, because they stop, are drained, or are cut off from the
+/// managers.
 std::vector<EngineIndex> engines_lost(const RehearsalPlan& plan, const Drill& drill);
 
-/// The others.
+/// Returns the sorted engines that keep their tasks in a drill.
 std::vector<EngineIndex> engines_left(const Drill& drill);
 
-/// The candidate that takes a task from most of the services in `unhit`. One that keeps the quorum is always preferred.
-/// Nullopt if none takes any.
+/// Returns the index in `plan.drills` of the drill that kills a task of the most services in `unhit`, which have not
+/// lost one yet. A drill that keeps the managers' quorum is always preferred. Returns nullopt if no drill hits any of
+/// these services.
 std::optional<std::size_t> next_drill(const RehearsalPlan& plan, const TaskCensus& census,
                                       const std::set<std::size_t>& unhit);
 

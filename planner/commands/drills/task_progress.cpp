@@ -34,7 +34,7 @@ void TaskProgress::look(TaskCensus census, double now) {
   for (const CensusTask& task : census_) {
     if (!task.wanted || has_ended_by_itself(task) || task.phase == TaskPhase::pending) continue;
     const Slot slot{task.service, task.slot};
-    const bool matters = application_.services[task.service].to_hit,
+    const bool matters = application_.services[task.service].is_drill_target,
                is_first = !attempts_.contains(slot) && !task.follows_failure;
     if (task.phase == TaskPhase::running && counts(task)) {
       if (matters) running.insert(task.id);
@@ -62,7 +62,7 @@ std::vector<std::size_t> TaskProgress::without_task() const {
   }
   std::vector<std::size_t> services;
   for (std::size_t service = 0; service < application_.services.size(); ++service)
-    if (!fine.contains(service) && (all.contains(service) || application_.services[service].to_hit))
+    if (!fine.contains(service) && (all.contains(service) || application_.services[service].is_drill_target))
       services.push_back(service);
   return services;
 }
@@ -75,7 +75,7 @@ std::set<std::size_t> TaskProgress::failing() const {
 
 bool TaskProgress::is_being_prepared() const {
   return std::ranges::any_of(census_, [&](const CensusTask& task) {
-    return task.wanted && task.phase == TaskPhase::preparing && application_.services[task.service].to_hit &&
+    return task.wanted && task.phase == TaskPhase::preparing && application_.services[task.service].is_drill_target &&
            !task.follows_failure && !attempts_.contains({task.service, task.slot});
   });
 }
@@ -86,7 +86,7 @@ bool TaskProgress::fails_on_any_machine() const {
   };
   std::map<std::size_t, int> exits;
   return std::ranges::any_of(census_, [&](const CensusTask& task) {
-    if (!application_.services[task.service].to_hit) return false;
+    if (!application_.services[task.service].is_drill_target) return false;
     if (task.phase == TaskPhase::pending) return task.wanted && !says(task, "not available");
     if (!has_ended_by_itself(task) || ended_before_->contains(task.id)) return false;
     if (task.phase == TaskPhase::complete && !application_.services[task.service].is_server) return false;
@@ -99,7 +99,8 @@ bool TaskProgress::is_rejected() const {
     const auto is_rejection = [&](const CensusTask& task) {
       return task.service == service && task.phase == TaskPhase::rejected;
     };
-    return application_.services[service].to_hit && std::ranges::count_if(census_, is_rejection) >= kMostRejections;
+    return application_.services[service].is_drill_target &&
+           std::ranges::count_if(census_, is_rejection) >= kMostRejections;
   });
 }
 

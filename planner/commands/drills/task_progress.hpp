@@ -1,5 +1,8 @@
 #pragma once
-// Follows the tasks of the rehearsed application over time, to tell a slow start from one that will not end.
+// This file follows the tasks of the application in a test Swarm over time, to tell a slow start from one that will
+// never succeed. A target service is one that the application needs, by itself or as a member of a data cluster. A
+// first attempt is a task whose slot has had no failure or exit since the observation began. Services are identified by
+// their index in RehearsedApplication::services.
 #include <map>
 #include <optional>
 #include <set>
@@ -13,48 +16,61 @@ namespace planner::drills {
 
 class TaskProgress {
  public:
-  /// Keeps the reference. `engines` are those on which tasks count, sorted. Times are seconds of one clock.
+  /// `application` must outlive this object. A task counts as running only on the nodes in `engines`, which must be
+  /// sorted. All times are seconds of one clock.
   TaskProgress(const RehearsedApplication& application, std::vector<EngineIndex> engines, double now);
 
+  /// Records the current list of all tasks.
   void look(TaskCensus census, double now);
+  /// Returns the list that was recorded last.
   const TaskCensus& census() const { return census_; }
 
-  /// For how long Swarm has had nothing to do for the services that matter.
+  /// Returns for how long the running tasks of the target services have been unchanged, and Swarm has had neither a
+  /// task of theirs nor any first attempt to start.
   double at_rest_for(double now) const { return resting_since_ ? now - *resting_since_ : 0; }
 
-  /// For how long no task has been on its first way up. A task that fails again and again is not progress.
+  /// Returns the time since a first attempt was last starting, or a slot first had a running task. A task that fails
+  /// repeatedly is not progress.
   double without_progress_for(double now) const { return now - last_progress_; }
 
-  /// When Swarm had started the container of every first task that it could place; nullopt: not yet.
+  /// Returns when Swarm had started the containers of all first attempts of target services that it could place, or
+  /// nullopt if it has not yet.
   std::optional<double> all_started() const { return all_started_; }
 
-  /// The services that should have a task, and have none that runs or is complete.
+  /// Returns the services that should have a task, but have none that runs or has completed its job.
   std::vector<std::size_t> without_task() const;
 
-  /// The services with a task that has failed since the first look.
+  /// Returns the services with a task that has failed, exited or been rejected since the first call of `look`.
   std::set<std::size_t> failing() const;
 
-  /// True if an engine has yet to start the container of a first task that matters.
+  /// Returns true if an engine has yet to start the container of a first attempt of a target service.
   bool is_being_prepared() const;
 
-  /// True if no node suits a task that matters, or its tasks end again and again, and not for a time limit.
+  /// Returns true if a target service fails for a reason that a slow machine cannot explain: no node suits its task, or
+  /// its tasks end repeatedly, and not because of a timeout or a health check.
   bool fails_on_any_machine() const;
 
-  /// True if a node has rejected the tasks of a service that matters again and again, and none of them runs.
+  /// Returns true if nodes have repeatedly rejected the tasks of a target service, and none of its tasks runs.
   bool is_rejected() const;
 
  private:
+  /// Slot pairs the index of a service with one of its task slots.
   using Slot = std::pair<std::size_t, std::string>;
 
+  /// Returns true if the task is on one of `engines_`.
   bool counts(const CensusTask& task) const;
 
   const RehearsedApplication& application_;
   std::vector<EngineIndex> engines_;
   TaskCensus census_;
-  std::optional<std::set<std::string>> ended_before_;  // the tasks that had ended at the first look
-  std::map<Slot, std::set<std::string>> attempts_;     // the tasks that have ended by themselves since
+  /// `ended_before_` holds the IDs of the tasks that had already ended at the first call of `look`.
+  std::optional<std::set<std::string>> ended_before_;
+  /// `attempts_` holds the IDs of the tasks that have ended by themselves since then.
+  std::map<Slot, std::set<std::string>> attempts_;
+  /// These slots have had a running task.
   std::set<Slot> have_run_;
-  std::set<std::string> running_;  // of the services that matter
+  /// `running_` holds the IDs of the running tasks of the target services.
+  std::set<std::string> running_;
   std::optional<double> resting_since_, all_started_;
   double last_progress_;
 };
