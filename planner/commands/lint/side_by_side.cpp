@@ -1,5 +1,6 @@
-// Rules see the other files of a deployment. Of another stack they may see only the services, by their names in the
-// Swarm: it defines no image and no object for this one.
+// This file lints several stacks that run in one Swarm. Rules see all other files of the same deployment. From another
+// stack they see only the services, under their names in the Swarm, because one stack defines no image or object for
+// another.
 #include <set>
 #include <tuple>
 #include <utility>
@@ -37,7 +38,7 @@ std::vector<rules::Checked> check_side_by_side(const StackJudge& judge, std::vec
     unnamed.push_back(std::move(all[i]));
     if (!stacks.empty()) all[i] = seen_from_outside(unnamed.back(), "", unnamed.back().file);
   }
-  std::set<std::tuple<std::string, int, int, std::string>> said;  // one file may be deployed as several stacks
+  std::set<std::tuple<std::string, int, int, std::string>> said;  // One file may be deployed as several stacks.
   const std::vector<const model::Service*> traefiks = rules::traefiks_in(all);
   for (std::size_t i = 0; i < stacks.size(); ++i) {
     std::vector<const model::Service*> of_others = traefiks;
