@@ -1,10 +1,10 @@
-// Question: on which nodes would this stack run? Model: three managers, enough workers that every task finds another
-// node, and nodes of their own for each host name and each set of labels that constraints ask for. asked_labels.cpp
-// says on how many nodes a set of labels is.
+// On which nodes would this stack run? The model has three managers, enough workers that every task finds another node,
+// and separate nodes for each host name and each set of labels that constraints ask for. asked_labels.cpp says how many
+// nodes have a set of labels.
 //
 // Example: db asks for db=true, and web has 3 replicas. The nodes are db-node, manager-1 to 3 and worker-1 to 3.
 //
-// Cost: each distinct set of labels is compared with the nodes that have its rarest label. Source: own.
+// Cost: each distinct set of labels is compared with the nodes that have its rarest label. The method is our own.
 #include "planner/commands/pipeline/assumed_nodes.hpp"
 
 #include <fmt/format.h>
@@ -26,17 +26,17 @@
 namespace planner::pipeline {
 namespace {
 
-constexpr int kPlainNodes = 3;           // of each role, at least
-constexpr int kMostNodesAssumed = 1000;  // for one set of constraints
+constexpr int kPlainNodes = 3;           // Each role gets at least this many nodes.
+constexpr int kMostNodesAssumed = 1000;  // The limit applies to each set of constraints.
 constexpr std::size_t kMostSetsNamed = 6;
 
-/// What constraints with == ask of a node, by their keys.
-struct Wish {
+/// NodeRequirements describes the node that a service's constraints with == ask for.
+struct NodeRequirements {
   std::string host;
   bool manager = false, worker = false;
-  std::set<std::pair<std::string, std::string>> values;  // of labels and of the platform
+  std::set<std::pair<std::string, std::string>> values;  // Each pair is a label or platform key and its value.
 
-  friend auto operator<=>(const Wish&, const Wish&) = default;
+  friend auto operator<=>(const NodeRequirements&, const NodeRequirements&) = default;
 };
 
 std::string as_name(std::string_view text) {
@@ -46,7 +46,7 @@ std::string as_name(std::string_view text) {
   return name;
 }
 
-/// The text with the name of each variable in its place.
+/// Replaces each variable in the text by its name.
 std::string with_names_of_variables(const std::string& text) {
   std::string named;
   for (const docker::TemplatePart& part : docker::parse_template(text).value_or(docker::Template{{text, "", "", {}}}))
@@ -54,7 +54,8 @@ std::string with_names_of_variables(const std::string& text) {
   return named;
 }
 
-/// Ids and addresses name one node each, as host names do.
+/// Rewrites a constraint on an ID or address as one on a host name, since each names one node. Also replaces variables
+/// by their names.
 void name_nodes(model::Text& text) {
   const std::size_t sign = text->find("==");
   if (sign == std::string::npos) return;
@@ -68,18 +69,18 @@ void name_nodes(model::Text& text) {
   text = {(names_one ? "node.hostname" : as_name(key)) + " == " + value, text.where};
 }
 
-Wish wish_of(const model::Service& service) {
-  Wish wish;
+NodeRequirements node_requirements_of(const model::Service& service) {
+  NodeRequirements required;
   for (const docker::Constraint& each : docker::read_placement(service.constraints).constraints) {
     const std::string key = text::lower_case(each.key);
     if (key == "node.role")
-      (text::same_word(each.value, "manager") == each.equal ? wish.manager : wish.worker) = true;
+      (text::same_word(each.value, "manager") == each.equal ? required.manager : required.worker) = true;
     else if (each.equal && key == "node.hostname")
-      wish.host = text::lower_case(each.value);
+      required.host = text::lower_case(each.value);
     else if (each.equal && !(key == "node.platform.os" && text::same_word(each.value, "linux")))
-      wish.values.emplace(each.key, text::lower_case(each.value));
+      required.values.emplace(each.key, text::lower_case(each.value));
   }
-  return wish;
+  return required;
 }
 
 bool is_label(std::string_view key) { return text::lower_case(key).find(".labels.") != std::string::npos; }
@@ -94,57 +95,61 @@ class NodeMaker {
   std::vector<std::string> sentences() const;
 
  private:
-  void add_labelled(const Wish& wish, int count);
-  void add_node(std::string name, const Wish& wish);
+  void add_labelled(const NodeRequirements& required, int count);
+  void add_node(std::string name, const NodeRequirements& required);
   std::string free_name(const std::string& stem, bool numbered);
 
   model::AsWritten& written_;
-  std::vector<std::pair<std::string, Wish>> nodes_;
+  std::vector<std::pair<std::string, NodeRequirements>> nodes_;
   std::set<std::string> names_;
-  std::map<std::string, int> numbers_;                                            // the last one after each stem
-  std::map<std::pair<std::string, std::string>, std::vector<std::size_t>> with_;  // the nodes with each value
-  std::map<Wish, model::AskedLabels*> asked_;                                     // null: it has no label
-  std::vector<std::string> hosts_, labelled_;                                     // for the sentences
+  /// `numbers_` maps each stem of a name to the last number that was appended to it.
+  std::map<std::string, int> numbers_;
+  /// `with_` maps each key and value to the indices of the nodes that have it.
+  std::map<std::pair<std::string, std::string>, std::vector<std::size_t>> with_;
+  /// The pointer is null if the requirements include no label.
+  std::map<NodeRequirements, model::AskedLabels*> asked_;
+  /// `sentences` prints these host names and these sentences about labels.
+  std::vector<std::string> hosts_, labelled_;
 };
 
 NodeMaker::NodeMaker(const std::vector<model::Service>& services, model::AsWritten& written) : written_(written) {
-  std::map<Wish, int> wanted;
-  std::map<std::pair<Wish, std::string>, int> on_port;  // tasks that take the same port of a node
-  std::map<std::string, Wish> hosts;
+  std::map<NodeRequirements, int> wanted;
+  std::map<std::pair<NodeRequirements, std::string>, int> on_port;  // The counted tasks need one host port.
+  std::map<std::string, NodeRequirements> hosts;
   std::map<std::string_view, model::AskedLabels*> by_service;
   for (model::AskedLabels& asked : written.labels)
     for (const std::string& service : asked.services) by_service.emplace(service, &asked);
   for (const model::Service& service : services) {
-    const Wish wish = wish_of(service);
+    const NodeRequirements required = node_requirements_of(service);
     model::AskedLabels* asked = by_service[service.name];
-    if (asked != nullptr) asked_[wish] = asked;
+    if (asked != nullptr) asked_[required] = asked;
     const std::string port = service.is_global() ? "" : application::host_port_of(service);
     const int own = std::min(service.count(), kMostNodesAssumed);
-    int tasks = port.empty() ? own : on_port[{wish, port}] += own;
-    if (wish.values.empty() && port.empty())
+    int tasks = port.empty() ? own : on_port[{required, port}] += own;
+    if (required.values.empty() && port.empty())
       tasks = service.max_per_node.value_or(0) > 0 ? model::bounded((tasks - 1) / *service.max_per_node + 1) : 1;
     if (asked != nullptr && !asked->pins) tasks = std::max(port.empty() ? 0 : tasks, asked->nodes);
-    if (wish.host.empty()) {
-      wanted[wish] = std::max(wanted[wish], std::min(tasks, kMostNodesAssumed));
+    if (required.host.empty()) {
+      wanted[required] = std::max(wanted[required], std::min(tasks, kMostNodesAssumed));
       continue;
     }
-    Wish& host = hosts[wish.host];
-    host.manager = host.manager || wish.manager;
-    host.values.insert(wish.values.begin(), wish.values.end());
+    NodeRequirements& host = hosts[required.host];
+    host.manager = host.manager || required.manager;
+    host.values.insert(required.values.begin(), required.values.end());
   }
-  for (const auto& [name, wish] : hosts) add_node(hosts_.emplace_back(name), wish);
+  for (const auto& [name, required] : hosts) add_node(hosts_.emplace_back(name), required);
   written_.hosts = hosts_;
-  std::vector<std::pair<Wish, int>> sets(wanted.begin(), wanted.end());
+  std::vector<std::pair<NodeRequirements, int>> sets(wanted.begin(), wanted.end());
   std::ranges::stable_sort(sets, std::greater<>(), [](const auto& each) {
     return std::tuple(each.first.values.size(), each.first.manager || each.first.worker);
   });
   int managers = kPlainNodes, workers = kPlainNodes;
-  for (const auto& [wish, count] : sets) {
-    if (!wish.values.empty()) add_labelled(wish, count);
-    if (wish.values.empty() && wish.manager) managers = std::max(managers, count);
-    if (wish.values.empty() && !wish.manager) workers = std::max(workers, count + 1);
+  for (const auto& [required, count] : sets) {
+    if (!required.values.empty()) add_labelled(required, count);
+    if (required.values.empty() && required.manager) managers = std::max(managers, count);
+    if (required.values.empty() && !required.manager) workers = std::max(workers, count + 1);
   }
-  for (const auto& [name, wish] : nodes_) managers -= wish.manager ? 1 : 0;
+  for (const auto& [name, required] : nodes_) managers -= required.manager ? 1 : 0;
   for (int i = 0; i < managers; ++i) add_node(free_name("manager", true), {"", true, false, {}});
   for (int i = 0; i < workers; ++i) add_node(free_name("worker", true), {});
 }
@@ -155,33 +160,35 @@ std::string NodeMaker::free_name(const std::string& stem, bool numbered) {
   return name;
 }
 
-void NodeMaker::add_node(std::string name, const Wish& wish) {
-  for (const auto& value : wish.values) with_[value].push_back(nodes_.size());
+void NodeMaker::add_node(std::string name, const NodeRequirements& required) {
+  for (const auto& value : required.values) with_[value].push_back(nodes_.size());
   names_.insert(name);
-  nodes_.emplace_back(std::move(name), wish);
+  nodes_.emplace_back(std::move(name), required);
 }
 
 /// Nodes that have these labels among others count too.
-void NodeMaker::add_labelled(const Wish& wish, int count) {
-  const auto rarest = std::ranges::min(wish.values, {}, [&](const auto& value) { return with_[value].size(); });
+void NodeMaker::add_labelled(const NodeRequirements& required, int count) {
+  const auto rarest = std::ranges::min(required.values, {}, [&](const auto& value) { return with_[value].size(); });
   std::vector<std::string> names, labels;
   for (const std::size_t node : with_[rarest])
-    if (const Wish& has = nodes_[node].second;
-        std::ranges::includes(has.values, wish.values) && (has.manager ? !wish.worker : !wish.manager))
+    if (const NodeRequirements& has = nodes_[node].second;
+        std::ranges::includes(has.values, required.values) && (has.manager ? !required.worker : !required.manager))
       names.push_back(nodes_[node].first);
   std::string stem;
-  for (const auto& [key, value] : wish.values) {
+  for (const auto& [key, value] : required.values) {
     const std::string label = is_label(key) ? label_name(key) : key;
     labels.push_back(fmt::format("{}={}", label, value));
     stem += as_name(value == "true" || value == "yes" ? label : label + "-" + value) + "-";
-    if (!is_label(key)) count = std::max(count, kPlainNodes);                        // a platform is not a pin
-    if (label == "role" && value == "worker") count = std::max(count, kPlainNodes);  // nor is the label of a plan
+    if (!is_label(key)) count = std::max(count, kPlainNodes);  // A platform does not pin a service.
+    // The role label that `plan` sets does not pin a service either.
+    if (label == "role" && value == "worker") count = std::max(count, kPlainNodes);
   }
-  while (std::ssize(names) < count) add_node(names.emplace_back(free_name(stem + "node", count > 1)), wish);
-  model::AskedLabels* asked = asked_[wish];
+  while (std::ssize(names) < count) add_node(names.emplace_back(free_name(stem + "node", count > 1)), required);
+  model::AskedLabels* asked = asked_[required];
   if (asked != nullptr) asked->nodes = std::max(asked->nodes, static_cast<int>(names.size()));
   const std::string clause = fmt::format("{} nodes have {}", names.size(), text::join(labels, " and "));
-  const bool has_platform = std::ranges::any_of(wish.values, [](const auto& each) { return !is_label(each.first); });
+  const bool has_platform =
+      std::ranges::any_of(required.values, [](const auto& each) { return !is_label(each.first); });
   if (has_platform && written_.conditions.size() < kMostSetsNamed &&
       std::ranges::count(written_.conditions, clause, &model::Condition::clause) == 0)
     written_.conditions.push_back({"node-platform", clause, {}, labels});
@@ -195,13 +202,13 @@ model::Topology NodeMaker::topology() const {
   model::Topology topology;
   topology.as_labelled = true;
   topology.levels = {std::string(model::name_of(model::Level::node))};
-  for (const auto& [name, wish] : nodes_) {
+  for (const auto& [name, required] : nodes_) {
     model::Pool pool;
-    pool.role = wish.manager ? model::Role::manager : model::Role::worker;
+    pool.role = required.manager ? model::Role::manager : model::Role::worker;
     pool.count = pool.node_count = 1;
     pool.first_node = topology.nodes.next();
     pool.engine_labels.emplace();
-    for (const auto& [key, value] : wish.values) {
+    for (const auto& [key, value] : required.values) {
       const std::string kind = text::lower_case(key);
       if (is_label(key))
         (kind.starts_with("engine.") ? *pool.engine_labels : pool.labels).emplace_back(label_name(key), value);
@@ -238,7 +245,7 @@ void assume_global_tasks(std::vector<model::Service>& services) {
   std::map<std::string, int> images;
   for (const model::Service& service : services) images[*service.image] += service.is_global() ? 1 : 0;
   for (model::Service& service : services) {
-    if (!service.is_global() || wish_of(service).values.empty()) continue;
+    if (!service.is_global() || node_requirements_of(service).values.empty()) continue;
     const std::optional<systems::Server> server = systems::server_of(service);
     const std::string hostname = systems::with_hostname(service, service.other_keys).hostname;
     const bool member = server && !server->config.sign.empty() && !server->config.by_file;

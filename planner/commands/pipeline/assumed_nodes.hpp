@@ -1,17 +1,20 @@
 #pragma once
-// Makes up the nodes on which stack files are judged if no layout is given.
+// This file makes up plausible nodes when the user gives only stack files and no description of the Swarm, so that the
+// loss of a node can still be evaluated.
 #include <vector>
 
 #include "planner/base/model/cluster.hpp"
 
 namespace planner::pipeline {
 
-/// Gives each global service that asks for a label the number of nodes that are taken to have it, as its replicas:
-/// three, or one where the label pins a single store or a single member of a cluster.
+/// Sets `replicas` of each global service whose constraints ask for a label to the assumed number of nodes with that
+/// label. The number is one if the label pins a single data store or a single member of a cluster. Otherwise it is
+/// three, or the configured size of the service's cluster if that is larger.
 void assume_global_tasks(std::vector<model::Service>& services);
 
-/// Fills in the topology from the services, and says in AsWritten::assumed what that takes for granted. A variable in a
-/// constraint becomes the name of a host or the value of a label.
+/// Fills `cluster.topology` with nodes that satisfy the constraints of the services, and lists the assumptions for the
+/// user in `cluster.as_written->assumed`. The name of an unset variable in a constraint serves as the host name or the
+/// label value.
 void assume_nodes(model::Cluster& cluster);
 
 }  // namespace planner::pipeline

@@ -23,7 +23,8 @@ namespace {
 
 constexpr double kLatencyWorthSaying = 1.05;
 
-/// What a machine keeps when its role changes. Its labels come from the same tables as its hardware.
+/// Returns the properties that a machine keeps when its role changes. Its labels come from the same tables as its
+/// hardware.
 auto machine_of(const model::Topology& topology, model::NodeIndex index) {
   const model::Node& node = topology.nodes[index];
   const model::Pool& pool = topology.pools[node.pool];
@@ -31,7 +32,8 @@ auto machine_of(const model::Topology& topology, model::NodeIndex index) {
                   pool.os, pool.generic, pool.engine);
 }
 
-/// The table of the new zone and, if the spec has links and the region is new, one from it to each region.
+/// Returns the TOML table of the new zone. If the spec has links and the region is new, adds links from it to each
+/// region.
 std::string new_site_tables(const model::Cluster& cluster, const std::string& zone, int managers) {
   std::string tables = fmt::format("\n[{}]\nmanagers = {}\n", zone, managers);
   if (cluster.links.empty() ||
@@ -44,7 +46,7 @@ std::string new_site_tables(const model::Cluster& cluster, const std::string& zo
                               fmt::join(regions, ", "));
 }
 
-/// The id of each domain whose loss stops the managers.
+/// Returns the ID of each domain whose loss stops the managers.
 std::set<std::string> fatal_ids(const rules::Facts& facts) {
   std::set<std::string> ids;
   if (!facts.quorum) return ids;
@@ -59,7 +61,7 @@ void add_harm(const fixes::Judged& before, const fixes::Judged& after, report::S
   suggestion.harm += clauses.size();
 }
 
-/// `facts` are those of `spec`. Returns false if its heartbeat is long enough.
+/// Raises the heartbeat in `spec`, which `facts` describes. Returns false if the heartbeat is long enough already.
 bool set_heartbeat(const rules::Facts& facts, std::string& spec, report::Suggestion& suggestion) {
   const std::optional<application::HeartbeatRisk> risk =
       application::find_heartbeat_risk(facts.cluster, facts.application);
@@ -133,7 +135,8 @@ class SpecChange {
     return edits;
   }
 
-  /// Finds the new machines. Returns a name that is lost or stands for another machine; empty if there is none.
+  /// Finds the new machines. Returns a name that is lost or stands for another machine, or an empty string if there is
+  /// none.
   std::string compare_machines(const model::Topology& after) {
     const model::Topology& before = facts_.cluster.topology;
     std::map<std::string_view, model::NodeIndex> nodes;
@@ -157,7 +160,7 @@ class SpecChange {
     add_harm(facts_.judged(), after.judged(), suggestion_);
   }
 
-  /// The running Swarm as a spec, as if the roles had been changed already.
+  /// Returns the running Swarm as a spec, as if the roles had been changed already.
   std::string import_with_roles() const {
     live::Dump dump = *facts_.dump;
     const std::vector<std::string> names = live::node_names(dump);
@@ -188,7 +191,8 @@ class SpecChange {
   }
 
   void add_new_findings(const std::vector<text::Finding>& findings) {
-    std::set<std::string_view> known{"quorum-lost-with-domain", "application-lost-with-domain"};  // said already
+    // The suggestion already states what these two rules would report.
+    std::set<std::string_view> known{"quorum-lost-with-domain", "application-lost-with-domain"};
     for (const text::Finding& finding : before_.findings) known.insert(finding.rule);
     for (const text::Finding& finding : findings)
       if (finding.severity != text::Severity::info && known.insert(finding.rule).second) {
@@ -214,7 +218,7 @@ std::string change_spec(std::string_view spec, const report::Report& before, con
   }
   SpecChange change(before, inputs, suggestion);
   std::string changed = change.apply(spec, target, false);
-  // Counting may give a new manager the name of a machine that the spec names.
+  // Automatic numbering may give a new manager a name that the spec already uses, so the second try sets the names.
   return changed.empty() && !suggestion.roles.add.empty() ? change.apply(spec, target, true) : changed;
 }
 

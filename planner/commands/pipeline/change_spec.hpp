@@ -1,6 +1,7 @@
 #pragma once
-// Gives a spec or a running Swarm the suggested managers and the heartbeat that they need, and finds out what else that
-// changes.
+// This file applies the advice of the command `suggest` to a spec, the TOML file that describes a Swarm. It sets the
+// suggested managers and the heartbeat period that they need, and finds the side effects. If the input is a running
+// Swarm, the result is a new spec that describes that Swarm after the change.
 #include <string>
 #include <string_view>
 
@@ -10,13 +11,16 @@
 
 namespace planner::pipeline {
 
-/// Returns the changed spec, which is read and judged again first. If it lacks the layout of `target`, or a machine
-/// that stays is no longer the same, it returns nothing, and Suggestion::not_editable says why. Needs
-/// Suggestion::roles, and fills in what follows from them.
+/// Returns the text of the spec with the managers placed as in `target`. `before` is the report on the unchanged input.
+/// `suggestion.roles` must list the role changes; the function fills in the new machines, the heartbeat and what gets
+/// worse.
+/// The new text is parsed and evaluated as a check. If it does not match `target`, or if a machine that stays has
+/// changed, the result is empty and `suggestion.not_editable` says why.
 std::string change_spec(std::string_view spec, const report::Report& before, const model::InputFiles& inputs,
                         const distribution::Arrangement& target, report::Suggestion& suggestion);
 
-/// Adds to Suggestion::worse what the new roles do to the services of a running Swarm.
+/// Evaluates the services of a running Swarm before and after the promotions and demotions in `suggestion.roles`, and
+/// adds each regression to `suggestion.worse`.
 void compare_services(report::Suggestion& suggestion);
 
 }  // namespace planner::pipeline

@@ -1,4 +1,4 @@
-// Runs the rules that state a harm on the stack that is judged, whatever it was read from.
+// This file runs the rules that declare a Rule::harm on the evaluated stack, whichever kind of input it came from.
 #include "planner/commands/pipeline/find_hazards.hpp"
 
 #include <algorithm>
@@ -20,7 +20,8 @@ bool harms_running_service(const rules::Rule& rule) { return rules::informs_judg
 
 bool harms_planned_service(const rules::Rule& rule) { return rules::informs_judge(rule) && !rule.on_layout; }
 
-/// A stack that was read from stack files lacks the keys that deploy refuses or ignores, so the files are asked.
+/// A stack that was read from stack files lacks the keys that deploy refuses or ignores, so these rules check the
+/// files.
 bool is_about_written_keys(const rules::Rule& rule) {
   return rules::informs_judge(rule) && rules::needs_written_file(rule);
 }
@@ -38,9 +39,9 @@ std::vector<text::Finding> findings_in_stack(const model::Cluster& cluster, stac
   model::Cluster no_nodes;
   no_nodes.shared = cluster.shared;
   if (cluster.has_layout()) no_nodes.engines = cluster.engines;
-  capacity::StackOnLayout rooms;
-  if (has_nodes) rooms.rooms = capacity::rooms_of(cluster.topology, file.services);
-  const rules::FileAndLayout input{file, has_nodes ? &rooms : nullptr, has_nodes ? cluster : no_nodes, {&file, 1}};
+  capacity::StackOnLayout on_layout;
+  if (has_nodes) on_layout.rooms = capacity::rooms_of(cluster.topology, file.services);
+  const rules::FileAndLayout input{file, has_nodes ? &on_layout : nullptr, has_nodes ? cluster : no_nodes, {&file, 1}};
   std::vector<text::Finding> findings = rules::run_rules({.files = {&input, 1}}, filter);
   stack.tree = std::move(file.root);
   return findings;
@@ -65,7 +66,7 @@ std::vector<text::Finding> findings_in_files(const model::Cluster& cluster, cons
     files.push_back(std::move(*file));
     stack_names.push_back(stack_name);
   }
-  // Without the services, which would clash with themselves.
+  // The copy leaves out the services, which would clash with themselves.
   model::Cluster layout;
   if (cluster.has_layout()) {
     layout.engines = cluster.engines;
@@ -104,7 +105,7 @@ void add_required_variables(const yaml::YamlValue& value, std::vector<std::strin
     std::ranges::move(stackfile::variables_required(value.text), std::back_inserter(names));
 }
 
-/// Docker refuses to deploy without such a variable. If values were given, the stack has none left.
+/// Docker refuses to deploy without a required variable (${NAME:?}). If values were given, the stack has none left.
 void add_unset_variables(const stackfile::Stack& stack, model::Cluster& cluster) {
   std::vector<std::string> names;
   if (!cluster.live || cluster.as_written) add_required_variables(stack.tree, names);

@@ -1,5 +1,7 @@
 #pragma once
-// Lets the judge of the application know what the rules know.
+// This file runs lint rules to find hazards: problems that keep a service from starting, from being reached, or from
+// recovering after a failure. The hazards are stored in Cluster::hazards, where the evaluation of failures takes them
+// into account.
 #include "planner/base/model/cluster.hpp"
 #include "planner/base/model/input_files.hpp"
 #include "planner/input/stackfile/stack.hpp"
@@ -7,17 +9,19 @@
 
 namespace planner::pipeline {
 
-/// Sets Cluster::hazards. `stack` is that of the cluster; it is too large to copy, so it is borrowed and given back.
+/// Sets Cluster::hazards. `stack` must be the stack of the cluster. It is too large to copy, so the function moves from
+/// it and restores it before returning.
 void find_hazards(model::Cluster& cluster, stackfile::Stack& stack, const model::InputFiles& inputs);
 
-/// The same for planned stops, which also spare a service that seems not to work.
+/// Works like find_hazards for planned stops of nodes, but keeps only the hazards to recovery. A planned stop must also
+/// protect a service that seems unable to start or to be reached.
 void find_hazards_of_stops(model::Cluster& cluster, stackfile::Stack& stack, const model::InputFiles& inputs);
 
-/// What the rules on running services find in those of the cluster, wherever these were read.
+/// Runs the rules that apply to running services on the services of the cluster, whichever kind of input defined them.
 std::vector<text::Finding> findings_after_deploy(const model::Cluster& cluster);
 
-/// Adds those on tasks that are pending, which need Facts::capacity and Facts::dump. A simulation counts such tasks
-/// itself.
+/// Adds the hazards about pending tasks to `facts.cluster`. Facts::capacity and Facts::dump must have been filled in. A
+/// simulation does not need these hazards, because it counts pending tasks itself.
 void add_hazards_of_tasks(rules::Facts& facts);
 
 }  // namespace planner::pipeline

@@ -1,4 +1,4 @@
-// Gives the spec's checks and the table of systems what they need to know of a layout's services.
+// This file passes a layout's services to the checks of declared quorums and to the recognition of replicated systems.
 #include "planner/commands/pipeline/find_quorums.hpp"
 
 #include <fmt/format.h>
@@ -19,19 +19,21 @@ namespace {
 
 using TaskCounts = std::map<std::string, std::optional<int>>;
 
-/// By the name that the user wrote. Nullopt where a variable or an autoscaled pool decides.
+/// Counts the tasks of each service, under the name that the user wrote. A count is nullopt if it depends on a variable
+/// or an autoscaled pool.
 TaskCounts count_member_tasks(const model::Cluster& cluster) {
   const stackfile::Stack stack = stackfile::make_stack(cluster);
-  const std::vector<capacity::StackRoom> rooms = capacity::rooms_of(cluster.topology, stack.services);
+  const std::vector<capacity::StackRoom> capacities = capacity::rooms_of(cluster.topology, stack.services);
   TaskCounts counts;
   for (std::size_t i = 0; i < stack.services.size(); ++i) {
     const model::Service& service = stack.services[i];
     std::optional<int>& count = counts.emplace(service.declared_name(), 0).first->second;
-    const bool known = service.is_global() ? rooms[i].known && !rooms[i].may_grow : !service.replicas.has_variable();
+    const bool known =
+        service.is_global() ? capacities[i].known && !capacities[i].may_grow : !service.replicas.has_variable();
     if (!count || !known)
       count.reset();
     else
-      count = model::bounded(std::int64_t{*count} + (service.is_global() ? rooms[i].nodes : service.count()));
+      count = model::bounded(std::int64_t{*count} + (service.is_global() ? capacities[i].nodes : service.count()));
   }
   return counts;
 }
@@ -48,7 +50,7 @@ void move_to_compose_file(model::DataQuorum& quorum, const model::ComposeSource&
 
 std::vector<text::Finding> check_declared_quorums(const model::Cluster& cluster,
                                                   std::span<const layout::QuorumSpec> declared, std::string_view file) {
-  std::optional<TaskCounts> counts;  // made only if they are needed
+  std::optional<TaskCounts> counts;  // The counts are computed only if they are needed.
   const auto tasks_of = [&](const model::Service& service) -> std::optional<int> {
     if (cluster.control == model::Control::decentralized) return model::count_roles(cluster.topology).service;
     if (!service.is_global() && !service.per_zone)

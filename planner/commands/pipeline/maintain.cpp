@@ -1,4 +1,4 @@
-// Finds the order in which to reboot or upgrade all nodes, and what an upgrade does to the user's services.
+// This file finds the order in which to reboot or upgrade all nodes, and what an upgrade does to the user's services.
 #include <algorithm>
 #include <iterator>
 #include <set>
@@ -37,7 +37,7 @@ std::vector<text::Finding> findings_with(Opened opened, std::vector<model::Engin
   return findings;
 }
 
-/// Messages name versions, so they do not count.
+/// Removes the findings that are in `known`. Messages are not compared, because they name versions.
 std::vector<text::Finding> without(std::vector<text::Finding> findings, const std::vector<text::Finding>& known) {
   const auto key = [](const text::Finding& finding) {
     return std::tuple(finding.rule, finding.severity, finding.file, finding.where, finding.place);
@@ -48,7 +48,7 @@ std::vector<text::Finding> without(std::vector<text::Finding> findings, const st
   return findings;
 }
 
-/// Runs the rules with the engines of today, of the time in between, and of the end.
+/// Runs the rules with the engine versions before, during and after the upgrade.
 migration::Upgrade plan_upgrade(const Opened& opened, const std::string& engine, std::string_view file,
                                 const model::InputFiles& inputs) {
   std::vector<model::EngineGroup> engines = opened.cluster->engines;

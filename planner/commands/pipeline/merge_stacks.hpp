@@ -1,5 +1,6 @@
 #pragma once
-// The stack files of one deployment as the rules see them: with the values of their variables, and merged.
+// This file prepares the stack files of one deployment for the lint rules, by interpolating their variables and merging
+// the files.
 #include <optional>
 #include <string>
 #include <vector>
@@ -11,14 +12,15 @@
 
 namespace planner::pipeline {
 
-/// The stack file as deploy reads it with these variables. Passwords stay variables, so that no finding shows one.
+/// Interpolates the variables as `docker stack deploy` does. Passwords stay variables, so that no finding shows one.
 stackfile::StackReading with_values(stackfile::StackFile file, const model::Variables& variables);
 
-/// Whose rules merge the files.
+/// MergedBy selects the merge rules of `docker stack deploy` or those of Docker Compose.
 enum class MergedBy { deploy, compose };
 
-/// `names` lists the files, each of which is in `sources`. Later files win. Every position in the result has the file
-/// index of its origin: 1 for the first name. Returns no stack if a file cannot be read.
+/// Merges the files in `names`, whose texts must be in `sources`. Later files win. Each source position in the result
+/// has the index of its file, counted from 1. Without `variables`, nothing is interpolated. The result has no stack if
+/// a file cannot be parsed.
 stackfile::StackReading merge_stacks(const text::Sources& sources, const std::vector<std::string>& names,
                                      const std::optional<model::Variables>& variables, MergedBy by = MergedBy::deploy);
 

@@ -1,4 +1,4 @@
-// Opens both layouts, refuses those between which no steps exist, and prints the steps.
+// This file opens both layouts, refuses those between which no steps exist, and prints the steps.
 #include <algorithm>
 #include <utility>
 

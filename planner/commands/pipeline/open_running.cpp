@@ -18,7 +18,7 @@ namespace {
 
 using Names = std::set<std::string, std::less<>>;
 
-/// The services of the files then have their names in the Swarm, as the others do.
+/// Names the unnamed stacks, so that their services get their names in the Swarm, as the running services have.
 model::InputFiles with_stack_name(model::InputFiles inputs, const std::string& name) {
   for (model::GivenStack& stack : inputs.stacks)
     if (stack.stack.empty()) stack.stack = name;
@@ -37,7 +37,7 @@ void add_definitions(const std::vector<yaml::YamlField>& more, std::vector<yaml:
     if (!known.contains(definition.key)) definitions.push_back(definition);
 }
 
-/// With their roles and their quorums.
+/// Copies the running services in `names` to the cluster, with their roles and their quorums.
 void add_other_services(const model::Cluster& running, const Names& names, model::Cluster& cluster) {
   cluster.roles.resize(cluster.services.size());
   for (std::size_t i = 0; i < running.services.size(); ++i) {
@@ -48,7 +48,7 @@ void add_other_services(const model::Cluster& running, const Names& names, model
   const auto is_other = [&](const std::string& name) { return names.contains(name); };
   for (const model::DataQuorum& quorum : running.quorums) {
     if (std::ranges::none_of(quorum.services, is_other)) continue;
-    // The files may have only some of its members.
+    // The files may have only some members of the quorum.
     std::erase_if(cluster.quorums, [&](const model::DataQuorum& part) {
       return std::ranges::find_first_of(part.services, quorum.services) != part.services.end();
     });
@@ -59,7 +59,7 @@ void add_other_services(const model::Cluster& running, const Names& names, model
   add_definitions(running.objects.networks, cluster.objects.networks);
 }
 
-/// A drain meets the service as it runs, whatever the file has become since.
+/// A drain affects the service as it runs, however the file has changed since the deploy.
 void follow_running(const model::Service& running, model::Service& written) {
   written.mode = running.mode;
   if (!running.is_global()) written.replicas = running.replicas;
@@ -91,7 +91,7 @@ void add_tasks(const Opened& running, model::Cluster& cluster) {
       in_cluster.emplace(found->second, i);
       follow_running(shown.services[found->second], service);
     } else if (live::is_snapshot(*running.dump) && !service.is_global()) {
-      service.replicas = 0;  // it is not deployed
+      service.replicas = 0;  // The service is not deployed.
     } else if (!service.is_job() && (service.is_global() || service.count() > 0)) {
       live.not_shown.push_back(i);
       missing.push_back(name);
@@ -108,7 +108,8 @@ void add_tasks(const Opened& running, model::Cluster& cluster) {
                     text::enumerate(missing)));
 }
 
-/// For the updates that have not ended, and the services of which only the number of replicas is known.
+/// Restores the dump's services, which show unfinished updates, and the replica counts, which are all that is known of
+/// some services.
 void add_dumped_services(const live::Dump& running, live::Dump& dump) {
   for (const live::DumpedService& service : running.services)
     if (!service.listed) dump.services.push_back(service);
@@ -121,7 +122,7 @@ Opened open_running(std::string_view text, std::string_view file, const model::I
   Opened opened = open_layout(text, file, inputs);
   if (!opened.cluster || !opened.dump || !opened.cluster->as_written || !opened.compose.empty()) return opened;
   const std::string stack = opened.cluster->as_written->stack;
-  if (stack == model::kUnknownStack) return opened;  // none of these services runs
+  if (stack == model::kUnknownStack) return opened;  // No service of the stack files is running.
   const Opened running = open_dump(text, file, inputs);
   const Names others(opened.left_out.begin(), opened.left_out.end());
   if (!others.empty() && others.size() == running.cluster->services.size()) {

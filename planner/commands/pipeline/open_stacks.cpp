@@ -25,7 +25,7 @@
 namespace planner::pipeline {
 namespace {
 
-/// Returns the errors.
+/// Reads the stack files into the cluster, and returns the errors.
 std::vector<text::Finding> read_given_stacks(model::Cluster& cluster, model::InputFiles inputs) {
   model::AsWritten& written = cluster.as_written.emplace(model::AsWritten{{}, std::string(model::kUnknownStack)});
   std::map<std::string, std::string> texts;
@@ -62,8 +62,8 @@ std::set<std::string> names_of(const std::vector<model::Service>& services) {
   return names;
 }
 
-/// A spec calls a service as its file does. That is the service of the stack with the spec's name, or else the only
-/// one.
+/// A spec names a service without the stack prefix. Such a name refers to the service in the stack that is named like
+/// the spec, or else to the only service with that name.
 void use_deployed_names(std::vector<model::Service>& of_spec, model::Cluster& cluster) {
   const std::set<std::string> names = names_of(cluster.services);
   std::multimap<std::string, std::string> by_key;
@@ -107,7 +107,7 @@ void follow_spec(std::vector<model::Service> of_spec, Opened& opened) {
   if (cluster.as_written->stack == model::kUnknownStack) cluster.as_written->stack = cluster.name;
 }
 
-/// A layout knows its nodes by their names.
+/// Rewrites constraints to use host names, because a layout knows its nodes only by name.
 void name_hosts(const live::Dump& dump, std::vector<model::Service>& services) {
   const std::vector<std::string> names = live::node_names(dump);
   for (model::Service& service : services)
@@ -122,7 +122,7 @@ bool may_be_same(const model::Service& written, const live::DumpedService& runni
   return !running.listed || written.image.has_variable() || !own || !other || own->path == other->path;
 }
 
-/// The name of the stack that runs the services `unnamed`; empty if it is not known.
+/// Returns the name of the stack that runs the services `unnamed`, or an empty string if it is not known.
 std::string running_stack(const live::Dump& dump, const std::vector<model::Service>& services,
                           const std::set<std::string>& unnamed) {
   std::string stack = live::stack_with(dump, unnamed);
@@ -135,10 +135,11 @@ std::string running_stack(const live::Dump& dump, const std::vector<model::Servi
   return std::ranges::any_of(dump.services, is_written) ? stack : "";
 }
 
-/// The stack gets the room that the other tasks have not reserved, as in `lint`.
+/// The stack gets the capacity that the other tasks have not reserved, as in `lint`.
 void follow_dump(live::Dump& dump, const model::InputFiles& inputs, Opened& opened) {
   model::Cluster& cluster = *opened.cluster;
-  std::set<std::string> replaced, unnamed;  // the services of stacks with and without --stack
+  // Services of stacks named with --stack go into `replaced`, and the others into `unnamed`.
+  std::set<std::string> replaced, unnamed;
   for (const model::Service& service : cluster.services)
     (service.stack().empty() ? unnamed : replaced).insert(service.name);
   const std::string stack = running_stack(dump, cluster.services, unnamed);
@@ -163,14 +164,14 @@ void follow_dump(live::Dump& dump, const model::InputFiles& inputs, Opened& open
   if (cluster.topology.labels_unknown && dump.nodes.back().source == live::NodeSource::node_ls) dump.not_shown.clear();
 }
 
-void tell_unseen_labels(model::Cluster& cluster) {
+void record_label_assumptions(model::Cluster& cluster) {
   if (!cluster.topology.labels_unknown) return;
   assume_global_tasks(cluster.services);
   cluster.as_written->labels = find_asked_labels(cluster);
   std::set<std::string> labels;
   for (model::AskedLabels& asked : cluster.as_written->labels) {
     if (std::cmp_greater(asked.nodes, cluster.topology.nodes.size()))
-      asked.pins = true;  // its tasks have no spare node
+      asked.pins = true;  // The tasks have no spare node.
     if (asked.pins) labels.insert(asked.labels.begin(), asked.labels.end());
   }
   bool excludes = false;
@@ -208,7 +209,7 @@ Opened open_stacks(std::optional<Opened> layout, std::string_view file, const mo
   cluster.objects = {};
   opened.compose = read_given_stacks(cluster, inputs);
   if (std::ranges::any_of(opened.compose, [](const text::Finding& each) { return each.rule != "invalid-compose"; }))
-    return {std::nullopt, std::move(opened.compose), {}};  // it is not YAML, or too large
+    return {std::nullopt, std::move(opened.compose), {}};  // A file is not YAML, or is too large.
   cluster.as_written->alone = !layout;
   if (!layout)
     assume_nodes(cluster);
@@ -222,10 +223,10 @@ Opened open_stacks(std::optional<Opened> layout, std::string_view file, const mo
          opened.left_out});
   if (std::optional<text::Finding> refused = refuse_large_cluster(cluster, file))
     return {std::nullopt, {std::move(*refused)}, {}};
-  tell_unseen_labels(cluster);
+  record_label_assumptions(cluster);
   if (std::vector<text::Finding> errors = add_quorums_and_roles(cluster, file); !errors.empty())
     return {std::nullopt, std::move(errors), {}};
-  tell_open_values(cluster);
+  record_variable_assumptions(cluster);
   if (opened.dump)
     rules::add_written_services(cluster.services, cluster.roles, {cluster.objects.volumes, cluster.shared},
                                 cluster.as_written->stack, opened.swarm_now);

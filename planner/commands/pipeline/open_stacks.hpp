@@ -1,13 +1,16 @@
 #pragma once
-// Stages 1 and 2 for stack files that are judged as they are written: alone, or on the nodes of a spec or a dump.
+// This file builds the model of a cluster from the user's stack files, exactly as they are written. The nodes come from
+// a layout, which is a spec (a TOML file that describes a Swarm) or a dump (saved output of Docker about a running
+// Swarm). Without a layout, the nodes are made up.
 #include <optional>
 
 #include "planner/commands/pipeline/assess.hpp"
 
 namespace planner::pipeline {
 
-/// The files are InputFiles::stacks. `layout` has passed stage 1; it is nullopt if there is none. Its own services are
-/// left out, but a spec still declares quorums, and what services of the same name use and keep.
+/// Reads the files in `inputs.stacks`, and returns the cluster or the errors. `layout` is the parsed content of `file`,
+/// or nullopt if there is no layout. The stack files replace the layout's own services. A spec still declares which
+/// services replicate each other, and the dependencies and data of services with the same name.
 Opened open_stacks(std::optional<Opened> layout, std::string_view file, const model::InputFiles& inputs);
 
 }  // namespace planner::pipeline

@@ -1,10 +1,13 @@
 #pragma once
-// Says what the verdict on stack files assumes about variables that have no value.
+// This file records what the report on stack files assumes about variables that have no value. An unknown number of
+// replicas counts as one, an unknown image is assumed not to be a database or a cluster, and an unset variable without
+// a default is empty.
 #include "planner/base/model/cluster.hpp"
 
 namespace planner::pipeline {
 
-/// Adds to cluster.as_written. The roles of the services must be known.
-void tell_open_values(model::Cluster& cluster);
+/// Adds the assumptions to `cluster.as_written`, from which the report prints them. `cluster.roles`, which says which
+/// services use which, must have been filled in.
+void record_variable_assumptions(model::Cluster& cluster);
 
 }  // namespace planner::pipeline

@@ -1,4 +1,4 @@
-// Reads the nodes and services back from files that swarmplan printed, and compares them.
+// This file reads the nodes and services back from files that swarmplan printed, and compares them.
 #include "planner/commands/pipeline/plan_difference.hpp"
 
 #include <fmt/format.h>
@@ -17,10 +17,10 @@
 namespace planner::pipeline {
 namespace {
 
-/// By name, everything that the file says of it.
+/// Described maps the name of a node or service to everything that the file says about it.
 using Described = std::map<std::string, std::string>;
 
-/// Without empty parts.
+/// Splits the text, and leaves out empty parts.
 std::vector<std::string_view> parts_between(std::string_view text, std::string_view separators) {
   std::vector<std::string_view> parts;
   for (std::size_t from = text.find_first_not_of(separators); from != std::string_view::npos;) {
@@ -31,8 +31,8 @@ std::vector<std::string_view> parts_between(std::string_view text, std::string_v
   return parts;
 }
 
-/// "labelled KEY=VALUE…", "nodes NAME…" and "machines_are ROLE AVAILABILITY NAME=ADDRESS…"; the last two may go on in
-/// further lines.
+/// Reads the lines "labelled KEY=VALUE…", "nodes NAME…" and "machines_are ROLE AVAILABILITY NAME=ADDRESS…". The last
+/// two may have continuation lines.
 Described nodes_in_script(std::string_view script, std::set<std::string>& managers) {
   Described nodes;
   std::string labels, role, kind;

@@ -25,7 +25,7 @@
 namespace planner::pipeline {
 namespace {
 
-constexpr int kNewestOfOldClients = 9;  // the version 3.9
+constexpr int kNewestOfOldClients = 9;  // Old Docker clients read file versions up to 3.9.
 constexpr std::array kNetworksOfEngine{"host", "bridge", "none", "ingress"};
 
 drills::DeployedFile deployed_file(const std::string& text) {
@@ -35,7 +35,7 @@ drills::DeployedFile deployed_file(const std::string& text) {
   return {text, yaml::print_yaml(file->root)};
 }
 
-/// The user's own files, or else the stack file of the plan.
+/// Returns the deployments of the user's own files, or else of the stack file of the plan.
 std::vector<drills::Deployment> deployments_of(const report::Report& report, const model::InputFiles& inputs,
                                                const std::string& unnamed_stack) {
   if (inputs.stacks.empty())
@@ -107,11 +107,11 @@ void Describer::add_copied() const {
   application.copied.assign(paths.begin(), paths.end());
 }
 
-/// What a service uses and no file defines must exist too.
+/// A secret or config that a service uses and no file defines counts as external too.
 void Describer::add_externals(const char* kind, const std::vector<std::string>& used,
                               const std::vector<yaml::YamlField>& definitions) const {
   const bool is_network = kind == std::string_view("network");
-  std::set<std::string> names;  // two keys may have the same one
+  std::set<std::string> names;  // Two keys may have the same name.
   for (const std::string& key : used) {
     const auto definition = std::ranges::find(definitions, key, &yaml::YamlField::key);
     const bool is_defined = definition != definitions.end();
@@ -150,11 +150,11 @@ void Describer::add_values(model::Asking option, const char* kind, const std::ve
                      text::enumerate(random)));
 }
 
-/// The client reads these files. It would fail only after all engines have booted.
+/// Checks that the files of secrets and configs exist. The Docker client would fail only after all engines have booted.
 void Describer::check_files_of_objects() const {
   if (!inputs.size) return;
   for (const drills::Deployment& deployment : application.deployments) {
-    if (deployment.files.size() > 1) continue;  // a later file may name another path
+    if (deployment.files.size() > 1) continue;  // A later file may name another path.
     const std::optional<stackfile::StackFile> file = stackfile::read_stack_file(deployment.files[0].text, "").stack;
     if (!file) continue;
     for (const auto& [kind, objects] : {std::pair{"secret", &file->secrets}, std::pair{"config", &file->configs}})

@@ -1,5 +1,7 @@
 #pragma once
-// Says what a rehearsal of the user's own application deploys: its files, images and external objects, and its clients.
+// This file adds the user's own application to the plan of a rehearsal, which is a failure test on a local Swarm. The
+// plan gets the stack files, the images, the external secrets, configs and networks, and the settings of the test
+// clients.
 #include <set>
 #include <string>
 #include <string_view>
@@ -11,19 +13,23 @@
 
 namespace planner::pipeline {
 
-/// "manager-1, manager-2 and worker-1"
+/// Lists the nodes of the plan for a message, as in "manager-1, manager-2 and worker-1".
 std::string names_of_engines(const drills::RehearsalPlan& plan);
 
-/// The mounted paths that begin with ${PWD}, which is a way to write a relative one. `inputs` must have that variable.
+/// Returns the mount sources that begin with ${PWD}, which in effect are relative paths. `text` is the content of the
+/// input `file`. `inputs.variables` must have PWD.
 std::set<std::string> paths_from_working_folder(std::string_view text, std::string_view file, model::InputFiles inputs);
 
-/// Sets RehearsalPlan::application, and adds notes and errors. The plan must have its engines. `report` has the booted
-/// cluster and its stack, and `inputs` has variables.
+/// Sets `planned.plan.application`, and adds notes and errors to `planned`. The plan must already list its engines, and
+/// `inputs.variables` must be set. `report` has the cluster to boot and its stack, `application` says which services
+/// are required, and `question` has the user's options. The mount sources in `also_copied` are copied to the nodes, as
+/// relative paths are.
 void describe_application(PlannedRehearsal& planned, const report::Report& report,
                           const application::Application& application, const ApplicationQuestion& question,
                           const model::InputFiles& inputs, const std::set<std::string>& also_copied);
 
-/// These services as the report calls them. Adds an error for each that the application does not have.
+/// Translates the service `names` of --update, which may have the stack prefix, to the names that the report uses. Adds
+/// an error to `planned` for each unknown service.
 std::vector<std::string> services_to_update(PlannedRehearsal& planned, const std::vector<std::string>& names);
 
 }  // namespace planner::pipeline

@@ -1,6 +1,6 @@
 #pragma once
-// The report on a list of services that comes without a list of the nodes. No loss can be judged from it, but it can
-// show an outage.
+// This file builds the report for an input that lists services but no nodes, such as the output of `docker service ls`.
+// Such an input cannot show which failures the Swarm survives, but it can show a current outage.
 #include <optional>
 #include <string_view>
 
@@ -8,8 +8,9 @@
 
 namespace planner::pipeline {
 
-/// Nullopt unless the text is such a list, and a service in it is down or short of replicas. Also nullopt for the
-/// emitter "report-json", whose fields describe the nodes.
+/// Returns the report on `text`, the content of `file`, in the output format `emitter` and `columns` characters wide.
+/// Returns nullopt unless the text is such a list and a service in it is down or short of replicas. Also returns
+/// nullopt for the format "report-json", whose fields describe the nodes.
 std::optional<Printed> print_services_alone(std::string_view text, std::string_view file, std::string_view emitter,
                                             int columns);
 

@@ -19,18 +19,18 @@
 namespace planner::pipeline {
 namespace {
 
-/// Compose's own order, then the usual names of a stack file.
+/// Compose's names come first, in its own order, and the usual names of a stack file follow.
 constexpr std::array<std::string_view, 8> kComposeFileNames{
     "compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml",
     "stack.yml",    "stack.yaml",  "docker-stack.yml",   "docker-stack.yaml"};
 
-/// None if the file cannot be read.
+/// Returns no services if the file cannot be parsed.
 std::vector<model::Service> services_in(const std::string& name, const std::string& text) {
   std::optional<stackfile::StackFile> stack = merge_stacks({{name, text}}, {name}, std::nullopt).stack;
   return stack ? std::move(stack->services) : std::vector<model::Service>();
 }
 
-/// The label role is one that swarmplan gives to every node.
+/// Also checks the label `role`, which swarmplan gives to every node.
 bool runs_only_on_managers(const model::Service& service) {
   const auto asks_for_label = [](const model::Text& entry) {
     const std::optional<docker::Constraint> asked = docker::parse_constraint(*entry);
@@ -46,23 +46,23 @@ bool has_word_beginning(std::string_view name, std::string_view start) {
   return false;
 }
 
-/// The user's files, read once for any number of recipes.
+/// UserFiles holds the user's files, which are parsed once for any number of recipes.
 struct UserFiles {
   std::vector<text::Finding> findings;
   stackfile::StackFile merged;
-  std::map<std::string, std::vector<std::string>> with_service;  // the names of the files, by that of the service
+  std::map<std::string, std::vector<std::string>> with_service;  // Maps each service to the files that define it.
 };
 
-UserFiles read_user_files(const RecipeOrder& order) {
+UserFiles read_user_files(const RecipeOrder& request) {
   UserFiles files;
   std::vector<std::string> names;
-  for (const auto& [name, text] : order.files) {
+  for (const auto& [name, text] : request.files) {
     names.push_back(name);
     const yaml::YamlValue root = yaml::read_yaml(text, name).root.value_or(yaml::YamlValue());
     if (const yaml::YamlValue* services = root.get("services"))
       for (const yaml::YamlField& service : services->entries) files.with_service[service.key].push_back(name);
   }
-  stackfile::StackReading reading = merge_stacks({order.files.begin(), order.files.end()}, names, std::nullopt);
+  stackfile::StackReading reading = merge_stacks({request.files.begin(), request.files.end()}, names, std::nullopt);
   files.findings = std::move(reading.findings);
   files.merged = std::move(reading.stack).value_or(stackfile::StackFile());
   return files;
@@ -77,41 +77,43 @@ std::vector<std::string> services_fitting(const stackfile::TestedRecipe& recipe,
   return names;
 }
 
-/// Docker begins the paths of all files in the folder of the first.
-recipes::ReadEnvFile env_file_reader(const RecipeOrder& order) {
-  return [&order](const std::string& path) -> std::optional<std::string> {
-    const std::string& first = order.files.front().first;
-    return order.read ? order.read(text::path_from(first.substr(0, first.rfind('/') + 1), path)).text : std::nullopt;
+/// Docker resolves the relative paths of all files from the folder of the first file.
+recipes::ReadEnvFile env_file_reader(const RecipeOrder& request) {
+  return [&request](const std::string& path) -> std::optional<std::string> {
+    const std::string& first = request.files.front().first;
+    return request.read ? request.read(text::path_from(first.substr(0, first.rfind('/') + 1), path)).text
+                        : std::nullopt;
   };
 }
 
-std::string names_of_files(const RecipeOrder& order) {
+std::string names_of_files(const RecipeOrder& request) {
   std::vector<std::string> names;
-  names.reserve(order.files.size());
-  for (const auto& [name, text] : order.files) names.push_back(name);
+  names.reserve(request.files.size());
+  for (const auto& [name, text] : request.files) names.push_back(name);
   return text::enumerate(names);
 }
 
-/// Empty if the service that was chosen can be replaced.
-std::string why_not_replaceable(const RecipeOrder& order, const stackfile::TestedRecipe& recipe,
-                                const std::vector<std::string>& fitting, const OrderedRecipe& ordered) {
-  const std::string service = text::shortened(ordered.service);
-  if (!docker::is_object_name(ordered.service))
+/// Returns an empty string if the chosen service can be replaced.
+std::string why_not_replaceable(const RecipeOrder& request, const stackfile::TestedRecipe& recipe,
+                                const std::vector<std::string>& fitting, const OrderedRecipe& prepared) {
+  const std::string service = text::shortened(prepared.service);
+  if (!docker::is_object_name(prepared.service))
     return fmt::format("--replace: \"{}\" is not the name of a service", service);
-  if (order.service.empty() && fitting.size() > 1)
+  if (request.service.empty() && fitting.size() > 1)
     return fmt::format("{} run {}; choose one with --replace", text::enumerate(fitting), recipe.product);
-  if (order.files_named && order.service.empty() && fitting.empty())
-    return fmt::format("no service of {} runs {}; name one with --replace", names_of_files(order), recipe.product);
-  if (order.files_named && ordered.found_in.empty())
+  if (request.files_named && request.service.empty() && fitting.empty())
+    return fmt::format("no service of {} runs {}; name one with --replace", names_of_files(request), recipe.product);
+  if (request.files_named && prepared.found_in.empty())
     return fmt::format("there is no service {} in {}; write the recipe before you take the service out", service,
-                       names_of_files(order));
-  if (order.service.empty() && fitting.empty() && !ordered.found_in.empty())
+                       names_of_files(request));
+  if (request.service.empty() && fitting.empty() && !prepared.found_in.empty())
     return fmt::format("the service {} of {} does not seem to run {}; give the recipe a name with --replace", service,
-                       names_of_files(order), recipe.product);
+                       names_of_files(request), recipe.product);
   return "";
 }
 
-/// Empty unless --replace names a service that runs another program, or differs from a name only by its case.
+/// Returns an empty string unless --replace names a service that runs another program, or differs from a service's name
+/// only in case.
 std::string why_not_meant(const std::string& name, const stackfile::TestedRecipe& recipe,
                           const stackfile::StackFile& stack) {
   const auto named = std::ranges::find(stack.services, name, &model::Service::name);
@@ -130,7 +132,8 @@ std::string why_not_meant(const std::string& name, const stackfile::TestedRecipe
                      recipe.product);
 }
 
-/// Empty unless the recipe could replace a service of another product, which the user has to ask for by its name.
+/// Returns an empty string unless the recipe could replace a service of another product, which the user must name
+/// explicitly.
 std::string offer_of_other_product(const stackfile::TestedRecipe& recipe, const stackfile::StackFile& stack) {
   for (const model::Service& service : stack.services)
     if (stackfile::recipe_for(service) == &recipe)
@@ -139,33 +142,34 @@ std::string offer_of_other_product(const stackfile::TestedRecipe& recipe, const 
   return "";
 }
 
-OrderedRecipe follow_order(const RecipeOrder& order, const UserFiles& files) {
-  const stackfile::TestedRecipe& recipe = *stackfile::find_recipe(order.recipe);
-  OrderedRecipe ordered;
-  ordered.findings = files.findings;
-  if (!ordered.findings.empty()) return ordered;
+OrderedRecipe prepare_recipe_from_files(const RecipeOrder& request, const UserFiles& files) {
+  const stackfile::TestedRecipe& recipe = *stackfile::find_recipe(request.recipe);
+  OrderedRecipe prepared;
+  prepared.findings = files.findings;
+  if (!prepared.findings.empty()) return prepared;
   const stackfile::StackFile& stack = files.merged;
 
   const std::vector<std::string> fitting = services_fitting(recipe, stack);
-  ordered.service = order.service;
-  if (ordered.service.empty()) ordered.service = fitting.empty() ? std::string(recipe.service) : fitting.front();
-  if (files.with_service.contains(ordered.service)) ordered.found_in = files.with_service.at(ordered.service);
-  if (order.service.empty() && fitting.empty()) ordered.refusal = offer_of_other_product(recipe, stack);
-  if (ordered.refusal.empty()) ordered.refusal = why_not_replaceable(order, recipe, fitting, ordered);
-  if (ordered.refusal.empty() && !order.service.empty()) ordered.refusal = why_not_meant(order.service, recipe, stack);
-  if (!ordered.refusal.empty()) return ordered;
+  prepared.service = request.service;
+  if (prepared.service.empty()) prepared.service = fitting.empty() ? std::string(recipe.service) : fitting.front();
+  if (files.with_service.contains(prepared.service)) prepared.found_in = files.with_service.at(prepared.service);
+  if (request.service.empty() && fitting.empty()) prepared.refusal = offer_of_other_product(recipe, stack);
+  if (prepared.refusal.empty()) prepared.refusal = why_not_replaceable(request, recipe, fitting, prepared);
+  if (prepared.refusal.empty() && !request.service.empty())
+    prepared.refusal = why_not_meant(request.service, recipe, stack);
+  if (!prepared.refusal.empty()) return prepared;
 
   std::optional<recipes::OldService> old;
   for (const yaml::YamlField& service : stackfile::written_services(stack))
-    if (service.key == ordered.service) old.emplace(stack.root, service, env_file_reader(order));
-  ordered.written = recipes::write_recipe(recipe, ordered.service, stack.root, std::move(old));
-  const auto& [stack_name, stack_text] = ordered.written.files.front();
-  ordered.needs_labels = std::ranges::any_of(services_in(stack_name, stack_text), rules::is_pinned);
-  if (ordered.found_in.empty() && !fitting.empty())
-    ordered.written.notes.push_back(fmt::format(
+    if (service.key == prepared.service) old.emplace(stack.root, service, env_file_reader(request));
+  prepared.written = recipes::write_recipe(recipe, prepared.service, stack.root, std::move(old));
+  const auto& [stack_name, stack_text] = prepared.written.files.front();
+  prepared.needs_labels = std::ranges::any_of(services_in(stack_name, stack_text), rules::is_pinned);
+  if (prepared.found_in.empty() && !fitting.empty())
+    prepared.written.notes.push_back(fmt::format(
         "There is no service {} in {}, so the recipe replaces nothing. To replace {}, name it with --replace.",
-        ordered.service, names_of_files(order), text::shortened(fitting.front())));
-  return ordered;
+        prepared.service, names_of_files(request), text::shortened(fitting.front())));
+  return prepared;
 }
 
 }  // namespace
@@ -193,20 +197,22 @@ bool needs_active_managers(const std::string& name, const std::string& text) {
   return std::ranges::any_of(services_in(name, text), runs_only_on_managers);
 }
 
-OrderedRecipe order_recipe(const RecipeOrder& order) { return follow_order(order, read_user_files(order)); }
+OrderedRecipe order_recipe(const RecipeOrder& request) {
+  return prepare_recipe_from_files(request, read_user_files(request));
+}
 
 std::vector<OrderedRecipe> order_recipes(const std::vector<std::pair<std::string, std::string>>& files,
                                          const model::FileLookup& read,
                                          const std::vector<std::pair<std::string, std::string>>& services_and_recipes) {
   if (services_and_recipes.empty()) return {};
-  RecipeOrder order{.recipe = "", .service = "", .files = files, .files_named = true, .read = read};
-  const UserFiles user_files = read_user_files(order);
+  RecipeOrder request{.recipe = "", .service = "", .files = files, .files_named = true, .read = read};
+  const UserFiles user_files = read_user_files(request);
   std::vector<OrderedRecipe> all;
   all.reserve(services_and_recipes.size());
   for (const auto& [service, recipe] : services_and_recipes) {
-    order.service = service;
-    order.recipe = recipe;
-    all.push_back(follow_order(order, user_files));
+    request.service = service;
+    request.recipe = recipe;
+    all.push_back(prepare_recipe_from_files(request, user_files));
   }
   return all;
 }

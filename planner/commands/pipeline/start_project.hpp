@@ -1,5 +1,7 @@
 #pragma once
-// The steps of `init`: a spec to start from, or a recipe in place of one of the user's services.
+// This file provides the steps of the command `init`: it recognises the user's compose files, and prepares a recipe to
+// replace one of their services. A recipe is a tested stack file for a replicated product, such as a database, which
+// takes over the settings of the replaced service.
 #include <optional>
 #include <span>
 #include <string>
@@ -13,41 +15,56 @@
 
 namespace planner::pipeline {
 
-/// The names under which `init` looks for the user's application. The first one that exists is taken.
+/// Returns the standard names of compose and stack files, in the order in which `init` looks for them.
 std::span<const std::string_view> compose_file_names();
 
-/// By its ending alone. Hidden files do not count.
+/// Returns true if the name ends in .yml or .yaml, and is not that of a hidden file.
 bool is_yaml_name(std::string_view name);
 
-/// True for "docker-compose.swarm.yml" and "prod-stack.yaml", and not for an override file, which is only a part.
+/// Returns true for names such as "docker-compose.swarm.yml" and "prod-stack.yaml". Returns false for an override file,
+/// which is incomplete by itself.
 bool is_named_like_compose_file(std::string_view name);
 
-/// Also true for a file with a syntax error and a line that begins with `services:`, so that the error gets reported.
+/// Returns true if the file defines a service. A file with a syntax error counts if a line begins with `services:`, so
+/// that the error gets reported.
 bool has_services(const std::string& name, const std::string& text);
 
-/// True if a constraint lets a service of the file run only on managers.
+/// Returns true if a constraint lets a service of the file run only on managers.
 bool needs_active_managers(const std::string& name, const std::string& text);
 
 struct RecipeOrder {
+  /// The name must be that of an existing recipe.
   std::string recipe;
-  std::string service;                                     // to replace; empty: the only one that fits
-  std::vector<std::pair<std::string, std::string>> files;  // the user's: the name and the text
-  bool files_named = false;                                // by the user, so they must have the service
-  model::FileLookup read = {};                             // for the env files of that service
+  /// `service` names the service to replace. An empty name selects the only service that the recipe fits.
+  std::string service;
+  /// Each pair has the name and the text of one of the user's stack files.
+  std::vector<std::pair<std::string, std::string>> files;
+  /// If true, the user named the files explicitly, so they must have the service.
+  bool files_named = false;
+  /// `read` reads the env files of the replaced service.
+  model::FileLookup read = {};
 };
 
 struct OrderedRecipe {
-  std::vector<text::Finding> findings;  // of files that are not YAML
-  std::string refusal;                  // why the order cannot be followed; empty: it can
-  std::string service;                  // the name that clients use
-  std::vector<std::string> found_in;    // the files that have the old service
+  /// `findings` lists the errors of files that are not valid YAML.
+  std::vector<text::Finding> findings;
+  /// `refusal` says why the request cannot be carried out. The text is empty if it can.
+  std::string refusal;
+  /// Clients reach the new service under this name.
+  std::string service;
+  /// These files define the old service.
+  std::vector<std::string> found_in;
+  /// `written` holds the texts of the generated files, and notes for the user.
   recipes::WrittenRecipe written;
-  bool needs_labels = false;  // its members run only on nodes that have their labels
+  /// If true, the recipe's services run only on nodes that have certain labels.
+  bool needs_labels = false;
 };
 
-OrderedRecipe order_recipe(const RecipeOrder& order);
+/// Generates the files of the recipe in memory.
+OrderedRecipe order_recipe(const RecipeOrder& request);
 
-/// As order_recipe for each service with the name of its recipe, in that order. The files must have these services.
+/// Works like prepare_recipe for each pair of a service name and a recipe name, and returns the results in the same
+/// order. The files must define these services.
 std::vector<OrderedRecipe> order_recipes(const std::vector<std::pair<std::string, std::string>>& files,
                                          const model::FileLookup& read,
                                          const std::vector<std::pair<std::string, std::string>>& services_and_recipes);

@@ -32,7 +32,7 @@ bool has_place(const model::Topology& topology, std::string_view id) {
   return std::ranges::find(topology.places, id, &model::Place::id) != topology.places.end();
 }
 
-/// Why the user's name for the new site cannot be used; empty if it can.
+/// Returns why the user's name for the new site cannot be used, or an empty string if it can.
 std::string refuse_new_site(const rules::Facts& facts, const std::string& zone) {
   if (!facts.advice.managers || !facts.advice.managers->with_new_site)
     return "one more site does not help this layout; leave the option out";
@@ -45,7 +45,7 @@ std::string refuse_new_site(const rules::Facts& facts, const std::string& zone) 
     return "name the new zone as REGION.ZONE or GROUP.REGION.ZONE, such as ap.south.az-1";
   const model::Topology& topology = facts.cluster.topology;
   if (has_place(topology, zone)) return "the layout has this place already; name a new zone";
-  // It may share a place whose loss stops the Swarm wherever the new site is.
+  // The new site may be inside an existing place if the loss of that place stops the Swarm wherever the site is.
   for (const std::string& outer : {zone.substr(0, zone.find('.')), zone.substr(0, zone.rfind('.'))}) {
     const auto is_outer = [&](model::DomainIndex domain) { return topology.domains[domain].id == outer; };
     if (has_place(topology, outer) && std::ranges::none_of(facts.advice.managers->with_new_site->fatal, is_outer))
@@ -54,7 +54,7 @@ std::string refuse_new_site(const rules::Facts& facts, const std::string& zone) 
   return "";
 }
 
-using Proposal = std::pair<report::Suggestion, std::string>;  // with the changed spec
+using Proposal = std::pair<report::Suggestion, std::string>;  // The string is the changed spec.
 
 /// A promoted worker no longer runs the services of workers. Where that does harm, a spec gets new machines instead.
 Proposal best_proposal(std::string_view text, const report::Report& report, const model::InputFiles& inputs,
@@ -73,7 +73,8 @@ Proposal best_proposal(std::string_view text, const report::Report& report, cons
       if (facts.dump) compare_services(suggestion);
     }
     proposal.second = change_spec(text, report, inputs, target, suggestion);
-    if (facts.dump && !wants_spec) suggestion.not_editable.clear();  // only its heartbeat was asked for
+    // The changed spec was needed only to find the heartbeat.
+    if (facts.dump && !wants_spec) suggestion.not_editable.clear();
     return proposal;
   };
   distribution::MachineHints hints = machine_hints(facts, text);

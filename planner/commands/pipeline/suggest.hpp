@@ -1,5 +1,7 @@
 #pragma once
-// suggest: the best layout of a spec or a running Swarm, as text, as JSON or as the changed spec.
+// This file implements the command `suggest`, which finds the best distribution of the managers and of the members of
+// data clusters over the sites. The input is a spec (the TOML file that describes a Swarm), Docker's output about a
+// running Swarm, or stack files. The result is text, JSON or the changed spec.
 #include <string>
 #include <string_view>
 #include <vector>
@@ -11,20 +13,31 @@
 namespace planner::pipeline {
 
 struct SuggestRequest {
-  std::string format = "text";  // text, json, toml
-  bool write = false;           // the caller will replace the spec
-  std::string new_site = {};    // id of a zone; the spec then gets the layout with one more site
+  /// The format is "text", "json" or "toml", which prints the changed spec.
+  std::string format = "text";
+  /// If true, the caller will overwrite the spec with Suggested::spec.
+  bool write = false;
+  /// If not empty, the changed spec gets one more site: a new zone with this ID, such as "ap.south.az-1".
+  std::string new_site = {};
+  /// Text is wrapped to this width.
   int columns = text::kPageWidth;
 };
 
 struct Suggested {
-  std::vector<text::Finding> errors;  // if there is one, nothing else is set
+  /// If there is an error, no other field is set.
+  std::vector<text::Finding> errors;
+  /// `content` holds the output in the requested format.
   std::string content = {};
-  std::string spec = {};                // changed, or as it was; set for `write` and for the format toml
-  std::vector<std::string> notes = {};  // sentences for the error stream, beside the format toml
-  bool needs_new_site = false;          // one more site would help, and the user has not named it
+  /// `spec` holds the text of the suggested spec, which may equal the old one. It is set for `write` and for the format
+  /// "toml".
+  std::string spec = {};
+  /// With the format "toml", the caller prints these sentences on standard error.
+  std::vector<std::string> notes = {};
+  /// If true, one more site would help, but the user has not named one.
+  bool needs_new_site = false;
 };
 
+/// Computes the suggestion for `text`, which is the content of the input `file`.
 Suggested suggest(std::string_view text, std::string_view file, const model::InputFiles& inputs,
                   const SuggestRequest& request);
 

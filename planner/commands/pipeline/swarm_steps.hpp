@@ -1,5 +1,7 @@
 #pragma once
-// Plans steps that change a running Swarm: from one layout to another, or a reboot or an upgrade of all nodes.
+// This file plans the steps that change a running Swarm safely, for the commands `migrate` and `maintain`. Their inputs
+// are layouts. A layout is a spec (a TOML file that describes a Swarm) or a dump (saved output of Docker about a
+// running Swarm).
 #include <string>
 #include <string_view>
 #include <vector>
@@ -9,28 +11,35 @@
 
 namespace planner::pipeline {
 
-/// How to print steps.
+/// StepsWanted says how to print the steps.
 struct StepsWanted {
-  std::string format = "text";  // text, json, sh
-  std::string command = {};     // as the user typed it, without --format
+  /// The format is "text", "json" or "sh".
+  std::string format = "text";
+  /// The output quotes this command line, which is the user's without --format.
+  std::string command = {};
+  /// Text is wrapped to this width.
   int columns = text::kPageWidth;
 };
 
 struct StepsAnswer {
-  std::vector<text::Finding> findings;  // why there are no steps
+  /// `findings` lists the errors that prevented planning. If there are any, `content` is empty.
+  std::vector<text::Finding> findings;
+  /// `content` holds the steps in the requested format.
   std::string content = {};
-  bool complete = false;  // no step had to be left out
+  /// If true, no step had to be left out.
+  bool complete = false;
 };
 
-/// Each side is a spec or a dump.
+/// Plans the steps that turn the layout `from` into the layout `to`.
 StepsAnswer migrate(const NamedText& from, const NamedText& to, const StepsWanted& wanted,
                     const model::InputFiles& inputs = {});
 
-/// `engine`: the version to upgrade to; empty for a reboot.
+/// Plans an upgrade of all nodes to the Docker Engine version `engine`, or a reboot of all nodes if `engine` is empty.
 StepsAnswer maintain(const NamedText& layout, const std::string& engine, const StepsWanted& wanted,
                      const model::InputFiles& inputs = {});
 
-/// Why no step can change this layout; empty if one can. `start`: it is the Swarm as it is now.
+/// Returns the errors that rule out any steps for the parsed layout `opened`, such as a lost quorum, or an empty list.
+/// `start` is true if the layout is the current Swarm, and false if it is the target.
 std::vector<text::Finding> refuse_steps(const Opened& opened, std::string_view file, bool start);
 
 }  // namespace planner::pipeline

@@ -1,4 +1,4 @@
-// The layout has these services without constraints and volumes, so the rules take them to be free to move.
+// Services with unknown placement have no constraints or volumes in the layout, so the rules assume that they can move.
 #include "planner/commands/pipeline/unknown_placement.hpp"
 
 #include <set>

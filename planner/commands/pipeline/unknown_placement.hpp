@@ -1,5 +1,7 @@
 #pragma once
-// Takes back the findings on services whose placement the input does not show, such as those of `docker service ps`.
+// This file removes unfounded lint findings about a running Swarm. Some dumps (saved output of Docker), such as that of
+// `docker service ps`, do not show the constraints and volumes of a service, so the rules can only guess where it may
+// run.
 #include <vector>
 
 #include "planner/base/text/finding.hpp"
@@ -7,7 +9,8 @@
 
 namespace planner::pipeline {
 
-/// Keeps of the findings on such services those of the rules on running tasks.
+/// Removes the findings about services whose placement the dump does not show. Keeps the findings of the rules about
+/// running tasks and about the managers' quorum.
 void drop_guesses(std::vector<text::Finding>& findings, const live::Dump& dump);
 
 }  // namespace planner::pipeline

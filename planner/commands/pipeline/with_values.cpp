@@ -1,4 +1,4 @@
-// Gives the variables of a stack file their values, as `docker stack deploy` does before it checks the file.
+// This file gives the variables of a stack file their values, as `docker stack deploy` does before it checks the file.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -38,7 +38,7 @@ bool is_given_password(std::string_view name, std::string_view given) {
 struct ValueSetter {
   const model::Variables& variables;
   std::vector<text::Finding> refused{};
-  std::set<text::SourceRange> reported{};  // an alias repeats its anchor
+  std::set<text::SourceRange> reported{};  // A YAML alias would repeat the error of its anchor.
   std::size_t bytes = 0;
 
   /// `name` is the key of the value, or of its list. `branch` is null where the table of keys ends.
@@ -48,7 +48,7 @@ struct ValueSetter {
     for (yaml::YamlValue& item : value.items) walk(item, name, branch == nullptr ? nullptr : branch->items());
     if (!value.is_scalar() || !docker::holds_variable(value.text) || bytes > text::kMostComposeBytes) return;
     std::optional<docker::Substituted> deployed = docker::substitute(value.text, variables);
-    if (!deployed) return;  // dollar-unescaped reports it
+    if (!deployed) return;  // The rule dollar-unescaped reports the invalid syntax.
     bytes += deployed->text.size();
     if (!deployed->missing.empty())
       refuse(value, deployed->missing);
