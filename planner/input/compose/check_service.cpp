@@ -1,5 +1,5 @@
-// The last step before a service is read: reports values that no plan can use, and removes the keys that would
-// contradict others in the stack.
+// These checks are the last step before a service is read. They report values that no plan can use, and remove the keys
+// that would contradict others in the stack.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -27,7 +27,7 @@ void check_service_name(Conversion& conversion, const yaml::YamlField& service) 
         "give the service another name");
 }
 
-/// The value of the key; null if it is missing or has a variable.
+/// Returns the value of the key, or null if the value is missing or contains a variable.
 const yaml::YamlValue* fixed_value(const yaml::YamlValue* map, std::string_view key) {
   const yaml::YamlValue* value = map == nullptr ? nullptr : map->get(key);
   return value == nullptr || docker::holds_variable(value->text) ? nullptr : value;
@@ -50,7 +50,7 @@ void check_grants(Conversion& conversion, const yaml::YamlValue* grants, const s
       conversion.error(item, path, "an entry without source");
 }
 
-/// The first item of a list says how to run the others. Only Compose ignores a check without it.
+/// The first item of a health check's list says how to run the others. Only Compose ignores a check without that item.
 void check_test(Conversion& conversion, const yaml::YamlValue& test, const std::string& path) {
   if (test.items.empty() || docker::holds_variable(test.items.front().text)) return;
   const std::string& kind = test.items.front().text;

@@ -65,11 +65,11 @@ void settle_for_hosts(Conversion& conversion, yaml::YamlValue& root, const model
     check_short_ports(conversion, service);
     drop_dependencies(conversion, service.value, cluster);
     if (service.value.find("image") != nullptr || service.value.find("profiles") == nullptr)
-      yaml::take(service.value, "build");  // the hosts pull images
+      yaml::take(service.value, "build");  // The hosts pull their images.
   }
   for (yaml::YamlField& network : yaml::mapping_in(root, "networks").entries)
     if (const yaml::YamlValue* driver = network.value.get("driver"); driver != nullptr && driver->text == "overlay") {
-      yaml::take(network.value, "driver");  // it needs a Swarm
+      yaml::take(network.value, "driver");  // The overlay driver needs a Swarm.
       yaml::take(network.value, "driver_opts");
     }
   move_host_files(conversion, root);

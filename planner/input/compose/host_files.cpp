@@ -1,6 +1,6 @@
-// The paths in the compose files of a decentralized plan. On a service host each relative one leads into the folder
-// `files` next to compose.yml. services.sh copies configs, secrets and read-only mounts there. It never copies what a
-// container may write, because each run would overwrite the data of the host.
+// This file rewrites the paths in the compose files of a decentralized plan. On a service host, each relative path
+// leads into the folder `files` next to compose.yml. services.sh copies configs, secrets and read-only mounts there. It
+// never copies a path that a container may write to, because each run would overwrite the data of the host.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -17,12 +17,12 @@ namespace planner::compose {
 namespace {
 
 struct PathInUse {
-  std::string path;  // relative to the spec
+  std::string path;  // The path is relative to the spec.
   std::string service;
   bool writable = false;
 };
 
-/// "../tls/key.pem" → "files/__/tls/key.pem"
+/// Returns "files/__/tls/key.pem" for "../tls/key.pem".
 std::string path_on_host(std::string_view path) {
   std::string result = "files";
   for (; path == ".." || path.starts_with("../"); path.remove_prefix(std::min<std::size_t>(3, path.size())))
@@ -121,7 +121,7 @@ void move_host_files(Conversion& conversion, yaml::YamlValue& root) {
                                             use.path));
           mounts.push_back({std::move(use.path), service.key, use.writable});
         }
-  std::map<std::string, std::vector<std::string>> read;  // by service
+  std::map<std::string, std::vector<std::string>> read;  // The key is the name of a service.
   for (const PathInUse& use : mounts)
     if (std::ranges::none_of(
             written, [&](const std::string& data) { return lies_in(use.path, data) || lies_in(data, use.path); }))

@@ -18,9 +18,10 @@
 namespace planner::compose {
 namespace {
 
-using NewKeys = std::map<std::string, std::string, std::less<>>;  // by the key in the file
+/// Maps the key of an object in its stack file to its key in the joined stack.
+using NewKeys = std::map<std::string, std::string, std::less<>>;
 
-/// The networks, volumes, secrets or configs of all stacks.
+/// Collects the networks, volumes, secrets or configs of all stacks.
 class JoinedObjects {
  public:
   /// Returns the key that the object has from now on.
@@ -29,7 +30,7 @@ class JoinedObjects {
     const bool scoped = !read.external && !read.name.is_given();
     const std::string own_key = stackfile::deployed_name(stack, object.key);
     const std::string name = scoped ? own_key : read.name.is_given() ? *read.name : object.key;
-    // Without the name of its stack, no other stack can be known to mean it.
+    // If the name of the stack is unknown, no other stack can be known to refer to the object.
     const auto [known, fresh] = by_name_.emplace(scoped && stack.empty() ? "/" + name : name, objects_.size());
     if (scoped && !stack.empty()) yaml::set(object.value, "name", yaml::new_text(name, object.value));
     if (fresh) {
@@ -40,7 +41,8 @@ class JoinedObjects {
       return objects_.emplace_back(std::move(object)).key;
     }
     yaml::YamlField& same = objects_[known->second];
-    if (!read.external && stackfile::read_object(same).external) {  // the stack that creates it says what it is
+    // The definition of the stack that creates the object wins.
+    if (!read.external && stackfile::read_object(same).external) {
       same.where = object.where;
       same.value = std::move(object.value);
     }
@@ -51,7 +53,7 @@ class JoinedObjects {
 
  private:
   std::vector<yaml::YamlField> objects_;
-  std::map<std::string, std::size_t> by_name_;  // the name in the Swarm
+  std::map<std::string, std::size_t> by_name_;  // The key is the object's name in the Swarm.
   std::set<std::string> keys_;
 };
 
@@ -61,7 +63,7 @@ void rename_object(std::string& written, const NewKeys& keys) {
 }
 
 void rename_volume(yaml::YamlValue& mount, const NewKeys& keys) {
-  if (mount.is_scalar()) {  // it has a variable
+  if (mount.is_scalar()) {  // A mount is still in the short form only if it contains a variable.
     std::vector<std::string> parts = docker::split_template(mount.text, ':');
     if (parts.size() > 1) rename_object(parts.front(), keys);
     mount.text = fmt::format("{}", fmt::join(parts, ":"));
@@ -107,7 +109,7 @@ void name_service(yaml::YamlField& service, const std::string& stack) {
 
 yaml::YamlValue join_stacks(Conversion& conversion, std::vector<NamedStack> stacks) {
   yaml::YamlValue root = yaml::new_mapping(stacks.front().root);
-  // The names that are known get their keys first.
+  // The objects of stacks whose names are known get their keys first.
   std::stable_partition(stacks.begin(), stacks.end(), [](const NamedStack& stack) { return !stack.name.empty(); });
   for (NamedStack& stack : stacks) write_default_network(stack.root);
   for (const std::string_view section : {"networks", "volumes", "secrets", "configs"}) {
@@ -132,7 +134,7 @@ yaml::YamlValue join_stacks(Conversion& conversion, std::vector<NamedStack> stac
                          "give one of the stacks or services another name");
       yaml::mapping_in(root, "services").entries.push_back(std::move(service));
     }
-    for (yaml::YamlField& other : stack.root.entries)  // a later step reports them
+    for (yaml::YamlField& other : stack.root.entries)  // A later step reports these keys.
       if (root.find(other.key) == nullptr) root.entries.push_back(std::move(other));
   }
   return root;

@@ -1,6 +1,7 @@
-// The client reads each file into structs, and merges these. So a later value that is zero cannot be told from a
-// missing one, lists are appended, and a volume, network, secret or config is replaced as a whole. Tags mean nothing.
-// Source: github.com/docker/cli cli/compose/loader/merge.go; tests/compose/same_report.py compares both.
+// The Docker CLI reads each file into structs, and merges the structs. So a later value that is zero cannot be told
+// from a missing one, lists are appended, and a volume, network, secret or config is replaced as a whole. YAML tags
+// mean nothing. Source: github.com/docker/cli cli/compose/loader/merge.go. tests/compose/same_report.py compares both
+// merges.
 #include "planner/input/compose/merge_as_deploy.hpp"
 
 #include <fmt/format.h>
@@ -30,7 +31,7 @@ std::string text_at(const yaml::YamlValue& map, std::string_view key) {
   return value == nullptr ? std::string() : value->text;
 }
 
-/// NAME=VALUE becomes an entry of a mapping, and NAME one without a value.
+/// Turns each item NAME=VALUE into an entry of a mapping, and each item NAME into an entry without a value.
 void list_to_mapping(yaml::YamlValue& value) {
   if (!value.is_sequence() || !std::ranges::all_of(value.items, &yaml::YamlValue::is_scalar)) return;
   yaml::YamlValue named = yaml::new_mapping(value);
@@ -43,7 +44,7 @@ void list_to_mapping(yaml::YamlValue& value) {
   value = std::move(named);
 }
 
-/// Gives a value that may be written in two forms the one in which the client merges it.
+/// Converts a value that may be written in two forms to the form in which the Docker CLI merges it.
 void to_merged_form(yaml::YamlValue& value, std::string_view name) {
   if (is_among(name, {"environment", "labels", "networks", "sysctls"})) return list_to_mapping(value);
   if (value.is_sequence() || !is_among(name, {"dns", "dns_search", "env_file", "extra_hosts", "test", "tmpfs"})) return;
@@ -55,7 +56,7 @@ void to_merged_form(yaml::YamlValue& value, std::string_view name) {
   value = std::move(list);
 }
 
-/// Whether the client takes the scalar for a missing one.
+/// Returns true if the Docker CLI treats the scalar as missing.
 bool is_zero(const yaml::YamlValue& value, const docker::KeyBranch& branch) {
   if (value.text.empty()) return true;
   const docker::Value& form = branch.key->value;
@@ -69,10 +70,10 @@ bool is_zero(const yaml::YamlValue& value, const docker::KeyBranch& branch) {
   return (form.shapes & docker::kText) == 0 && docker::docker_number(value.text) == 0.0;
 }
 
-/// An item of `ports`, `volumes`, `secrets` or `configs`.
+/// Identifies an item of `ports`, `volumes`, `secrets` or `configs`.
 struct ListItem {
-  std::string id;    // only the last item with it stays, and the list is sorted by it
-  std::string port;  // "53/udp", of a port
+  std::string id;    // Only the last item with each id stays, and the list is sorted by id.
+  std::string port;  // Only an item of `ports` has this text, such as "53/udp".
 };
 
 ListItem read_port_item(const yaml::YamlValue& item) {
@@ -99,8 +100,8 @@ ListItem read_list_item(const yaml::YamlValue& item, std::string_view list) {
   return {parts[parts.size() > 1 ? 1 : 0], ""};
 }
 
-/// The keys of the earlier definition of a volume or network that the later one lacks, unless it clearly is meant to be
-/// another one.
+/// Returns the keys of the earlier definition of a volume or network that the later definition lacks. Returns none if
+/// the later definition clearly describes a different object.
 std::vector<std::string> lost_keys(const yaml::YamlField& earlier, const yaml::YamlField& later) {
   const auto driver_of = [](const yaml::YamlField& object) {
     const std::string driver = text_at(object.value, "driver");
@@ -123,7 +124,7 @@ std::vector<std::string> lost_keys(const yaml::YamlField& earlier, const yaml::Y
 
 class DeployMerger {
  public:
-  /// `branch` is that of the mapping in the table of keys.
+  /// `branch` describes the mapping in the table of Compose keys.
   void merge_entries(yaml::YamlValue& earlier, yaml::YamlValue later, const docker::KeyBranch& branch);
   std::vector<stackfile::StackTrouble> take_troubles() { return std::move(troubles_); }
 
@@ -135,13 +136,13 @@ class DeployMerger {
   void keep_last_of_each(yaml::YamlValue& list, std::string_view name);
   void merge_logging(yaml::YamlValue& earlier, yaml::YamlValue later, const docker::KeyBranch& branch);
   void replace_object(yaml::YamlField& earlier, yaml::YamlField later);
-  void tell(text::SourceRange where, std::string detail, std::string_view fix);
+  void report(text::SourceRange where, std::string detail, std::string_view fix);
 
   std::vector<std::string> path_;
   std::vector<stackfile::StackTrouble> troubles_;
 };
 
-void DeployMerger::tell(text::SourceRange where, std::string detail, std::string_view fix) {
+void DeployMerger::report(text::SourceRange where, std::string detail, std::string_view fix) {
   troubles_.push_back({.kind = stackfile::StackTrouble::Kind::no_effect,
                        .path = fmt::format("{}", fmt::join(path_, ".")),
                        .service = path_.size() > 1 && path_.front() == "services" ? path_[1] : "",
@@ -170,8 +171,9 @@ void DeployMerger::merge_entries(yaml::YamlValue& earlier, yaml::YamlValue later
 void DeployMerger::merge_entry(yaml::YamlField& earlier, yaml::YamlField later, const docker::KeyBranch& branch) {
   const std::string_view pattern = branch.key->path;
   if (is_among(pattern, {"volumes.*", "networks.*"})) return replace_object(earlier, std::move(later));
-  const bool is_text_by_name = pattern.ends_with("labels.*") || pattern.ends_with("sysctls.*") ||
-                               pattern.ends_with("options.*");  // an empty one counts
+  // For these keys, even an empty value replaces the earlier one.
+  const bool is_text_by_name =
+      pattern.ends_with("labels.*") || pattern.ends_with("sysctls.*") || pattern.ends_with("options.*");
   if (later.value.is_null() && !is_text_by_name) return;
   const bool is_command = is_among(branch.name, {"command", "entrypoint"});
   if (earlier.value.is_null() || is_text_by_name || (is_command && !later.value.items.empty()) ||
@@ -202,23 +204,24 @@ void DeployMerger::merge_scalar(yaml::YamlField& earlier, yaml::YamlField later,
   if (counts(later.value))
     earlier = std::move(later);
   else if (counts(earlier.value))
-    tell(later.where,
-         "has no effect: docker stack deploy keeps the value of an earlier file if the later one is false, 0 or empty",
-         "remove the key from the earlier file, and set it only in the files that need it");
+    report(
+        later.where,
+        "has no effect: docker stack deploy keeps the value of an earlier file if the later one is false, 0 or empty",
+        "remove the key from the earlier file, and set it only in the files that need it");
 }
 
 void DeployMerger::merge_list(yaml::YamlValue& earlier, yaml::YamlValue later, const docker::KeyBranch& branch) {
   if (branch.name == "test" && !earlier.items.empty() && !later.items.empty())
-    tell(later.where, "does not replace the test of an earlier file: docker stack deploy appends it to that one",
-         "write the test in only one of the files");
-  std::set<std::string> known;  // a repeated item changes nothing, and one file must not have it
+    report(later.where, "does not replace the test of an earlier file: docker stack deploy appends it to that one",
+           "write the test in only one of the files");
+  std::set<std::string> known;  // A repeated item changes nothing, and is not valid in a single file.
   if (branch.key->value.has(docker::kOnce) && branch.name != "ports")
     for (const yaml::YamlValue& item : earlier.items) known.insert(item.text);
   for (yaml::YamlValue& item : later.items)
     if (!item.is_scalar() || !known.contains(item.text)) earlier.items.push_back(std::move(item));
 }
 
-/// The client sorts out the lists that the earlier file has, even if the later one adds nothing to them.
+/// The Docker CLI sorts and deduplicates the lists of the earlier file, even if the later file adds nothing to them.
 void DeployMerger::merge_service(yaml::YamlValue& earlier, yaml::YamlValue later, const docker::KeyBranch& branch) {
   std::vector<std::string> lists{"ports", "volumes", "secrets", "configs"};
   std::erase_if(lists, [&](const std::string& name) { return earlier.find(name) == nullptr; });
@@ -231,16 +234,16 @@ void DeployMerger::merge_service(yaml::YamlValue& earlier, yaml::YamlValue later
 }
 
 void DeployMerger::keep_last_of_each(yaml::YamlValue& list, std::string_view name) {
-  std::map<std::string, std::pair<yaml::YamlValue, std::string>> kept;  // with ListItem::port
+  std::map<std::string, std::pair<yaml::YamlValue, std::string>> kept;  // The second of each pair is ListItem::port.
   for (yaml::YamlValue& item : list.items) {
     ListItem read = read_list_item(item, name);
     auto& [last, port] = kept[read.id];
     if (!port.empty() && port != read.port)
-      tell(last.where,
-           fmt::format("loses the port {} to {}: of ports with the same published number, or with none, docker stack "
-                       "deploy keeps only the last if the service is in several files",
-                       port, read.port),
-           "write this service in only one of the files");
+      report(last.where,
+             fmt::format("loses the port {} to {}: of ports with the same published number, or with none, docker stack "
+                         "deploy keeps only the last if the service is in several files",
+                         port, read.port),
+             "write this service in only one of the files");
     last = std::move(item);
     port = std::move(read.port);
   }
@@ -255,8 +258,8 @@ void DeployMerger::merge_logging(yaml::YamlValue& earlier, yaml::YamlValue later
     return;
   }
   if (const yaml::YamlField* options = later.find("options"); options != nullptr && !earlier.find("options")) {
-    tell(options->where, "loses its options: docker stack deploy adds them only if the earlier file has options too",
-         "write options: {} below logging in the earlier file");
+    report(options->where, "loses its options: docker stack deploy adds them only if the earlier file has options too",
+           "write options: {} below logging in the earlier file");
     yaml::take(later, "options");
   }
   merge_entries(earlier, std::move(later), branch);
@@ -264,10 +267,10 @@ void DeployMerger::merge_logging(yaml::YamlValue& earlier, yaml::YamlValue later
 
 void DeployMerger::replace_object(yaml::YamlField& earlier, yaml::YamlField later) {
   if (const std::vector<std::string> lost = lost_keys(earlier, later); !lost.empty())
-    tell(later.where,
-         fmt::format("loses {} of an earlier file: docker stack deploy takes the whole definition from the later one",
-                     text::enumerate(lost)),
-         "repeat the whole definition here, or write it in only one of the files");
+    report(later.where,
+           fmt::format("loses {} of an earlier file: docker stack deploy takes the whole definition from the later one",
+                       text::enumerate(lost)),
+           "repeat the whole definition here, or write it in only one of the files");
   earlier = std::move(later);
 }
 

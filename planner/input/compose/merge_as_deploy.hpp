@@ -1,5 +1,6 @@
 #pragma once
-// Merges stack files as `docker stack deploy -c A -c B` does, for every command.
+// Merges stack files as `docker stack deploy -c A -c B` does, which differs from the merge of Docker Compose. Every
+// swarmplan command that takes several files of one stack uses this merge.
 #include <vector>
 
 #include "planner/base/yaml/yaml_value.hpp"
@@ -7,7 +8,8 @@
 
 namespace planner::compose {
 
-/// Merges `later` into `whole`. Both may have short and long forms. Returns what is lost, or has no effect.
+/// Merges the file `later` into `whole`, which holds the earlier files. Both may use the short and the long syntax.
+/// Returns a problem to report for each setting that the merge drops or that has no effect.
 std::vector<stackfile::StackTrouble> merge_as_deploy(yaml::YamlValue& whole, yaml::YamlValue later);
 
 }  // namespace planner::compose

@@ -40,7 +40,7 @@ void drop_version(Conversion& conversion, yaml::YamlValue& root) {
 
 constexpr std::array<std::string_view, 6> kSections{"services", "networks", "volumes", "secrets", "configs", "include"};
 
-/// Deploy also takes a file that adds nothing to the others.
+/// `docker stack deploy` also accepts a file that adds nothing to the others.
 bool may_be_compose_file(const Conversion& conversion, const yaml::YamlValue& root) {
   const auto adds_nothing = [](const yaml::YamlField& top) {
     return top.key == "version" || top.key.starts_with("x-");
@@ -66,8 +66,9 @@ std::optional<yaml::YamlValue> read_file(Conversion& conversion, const model::Co
     return std::nullopt;
   }
   yaml::YamlReading yaml = yaml::read_yaml(*reading.text, shown);
-  if (yaml.root && !conversion.has_room(file.where, reading.text->size())) return std::nullopt;  // for its comments
-  // A spec that comes from somebody else may name any file: no message repeats a key of one of another kind.
+  // The whole text counts against the size limit, because of its comments.
+  if (yaml.root && !conversion.has_room(file.where, reading.text->size())) return std::nullopt;
+  // An untrusted spec may name any file, so no message repeats a key of a file that is not a compose file.
   if (yaml.root && yaml.root->is_mapping() && !may_be_compose_file(conversion, *yaml.root)) {
     conversion.errors.push_back(
         {.rule = "invalid-compose",
@@ -124,7 +125,8 @@ bool is_usable(Conversion& conversion, const yaml::YamlValue& root, const std::s
   return false;
 }
 
-/// Deploy reads a scalar with a tag such as !reset as a text, and a list or a mapping as if it had no tag.
+/// `docker stack deploy` reads a scalar with a tag such as !reset as a string, and ignores the tag of a list or
+/// mapping.
 void drop_tags(yaml::YamlValue& value) {
   if (!value.tag.empty() && value.is_scalar()) value.is_text = true;
   value.tag.clear();

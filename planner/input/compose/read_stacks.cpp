@@ -11,7 +11,7 @@
 namespace planner::compose {
 namespace {
 
-/// A variable of a container that has no value, or an empty one, gets that of the shell that deploys.
+/// An environment variable with a missing or empty value gets its value from the shell that deploys.
 void pass_on_variables(Conversion& conversion, yaml::YamlValue& root) {
   const model::Variables& variables = *conversion.inputs.variables;
   for (yaml::YamlField& service : yaml::mapping_in(root, "services").entries) {
@@ -26,7 +26,7 @@ void pass_on_variables(Conversion& conversion, yaml::YamlValue& root) {
   }
 }
 
-/// Paths begin next to the first file of the stack.
+/// Paths are relative to the folder of the stack's first file.
 yaml::YamlValue read_one_stack(Conversion& conversion, const model::Cluster& cluster, const std::string& stack) {
   const std::vector<std::string>& stacks = cluster.as_written->stacks;
   const auto first = static_cast<std::size_t>(std::ranges::find(stacks, stack) - stacks.begin());
