@@ -10,9 +10,9 @@ namespace planner::layout {
 namespace {
 
 struct Counterpart {
-  std::string_view compose;  // a key of a service, or one below its `deploy`
-  std::string_view key;      // of the spec
-  std::string_view example;  // a value for it
+  std::string_view compose;  // Compose has this key in a service, or below its `deploy`.
+  std::string_view key;      // The spec uses this key instead.
+  std::string_view example;  // The advice shows this value for `key`.
 };
 
 constexpr Counterpart kCounterparts[] = {

@@ -1,5 +1,7 @@
 #pragma once
-// A table [quorums.NAME] as it is written, and the checks that need the services, which compose files may define.
+// Holds and checks the tables [quorums.NAME] of a spec, swarmplan's TOML input file. Such a table declares a group of
+// servers, such as an etcd cluster, of which a certain number must be up. The checks are separate from parsing because
+// they need all services, and compose files may define some of those.
 #include <functional>
 #include <optional>
 #include <span>
@@ -13,17 +15,22 @@
 
 namespace planner::layout {
 
+/// Holds one table [quorums.NAME] as it is written, with the source position of each value.
 struct QuorumSpec {
+  /// The key is the NAME in the table's header.
   std::string key;
   text::SourceRange where;
+  /// Every task of the `services` is a member. `members` names the place or host of each member outside the stack.
   Texts services, members;
+  /// This many members must be up. Without a value, a majority must be up.
   Integer needs;
 };
 
-/// The number of tasks of a service; nullopt if it is not known.
+/// Returns the number of tasks of a service, or nullopt if that is not known.
 using TaskCount = std::function<std::optional<int>(const model::Service&)>;
 
-/// Reports names that are not among `services`, and a `needs` above the number of members.
+/// Returns an error for each service name that is not among `services`, and for each `needs` that exceeds the number of
+/// members. `file` is the file name that the errors show.
 std::vector<text::Finding> check_quorums(std::span<const QuorumSpec> quorums, std::span<const model::Service> services,
                                          const TaskCount& tasks_of, std::string_view file);
 

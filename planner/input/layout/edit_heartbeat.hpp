@@ -1,11 +1,13 @@
 #pragma once
-// Sets the heartbeat in the text of a spec, and keeps the rest as it is written.
+// Sets Swarm's dispatcher heartbeat period in the text of a spec, swarmplan's TOML input file. The rest of the text
+// stays as it is written.
 #include <string>
 #include <string_view>
 
 namespace planner::layout {
 
-/// Needs a valid spec. Returns it as it is if its text cannot be changed faithfully.
+/// Returns the text with `dispatcher_heartbeat` in [network] set to `seconds`. The spec must be valid. Returns the text
+/// unchanged if it cannot be edited faithfully.
 std::string with_heartbeat(std::string_view spec, double seconds);
 
 }  // namespace planner::layout

@@ -18,7 +18,8 @@ namespace {
 
 using toml_text::Entry;
 using KeyPath = toml_text::Path;
-using Tables = std::vector<std::vector<std::string>>;  // of pools, each as its keys with their values
+/// Each table describes one pool, as a list of "key = value" strings.
+using Tables = std::vector<std::vector<std::string>>;
 
 std::string inline_tables(const Tables& tables, const std::string& between = ", ") {
   std::string text;
@@ -80,8 +81,8 @@ class ManagerEditor {
     return true;
   }
 
-  /// Counted machines are named by their position. So only the last ones can go by a lower count, and a new one would
-  /// get the name of one that goes.
+  /// Counted machines are named by their position. So a lower count removes only the last machines, and a new machine
+  /// would get the name of a removed one.
   bool change_place(const PlaceManagers& change, bool name_new) {
     KeyPath place = path_of_place(change.place, false);
     if (below(place).empty()) place = path_of_place(change.place, true);
@@ -119,7 +120,7 @@ class ManagerEditor {
     const auto found = entries_.find(path);
     return found == entries_.end() ? nullptr : &found->second;
   }
-  /// In the order of the text.
+  /// Returns the entries below `path`, in the order of the text.
   std::vector<const Entry*> below(const KeyPath& path) const {
     std::vector<const Entry*> found;
     for (auto each = entries_.upper_bound(path); each != entries_.end() && is_below(each->first, path); ++each)
@@ -151,7 +152,7 @@ class ManagerEditor {
   const Entry* count_entry(const KeyPath& pool) const {
     return is_number(find(pool)) ? find(pool) : find(path_with(pool, "count"));
   }
-  /// -1 if it is not written in decimal digits.
+  /// Returns -1 if the count is not written in decimal digits.
   int count_of(const KeyPath& pool) const {
     const Entry* entry = count_entry(pool);
     if (entry == nullptr) return -1;
@@ -162,7 +163,7 @@ class ManagerEditor {
                : -1;
   }
 
-  /// The lists of addresses lose their last items with the managers.
+  /// Lowers the count of a pool, and removes as many items from the end of its lists of addresses.
   void shrink(const KeyPath& pool, int fewer) {
     counted_[pool] -= fewer;
     for (const char* key : {"address", "public"}) {
@@ -179,7 +180,7 @@ class ManagerEditor {
     }
   }
 
-  /// With the blanks before it and the comma after it. A comment stays.
+  /// Removes a list item with the blanks before it and the comma after it. A comment stays.
   void drop_item(const Entry& item) {
     const std::size_t next = spec_.find_first_not_of(" \t", item.value.end);
     replace({spec_.find_last_not_of(" \t", item.start - 1) + 1, spec_[next] == ',' ? next + 1 : item.value.end}, "");
@@ -190,7 +191,7 @@ class ManagerEditor {
     return entry.start == 0 ? "" : spec_.substr(line, entry.start - line);
   }
 
-  /// What [defaults] says about the machines of a role.
+  /// Returns the settings that [defaults] gives to the machines of a role.
   std::map<KeyPath, std::string_view> machine_defaults(const std::string& role) const {
     std::map<KeyPath, std::string_view> values;
     for (const Entry* entry : below({"defaults", role}))
@@ -199,7 +200,7 @@ class ManagerEditor {
     return values;
   }
 
-  /// Takes a machine that goes out of the lists of domains and labels.
+  /// Removes a machine from the lists of domains and labels.
   void forget(const std::string& host) {
     for (const KeyPath& lists : {KeyPath{"domains"}, KeyPath{"cluster", "labels"}})
       for (const Entry* entry : below(lists))
@@ -208,7 +209,7 @@ class ManagerEditor {
           drop_item(*entry);
   }
 
-  /// Raises the count of the last pool, unless that says something about particular machines.
+  /// Raises the count of the last pool, unless that pool has settings for particular machines.
   bool grow(const std::vector<KeyPath>& pools, const NewManagers& added) {
     if (pools.empty() || !added.domains.empty() || count_of(pools.back()) < 0) return false;
     for (const char* key : {"address", "public", "domains", "hostname", "labels"})
@@ -228,7 +229,7 @@ class ManagerEditor {
     for (const std::string& name : added.names) add({"count = 1", fmt::format("hostname = \"{}\"", name)});
   }
 
-  /// One machine of a pool as a pool of its own, with its name.
+  /// Returns the table that describes one machine of a pool as a pool of its own, with an explicit name.
   std::vector<std::string> table_of(const KeyPath& pool, int number, const std::string& name) const {
     std::vector<std::string> keys{"count = 1", fmt::format("hostname = \"{}\"", name)};
     for (const Entry* entry : below(pool)) {
@@ -258,7 +259,8 @@ class ManagerEditor {
       if (entry == nullptr || count_of(pool) < 0) return false;
       const bool header = entry->form == Entry::Form::header;
       Tables tables;
-      int moved = 0;  // of a table with a header: it keeps the machines before the first that goes
+      // A table with a header keeps the machines before the first removed one. `moved` counts the others.
+      int moved = 0;
       for (int number = 0; number < count_of(pool); ++number, managers = managers.subspan(1)) {
         begun = begun || !managers.front().stays;
         moved += begun ? 1 : 0;
@@ -283,7 +285,7 @@ class ManagerEditor {
     return true;
   }
 
-  /// After pools with headers, further ones may stand at the end of the text.
+  /// If the existing pools have table headers, further pools can be appended at the end of the text.
   void append_pools(const KeyPath& place, const Entry& first, const Tables& tables) {
     if (!value_of(first).starts_with("[[")) replace(first.value, fmt::format("[{}]", value_of(first)));
     std::string text = spec_.ends_with('\n') ? "" : std::string(newline_);
@@ -332,7 +334,7 @@ class ManagerEditor {
   std::string_view newline_;
   std::map<KeyPath, Entry> entries_;
   std::map<std::string, KeyPath> hosts_;
-  std::map<KeyPath, int> counted_;  // pools, and the managers that they gain
+  std::map<KeyPath, int> counted_;  // Maps each pool to the change in its number of managers.
   std::vector<text::TextEdit> edits_;
 };
 

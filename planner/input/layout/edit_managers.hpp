@@ -1,6 +1,8 @@
 #pragma once
-// Changes the managers in the text of a spec, and keeps its comments and its notation. Every machine that stays keeps
-// its name, its addresses and what it has from [defaults].
+// Adds, removes, promotes and demotes Swarm managers in the text of a spec, swarmplan's TOML description of the
+// machines. A spec lists machines by name in `nodes`, or only counts them (`managers = 3`), and counted machines are
+// named by their position. The edit keeps the comments and the notation of the text. Every machine that stays keeps its
+// name, its addresses and its settings from [defaults].
 #include <set>
 #include <string>
 #include <string_view>
@@ -8,38 +10,49 @@
 
 namespace planner::layout {
 
+/// Describes an existing manager that the spec defines by a count, and not in `nodes`.
 struct CountedManager {
   std::string name;
+  /// The edit removes the manager if this is false.
   bool stays = true;
 };
 
+/// Describes managers to add that share the same failure domains.
 struct NewManagers {
-  std::vector<std::string> names;    // that no machine has today; written only where counting would give a wrong one
-  std::vector<std::string> domains;  // declared domains that they must name
+  /// No existing machine may have these host names. They are written only where a count would give a wrong name.
+  std::vector<std::string> names;
+  /// The new managers must list these failure domains from [domains], such as a provider or a power feed.
+  std::vector<std::string> domains;
 };
 
-/// The counted managers of a zone or rack.
+/// Describes the changes to the counted managers of one zone or rack.
 struct PlaceManagers {
+  /// The id of the zone or rack has dots, as in "us.west.az-1".
   std::string place;
-  std::vector<CountedManager> today;  // in the order of the text
+  /// The list has all counted managers before the edit, in the order of the text.
+  std::vector<CountedManager> today;
   std::vector<NewManagers> added;
 };
 
 struct ManagerEdits {
-  std::vector<std::string> promote, demote;  // host names in `nodes`
+  /// Both lists hold host names from `nodes`.
+  std::vector<std::string> promote, demote;
   std::vector<PlaceManagers> places;
-  bool name_new = false;  // write the names of new managers in any case
+  /// If this is true, the names of new managers are written even where a count would give the same names.
+  bool name_new = false;
 };
 
 struct EditedSpec {
   std::string text;
-  std::string obstacle;  // why the text cannot be changed, as a clause; `text` is then empty
+  /// If the text cannot be changed, this clause says why, and `text` is empty.
+  std::string obstacle;
 };
 
-/// Needs a valid spec. The caller reads the result again: a reference to a manager that is gone is then an error.
+/// Applies the edits to the text of a valid spec. The caller must parse the result again, because a remaining reference
+/// to a removed manager is an error.
 EditedSpec edit_managers(std::string_view spec, const ManagerEdits& edits);
 
-/// The host names in the lists `nodes` of a valid spec.
+/// Returns the host names in the lists `nodes` of a valid spec.
 std::set<std::string> named_hosts(std::string_view spec);
 
 }  // namespace planner::layout

@@ -1,4 +1,4 @@
-// The user as whom the scripts log in, and that user's keys. Both are refused if nobody could log in with them.
+// Resolves the SSH user of the scripts, and that user's keys. Both are refused if nobody could log in with them.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -10,13 +10,13 @@
 namespace planner::layout {
 namespace {
 
-/// Those of the package base-passwd, and then those of services that cloud images run. cloud-init leaves the shell of
-/// an account that exists as it is.
+/// The list has the accounts of the package base-passwd, and then those of services that cloud images run. cloud-init
+/// does not change the shell of an existing account.
 constexpr auto kAccountsWithoutShell = std::to_array<std::string_view>(
     {"backup", "bin",  "daemon", "games", "irc",      "list",       "lp",      "mail", "man",    "news",    "nobody",
      "proxy",  "sync", "sys",    "uucp",  "www-data", "messagebus", "polkitd", "sshd", "syslog", "tcpdump", "uuidd"});
 
-/// Returns why cloud-init cannot make this a user who logs in; empty if it can.
+/// Returns why cloud-init cannot create a login user with this name, or an empty string if it can.
 std::string_view login_name_fault(std::string_view name) {
   if (name == "default") return "cloud-init takes this word for the image's own user";
   if (name.starts_with("systemd-") || std::ranges::count(kAccountsWithoutShell, name) > 0)
@@ -40,7 +40,8 @@ void resolve_login(Resolver& resolver) {
                       fault));
   }
   network.ssh_user = spec->ssh_user ? spec->ssh_user->value : network.ssh_keys.empty() ? "" : "swarm";
-  if (!spec->ssh_user || network.ssh_keys.empty()) return;  // without keys the user is not created, but exists
+  // Without keys, the user is not created and must exist already.
+  if (!spec->ssh_user || network.ssh_keys.empty()) return;
   if (const std::string_view fault = login_name_fault(network.ssh_user); !fault.empty())
     resolver.decoder.error(
         "invalid-value", spec->ssh_user->where,

@@ -1,4 +1,4 @@
-// [quorums]: members of which a certain number must be up.
+// Resolves the tables below [quorums], each of which lists members of which a certain number must be up.
 #include <fmt/format.h>
 
 #include <map>
@@ -64,7 +64,7 @@ text::Finding too_few_members(const QuorumSpec& quorum, std::int64_t members) {
 
 std::vector<text::Finding> check_quorums(std::span<const QuorumSpec> quorums, std::span<const model::Service> services,
                                          const TaskCount& tasks_of, std::string_view file) {
-  constexpr std::size_t kMostHints = 100;  // each compares the name with all services
+  constexpr std::size_t kMostHints = 100;  // Each hint compares the name with all services.
   if (quorums.empty()) return {};
   std::map<std::string_view, const model::Service*> by_name;
   std::vector<std::string_view> names;
@@ -102,7 +102,8 @@ void resolve_quorums(Resolver& resolver) {
                              "add services = [\"NAME\", …], or for members outside the stack members = [\"ZONE\", …]");
   }
   if (resolver.spec.stack && !resolver.spec.stack->compose.empty()) return;
-  // So that these errors come together with all others. Numbers of tasks are known only once the stack is.
+  // The check runs here so that its errors are reported with all others. The numbers of tasks are not known until the
+  // stack is built.
   const auto unknown = [](const model::Service&) { return std::optional<int>(); };
   for (text::Finding& found : check_quorums(resolver.spec.quorums, resolver.cluster.services, unknown, {}))
     resolver.decoder.error(found.rule, found.where, std::move(found.message), std::move(found.help));
