@@ -16,7 +16,7 @@ namespace {
 
 constexpr int kFirstMinorWithAdapters = 9;
 
-/// True if the tag of Appwrite's own image is a release before 1.9. Any other tag counts as a current release.
+/// Returns true if the tag of Appwrite's own image is a release before 1.9. Any other tag counts as a current release.
 bool knows_only_mariadb(const model::Service& service) {
   const std::optional<docker::ImageName> image = docker::parse_image_name(*service.image);
   if (!image || !image->path.ends_with("appwrite/appwrite")) return false;

@@ -1,13 +1,14 @@
 #pragma once
-// Whether Appwrite can create its tables in the database of a spec.
+// Checks whether Appwrite, a self-hosted backend platform, can create its tables in the database engine that the user
+// chose in the section [database] of swarmplan's input file. A lint rule and the report show the result.
 #include <string>
 
 #include "planner/base/model/cluster.hpp"
 
 namespace planner::stackfile {
 
-/// Why it cannot, or why that is not known, as a sentence without its full stop. Empty if Appwrite is tested with the
-/// engine, and if the spec has no [database] or no service of Appwrite.
+/// Returns why Appwrite cannot create its tables, or why that is not known, as a sentence without a full stop. Returns
+/// an empty string if Appwrite is tested with the engine, or if there is no [database] or no Appwrite service.
 std::string appwrite_database_doubt(const model::Cluster& cluster);
 
 }  // namespace planner::stackfile

@@ -33,7 +33,7 @@ std::string deploy_variable(std::string_view name, std::string_view otherwise = 
                            : fmt::format("${{{}:-{}}}", name, otherwise);
 }
 
-/// The variable that is the whole value, as in ${NAME} or ${NAME:-word}.
+/// Returns the variable if it is the whole value, as in ${NAME} or ${NAME:-word}.
 std::optional<docker::TemplatePart> sole_variable(const model::Text& text) {
   std::optional<docker::Template> parts = text.has_variable() ? docker::parse_template(text.written) : std::nullopt;
   if (!parts || parts->size() != 1 || parts->front().name.empty()) return std::nullopt;
@@ -49,21 +49,22 @@ void put_variable(model::Service& service, const std::string& name, const std::s
     if (each.name == name) each.value = docker::read_text(value, each.value.where);
 }
 
-/// Whether the service's own value gives way: it only passes a variable on, or it is a default for one machine and the
-/// spec has a value.
-bool gives_way(const model::Text& own, const AppwriteSetting& setting) {
+/// Returns true if the setting may replace the service's own value. That is the case if the own value only passes a
+/// variable on, or if it is a default for a single machine and the spec has a value.
+bool may_be_overridden(const model::Text& own, const AppwriteSetting& setting) {
   if (setting.name == kExecutorUrl && own && (own->empty() || own->starts_with("local:"))) return true;
   const std::optional<docker::TemplatePart> variable = sole_variable(own);
   if (!variable) return false;
   return variable->operation.empty() || (variable->name == setting.name && !setting.value.starts_with('$'));
 }
 
-/// Adds the names that the service sets to another value itself to `kept`.
+/// Applies the settings. If the service keeps a different value of its own, the name of the variable is added to
+/// `kept`.
 void apply_settings(model::Service& service, const std::vector<AppwriteSetting>& settings,
                     std::vector<std::string>& kept) {
   for (const AppwriteSetting& setting : settings) {
     const model::Text* own = variable_of(service, setting.name);
-    if (own == nullptr || gives_way(*own, setting))
+    if (own == nullptr || may_be_overridden(*own, setting))
       put_variable(service, setting.name, setting.value);
     else if (docker::written_text(*own) != setting.value)
       kept.push_back(setting.name);
@@ -101,7 +102,7 @@ std::vector<AppwriteSetting> storage_settings(const Bucket& bucket, std::string_
   return settings;
 }
 
-/// A text with a variable stays as it is.
+/// Percent-encodes a part of a URL. A part that contains a variable stays as it is.
 std::string in_url(std::string_view part) {
   if (docker::holds_variable(part)) return std::string(part);
   std::string encoded;
@@ -115,8 +116,8 @@ std::string in_url(std::string_view part) {
 /// The executor opens the paths that Appwrite gives it, so both must address the bucket alike: in the host name at
 /// Amazon, in the path at any other endpoint. Its parser demands a host, even for the drivers that ignore it.
 ///
-/// A secret with / or + changes the URL, so it comes from a variable of its own. Those of R2 are hexadecimal. Docker
-/// checks only the last required variable of a text, so each is required by an entry of its own.
+/// A secret with / or + changes the URL, so it comes from a variable of its own. The secrets of R2 are hexadecimal.
+/// Docker checks only the last required variable of a string, so each variable is required by an entry of its own.
 std::vector<AppwriteSetting> executor_url_settings(const Bucket& bucket) {
   if (bucket.driver.local) return {{std::string(kExecutorUrl), "local://localhost"}};
   const std::string key = bucket.name_of("ACCESS_KEY");
@@ -141,7 +142,7 @@ std::vector<AppwriteSetting> executor_url_settings(const Bucket& bucket) {
   return settings;
 }
 
-/// Whether the default of the service's own _APP_DB_HOST can be the database of the spec.
+/// Returns true if `host`, the default of the service's own _APP_DB_HOST, can be the database of the spec.
 bool may_be_database(const model::Cluster& cluster, const std::string& host) {
   const auto named = std::ranges::find_if(cluster.services, [&](const model::Service& service) {
     return service.name == host || std::ranges::any_of(service.networks, [&](const model::Attachment& network) {
@@ -156,7 +157,8 @@ bool may_be_database(const model::Cluster& cluster, const std::string& host) {
   return runs == nullptr || runs->port == catalogue::find_database_engine(cluster.database->engine)->port;
 }
 
-/// For a value that the spec does not have. A default of the service stays if `usable`; its variable keeps its name.
+/// Makes a value that the spec lacks come from a variable at deploy time. The service's own default stays if `usable`
+/// is true, and the service's own variable keeps its name.
 void ask_at_deploy(model::Service& service, const std::string& name, bool usable, std::string_view otherwise = {}) {
   const model::Text* own = variable_of(service, name);
   if (own == nullptr) return put_variable(service, name, deploy_variable(name, otherwise));

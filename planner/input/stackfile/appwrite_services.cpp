@@ -23,7 +23,7 @@ bool keeps_files_in_bucket(const model::Service& service) {
   const auto is_remote = [&](std::string_view name) {
     const model::Text* value = variable_of(service, name);
     if (value == nullptr) return false;
-    const std::string text = text::lower_case(**value);  // a URL names its driver even if the rest is unknown
+    const std::string text = text::lower_case(**value);  // A URL names its driver even if the rest is unknown.
     return !text.empty() && !text.starts_with('$') && !text.starts_with("local");
   };
   if (!is_executor(service)) return is_remote("_APP_STORAGE_DEVICE") || is_remote("_APP_CONNECTIONS_STORAGE");

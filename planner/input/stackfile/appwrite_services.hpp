@@ -1,30 +1,35 @@
 #pragma once
-// Recognises the services of Appwrite, and says what their releases read.
+// Recognises the services of Appwrite, a self-hosted backend platform, by their images and environment variables.
+// swarmplan uses this to give them their storage and database settings, and to tell which of their mounts hold data.
 #include <string_view>
 
 #include "planner/base/model/service.hpp"
 
 namespace planner::stackfile {
 
-/// The value of an environment variable; null if the service does not set it. The last entry counts.
+/// Returns the value of an environment variable, or null if the service does not set it. The last entry counts.
 const model::Text* variable_of(const model::Service& service, std::string_view name);
 
-/// The API, a worker or a task of Appwrite, by its image or its variables.
+/// Returns true if the image or the variables show that the service is Appwrite's API, or one of its workers or
+/// background tasks.
 bool is_appwrite(const model::Service& service);
 
-/// The same, or any other service that takes the address of the database from Appwrite's variable.
+/// Returns true if is_appwrite does, and for any other service that sets _APP_DB_HOST.
 bool reads_appwrite_database(const model::Service& service);
 
-/// The service that builds and runs Appwrite's functions, by its image or its variables.
+/// Returns true if the image or the variables show the executor, which builds and runs Appwrite's functions.
 bool is_executor(const model::Service& service);
 
-/// True if the tag of the executor's image is a release before 0.MINOR. Any other tag counts as a current release.
+/// Returns true if the tag of the executor's image is a release before 0.MINOR. Any other tag counts as a current
+/// release.
 bool is_executor_before(const model::Service& service, int minor);
 
-/// True for a task that starts work at set times and takes no lock, so that two of them start everything twice.
+/// Returns true for an Appwrite service that starts work at set times and takes no lock, so that two replicas start
+/// everything twice.
 bool is_appwrite_scheduler(const model::Service& service);
 
-/// True for a mount of a folder whose files the service keeps in a bucket instead, so that the mount holds nothing.
+/// Returns true if the service keeps the files of the mounted folder in object storage, so that the mount holds
+/// nothing.
 bool is_replaced_by_bucket(const model::Service& service, const model::Mount& mount);
 
 }  // namespace planner::stackfile

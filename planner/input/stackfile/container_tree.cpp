@@ -1,4 +1,4 @@
-// A service of the spec as Docker Compose reads it on one host, without the `deploy` section that is for Swarm.
+// Builds the YAML of a service of the spec for Docker Compose on one host, without Swarm's `deploy` section.
 #include <fmt/format.h>
 
 #include <utility>
@@ -38,7 +38,7 @@ void add_short_ports(yaml::YamlValue& map, const model::Service& service) {
 void add_files(yaml::YamlValue& map, std::string_view key, const std::vector<model::FileGrant>& grants) {
   yaml::YamlValue list = yaml::new_sequence();
   for (const model::FileGrant& grant : grants) {
-    if (grant.mode.has_variable()) continue;  // finish_service adds it
+    if (grant.mode.has_variable()) continue;  // finish_service adds such a grant.
     yaml::YamlValue item = yaml::new_mapping();
     add_value(item, "source", grant.source);
     add_value(item, "target", grant.target);

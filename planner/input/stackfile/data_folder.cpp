@@ -28,11 +28,11 @@ namespace {
 /// Lists have a space on both sides of each word.
 struct ImageLayout {
   std::string_view product;
-  std::string_view owners;  // empty: any that has no row of its own
+  std::string_view owners;  // An empty list matches any owner that has no row of its own.
   std::string_view images;
   std::string_view folder;
-  std::string_view volume = {};    // that the image declares at or above the folder
-  std::string_view settings = {};  // options and variables that choose another folder
+  std::string_view volume = {};    // The image declares this volume at or above the folder.
+  std::string_view settings = {};  // These options and variables choose another folder.
 };
 
 constexpr std::string_view kBitnamiOwners = " bitnami bitnamilegacy ";
@@ -67,7 +67,7 @@ constexpr auto kImageLayouts = std::to_array<ImageLayout>({
     {"ClickHouse", "", " clickhouse clickhouse-server ", "/var/lib/clickhouse", "/var/lib/clickhouse"},
 });
 
-/// A place where the data of one service may be.
+/// Describes one folder in which the data of a service may be.
 struct PossibleFolder {
   std::string path;
   std::string_view volume;
@@ -120,7 +120,7 @@ std::vector<const ImageLayout*> layouts_of(const model::Service& service, const 
   return layouts;
 }
 
-/// The value of the setting that chooses the folder. An option wins over a variable.
+/// Returns the value of the setting that chooses the folder. An option wins over a variable.
 std::optional<std::string> chosen_folder(const model::Service& service, const std::vector<std::string>& words,
                                          const ImageLayout& layout) {
   for (std::size_t i = words.size(); i > 1; --i)
@@ -152,7 +152,7 @@ bool is_covered(const model::Service& service, const PossibleFolder& folder) {
          (!in_volume || catalogue::lies_under(*innermost->target, folder.volume));
 }
 
-/// A clause; empty if nothing can choose another folder unseen.
+/// Returns a clause for messages, or an empty string if nothing outside the input can choose another folder.
 std::string why_it_may_be_elsewhere(const model::Service& service, const std::vector<std::string>& words) {
   const auto is_settings = [](std::string_view path) {
     return std::ranges::any_of(std::array{".cnf", ".conf", "conf.d", ".yml", ".yaml", ".xml", "config.d", ".sh"},
@@ -185,7 +185,8 @@ DataFolder not_covered(const model::Service& service, const PossibleFolder& fold
   return result;
 }
 
-/// The newest official image is PostgreSQL 18 or later. Whoever builds an image with the older folder has seen it work.
+/// The newest official image is PostgreSQL 18 or later. A custom image with a mount at the older folder gets no
+/// condition, because its builder has seen it work.
 std::string condition_on_major(const model::Service& service, const PossibleFolder& covered) {
   const bool newer = covered.volume == kPostgresHome;
   const bool follows_newest = is_public_image(service) && !service.image.has_variable();
@@ -203,7 +204,7 @@ int leading_number(std::string_view text) {
 }  // namespace
 
 int postgres_major(std::string_view tag) {
-  constexpr int kOldest = 8, kNewest = 30;  // any other number is the version of something else
+  constexpr int kOldest = 8, kNewest = 30;  // Any other number is the version of something else.
   int major = leading_number(tag);
   for (std::size_t at = tag.find("pg"); at != std::string::npos; at = tag.find("pg", at + 1))
     if (const int marked = leading_number(tag.substr(at + 2)); marked > 0) major = marked;

@@ -1,5 +1,7 @@
 #pragma once
-// Says whether a mount covers the folder in which a database, a cache or a queue keeps its data.
+// Checks whether a mount covers the folder in which a database, a cache or a queue keeps its data. A mount covers the
+// folder if it is at or above that path and no VOLUME of the image hides it. Without such a mount, each new task starts
+// with no data.
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -10,20 +12,30 @@ namespace planner::stackfile {
 
 struct DataFolder {
   enum class Mounted : std::uint8_t {
-    yes,      // also for a program whose folder swarmplan does not know
-    unknown,  // no mount covers the usual folder, but the image or a file may choose another one
+    /// A mount covers the folder, or swarmplan does not know the program's folder.
+    yes,
+    /// No mount covers the usual folder, but the image or a configuration file may choose another folder.
+    unknown,
+    /// No mount covers the folder.
     no,
   };
   Mounted mounted = Mounted::yes;
-  std::string path = {};       // in the container; empty if swarmplan does not know the program
-  std::string mount_at = {};   // where a volume belongs; this is the path itself or a folder above it
-  std::string why = {};        // why it is not mounted, as a clause
-  std::string condition = {};  // on the major version, if that decides it and the image does not show it
+  /// The folder has this path in the container. The path is empty if swarmplan does not know the program.
+  std::string path = {};
+  /// If no mount covers the folder, a volume should be mounted here, which is `path` or a folder above it.
+  std::string mount_at = {};
+  /// Unless `mounted` is `yes`, this clause for messages explains why.
+  std::string why = {};
+  /// If `yes` depends on a major version that the image tag does not show, this clause states the assumed version:
+  /// "db runs PostgreSQL 17 or older, …".
+  std::string condition = {};
 };
 
+/// Finds the data folder from the image, command and environment of the service, and compares it with the mounts.
 DataFolder data_folder_of(const model::Service& service);
 
-/// 16 for the tags "16.4-alpine" and "2.17-pg16"; 0 if the tag does not say.
+/// Returns the major version of PostgreSQL in an image tag, such as 16 for "16.4-alpine" and "2.17-pg16". Returns 0 if
+/// the tag does not show one.
 int postgres_major(std::string_view tag);
 
 }  // namespace planner::stackfile

@@ -23,11 +23,11 @@ using ReleaseRanges = std::span<const docker::Releases>;
 constexpr docker::Releases kPostgresWithoutPassword[] = {
     {{0}, {9, 4, 26}}, {{9, 5}, {9, 5, 21}}, {{9, 6}, {9, 6, 17}}, {{10}, {10, 12}}, {{11}, {11, 7}}, {{12}, {12, 2}},
 };
-/// Until March 2021.
+/// Until March 2021 the image read only the variables that begin with MYSQL_.
 constexpr docker::Releases kMariaDbWithoutOwnNames[] = {
     {{0}, {10, 1, 48}}, {{10, 2}, {10, 2, 37}}, {{10, 3}, {10, 3, 28}}, {{10, 4}, {10, 4, 18}}, {{10, 5}, {10, 5, 9}},
 };
-/// Until September 2022.
+/// Until September 2022 the image did not accept a password hash.
 constexpr docker::Releases kMariaDbWithoutHash[] = {
     {{0}, {10, 3, 36}},    {{10, 4}, {10, 4, 26}}, {{10, 5}, {10, 5, 17}}, {{10, 6}, {10, 6, 10}},
     {{10, 7}, {10, 7, 6}}, {{10, 8}, {10, 8, 5}},  {{10, 9}, {10, 9, 3}},
@@ -36,9 +36,10 @@ constexpr docker::Releases kMariaDbWithoutHash[] = {
 /// Lists have a space on both sides of each word.
 struct EntryScript {
   std::string_view image;
-  std::string_view servers;  // the commands for which it creates a database
+  std::string_view servers;  // The script creates a database for these commands.
   ReleaseRanges without_password = {};
-  bool restores_backup = false;  // from an archive among its init scripts, and then it asks for no password
+  /// The script restores an archive among its init scripts, and then asks for no password.
+  bool restores_backup = false;
 };
 
 constexpr EntryScript kEntryScripts[] = {
@@ -69,7 +70,7 @@ constexpr ScriptVariable kScriptVariables[] = {
     {" mysql mariadb ", {"MYSQL_ALLOW_EMPTY_PASSWORD"}},
 };
 
-/// "alpine" for 17-alpine3.22.
+/// Returns true for a variant of the official images, such as "alpine3.22" in the tag 17-alpine3.22.
 bool is_official_variant(const std::string& variant) {
   return text::is_listed(
       variant.substr(0, variant.find_first_of("0123456789-")),
@@ -85,7 +86,7 @@ bool may_be_official_tag(const std::string& tag) {
   return dash == std::string::npos || is_official_variant(tag.substr(dash + 1));
 }
 
-/// True if the tag names only releases of the list. A tag without a number names a present one.
+/// Returns true if the tag names only releases in `ranges`. A tag without a number names a current release.
 bool is_release_among(const model::Service& service, ReleaseRanges ranges) {
   const std::optional<docker::Releases> named = docker::parse_releases(image_tag(service));
   return named && std::ranges::any_of(ranges, [&](const docker::Releases& range) {
@@ -93,7 +94,7 @@ bool is_release_among(const model::Service& service, ReleaseRanges ranges) {
          });
 }
 
-/// A digest can hold "postgres:11" to any release that the tag ever had.
+/// A digest can pin "postgres:11" to any release that the tag ever had.
 bool may_be_release_among(const model::Service& service, ReleaseRanges ranges) {
   const std::optional<docker::Releases> named = docker::parse_releases(image_tag(service));
   if (!named || plain_image(service).find('@') == std::string::npos) return is_release_among(service, ranges);
@@ -113,7 +114,7 @@ bool creates_database(const EntryScript& script, const model::Service& service) 
          std::ranges::none_of(words, only_prints);
 }
 
-/// Where the service gets files that its image does not have. A secret is there only if its target is a whole path.
+/// Returns the paths at which files are mounted into the container. A secret counts only if its target is absolute.
 std::vector<std::string> mounted_paths_of(const model::Service& service) {
   std::vector<std::string> paths;
   for (const model::Mount& mount : service.volumes) paths.push_back(*mount.target);

@@ -1,5 +1,7 @@
 #pragma once
-// The password without which the official image of a database does not create one.
+// The official images of PostgreSQL, MySQL and MariaDB refuse to create a database unless an environment variable sets
+// or waives the superuser's password. This file says which variables a service can use, so that a missing password can
+// be reported.
 #include <string_view>
 #include <vector>
 
@@ -7,17 +9,18 @@
 
 namespace planner::stackfile {
 
-/// A variable that gives the password, or says that there is none.
+/// Describes an environment variable that sets the password, or allows a database without one.
 struct PasswordVariable {
   std::string_view name;
-  std::string_view value = {};  // the only one that counts; empty: any but the empty one
+  /// The variable counts only with this value, such as "trust". If the field is empty, any non-empty value counts.
+  std::string_view value = {};
 };
 
-/// The variables of which the service needs one. The first is the usual one, and also has a form with _FILE. The list
-/// is empty unless the service runs an official entry script that asks for a password.
+/// Returns the variables of which the service must set at least one. The first is the usual choice, and also has a form
+/// with _FILE. The list is empty unless the service runs an official entrypoint script that asks for a password.
 std::vector<PasswordVariable> password_variables_of(const model::Service& service);
 
-/// True if one of these images, in any release, takes the variable for its password.
+/// Returns true if any release of the three official images accepts the variable to set or waive the password.
 bool is_password_variable(std::string_view name);
 
 }  // namespace planner::stackfile

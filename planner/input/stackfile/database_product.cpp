@@ -1,5 +1,6 @@
-// The name of a public image is enough. An own image needs more, because applications have the name of their database
-// in theirs (zabbix-server-mysql), and get its variables from an env file that all services share.
+// The name of a public image is enough evidence. A custom image needs more, because the name of an application's image
+// may contain that of its database (zabbix-server-mysql), and an application may get the database's variables from an
+// env file that all services share.
 #include "planner/input/stackfile/database_product.hpp"
 
 #include <algorithm>
@@ -19,11 +20,11 @@ namespace {
 /// Lists have a space on both sides of each word.
 struct DatabaseSigns {
   std::string_view product;
-  std::string_view images = {};       // of public images that are built on it: the last name, or OWNER/NAME
-  std::string_view words;             // in the name of an image
-  std::string_view variables;         // that its public image reads at the first start
-  std::string_view folder;            // of its data
-  std::string_view replication = {};  // as own_replication returns it
+  std::string_view images = {};  // These public images are built on the product. Each is given as NAME or OWNER/NAME.
+  std::string_view words;        // These words in an image name suggest the product.
+  std::string_view variables;    // The public image reads these variables at its first start.
+  std::string_view folder;       // The product keeps its data here.
+  std::string_view replication = {};  // own_replication returns this text.
 };
 
 constexpr DatabaseSigns kDatabaseSigns[] = {
@@ -57,7 +58,7 @@ constexpr DatabaseSigns kDatabaseSigns[] = {
      .replication = " with an availability group"},
 };
 
-/// Programs that work beside a database, some of them on its files.
+/// These words name programs that work beside a database, some of them on its files.
 constexpr std::string_view kBesideDatabase =
     " backup backups dump restore exporter init setup seed migrate migrations client cli admin ui "
     "proxy router pgbouncer haproxy wait for pgbackrest barman wal xtrabackup upgrade cron ";
@@ -87,7 +88,7 @@ std::string_view of_public_image(const std::string& owner, const std::string& na
   return engine == nullptr ? std::string_view() : engine->product;
 }
 
-/// It writes to the folder of the database, and its image or a variable names that database too.
+/// Returns true if the service writes to the database's folder, and its image or a variable names that database too.
 bool keeps_files_of(const DatabaseSigns& signs, const model::Service& service, const NameWords& image) {
   const auto is_folder = [&](const model::Mount& mount) {
     return !*mount.read_only && catalogue::lies_under(*mount.target, signs.folder);
@@ -97,7 +98,7 @@ bool keeps_files_of(const DatabaseSigns& signs, const model::Service& service, c
          (any_among(image, signs.words) || std::ranges::any_of(service.env, is_sign));
 }
 
-/// "shop-postgres" and "postgres-custom", but not "postgres-meta".
+/// Returns true for "shop-postgres" and "postgres-custom", but not for "postgres-meta".
 bool is_named_after(const DatabaseSigns& signs, const NameWords& image) {
   const auto is_other = [&](const std::string& word) {
     return !text::is_listed(word, signs.words) && !text::is_listed(word, kOfAnyServer);
@@ -106,7 +107,7 @@ bool is_named_after(const DatabaseSigns& signs, const NameWords& image) {
   return any_among(image, signs.words) && std::ranges::none_of(image, is_other);
 }
 
-/// It is told where a server is, or it answers on a port of the web.
+/// Returns true if the service is given the address of a server, or has a web port or an HTTP route.
 bool looks_like_application(const model::Service& service) {
   const auto names_server = [](const model::Pair& variable) {
     return any_among(words_in_name(*variable.name), " host hostname addr url uri dsn server ") &&

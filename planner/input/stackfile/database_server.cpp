@@ -13,7 +13,7 @@
 namespace planner::stackfile {
 namespace {
 
-/// The first word of each command of the entrypoint and the command, without its directory.
+/// Returns the first word of each shell command in the entrypoint and the command, without its directory.
 std::vector<std::string> programs_of(const model::Service& service) {
   constexpr std::string_view kBefore = " sh bash ash -c -ec -xc -exc -lc exec do then else if until while ! env gosu ";
   std::string line;
@@ -35,7 +35,7 @@ std::vector<std::string> programs_of(const model::Service& service) {
   return programs;
 }
 
-/// "restore.sh"
+/// Returns true for the name of a maintenance script, such as "restore.sh".
 bool names_a_chore(std::string_view name) {
   return std::ranges::any_of(std::array{"init", "setup", "seed", "backup", "restore", "dump", "migrat", "client"},
                              [&](const char* word) { return name.find(word) != std::string_view::npos; });
@@ -48,7 +48,7 @@ bool is_client(const model::Service& service) {
       " psql pg_dump pg_dumpall pg_restore pg_isready pgbench mysql mariadb mysqldump mariadb-dump mysqladmin mongo "
       "etcd haproxy mongos mongosh mongodump mongorestore mongoimport sqlcmd sleep tail cron crond ";
   const std::vector<std::string> programs = programs_of(service);
-  if (programs.empty() || programs.front().starts_with('-')) return false;  // options for the server
+  if (programs.empty() || programs.front().starts_with('-')) return false;  // Leading options go to the server.
   const auto runs = [&](auto is) { return std::ranges::any_of(programs, is); };
   if (runs([&](const std::string& each) { return text::is_listed(each, kServers); })) return false;
   if (runs([](const std::string& each) { return each.starts_with("cockroach"); }) ||

@@ -17,7 +17,7 @@ bool asks_for_host(const docker::Constraint& constraint) {
   return constraint.equal && text::same_word(constraint.key, "node.hostname");
 }
 
-/// `docker node ls` shows none of these.
+/// Returns true if the constraint tests an attribute that `docker node ls` does not show.
 bool is_unseen(const docker::Constraint& constraint) {
   const std::string key = text::lower_case(constraint.key);
   return key.starts_with(kNodeLabelPrefix) || key.starts_with("engine.labels.") || key == "node.ip";
@@ -31,7 +31,7 @@ docker::NodeAttributes pool_attributes(const model::Topology& topology, model::P
   docker::NodeAttributes node;
   node.role = pool.role == model::Role::manager ? "manager" : "worker";
   if (!pool.arch.empty()) node.arch = docker::reported_arch(pool.arch);
-  if (pool.scaling) node.host_name = "";  // none of those that the spec gives to other nodes
+  if (pool.scaling) node.host_name = "";  // The empty name differs from every name in the spec.
   node.os = pool.os;
   node.engine_labels = pool.engine_labels;
   node.labels = model::labels_of_pool(topology, index, levels);
@@ -114,7 +114,7 @@ bool EligibleNodes::is_undecided(const docker::Constraint& constraint) {
 Eligible EligibleNodes::find(docker::Placement placement) {
   Eligible eligible{{}, placement.unread, placement.unread.empty()};
   const std::vector<NodeRun>* fewest = &all_;
-  bool unnamed = false;  // only an autoscaled machine can get the host name that it asks for
+  bool unnamed = false;  // The flag is set if only an autoscaled machine can get the required host name.
   std::erase_if(placement.constraints, [&](const docker::Constraint& constraint) {
     if (topology_.labels_unknown && is_unseen(constraint)) {
       const bool label = constraint.key.starts_with(kNodeLabelPrefix);

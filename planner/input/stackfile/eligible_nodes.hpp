@@ -1,5 +1,7 @@
 #pragma once
-// Says which nodes of a layout may run a service. The verdict, the capacity and the rules all ask here.
+// Finds the eligible nodes of a service, which are the nodes that meet its placement constraints. The failure analysis,
+// the capacity check and the lint rules all use this one answer. The nodes come from a model::Topology, which groups
+// identical nodes of one role and location into pools.
 #include <map>
 #include <optional>
 #include <set>
@@ -13,52 +15,64 @@
 
 namespace planner::stackfile {
 
-/// Consecutive nodes of one pool.
+/// Describes a range of consecutive nodes of one pool.
 struct NodeRun {
   model::PoolIndex pool{};
-  model::NodeIndex first{};  // unused for an autoscaled pool
-  int count = 0;             // of an autoscaled pool its minimum, which may be 0
+  /// The index is unused for an autoscaled pool, whose nodes are not known individually.
+  model::NodeIndex first{};
+  /// For an autoscaled pool, the count is its minimum size, which may be 0.
+  int count = 0;
 };
 
-/// The nodes that meet the constraints of a service, also those that are drained, paused, down or too small.
+/// Lists the nodes that meet the constraints of a service, including those that are drained, paused, down or too small.
 struct Eligible {
-  std::vector<NodeRun> runs;  // in the order of the pools
-  std::string undecided;      // a constraint that the layout cannot decide; `runs` has the nodes that may meet it
-  bool readable = true;       // false: a constraint has a variable without a value, or Swarm refuses it
+  /// The ranges are in the order of the pools.
+  std::vector<NodeRun> runs;
+  /// If a constraint cannot be evaluated from the topology, such as one on node.id, its text is here. `runs` then has
+  /// all nodes that may meet it.
+  std::string undecided;
+  /// The flag is false if a constraint has a variable without a value, or if Swarm refuses a constraint.
+  bool readable = true;
+  /// These constraints could be evaluated.
   std::vector<docker::Constraint> decided = {};
-  std::set<std::string> unseen =
-      {};  // "db=true": the labels that it asks for if Topology::labels_unknown; `runs` ignores them
+  /// If the input does not show node labels (Topology::labels_unknown), this set has the labels that the service
+  /// requires, such as "db=true". `runs` ignores those constraints.
+  std::set<std::string> unseen = {};
 };
 
-/// The attributes of a pool's nodes that constraints use, without host names; `levels` is level_labels(topology).
+/// Returns the attributes that constraints test and that all nodes of a pool share, which excludes host names. `levels`
+/// is model::level_labels(topology), the keys of the location labels, such as "zone".
 docker::NodeAttributes pool_attributes(const model::Topology& topology, model::PoolIndex pool,
                                        const std::vector<std::string>& levels);
 
-/// The same with the host name and the address of a node.
+/// Returns `attributes` with the host name and the address of `node` filled in.
 docker::NodeAttributes with_name(docker::NodeAttributes attributes, const model::Node& node);
 
-/// Adds those of the nodes `among` that may run a service to `runs`. `attributes` are those of their pool.
+/// Appends to `runs` the nodes of `among` that meet the constraints. `attributes` is pool_attributes of their pool.
 void add_eligible(const model::Topology& topology, const NodeRun& among, const docker::NodeAttributes& attributes,
                   std::span<const docker::Constraint> constraints, std::vector<NodeRun>& runs);
 
-/// Services with the same constraints share the work and the result.
+/// Finds and caches eligible nodes. Services with the same constraints share one result.
 class EligibleNodes {
  public:
-  /// Keeps the reference.
+  /// The topology must outlive this object.
   explicit EligibleNodes(const model::Topology& topology);
 
-  /// `service` is in Swarm's terms. The result lives as long as this object.
+  /// Returns the eligible nodes. Only Service::constraints is read, so any other placement setting must already be
+  /// converted to a constraint (with_placement in swarm_terms.hpp). The result lives as long as this object.
   const Eligible& of(const model::Service& service);
 
-  /// All nodes of the Swarm, a run for each pool.
+  /// Returns all nodes of the Swarm, as one range for each pool.
   const std::vector<NodeRun>& all() const { return all_; }
   const docker::NodeAttributes& attributes(model::PoolIndex pool) const { return attributes_[pool]; }
 
  private:
-  using ByValue = std::map<std::string, std::vector<NodeRun>>;  // by a value in lower case
+  /// The key is a host name or a label value, in lower case.
+  using ByValue = std::map<std::string, std::vector<NodeRun>>;
 
   const std::vector<NodeRun>& hosts_named(const std::string& name);
   void index_labels();
+  /// Narrows the search to the nodes that may meet the constraint, or returns all nodes if no index applies.
   const std::vector<NodeRun>& candidates(const docker::Constraint& constraint);
   bool is_undecided(const docker::Constraint& constraint);
   Eligible find(docker::Placement placement);
@@ -67,8 +81,11 @@ class EligibleNodes {
   std::vector<NodeRun> all_, autoscaled_;
   IndexedVector<model::PoolIndex, docker::NodeAttributes> attributes_;
   ByValue by_host_;
+  /// The flag is true once `by_host_` indexes every host, and not only those that were looked up.
   bool has_all_hosts_ = false;
-  std::optional<std::map<std::string, ByValue>> by_label_;  // by its key
+  /// The outer key is the name of a label. The index is built on first use.
+  std::optional<std::map<std::string, ByValue>> by_label_;
+  /// The cache is keyed by the text of the constraints.
   std::map<std::vector<std::string>, Eligible> known_;
 };
 

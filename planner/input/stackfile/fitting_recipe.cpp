@@ -20,7 +20,7 @@ constexpr TestedRecipe kTestedRecipes[] = {
      "database, this query lists what to change first:"},
 };
 
-/// The last part of the image's name, and the product.
+/// Each pair has the last component of an image name, and the product.
 constexpr std::pair<std::string_view, std::string_view> kRelativesOfRedis[] = {
     {"keydb", "KeyDB"},
     {"dragonfly", "Dragonfly"},
@@ -45,7 +45,7 @@ bool runs_redis_client(const model::Service& service) {
   return !words.empty() && is_client(words.front());
 }
 
-/// Later releases do not read its labels.
+/// Later releases of Traefik do not read the labels of Traefik 1.
 bool is_traefik_1(const model::Service& service) {
   const std::string image = plain_image(service);
   return image.find("traefik:v1") != std::string::npos || image.find("traefik:1") != std::string::npos;

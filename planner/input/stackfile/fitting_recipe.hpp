@@ -1,5 +1,7 @@
 #pragma once
-// The tested stacks that `init --recipe` writes, and which of them can take the place of a service.
+// Lists swarmplan's recipes, and finds the one that can replace a given service. A recipe is a tested, highly available
+// stack for one product, which `swarmplan init --recipe NAME` writes into the user's project together with its
+// documentation.
 #include <span>
 #include <string>
 #include <string_view>
@@ -9,12 +11,19 @@
 namespace planner::stackfile {
 
 struct TestedRecipe {
-  std::string_view name;                // "postgres"
-  std::string_view product;             // "PostgreSQL"
-  std::string_view service;             // the name of the service that its clients use, unless it replaces one
-  std::string_view data_steps = {};     // the page and the heading on moving old data in; empty for a proxy
-  std::string_view restore_steps = {};  // the same for what follows the deploy; may be empty
-  std::string_view demands = {};  // sentences on what it needs of an application, which lead to a query; may be empty
+  /// The user passes this name to --recipe, such as "postgres".
+  std::string_view name;
+  /// Messages show this name, such as "PostgreSQL".
+  std::string_view product;
+  /// Clients connect to the service of this name, unless the recipe replaces an existing service.
+  std::string_view service;
+  /// This page and heading of the recipe's documentation explain how to import existing data. A proxy has none.
+  std::string_view data_steps = {};
+  /// This page and heading explain how to restore the data after the deploy. The field may be empty.
+  std::string_view restore_steps = {};
+  /// These sentences tell the user what the recipe requires of an application, and introduce an SQL query that checks
+  /// it. The field may be empty.
+  std::string_view demands = {};
 };
 
 std::span<const TestedRecipe> tested_recipes();
@@ -22,26 +31,28 @@ std::span<const TestedRecipe> tested_recipes();
 /// Returns null for an unknown name.
 const TestedRecipe* find_recipe(std::string_view name);
 
-/// Returns null if no recipe can serve the clients of the service.
+/// Returns the recipe that can replace the service for its clients, or null if there is none.
 const TestedRecipe* recipe_for(const model::Service& service);
 
-/// True for MariaDB in place of MySQL. Only the owner may choose that.
+/// Returns true if the recipe would replace MySQL with MariaDB. Only the user may make that choice.
 bool changes_product(const TestedRecipe& recipe, const model::Service& service);
 
+/// The user sees this warning where changes_product is true.
 inline constexpr std::string_view kFromMySqlToMariaDb =
     "The recipe runs MariaDB in place of MySQL, so check that your application supports MariaDB. The data moves only "
     "as a dump. MariaDB stores JSON as text, and lacks the operators -> and ->> and indexes on expressions.";
 
 inline constexpr std::string_view kValkey = "Valkey";
 
-/// What the recipe runs in place of this service. That of Redis runs Valkey in place of Valkey.
+/// Returns the product that the recipe runs in place of this service. That is TestedRecipe::product, except that the
+/// Redis recipe runs Valkey if the service does.
 std::string_view product_of(const TestedRecipe& recipe, const model::Service& service);
 
-/// For a service that users would expect a recipe to fit: "the recipe for Redis was not tested with KeyDB". It is empty
-/// for any other service, and if a recipe fits.
+/// Explains why no recipe fits a service for which users would expect one: "the recipe for Redis was not tested with
+/// KeyDB". Returns an empty string for any other service, and if a recipe fits.
 std::string why_no_recipe(const model::Service& service);
 
-/// Where `init` writes it unless it is told otherwise: "recipes/postgres".
+/// Returns the folder into which `init` writes the recipe by default, such as "recipes/postgres".
 std::string default_folder(const TestedRecipe& recipe);
 
 inline constexpr std::string_view kRecipeStackFile = "stack.yml";

@@ -30,16 +30,16 @@ std::string option_text(const StackObject& volume, std::string_view name) {
 
 constexpr const char* kServerOptions[] = {"device", "share", "sshcmd", "servers"};
 
-/// The export or share that the volume mounts, without the name and the password of a user.
+/// Returns the export or share that the volume mounts, without any user name and password.
 std::string remote_device(const StackObject& volume) {
   std::string device;
   for (const char* name : kServerOptions) device = device.empty() ? option_text(volume, name) : device;
-  const std::size_t sign = device.rfind('@', device.find("/@"));  // the name of a folder may begin with one
+  const std::size_t sign = device.rfind('@', device.find("/@"));  // The name of a folder may begin with @.
   return device.substr(sign + 1);
 }
 
-/// The same in a form that can be compared and shown. Of several servers it has the first, so one more changes nothing.
-/// That also leaves out what rclone has after a comma, which may be a key.
+/// Returns remote_device in a form that can be compared and shown. Only the first of several servers stays, so adding a
+/// server changes nothing. That also drops rclone's parameters after a comma, which may contain a key.
 std::string remote_location(const StackObject& volume) {
   std::string location = remote_device(volume);
   if (location == option_text(volume, "servers")) location = option_text(volume, "remote");
@@ -50,7 +50,7 @@ std::string remote_location(const StackObject& volume) {
   return location;
 }
 
-/// The shortest part of the path that has the name of network storage: "/mnt/nfs" of "/mnt/nfs/shop".
+/// Returns the shortest prefix of the path that is named after network storage: "/mnt/nfs" for "/mnt/nfs/shop".
 std::string mount_point_of(const std::string& path) {
   std::size_t end = path.find('/', 1);
   while (end != std::string::npos && !catalogue::names_network_storage(path.substr(0, end)))
@@ -58,7 +58,8 @@ std::string mount_point_of(const std::string& path) {
   return path.substr(0, end);
 }
 
-/// The host in "addr=HOST", "HOST:/export", "//HOST/share" or "USER@HOST:/path". Of several, any one may be enough.
+/// Returns the host in "addr=HOST", "HOST:/export", "//HOST/share" or "USER@HOST:/path". Returns an empty string for
+/// several hosts, because any one of them may be enough.
 std::string storage_server(const StackObject& volume) {
   for (const std::string& option : docker::split_options(option_text(volume, "o")))
     if (option.starts_with("addr=")) return option.substr(option.find('=') + 1);
@@ -85,7 +86,7 @@ MountData on_network(const StackObject& volume, const std::string& name, std::st
   return data;
 }
 
-/// The narrowest level among the keys of the segments that a cluster volume requires.
+/// Returns the narrowest level among the keys of the topology segments that a cluster volume requires.
 Reach reach_of_topology(const yaml::YamlValue& value) {
   Reach reach = Reach::none;
   for (const yaml::YamlValue& item : value.items) reach = std::max(reach, reach_of_topology(item));
@@ -100,7 +101,8 @@ Reach reach_of_topology(const yaml::YamlValue& value) {
   return reach;
 }
 
-/// On another node. Source: github.com/moby/swarmkit manager/scheduler/volumes.go, checkVolume.
+/// Returns true if a task on another node may use the volume at the same time. Source: github.com/moby/swarmkit
+/// manager/scheduler/volumes.go, checkVolume.
 bool allows_second_task(const yaml::YamlValue& access_mode, bool read_only) {
   const auto setting = [&](const char* key) {
     const yaml::YamlValue* value = access_mode.get(key);
@@ -111,7 +113,7 @@ bool allows_second_task(const yaml::YamlValue& access_mode, bool read_only) {
   return setting("scope") == "multi" && (sharing == "all" || may_read);
 }
 
-/// Such a mount shows nothing about where a database keeps its own files.
+/// Returns true for a mount of settings, scripts or backups, which does not show where a database keeps its own files.
 bool is_beside_database(const model::Mount& mount) {
   const std::string target = text::lower_case(*mount.target);
   return target.starts_with("/etc/") ||
@@ -199,7 +201,7 @@ const yaml::YamlValue* DataPlaces::cluster_spec_of(const model::Mount& mount) co
   return found == volumes_.end() ? nullptr : found->second->value.get(kClusterSpecKey);
 }
 
-std::optional<HeldVolume> DataPlaces::held_by(const model::Service& service) const {
+std::optional<HeldVolume> DataPlaces::exclusive_volume_of(const model::Service& service) const {
   for (const model::Mount& mount : service.volumes) {
     if (mount.type != "cluster") continue;
     const yaml::YamlValue* spec = cluster_spec_of(mount);
@@ -279,8 +281,8 @@ MountData DataPlaces::of(const model::Service& service, const model::Mount& moun
 KeptData DataPlaces::shown_by(const model::Service& service) const {
   KeptData kept;
   if (service.listed) return {Reach::unknown, "", "a table of tasks does not show volumes and constraints"};
-  kept.held = held_by(service);
-  bool has_place = false;  // for the files of a database
+  kept.held = exclusive_volume_of(service);
+  bool has_place = false;  // The flag is set if some mount could hold the files of a database.
   for (const model::Mount& mount : service.volumes) {
     MountData data = of(service, mount);
     const bool in_memory = mount.type == "tmpfs" || (data.name.empty() && mount.type == "volume");
@@ -320,7 +322,8 @@ KeptData DataPlaces::of(const model::Service& service) const {
             fmt::format("its label {} is \"{}\", which is not one of {}", model::kDataLabel,
                         text::shortened(service.label(model::kDataLabel)), fmt::join(model::kDataValues, ", "))};
   KeptData shown = shown_by(service);
-  if (!shown.missing_mount.empty() && *stated != Reach::none) return shown;  // the label is about its mounts
+  // The label describes only the mounts, and the data is in none of them.
+  if (!shown.missing_mount.empty() && *stated != Reach::none) return shown;
   KeptData kept{
       *stated, shown.what.empty() ? "it is declared to keep data" : shown.what, "", {}, std::move(shown.servers)};
   kept.held = std::move(shown.held);

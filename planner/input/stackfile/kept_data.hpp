@@ -1,5 +1,7 @@
 #pragma once
-// Says which nodes reach the data that a service writes. The verdict, the scripts and the rules all ask here.
+// Works out where a service keeps its data, and so whether a task that moves to another node still finds that data. The
+// failure analysis, the generated scripts and the lint rules all use this one answer. Several fields hold clauses for
+// messages, in which "it" means the service.
 #include <map>
 #include <optional>
 #include <span>
@@ -12,108 +14,146 @@
 
 namespace planner::stackfile {
 
+/// A Reach says which nodes can access some data. From best to worst, the values are `none` (there is no data), `all`
+/// (shared storage), `unknown`, and the nodes of one `region`, those of one `zone`, or one `node`.
 using catalogue::Reach;
 
-inline constexpr std::string_view kAnonymousVolume = "a volume";  // as MountData::name
+/// An anonymous volume has this text as its MountData::name.
+inline constexpr std::string_view kAnonymousVolume = "a volume";
 
+/// Describes the storage behind one mount.
 struct MountData {
   Reach reach = Reach::none;
-  std::string name = {};         // "the volume db", "the path /srv/db"
-  std::string path = {};         // on the node: of a bind mount, or of a volume that binds a directory
-  std::string basis = {};        // with Reach::unknown, why, as a clause; with Reach::all, what it is assumed from
-  std::string server = {};       // of network storage, if the volume names it; also of a read-only mount
-  std::string shared_root = {};  // the directory that the user has named as shared, if `path` is in one
-  bool certificates = false;     // it holds only those that a proxy can request again
-  std::string system = {};       // what serves shared storage: its server, else its mount point or its driver
+  /// Messages use this name, such as "the volume db" or "the path /srv/db".
+  std::string name = {};
+  /// A bind mount, or a volume that binds a directory, has this path on the node.
+  std::string path = {};
+  /// With Reach::unknown, this clause says why. With Reach::all, it names the evidence, such as "its type nfs".
+  std::string basis = {};
+  /// The volume names this network storage server, if any. The field is also set for a read-only mount.
+  std::string server = {};
+  /// If `path` is in a directory that the user has declared as shared by all nodes, that directory is here.
+  std::string shared_root = {};
+  /// The mount holds only TLS certificates that a proxy can request again.
+  bool certificates = false;
+  /// Shared storage is identified by this text, which is its server, or else its mount point or its driver.
+  std::string system = {};
 };
 
-/// A cluster volume (CSI) that Swarm gives to no other node while a task has it. A task on a dead node has it for a
-/// day.
+/// Describes a cluster volume (CSI) that Swarm gives to no other node while a task uses it. A task on a dead node keeps
+/// the volume for a day.
 struct HeldVolume {
   std::string name = {};
-  bool access_known = false;  // otherwise it is taken to have Docker's defaults: the scope single and the sharing none
-  bool of_all_tasks = true;   // false: each task gets its own, from a group or by a template
+  /// The input shows the access mode. Otherwise Docker's defaults are assumed: scope "single" and sharing "none".
+  bool access_known = false;
+  /// All tasks ask for the same volume. Otherwise each task gets its own, from a volume group or by a template.
+  bool of_all_tasks = true;
 };
 
+/// Summarises the data of one service over all of its mounts.
 struct KeptData {
-  Reach reach = Reach::none;              // the narrowest of all mounts
-  std::string what = {};                  // of that mount, a clause: "it has the volume db"
-  std::string doubt = {};                 // why the reach of some mount is not known, a clause; may be empty
-  std::vector<std::string> assumed = {};  // clauses: "all nodes reach the volume db, going by its type nfs"
-  std::vector<std::string> servers = {};  // host names and addresses of network storage
-  std::string path = {};                  // on the node, if the mount of `what` has one
-  std::vector<MountData> staying = {};    // all mounts whose data may stay behind
-  std::vector<std::string> storage = {};  // what all nodes reach: "the volume media", "/mnt/pool"
-  bool unmounted = false;                 // it has no named volume and no path for its data, so each task starts anew
-  bool certificates = false;              // of a proxy, on its node: it requests them again elsewhere
+  /// The mount with the worst reach decides this value.
+  Reach reach = Reach::none;
+  /// This clause describes the mount with the worst reach: "it has the volume db".
+  std::string what = {};
+  /// If the reach of some mount is not known, this clause says why.
+  std::string doubt = {};
+  /// These clauses state the assumptions: "all nodes reach the volume db, going by its type nfs".
+  std::vector<std::string> assumed = {};
+  /// The network storage servers have these host names or addresses.
+  std::vector<std::string> servers = {};
+  /// The mount with the worst reach has this path on the node, if it has any.
+  std::string path = {};
+  /// The data of these mounts may stay behind when a task moves.
+  std::vector<MountData> staying = {};
+  /// All nodes can access the storage that is named here, such as "the volume media" or "/mnt/pool".
+  std::vector<std::string> storage = {};
+  /// The service has no named volume and no bind mount for its data, so each new task starts empty.
+  bool unmounted = false;
+  /// The service is a proxy that keeps TLS certificates on its node, and requests them again on another node.
+  bool certificates = false;
+  /// The service mounts this cluster volume, which only one node can use at a time.
   std::optional<HeldVolume> held = {};
-  std::string missing_mount = {};  // where a store needs a volume, if it has mounts and none covers its data folder
-  std::string condition = {};      // what it depends on whether a mount covers that folder, a clause; may be empty
-  std::vector<std::string> systems = {};  // MountData::system of its mounts, also of those that it only reads
+  /// If a database, cache or queue has mounts and none covers its data folder, it needs a volume at this path.
+  std::string missing_mount = {};
+  /// If a mount covers the data folder only in some versions of the program, this clause states the assumed version.
+  std::string condition = {};
+  /// The list has MountData::system of each mount on shared storage, including read-only mounts.
+  std::vector<std::string> systems = {};
 
-  /// True if a task that moves to another node may find its data missing.
+  /// Returns true if a task that moves to another node may find its data missing.
   bool may_stay_behind() const { return reach > Reach::all; }
 };
 
-/// "it has the volume db, and its data stays on the node where it ran". The data must be able to stay behind.
+/// Returns a clause such as "it has the volume db, and its data stays on the node where it ran".
+/// `data.may_stay_behind()` must be true.
 std::string left_behind_words(const KeptData& data);
 
-/// What tells the source of a mount from all others. Two mounts with the same name or the same location have the same
-/// data.
+/// Identifies the source of a mount. Two mounts with the same volume name or the same location have the same data.
 struct MountSource {
-  std::string volume = {};    // its name; empty for a bind mount and for an anonymous volume
-  bool of_stack = false;      // `docker stack deploy` puts the name of the stack before that name
-  std::string location = {};  // a path of the node, or "server:/export"; empty if the driver chooses it
-  std::string driver = {};    // empty for the local one
+  /// The name is empty for a bind mount and for an anonymous volume.
+  std::string volume = {};
+  /// `docker stack deploy` prefixes `volume` with the name of the stack.
+  bool of_stack = false;
+  /// The location is a path on the node or "server:/export". It is empty if the driver chooses it.
+  std::string location = {};
+  /// The name is empty for the local driver.
+  std::string driver = {};
 };
 
+/// Finds where the data of the mounts and services of one stack is stored.
 class DataPlaces {
  public:
-  /// `volumes` are the definitions of a stack. Keeps references into both.
+  /// `volumes` are the top-level volume definitions of the stack, and `shared` are the directories that the user has
+  /// declared as shared by all nodes. Both must outlive this object.
   DataPlaces(std::span<const yaml::YamlField> volumes, std::span<const std::string> shared);
   explicit DataPlaces(const Stack& stack) : DataPlaces(stack.definitions.volumes, stack.shared) {}
 
-  /// Which nodes reach the source of a mount, whether or not the service writes data to it.
+  /// Returns which nodes can access the source of a mount, whether or not the service writes data to it.
   MountData source_of(const model::Service& service, const model::Mount& mount) const;
 
   MountSource identity_of(const model::Mount& mount) const;
 
-  /// By the mount alone, whatever the service's label swarmplan.data says.
+  /// Works like source_of, but gives Reach::none to a mount that keeps no data of the service, such as a read-only
+  /// mount or a socket. The label swarmplan.data is ignored.
   MountData of(const model::Service& service, const model::Mount& mount) const;
 
-  /// By the mounts and the image alone.
+  /// Returns the summary that the mounts and the image alone give, without the label swarmplan.data.
   KeptData shown_by(const model::Service& service) const;
 
+  /// Returns the summary, in which the user's label swarmplan.data overrides the reach of the mounts.
   KeptData of(const model::Service& service) const;
 
  private:
   MountData of_path(const std::string& path) const;
   MountData of_volume(const model::Mount& mount) const;
   const yaml::YamlValue* cluster_spec_of(const model::Mount& mount) const;
-  std::optional<HeldVolume> held_by(const model::Service& service) const;
+  std::optional<HeldVolume> exclusive_volume_of(const model::Service& service) const;
 
   std::map<std::string_view, const yaml::YamlField*> volumes_;
   std::span<const std::string> shared_;
 };
 
-/// Finds the servers of network storage among the nodes of a layout.
+/// Finds out whether a network storage server is one of the cluster's own nodes.
 class StorageServers {
  public:
-  /// Keeps the reference.
+  /// The topology must outlive this object.
   explicit StorageServers(const model::Topology& topology) : topology_(topology) {}
 
-  /// By an address or a host name. A name with a domain is that of the node whose name begins alike.
+  /// Finds the node with this address or host name. A name with a domain also matches by the part before its first dot.
   std::optional<model::NodeIndex> node_named(const std::string& server);
 
  private:
   const model::Topology& topology_;
-  std::map<std::string, model::NodeIndex> nodes_;  // filled by the first call
+  /// The first call of node_named fills this index.
+  std::map<std::string, model::NodeIndex> nodes_;
 };
 
-/// Also true if a variable hides the type, and the source has a slash.
+/// Returns true for a bind mount, and also if a variable hides the type and the source contains a slash.
 bool is_bind(const model::Mount& mount);
 
-/// What the label swarmplan.data says; Reach::none for "disposable". Nullopt without the label.
+/// Returns the reach that the user declares with the service label swarmplan.data, or nullopt without that label. The
+/// value "disposable" gives Reach::none, and an invalid value gives Reach::unknown.
 std::optional<Reach> stated_reach(const model::Service& service);
 
 }  // namespace planner::stackfile

@@ -1,10 +1,11 @@
 #pragma once
-// The label with which `init --recipe` marks a service that lacks settings of the one that it replaces.
+// `swarmplan init --recipe` can replace a user's service with a tested, highly available stack. If it does not carry
+// over some settings of the old service, it marks the new service with the label that this file defines.
 #include <string_view>
 
 namespace planner::stackfile {
 
-/// Its value has the names of these settings, with commas between them.
+/// The value of the label is a comma-separated list of the settings that were not carried over.
 inline constexpr std::string_view kLeftOverLabel = "swarmplan.left-over";
 
 }  // namespace planner::stackfile

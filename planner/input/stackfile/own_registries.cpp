@@ -44,7 +44,8 @@ OwnRegistries::OwnRegistries(std::span<const model::Service> services) {
       if (port.published && port.protocol == "tcp") by_port_.emplace(std::to_string(*port.published), &service);
     for (const std::string& host : hosts_of(service)) {
       const auto [known, fresh] = by_host_.emplace(host, &service);
-      if (!fresh && is_registry(service)) known->second = &service;  // its web interface may share the host
+      // The web interface of a registry may share its host name.
+      if (!fresh && is_registry(service)) known->second = &service;
     }
   }
 }

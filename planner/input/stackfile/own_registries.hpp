@@ -1,6 +1,6 @@
 #pragma once
-// Finds the images that come from a registry in the Swarm itself. A task that moves needs it, unless its node has the
-// image.
+// Finds the images that come from a registry that runs in the Swarm itself. A task that moves to another node depends
+// on that registry, unless the new node already has the image.
 #include <map>
 #include <optional>
 #include <span>
@@ -11,29 +11,36 @@
 
 namespace planner::stackfile {
 
+/// Describes a registry that runs in the Swarm.
 struct OwnRegistry {
-  std::string address;                      // as in the name of the image: "127.0.0.1:5000"
-  const model::Service* service = nullptr;  // null: the address is that of each node, and the input lacks the service
-  bool guessed = false;                     // only the port is the same: the host may be a node, or another machine
+  /// The address comes from the image name, such as "127.0.0.1:5000".
+  std::string address;
+  /// This service runs the registry. It is null for a loopback address whose port no service in the input publishes.
+  const model::Service* service = nullptr;
+  /// Only the port matches the service, so the host may be a node of this Swarm or another machine.
+  bool guessed = false;
 };
 
+/// Matches the registry in an image name against the published ports and the proxy routes of the services.
 class OwnRegistries {
  public:
-  /// Keeps references into `services`.
+  /// The services must outlive this object.
   explicit OwnRegistries(std::span<const model::Service> services);
 
-  /// Nullopt if nothing shows that the image comes from this Swarm.
+  /// Returns the registry of the service's image, or nullopt if nothing shows that the image comes from this Swarm.
   std::optional<OwnRegistry> of(const model::Service& service) const;
 
  private:
-  std::map<std::string, const model::Service*> by_port_;  // that the service publishes
-  std::map<std::string, const model::Service*> by_host_;  // for which it asks a proxy
+  /// The key is a TCP port that the service publishes.
+  std::map<std::string, const model::Service*> by_port_;
+  /// The key is a host name that a reverse proxy routes to the service.
+  std::map<std::string, const model::Service*> by_host_;
 };
 
-/// With a stand-in for each variable that has no value. Nullopt if it is not an image name.
+/// Parses the image name, with a placeholder for each variable that has no value. Returns nullopt for an invalid name.
 std::optional<docker::ImageName> image_name_of(const model::Service& service);
 
-/// True if its image is a program that only stores images.
+/// Returns true if the service runs the image of a known registry server, such as registry or zot.
 bool is_registry(const model::Service& service);
 
 }  // namespace planner::stackfile

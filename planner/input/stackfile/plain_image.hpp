@@ -1,26 +1,28 @@
 #pragma once
-// The image of a service in the form by which its program is recognised.
+// Normalises the image name of a service and splits it into components, so that other code can recognise which program
+// the service runs. The name may contain Compose variables, and need not be valid.
 #include <string>
 
 #include "planner/base/model/service.hpp"
 
 namespace planner::stackfile {
 
-/// In lower case, with the defaults of its variables. A variable without a default that is joined to a name stands for
-/// a registry or a tag, and is left out: "${REGISTRY}etcd:v3.5" is "etcd:v3.5". Any other one becomes "$name".
+/// Returns the image name in lower case, with its variables replaced by their defaults. A variable without a default
+/// that directly adjoins a name stands for a registry or a tag, and is left out: "${REGISTRY}etcd:v3.5" gives
+/// "etcd:v3.5". Any other variable becomes "$name".
 std::string plain_image(const model::Service& service);
 
-/// The last part of its name: "etcd" for "quay.io/coreos/etcd:v3.5@sha256:…".
+/// Returns the last path component of the image name: "etcd" for "quay.io/coreos/etcd:v3.5@sha256:…".
 std::string image_word(const model::Service& service);
 
-/// What stands before that part, without a registry: "coreos". It is empty for an official image.
+/// Returns the path component before the last: "coreos" for "quay.io/coreos/etcd". It is empty for an official image.
 std::string image_owner(const model::Service& service);
 
-/// "v3.5"; empty if the image has no tag.
+/// Returns the tag, such as "v3.5", or an empty string if the image has none.
 std::string image_tag(const model::Service& service);
 
-/// True for an official image, and for one from Bitnami or from the makers of a store. Any other image may have its own
-/// settings built in.
+/// Returns true for an image without an owner, which counts as official, and for one from a known publisher such as
+/// Bitnami or a database vendor. Any other image may have its own settings built in.
 bool is_public_image(const model::Service& service);
 
 }  // namespace planner::stackfile

@@ -16,7 +16,7 @@ bool mentions(std::string_view text, std::string_view word) {
   return text::lower_case(text).find(word) != std::string::npos;
 }
 
-/// The files that its options and variables name as acme.storage.
+/// Returns the files that the options and variables of the service name as acme.storage.
 std::vector<std::string> acme_files(const model::Service& service) {
   constexpr std::string_view kOption = "acme.storage=";
   std::vector<std::string> files;
@@ -32,7 +32,7 @@ std::vector<std::string> acme_files(const model::Service& service) {
   return files;
 }
 
-/// True if an option names something else in the mount, such as a directory of routes or the root of a site.
+/// Returns true if an option names something else in the mount, such as a directory of routes or the root of a site.
 bool has_other_files(const model::Service& service, const model::Mount& mount) {
   std::string options;
   for (const model::Text& words : service.command) options += *words + " ";
@@ -49,7 +49,7 @@ bool has_other_files(const model::Service& service, const model::Mount& mount) {
   return false;
 }
 
-/// A volume for its whole configuration directory also has files that somebody has put there.
+/// A volume for Traefik's whole configuration directory also has files that somebody has put there.
 bool is_acme_storage_of_traefik(const model::Service& service, const model::Mount& mount) {
   if (catalogue::lies_under("/etc/traefik", *mount.target) && mount.type != "bind") return false;
   const auto is_inside = [&](const std::string& file) {

@@ -49,7 +49,8 @@ model::Count read_count_at_key(const yaml::YamlField* field) {
   return count;
 }
 
-/// A part of a short form. `value` is what the client makes of it, and `written` is the part before defaults are used.
+/// Builds the value of one field of a short form. `value` is the field as the Docker CLI parses it, and `written` is
+/// its text before defaults replace variables.
 template <class T>
 model::Value<T> short_part(T value, const std::string& written, const Text& whole) {
   if (!docker::holds_variable(written)) return {std::move(value), whole.where};
@@ -103,7 +104,7 @@ void read_ports(const yaml::YamlValue* list, std::vector<model::PortMapping>& po
     } else if (!item.is_scalar() || !read_short_port(read_text(&item), port)) {
       continue;
     }
-    if (port.published && *port.published == 0) {  // Swarm chooses the port
+    if (port.published && *port.published == 0) {  // Swarm chooses the port.
       const std::string written = port.published.has_variable() ? port.published.written : "";
       port.published = {0, item.where, written.empty() ? Given::no : Given::at_deploy};
       port.published.written = written;
@@ -130,7 +131,7 @@ void read_open_mount(model::Mount& mount) {
   mount.target = read_text(parts[1], mount.where);
   if (is_path(mount.source ? docker::escape_dollars(*mount.source) : parts[0]))
     mount.type = Text("bind", mount.where, mount.source.is_assumed() ? Given::by_default : Given::fixed);
-  else if (mount.source && mount.source->size() > 1)  // one letter is a drive of Windows
+  else if (mount.source && mount.source->size() > 1)  // A single letter is a Windows drive.
     mount.type = Text("volume", mount.where, mount.source.how());
   if (const Text options = parts.size() > 2 ? read_text(parts[2]) : Text())
     mount.options = docker::split_options(*options);
@@ -311,11 +312,12 @@ std::vector<std::string> read_depends_on(const yaml::YamlValue& service) {
 
 model::Service read_service(const yaml::YamlField& entry) {
   model::Service service;
-  service.name = text::shortened(entry.key);  // many messages contain the name; deploy refuses a longer one
+  // Many messages contain the name, and `docker stack deploy` refuses a longer one.
+  service.name = text::shortened(entry.key);
   service.where = service.mode.where = service.replicas.where = entry.where;
   const yaml::YamlValue& value = entry.value;
   if (!value.is_mapping()) {
-    service.image = Text("", entry.where);  // no second report for a missing image
+    service.image = Text("", entry.where);  // This avoids a second report, for a missing image.
     return service;
   }
   service.image = read_text(value.get("image"));

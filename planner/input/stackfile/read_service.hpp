@@ -1,30 +1,33 @@
 #pragma once
-// Reads a service of a stack file or a compose file, in short and long forms. It reports nothing: key_shapes.hpp finds
-// values of the wrong type.
+// Converts the YAML of a service in a stack file or a compose file to a model::Service, from both the short and the
+// long syntax. These functions report no errors: key_shapes.hpp finds values of the wrong type.
 #include <vector>
 
 #include "planner/input/stackfile/stack_file.hpp"
 
 namespace planner::stackfile {
 
-/// Fills all fields but Service::other_keys.
+/// Reads one entry of `services`. It leaves Service::other_keys empty.
 model::Service read_service(const yaml::YamlField& entry);
 
-/// What read_service does not read of a service, for Service::other_keys.
+/// Returns the YAML of a service without the keys that model::Service has fields for. Callers store the result in
+/// Service::other_keys.
 yaml::YamlValue other_keys_of(yaml::YamlValue service);
 
-/// Reads a mapping, or a list of "NAME=value".
+/// Reads a mapping or a list of "NAME=value", as in `environment` and `labels`. `pairs` may be null.
 std::vector<model::Pair> read_pairs(const yaml::YamlValue* pairs);
 
+/// Reads the top-level definition of a network, volume, secret or config.
 StackObject read_object(const yaml::YamlField& entry);
 
-/// Deploy ignores this key of a volume. Beside `external`, swarmplan reads it as a description of the volume that
-/// exists, so it is kept there, and is not a mistake.
+/// This key of a volume describes a cluster volume (CSI), and `docker stack deploy` ignores it. On an external volume,
+/// swarmplan reads the key as a description of the existing volume, so the key is kept there and is not a mistake.
 inline constexpr std::string_view kClusterSpecKey = "x-cluster-spec";
 
+/// Returns true if the definition of a network, volume, secret or config has an `external` that is not false.
 bool is_external_object(const yaml::YamlValue& definition);
 
-/// The services that `depends_on` and `links` name, in any of their forms.
+/// Returns the services that `depends_on` and `links` name, in any of their forms.
 std::vector<std::string> read_depends_on(const yaml::YamlValue& service);
 
 }  // namespace planner::stackfile

@@ -13,12 +13,12 @@ namespace {
 
 enum class SqliteUse {
   by_default,
-  by_choice,  // its installer or its configuration file may choose a server
-  if_named,   // only a setting turns it on
+  by_choice,  // The installer or a configuration file may choose a database server.
+  if_named,   // Only a setting turns SQLite on.
 };
 
 struct SqliteImage {
-  std::string_view names;  // each is the name of an image, or its owner and name
+  std::string_view names;  // Each image is given as NAME or OWNER/NAME.
   std::string_view folder;
   SqliteUse use = SqliteUse::by_default;
 };
@@ -46,11 +46,11 @@ constexpr SqliteImage kSqliteImages[] = {
     {" nextcloud ", "/var/www/html/data", SqliteUse::if_named},
 };
 
-/// What the variables and the command of a service say.
+/// Collects the evidence in the variables and the command of a service.
 struct SqliteSigns {
-  bool named = false;              // a setting names SQLite
-  bool server = false;             // a setting names a database server, or may
-  std::vector<std::string> paths;  // of files that may be SQLite's
+  bool named = false;              // A setting names SQLite.
+  bool server = false;             // A setting names a database server, or may name one.
+  std::vector<std::string> paths;  // These files may be SQLite databases.
 };
 
 bool has_any_part(std::string_view text, std::initializer_list<std::string_view> parts) {
@@ -61,7 +61,8 @@ bool has_any_end(std::string_view text, std::initializer_list<std::string_view> 
   return std::ranges::any_of(ends, [&](std::string_view end) { return text.ends_with(end); });
 }
 
-/// "/data/a.db" for "sqlite:////data/a.db?mode=rw", "Data Source=/data/a.db;Cache=Shared" and "--db=/data/a.db".
+/// Returns "/data/a.db" for "sqlite:////data/a.db?mode=rw", "Data Source=/data/a.db;Cache=Shared" and
+/// "--db=/data/a.db".
 std::string path_in_setting(std::string value) {
   value.erase(std::min(value.find_first_of("?;"), value.size()));
   value.erase(value.find_last_not_of("\"' ") + 1);
@@ -103,7 +104,8 @@ SqliteSigns sqlite_signs_of(const model::Service& service) {
   return signs;
 }
 
-/// The innermost one. The working directory is not known, so a relative path may begin in any mount of that name.
+/// Returns the innermost mount that contains the path. The working directory is not known, so a relative path may begin
+/// in any mount that is named like its first folder.
 const model::Mount* mount_with_path(const model::Service& service, std::string path) {
   if (path.starts_with("./")) path.erase(0, 2);
   const std::string first_folder = "/" + path.substr(0, path.find('/'));

@@ -1,5 +1,6 @@
 #pragma once
-// Finds where a service keeps an SQLite database, from its settings and its image.
+// Finds where a service keeps an SQLite database, from its environment, its command and its image. swarmplan uses this
+// to warn about SQLite on network storage, which can corrupt the database.
 #include <optional>
 
 #include "planner/base/model/hazard.hpp"
@@ -8,17 +9,22 @@
 namespace planner::stackfile {
 
 struct SqliteFile {
-  const model::Mount* mount = nullptr;  // null: it is in the container, or nothing shows its place
-  bool certain = false;                 // false: a file or an installer may choose another database or place
+  /// This mount holds the file. The pointer is null if the file is in the container, or if nothing shows its location.
+  const model::Mount* mount = nullptr;
+  /// The flag is false if a configuration file or an installer may choose another database or location.
+  bool certain = false;
 };
 
-/// Nullopt if nothing shows SQLite, if it is mounted read-only, or if the data of the service is disposable.
+/// Returns nullopt if nothing shows SQLite, if the database is mounted read-only, or if the service has the label
+/// swarmplan.data=disposable.
 std::optional<SqliteFile> find_sqlite(const model::Service& service);
 
-/// The same, if its mount is a network file system, or is declared to be shared.
+/// Works like find_sqlite, but returns the database only if its mount is a network file system or is declared to be
+/// shared. `places` knows the storage behind the volumes of the stack.
 std::optional<SqliteFile> find_sqlite_on_network(const model::Service& service, const DataPlaces& places);
 
-/// What a promise depends on if `find_sqlite_on_network` finds one.
+/// Returns the caveat that a report adds to its guarantees when find_sqlite_on_network has found `file`, such as "the
+/// network storage does not corrupt the SQLite database of wiki".
 model::Condition sqlite_condition(const model::Service& service, const SqliteFile& file);
 
 }  // namespace planner::stackfile

@@ -22,7 +22,7 @@ void split_line(std::vector<model::Text>& words, bool& is_shell) {
   is_shell = false;
 }
 
-/// `made_by_stack`: without a definition the stack creates the object; otherwise the object must exist.
+/// If `made_by_stack` is true, the stack creates an object that has no definition. Otherwise that object must exist.
 model::Text name_in_swarm(const Stack& stack, const std::vector<yaml::YamlField>& definitions, const model::Text& key,
                           bool made_by_stack) {
   if (key.has_variable()) return key;
@@ -49,7 +49,7 @@ void complete_grants(const Stack& stack, const std::vector<yaml::YamlField>& def
 
 model::Service with_placement(model::Service service, const SwarmNodes& nodes) {
   service.constraints = constraints_of(service, nodes);
-  if (service.is_global()) service.preferences.clear();  // Swarm ignores them
+  if (service.is_global()) service.preferences.clear();  // Swarm ignores the preferences of a global service.
   if (service.on.size() != 1 || service.on.front() != model::Role::worker) return service;
   for (model::Text& preference : service.preferences)
     for (const std::string& level : nodes.levels)

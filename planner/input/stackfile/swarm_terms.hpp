@@ -1,6 +1,7 @@
 #pragma once
-// Converts a service to Swarm's terms, in which the services of a dump already are. The scheduler, the capacity and
-// `drift` read only these terms.
+// Converts a service as the user wrote it to the form that Swarm stores and `docker service inspect` shows. The
+// simulated scheduler, the capacity check and the command `drift` read only that form, so they treat planned and
+// running services alike.
 #include <string>
 #include <vector>
 
@@ -9,25 +10,31 @@
 
 namespace planner::stackfile {
 
-/// The spec's part: roles and architectures become constraints, and preferences name the labels that nodes have.
+/// Converts the placement settings of swarmplan's own input format: node roles and architectures become constraints,
+/// and spread preferences get the labels that the nodes have. `nodes` lists the roles, architectures and location
+/// labels that exist in the Swarm.
 model::Service with_placement(model::Service service, const SwarmNodes& nodes);
 
-/// The networks of a service in a stack file. A part has the name of its whole service as an alias on each.
+/// Returns the networks of a service as a stack file lists them. If swarmplan has split a service into one service for
+/// each zone, each of those gets the original name (Service::part_of) as an alias on every network.
 std::vector<model::Attachment> attachments_of(const model::Service& service);
 
-/// The client's part: objects get their names in the Swarm, a command line is split into words, and defaults are
-/// written out.
+/// Applies the conversions of `docker stack deploy`: networks, volumes, secrets and configs get their names in the
+/// Swarm, a command line is split into words, and defaults are written out.
 model::Service as_deployed(const Stack& stack, model::Service service);
 
-/// A number with a variable that the analysis depends on.
+/// Describes a number that the analysis depends on, but that a variable sets at deploy time.
 struct DeployTimeValue {
-  std::string key;      // "deploy.replicas", "deploy.resources.reservations.cpus"
-  std::string written;  // "${CPUS:-2}"
-  std::string assumed;  // the default of the variable; empty if there is none
+  /// The key is a path such as "deploy.replicas" or "deploy.resources.reservations.cpus".
+  std::string key;
+  /// The file has this text, such as "${CPUS:-2}".
+  std::string written;
+  /// The analysis assumes this default of the variable. The text is empty if there is no default.
+  std::string assumed;
   text::SourceRange where;
 };
 
-/// Those among replicas, max_replicas_per_node and the reservations.
+/// Returns an entry for each of replicas, max_replicas_per_node and the reservations that contains a variable.
 std::vector<DeployTimeValue> deploy_time_values(const model::Service& service);
 
 }  // namespace planner::stackfile
