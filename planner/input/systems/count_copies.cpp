@@ -15,15 +15,15 @@
 namespace planner::systems {
 namespace {
 
-/// What the settings of all servers say; where they differ, the worst.
-struct Stated {
+/// Combines the settings of all servers. Where they differ, the worst value counts.
+struct StatedCopies {
   int copies = 0;
   int needed = 0;
   std::vector<OwnData> own_data;
 };
 
-Stated stated_by(const std::vector<Member>& group) {
-  Stated stated;
+StatedCopies stated_by(const std::vector<Member>& group) {
+  StatedCopies stated;
   for (const Member& member : group) {
     const MemberConfig& config = member.config;
     if (config.copies > 0) stated.copies = stated.copies == 0 ? config.copies : std::min(stated.copies, config.copies);
@@ -33,7 +33,7 @@ Stated stated_by(const std::vector<Member>& group) {
   return stated;
 }
 
-std::string assumption_on_copies(const Copies& rule, const Stated& stated, int usual, int fewest) {
+std::string assumption_on_copies(const Copies& rule, const StatedCopies& stated, int usual, int fewest) {
   if (fewest == 1 && usual > 1) return fmt::format("some {}s have 1 copy, as its settings say", rule.of);
   const std::string words = fmt::format("each {} has {} {}", rule.of, fewest, fewest == 1 ? "copy" : "copies");
   if (stated.copies > 0) return words + ", as its settings say";
@@ -41,12 +41,13 @@ std::string assumption_on_copies(const Copies& rule, const Stated& stated, int u
   return rule.basis.empty() || lacks_servers ? words : fmt::format("{} ({})", words, rule.basis);
 }
 
-/// Redis Cluster has at least three shards, whose primaries vote. Returns the number of copies.
-int limit_losses(const Copies& rule, const Stated& stated, const Tally& holders, model::DataQuorum& quorum) {
+/// Limits the losses that `quorum` tolerates to those that its data tolerates, and returns the smallest number of
+/// copies. Redis Cluster has at least three shards, whose primaries vote.
+int limit_losses(const Copies& rule, const StatedCopies& stated, const Tally& holders, model::DataQuorum& quorum) {
   constexpr int kFewestShards = 3;
   const bool shards = rule.of == "shard";
-  const int most = holders.open ? std::max(rule.assumed, stated.copies)
-                                : std::max(1, holders.members() / (shards ? kFewestShards : 1));
+  const int most = holders.size_unknown ? std::max(rule.assumed, stated.copies)
+                                        : std::max(1, holders.members() / (shards ? kFewestShards : 1));
   const auto spare = [&](int copies, int needed) {
     return copies - std::max(rule.majority ? copies / 2 + 1 : 1, needed);
   };
@@ -56,7 +57,7 @@ int limit_losses(const Copies& rule, const Stated& stated, const Tally& holders,
     fewest = std::min(fewest, own.copies);
     tolerates = std::min(tolerates, spare(std::min(own.copies, most), own.needed > 0 ? own.needed : stated.needed));
   }
-  if (shards && !holders.open) tolerates = std::min(tolerates, (holders.members() / fewest - 1) / 2);
+  if (shards && !holders.size_unknown) tolerates = std::min(tolerates, (holders.members() / fewest - 1) / 2);
   quorum.assumption += (quorum.assumption.empty() ? "" : ", and ") + assumption_on_copies(rule, stated, usual, fewest);
   quorum.copies = fewest;
   quorum.rests_on_it = stated.copies == 0 && !rule.by_default && fewest > 1;
@@ -64,17 +65,18 @@ int limit_losses(const Copies& rule, const Stated& stated, const Tally& holders,
   if (tolerates <= 0)
     quorum.needs_all = fewest == 1 ? "it keeps only one copy of some of its data"
                                    : fmt::format("a write needs all {} copies of its {}", fewest, rule.of);
-  quorum.may_be_spared = tolerates > 0 && (holders.open || holders.members() > fewest);
+  quorum.may_be_spared = tolerates > 0 && (holders.size_unknown || holders.members() > fewest);
   return fewest;
 }
 
-/// The servers of each tier, by its name. A server without tiers is in all of them.
+/// Returns the servers of each tier, by the name of the tier. A server without tiers is in all of them.
 std::map<std::string, Tally> tiers_of(const std::vector<Member>& group) {
   std::set<std::string> names;
   for (const Member& member : group) names.insert(member.config.tiers.begin(), member.config.tiers.end());
   const bool general = std::ranges::any_of(
       group, [](const Member& each) { return each.config.holds_data && each.config.tiers.empty(); });
-  if (general && !(names.contains("content") && names.contains("hot"))) names.insert("");  // new data goes to these two
+  // New data goes to the tiers "content" and "hot".
+  if (general && !(names.contains("content") && names.contains("hot"))) names.insert("");
   std::map<std::string, Tally> tiers;
   std::set<std::vector<std::string>> seen;
   for (const std::string& name : names) {
@@ -88,13 +90,14 @@ std::map<std::string, Tally> tiers_of(const std::vector<Member>& group) {
 
 using Locality = std::vector<const Member*>;
 
-/// Three localities get one copy each. None if there are more or fewer, or if their servers cannot be told apart.
+/// Groups the servers into three localities, which get one copy each. Returns an empty list if there are more or fewer
+/// localities, or if their servers cannot be told apart.
 std::vector<Locality> three_localities(const std::vector<Member>& group) {
-  constexpr std::size_t kMostInLocality = 3;  // the number of parts is the square of this
+  constexpr std::size_t kMostInLocality = 3;  // The number of quorums is the square of this.
   std::map<std::string, Locality> by_name;
   for (const Member& member : group) {
     const Tally alone = tally_of({member}, [](const Member&) { return true; });
-    if (member.config.locality.empty() || alone.open || alone.tasks() != 1) return {};
+    if (member.config.locality.empty() || alone.size_unknown || alone.tasks() != 1) return {};
     by_name[member.config.locality].push_back(&member);
   }
   std::vector<Locality> localities;
@@ -108,11 +111,11 @@ std::vector<Locality> three_localities(const std::vector<Member>& group) {
 
 /// Any two servers of different localities share pieces, and two of the same locality share none. So the cluster needs
 /// two of every three servers that are in different localities. The rows of a Latin square have every such pair.
-std::vector<Counted> count_across(const std::vector<Locality>& localities, const std::vector<Member>& group,
-                                  std::string_view piece) {
+std::vector<ClusterQuorum> count_across(const std::vector<Locality>& localities, const std::vector<Member>& group,
+                                        std::string_view piece) {
   std::size_t size = 0;
   for (const Locality& locality : localities) size = std::max(size, locality.size());
-  std::vector<Counted> counted;
+  std::vector<ClusterQuorum> counted;
   std::set<std::set<const Member*>> seen;
   for (std::size_t first = 0; first < size; ++first)
     for (std::size_t second = 0; second < size; ++second) {
@@ -130,9 +133,10 @@ std::vector<Counted> count_across(const std::vector<Locality>& localities, const
 
 }  // namespace
 
-std::vector<Counted> count_copies(const System& system, const std::vector<Member>& group, model::DataQuorum& voters) {
-  const Stated stated = stated_by(group);
-  std::vector<Counted> counted;
+std::vector<ClusterQuorum> count_copies(const System& system, const std::vector<Member>& group,
+                                        model::DataQuorum& voters) {
+  const StatedCopies stated = stated_by(group);
+  std::vector<ClusterQuorum> counted;
   for (auto& [tier, holders] : tiers_of(group)) {
     if (holders.quorum.services != voters.services) {
       holders.quorum.needs = 1;

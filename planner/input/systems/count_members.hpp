@@ -1,5 +1,7 @@
 #pragma once
-// Says how many of the servers of one cluster must be up.
+// Works out how many servers of one cluster, such as an etcd cluster or a MongoDB replica set, must be up. The answer
+// consists of quorums, each a set of servers of which a certain number must be up. In both functions, `system`
+// describes the product, and `group` has the services that form the cluster, with their settings.
 #include <string>
 #include <vector>
 
@@ -8,17 +10,20 @@
 
 namespace planner::systems {
 
-/// A set of the servers, with its own rule.
-struct Counted {
-  model::DataQuorum quorum;  // without its id, its system and its evidence
-  std::string suffix = {};   // tells it from the first one: "data"
+/// Holds one of the quorums that a cluster needs.
+struct ClusterQuorum {
+  /// The caller still has to fill in the quorum's `id`, `system` and `evidence`.
+  model::DataQuorum quorum;
+  /// This word, such as "data", is appended to the id if that would clash with the id of the cluster's first quorum.
+  std::string suffix = {};
 };
 
-/// Usually one quorum. More if only some of the voters hold the data or may lead; the cluster needs all of these
-/// quorums. None for a single server.
-std::vector<Counted> count_members(const System& system, const std::vector<Member>& group);
+/// Returns the quorums of the cluster, all of which it needs. There is usually one, and none for a single server. There
+/// are more if only some of the voting servers hold the data or may become the primary.
+std::vector<ClusterQuorum> count_members(const System& system, const std::vector<Member>& group);
 
-/// Says how the quorum copies its writes. Any of the servers may become the primary, so the worst settings count.
+/// Records in `quorum` how the cluster replicates its writes, and which servers are arbiters. Any server may become the
+/// primary, so the least safe settings count.
 void add_replication(const System& system, const std::vector<Member>& group, model::DataQuorum& quorum);
 
 }  // namespace planner::systems

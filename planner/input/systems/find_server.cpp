@@ -9,13 +9,14 @@
 namespace planner::systems {
 namespace {
 
-/// Images that have the name of a system in theirs, and do not run its server.
+/// These words mark images that are named after a system but do not run its server.
 constexpr std::string_view kTools =
     "exporter ui gui web admin manager console browser viewer keeper navigator express commander insight cli client "
     "box backup operator proxy proxysql haproxy maxscale router template registrator connect rest init setup tools "
     "surveyor streaming dashboard";
 
-/// True for "etcd-watcher": the last word of a name says what the thing is. False for "cp-zookeeper" and "etcd-arm64".
+/// Returns true for "etcd-watcher", because the last word of a name says what the program is. Returns false for
+/// "cp-zookeeper" and "etcd-arm64".
 bool names_another_program(std::string_view image, const System& system) {
   constexpr std::string_view kNeutral =
       "server cluster swarm docker node xtradb arbitrator amd arm aarch alpine debian ubuntu fips custom "
@@ -29,7 +30,7 @@ bool names_another_program(std::string_view image, const System& system) {
   return another;
 }
 
-/// For a service that may be no server: its image alone then shows no cluster.
+/// Makes the image alone insufficient as evidence of a cluster, for a service that may not be a server.
 void ask_for_settings(MemberConfig& config) {
   config.plain = false;
   if (config.by_image) config.sign.clear();
@@ -39,9 +40,9 @@ bool runs_one_of(const ProgramSettings& settings, std::string_view list) {
   return std::ranges::any_of(split_at(list, " "), [&](const std::string& name) { return settings.runs({name}); });
 }
 
-/// False if no variable can give one of the keys. That is much quicker to see than the settings are to read.
+/// Returns false if no variable can set one of the keys. This test is much quicker than reading the settings.
 bool may_set(const model::Service& service, std::string_view keys) {
-  const std::string_view stem = keys.substr(0, keys.find('_'));  // the keys of one system begin alike
+  const std::string_view stem = keys.substr(0, keys.find('_'));  // The keys of one system begin with the same word.
   const auto has_stem = [&](std::string_view text) {
     const auto same = [](char a, char b) { return text::lower_case(a) == b; };
     return std::search(text.begin(), text.end(), stem.begin(), stem.end(), same) != text.end();
@@ -50,7 +51,7 @@ bool may_set(const model::Service& service, std::string_view keys) {
                              [&](const model::Pair& each) { return has_stem(*each.name) || has_stem(*each.value); });
 }
 
-void read_columns(const System& system, const ProgramSettings& settings, MemberConfig& config) {
+void read_listed_keys(const System& system, const ProgramSettings& settings, MemberConfig& config) {
   for (const std::string& key : split_at(system.peers, " "))
     for (std::string& address : addresses_in(settings.all({key}))) config.peers.push_back(std::move(address));
   const Setting* sign = settings.find_listed(system.peers);
@@ -101,7 +102,7 @@ std::optional<Server> server_of(const model::Service& service) {
   if (service.is_job() || service.placeholder) return {};
   const std::string name = text::lower_case(service.declared_name());
   std::string image = image_word(service);
-  if (image.empty()) image = name;  // it is built from a Dockerfile
+  if (image.empty()) image = name;  // The image is built from a Dockerfile.
   const std::string words = image.starts_with('$') ? image + " " + name : image;
   if (has_listed_word(words, kTools)) return {};
   const bool has_command = !service.command.empty() || !service.entrypoint.empty();
@@ -123,7 +124,7 @@ std::optional<Server> server_of(const model::Service& service) {
     std::optional<MemberConfig> config =
         system.read == nullptr ? MemberConfig() : system.read(*settings, by_image ? image : "", name);
     if (!config) continue;
-    read_columns(system, *settings, *config);
+    read_listed_keys(system, *settings, *config);
     if (!started && !image.starts_with('$') && names_another_program(image_word(service), system))
       ask_for_settings(*config);
     return Server{&system, std::move(*config)};

@@ -42,8 +42,9 @@ void mark_first_primaries(std::span<const NamedService> services, std::vector<mo
     return system != nullptr && system->promoted_by_uses && !quorum.separate;
   };
   if (std::ranges::none_of(quorums, is_watched)) return;
-  std::map<std::string, SentinelWait> waits;                // by stack
-  std::map<std::string_view, const std::string*> stack_of;  // by the name of each server that may start as the primary
+  std::map<std::string, SentinelWait> waits;  // The key is the name of a stack.
+  // The map has the stack of each server that may start as the primary.
+  std::map<std::string_view, const std::string*> stack_of;
   for (const NamedService& named : services) {
     const std::optional<Server> server = server_of(*named.service);
     if (server && server->system->replication == model::Replication::no_data)

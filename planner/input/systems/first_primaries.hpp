@@ -1,5 +1,6 @@
 #pragma once
-// Finds the servers of Redis that start as the primary, and that Swarm may restart before Sentinel has replaced them.
+// Finds the Redis servers that are configured to start as the primary, and that Swarm may restart before Sentinel has
+// promoted a replica. If such a server restarts without its data, the replicas copy it and lose theirs too.
 #include <span>
 #include <vector>
 
@@ -8,7 +9,9 @@
 
 namespace planner::systems {
 
-/// Fills in DataQuorum::first_primaries and DataQuorum::failover_wait_shown.
+/// Updates each of the `quorums` (groups of replicating servers) that is Redis with Sentinel. It lists the servers at
+/// risk in DataQuorum::first_primaries, and records in DataQuorum::failover_wait_shown whether the input shows
+/// Sentinel's down-after-milliseconds.
 void mark_first_primaries(std::span<const NamedService> services, std::vector<model::DataQuorum>& quorums);
 
 }  // namespace planner::systems

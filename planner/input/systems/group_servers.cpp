@@ -2,7 +2,7 @@
 // the same address, or if a connection string lists both. Servers whose settings name nobody, because these are in a
 // file or were left out of a snapshot, are joined if their names differ only in a number. Servers that give different
 // names for their cluster are never joined. Example: a1 and a2 list "a1,a2", b1 and b2 list "b1,b2": two clusters.
-// Cost: a look-up for each address.
+// The cost is one look-up for each address.
 #include "planner/input/systems/group_servers.hpp"
 
 #include <fmt/format.h>
@@ -30,7 +30,7 @@ std::string with_last_number_as(std::string name, std::string_view other) {
   return name.replace(first, last + 1 - first, other);
 }
 
-/// "rs0"
+/// Returns true for a cluster name that users copy from a manual, such as "rs0".
 bool is_name_from_manual(const std::string& cluster) {
   return contains_any(" rs replica replicaset replset dc ", {" " + stem_of(cluster) + " "});
 }
@@ -41,9 +41,9 @@ std::vector<NamedService> named_of(const std::vector<Member>& servers) {
   return named;
 }
 
-class Groups {
+class ServerGroups {
  public:
-  explicit Groups(std::vector<Member> servers)
+  explicit ServerGroups(std::vector<Member> servers)
       : servers_(std::move(servers)), parent_(servers_.size()), names_(named_of(servers_)) {
     std::iota(parent_.begin(), parent_.end(), std::size_t{0});
     for (const Member& server : servers_) clusters_.push_back(server.config.cluster);
@@ -64,7 +64,7 @@ class Groups {
         const bool itself = has_word(address, {"0.0.0.0", "localhost", "127.0.0.1", "{{"});
         const bool everywhere = contains_any(address, {"."}) && !address.starts_with("tasks.");
         if (named.empty() && !itself && (!is_replicated(i) || servers_[i].config.weight == 0))
-          meet((everywhere ? "" : stack) + " at " + address, i);
+          join_by_key((everywhere ? "" : stack) + " at " + address, i);
       }
   }
 
@@ -90,26 +90,26 @@ class Groups {
   }
 
   /// `text` is a script that makes `change` to the replica set of the servers that it names.
-  void doubt_named(std::string_view text, const std::string& stack, std::string_view change) {
+  void mark_uncertain(std::string_view text, const std::string& stack, std::string_view change) {
     for (const std::string& address : addresses_in(text))
       for (const std::size_t i : names_.resolve(address, stack))
-        servers_[i].config.doubt =
+        servers_[i].config.uncertainty =
             fmt::format("a script sets {}, and swarmplan does not know how that changes what MongoDB survives", change);
   }
 
   /// With `by_name`, the name of a cluster is all that its servers know of each other.
   void join_siblings(bool by_name) {
-    std::map<std::string, std::vector<std::size_t>> namesakes;  // by the name of their cluster
+    std::map<std::string, std::vector<std::size_t>> namesakes;  // The key has the stack and the cluster name.
     for (std::size_t i = 0; i < servers_.size(); ++i) {
       const Member& server = servers_[i];
       if (placed_.contains(i) || server.config.listed == 1 || server.config.sign.empty()) continue;
       if (server.config.by_file && met_.contains(i)) continue;
-      if (by_name && !server.config.cluster.empty()) meet(server.named->stack + " named", i);
+      if (by_name && !server.config.cluster.empty()) join_by_key(server.named->stack + " named", i);
       if (is_replicated(i) && server.config.cluster.empty() && !server.config.by_file) continue;
       const std::string cluster = server.named->stack + " " + server.config.cluster;
       // Sentinels that watch different hosts, or etcd members that list different ones, are not siblings.
       if (!server.config.peers.empty() && (met_.contains(i) || is_replicated(i))) continue;
-      meet(cluster + " like " + stem_of(short_name(*server.named)), i);
+      join_by_key(cluster + " like " + stem_of(short_name(*server.named)), i);
       if (!server.config.cluster.empty()) namesakes[cluster].push_back(i);
     }
     for (const auto& [cluster, servers] : namesakes) join_namesakes(servers);
@@ -117,7 +117,7 @@ class Groups {
 
   /// A server that a script of its own starts shows no settings. It belongs to its siblings if they are one cluster.
   void adopt_siblings() {
-    std::map<std::string, std::set<std::size_t>> clusters;  // by the stem of their servers' names
+    std::map<std::string, std::set<std::size_t>> clusters;  // The key has the stack and the stem of the servers' names.
     const auto key = [&](std::size_t i) {
       return servers_[i].named->stack + " " + stem_of(short_name(*servers_[i].named));
     };
@@ -137,7 +137,7 @@ class Groups {
     for (std::size_t i = 0; i < servers_.size(); ++i)
       if (const auto& [named, config] = servers_[i];
           config.plain && config.sign.empty() && !joined.contains(i) && !is_replicated(i))
-        meet(named->stack + " plain " + stem_of(short_name(*named)), i);
+        join_by_key(named->stack + " plain " + stem_of(short_name(*named)), i);
   }
 
   std::vector<std::vector<Member>> take() {
@@ -157,7 +157,7 @@ class Groups {
   /// are more often two development instances, and one beside a complete rs0 is more often a database of its own.
   void join_namesakes(const std::vector<std::size_t>& servers) {
     std::vector<std::size_t> strays;
-    std::map<std::size_t, std::int64_t> clusters;  // their tasks, by root
+    std::map<std::size_t, std::int64_t> clusters;  // Maps the root of each cluster to its number of tasks.
     for (const std::size_t i : servers) {
       if (initiated_.contains(i) && met_.contains(i)) return;
       if (met_.contains(i) || is_replicated(i))
@@ -167,7 +167,8 @@ class Groups {
     }
     if (clusters.size() > 1 || (clusters.empty() && strays.size() < 3)) return;
     const bool complete = !clusters.empty() && clusters.begin()->second % 2 == 1;
-    if (complete && is_name_from_manual(servers_[servers.front()].config.cluster))  // but an arbiter is never alone
+    // An arbiter still joins the cluster, because it never runs alone.
+    if (complete && is_name_from_manual(servers_[servers.front()].config.cluster))
       std::erase_if(strays, [&](std::size_t i) { return servers_[i].config.holds_data; });
     for (const std::size_t i : strays) join(clusters.empty() ? strays.front() : clusters.begin()->first, i);
   }
@@ -198,24 +199,24 @@ class Groups {
   }
 
   /// Joins all servers that come with the same key.
-  void meet(const std::string& key, std::size_t i) {
+  void join_by_key(const std::string& key, std::size_t i) {
     join(first_with_.emplace(servers_[i].config.cluster + " " + key, i).first->second, i);
   }
 
   std::vector<Member> servers_;
-  std::vector<std::size_t> parent_;    // a forest; the root of a group is its first server
-  std::vector<std::string> clusters_;  // the name of each root's cluster
+  std::vector<std::size_t> parent_;    // The groups form a union-find forest, whose roots are their first servers.
+  std::vector<std::string> clusters_;  // Each root has the name of its cluster here.
   ServiceNames names_;
   std::map<std::string, std::size_t> first_with_;
-  std::set<std::size_t> placed_;     // its own settings name a server
-  std::set<std::size_t> listed_;     // a connection string names it
-  std::set<std::size_t> initiated_;  // a script names it as a member
-  std::set<std::size_t> met_;        // it was joined with another
+  std::set<std::size_t> placed_;     // The settings of these servers name a server.
+  std::set<std::size_t> listed_;     // A connection string names these servers.
+  std::set<std::size_t> initiated_;  // A script names these servers as members.
+  std::set<std::size_t> met_;        // These servers were joined with another.
 };
 
-void follow_lists(Groups& groups, const NamedService& named) {
+void follow_lists(ServerGroups& groups, const NamedService& named) {
   const model::Service& service = *named.service;
-  std::vector<std::string> texts(1);  // the command, then each variable
+  std::vector<std::string> texts(1);  // The command comes first, then the health check and each variable.
   for (const auto* words : {&service.entrypoint, &service.command})
     for (const model::Text& word : *words) texts.front() += plain_text(word) + " ";
   if (service.healthcheck)
@@ -223,7 +224,7 @@ void follow_lists(Groups& groups, const NamedService& named) {
   for (const model::Pair& variable : service.env) texts.push_back(plain_text(variable.value));
   for (const std::string& text : texts) {
     if (const std::string_view change = change_not_read(text); !change.empty())
-      groups.doubt_named(text, named.stack, change);
+      groups.mark_uncertain(text, named.stack, change);
     for (std::string_view rest = after(text, "rs.addarb("); !rest.empty(); rest = after(rest, "rs.addarb("))
       groups.follow_list(std::string(rest.substr(0, rest.find(')'))) + " arbiteronly:true", named.stack, false);
     if (has_word(text, {"rs.initiate", "rs.add", "rs.addarb"})) {
@@ -245,7 +246,7 @@ void follow_lists(Groups& groups, const NamedService& named) {
 std::vector<std::vector<Member>> group_servers(std::vector<Member> servers, std::span<const NamedService> all,
                                                bool by_name) {
   const bool several = servers.size() > 1;
-  Groups groups(std::move(servers));
+  ServerGroups groups(std::move(servers));
   groups.follow_peers();
   if (several)
     for (const NamedService& named : all) follow_lists(groups, named);

@@ -1,5 +1,7 @@
 #pragma once
-// Says which servers of one system form a cluster together.
+// Works out which services that run the same clustered product, such as etcd or MongoDB, form one cluster. A stack may
+// contain several clusters of one product, so the services are grouped by their peer addresses, cluster names and
+// service names.
 #include <cstddef>
 #include <span>
 #include <string>
@@ -9,30 +11,35 @@
 
 namespace planner::systems {
 
-/// A service, with what its model does not hold.
+/// Adds to a service the facts that are needed to recognise clusters, and that model::Service has no fields for.
 struct NamedService {
   const model::Service* service = nullptr;
-  std::string hostname = {};  // in lower case; may be a template
-  std::string stack = {};     // of a running service: its short name is valid there
+  /// The container's host name is in lower case, and may be a template such as "etcd-{{.task.slot}}".
+  std::string hostname = {};
+  /// The service belongs to this stack, where it also resolves without the prefix "STACK_". The name may be empty.
+  std::string stack = {};
   std::vector<model::Pair> container_labels = {};
   bool on_host_network = false;
-  bool has_unread_variables = false;  // of an env file
+  /// The service has an env_file whose variables swarmplan has not read.
+  bool has_unread_variables = false;
 };
 
+/// Pairs a service that runs a server with the cluster settings that were read from its command and environment.
 struct Member {
   const NamedService* named = nullptr;
   MemberConfig config = {};
 };
 
-/// `servers` are of one system, `all` are all services. Each server is in one group; the order is kept. With
-/// `by_name`, all servers that give their cluster the same name are one.
+/// Splits `servers`, which all run the same product, into clusters. Each server is in exactly one cluster, and the
+/// order is kept. `all` has every service of the input, because a client's connection string or a setup script may list
+/// the members. If `by_name` is true, the same configured cluster name is enough to join servers of one stack.
 std::vector<std::vector<Member>> group_servers(std::vector<Member> servers, std::span<const NamedService> all,
                                                bool by_name);
 
-/// The name inside its stack, in lower case.
+/// Returns the name of the service without the prefix "STACK_", in lower case.
 std::string short_name(const NamedService& named);
 
-/// What siblings have in common: "etcd" for etcd1, etcd-b and etcd_primary.
+/// Returns a service name without its number, letter or role: "etcd" for etcd1, etcd-b and etcd_primary.
 std::string stem_of(std::string_view name);
 
 }  // namespace planner::systems

@@ -1,4 +1,5 @@
-// The list of the systems in known/. A service belongs to the first that takes it. CONTRIBUTING.md says how to add one.
+// Lists the systems in known/. A service belongs to the first system that matches it. CONTRIBUTING.md says how to add a
+// system.
 #include "planner/input/systems/known_systems.hpp"
 
 #include <algorithm>

@@ -1,6 +1,7 @@
 #pragma once
-// The systems whose servers replicate each other: how a service shows that it is a member, how many members
-// must be up, and what keeps such a cluster from forming on Swarm.
+// Describes the clustered products that swarmplan knows, such as etcd, Kafka and Galera, which it calls systems. Each
+// description says how to recognise a server by its image, flags and environment, how many members of a cluster must be
+// up (its quorum), and which settings keep the cluster from forming on Swarm.
 #include <optional>
 #include <span>
 #include <string>
@@ -13,121 +14,201 @@
 
 namespace planner::systems {
 
+/// Says which members must be up for a cluster to work.
 enum class Voting {
-  majority,  // more than half of the members, by their weights
-  half,      // the same, but exactly half is enough
-  primary,   // one member serves, and any other can take over
-  standbys,  // the same, but more than half of the standbys must agree
-  any_one,   // each member serves by itself
-  none,      // only the copies of the data count
+  /// The members that are up must have more than half of the total weight.
+  majority,
+  /// The members that are up must have at least half of the total weight.
+  half,
+  /// One member serves, and any other can take over.
+  primary,
+  /// One member serves, and another takes over only if more than half of the standbys agree.
+  standbys,
+  /// Each member serves by itself.
+  any_one,
+  /// There is no vote, and only the copies of the data count.
+  none,
 };
 
-/// Data with its own number of copies, such as the offsets of Kafka's consumers.
+/// Describes data that has its own number of copies, such as the offsets of Kafka's consumers.
 struct OwnData {
   int copies = 0;
-  int needed = 0;  // for a write; 0: as for other data
+  /// A write needs this many copies. With 0, it needs as many as for other data.
+  int needed = 0;
 };
 
-/// What the settings of one server say about its cluster.
+/// Holds the facts about a cluster that the settings of one of its servers show.
 struct MemberConfig {
-  std::string sign = {};                // the setting that makes it part of a cluster; empty: another may name it
-  std::string cluster = {};             // the name of the cluster; servers with different names are never together
-  std::vector<std::string> peers = {};  // addresses that it joins or watches: "etcd2:2380"
-  int listed = 0;                       // voters, if it lists them all
-  int expected = 0;                     // voters that it waits for; there may be more
-  int weight = 1;                       // 0: it does not vote
-  int at_least = 0;                     // a setting that raises the majority
-  std::string locality = {};            // the failure domain that the server is told it is in
-  bool guessed = false;                 // the value that says whether it votes is not known
-  bool by_image = false;                // the name of its image is the only sign
-  bool plain = false;      // several such servers are a cluster even without a sign: nobody runs them separately
-  bool by_file = false;    // a file that swarmplan does not read is the only sign
-  bool holds_data = true;  // it keeps copies: it is not an arbiter or a controller
-  int copies = 0;          // of each piece of data; 0: not shown
+  /// Names the setting or other evidence that the server is in a cluster, such as "--join". Without evidence, the
+  /// server can still be a member if another server names it.
+  std::string sign = {};
+  /// The cluster has this name. Servers with different cluster names are never grouped together.
+  std::string cluster = {};
+  /// The server joins or watches these addresses, such as "etcd2:2380".
+  std::vector<std::string> peers = {};
+  /// The settings list this many voters. The number is 0 unless they list all voters.
+  int listed = 0;
+  /// The server waits for this many voters, and there may be more.
+  int expected = 0;
+  /// The server has this many votes, which may be 0.
+  int weight = 1;
+  /// A setting requires this many members to be up, such as the quorum of Redis Sentinel.
+  int at_least = 0;
+  /// The server is told that it is in this failure domain, as with CockroachDB's --locality.
+  std::string locality = {};
+  /// `weight` is a guess, because the input does not show whether the server votes.
+  bool guessed = false;
+  /// The name of the image is the only evidence of a cluster.
+  bool by_image = false;
+  /// Several such servers count as a cluster even without evidence, because nobody runs them separately.
+  bool plain = false;
+  /// A configuration file, which swarmplan does not read, is the only evidence of a cluster.
+  bool by_file = false;
+  /// The server keeps copies of the data, so it is not an arbiter or a pure controller.
+  bool holds_data = true;
+  /// Each piece of data has this many copies. The number is 0 if the settings do not show it.
+  int copies = 0;
   std::vector<OwnData> own_data = {};
-  std::vector<std::string> tiers = {};  // it holds only the data of these: "hot"; empty: any data
-  bool may_lead = true;                 // false: it votes, but never becomes the primary
-  bool may_confirm = true;              // false: it never becomes a synchronous standby
-  bool beside_server = false;           // its task also runs one of the servers among which it elects a primary
-  int copies_needed = 0;                // for a write, if a setting raises that number
-  bool named_by_host = false;           // its identity is its host name, unless a setting of System::identity says more
-  bool silent_alone = false;            // it answers no request until it has found its peers
-  bool needs_names = true;              // false: it finds its peers without their names
-  std::optional<int> synchronous = {};  // so many standbys confirm each write, and only these may take over
-  bool configuration_hidden = false;    // the input lacks the value that would show the settings for that
-  std::optional<int> tolerates = {};    // members that may be down, if its settings say it
-  std::optional<Voting> voting = {};    // in place of System::voting
-  std::optional<model::Replication> replication = {};  // in place of System::replication
-  int synchronous_standbys = 0;                        // as in model::DataQuorum
-  std::string assumption = {};                         // as in model::DataQuorum
-  std::string doubt = {};                              // the same
-  std::string founds = {};                             // the setting with which it founds a new cluster at each start
+  /// The server holds only the data of these tiers, such as "hot". With an empty list it holds any data.
+  std::vector<std::string> tiers = {};
+  /// The server may become the primary. Otherwise it can only vote.
+  bool may_lead = true;
+  /// The server may become a synchronous standby.
+  bool may_confirm = true;
+  /// The task of this Redis Sentinel also runs one of the data servers among which it elects a primary.
+  bool beside_server = false;
+  /// A write needs this many copies, if a setting such as min.insync.replicas raises that number.
+  int copies_needed = 0;
+  /// The cluster identifies the server by its host name, unless a setting in System::identity overrides that.
+  bool named_by_host = false;
+  /// The server answers no request until it has found its peers.
+  bool silent_alone = false;
+  /// The server needs to resolve the names of its peers in order to find them.
+  bool needs_names = true;
+  /// This many standbys confirm each write, and only they may take over.
+  std::optional<int> synchronous = {};
+  /// `synchronous` is an assumption, because the input lacks the value of the variable with the configuration.
+  bool configuration_hidden = false;
+  /// This many members may be down, if the settings determine that number.
+  std::optional<int> tolerates = {};
+  /// A value overrides System::voting.
+  std::optional<Voting> voting = {};
+  /// A value overrides System::replication.
+  std::optional<model::Replication> replication = {};
+  /// With Replication::standbys, this many standbys have each write before it is acknowledged.
+  int synchronous_standbys = 0;
+  /// This clause for reports states an assumption about the settings: "its replication is asynchronous".
+  std::string assumption = {};
+  /// If nothing can be guaranteed once a member is lost, this clause for reports says why.
+  std::string uncertainty = {};
+  /// Names the setting, if any, with which the server bootstraps a new cluster at each start.
+  std::string founds = {};
 };
 
-/// For a system that keeps each piece of its data on only some of its members.
+/// Describes the replication factor of a system that keeps each piece of its data on only some of its members.
 struct Copies {
-  std::string_view of = {};     // "topic"; empty: every member has all data
-  int assumed = 0;              // unless a setting shows the number
-  std::string_view basis = {};  // a remark on that number: "the default"
-  std::string_view keys = {};   // the setting with the number, then those for the data of the system itself
-  bool majority = false;        // a piece needs more than half of its copies; otherwise one
-  bool by_default = false;      // the system keeps `assumed` copies unless it is told otherwise
-  /// The number that the command of any service gives when it creates the cluster; 0 if that is not such a command.
+  /// The system calls a piece of data by this word, such as "topic". The word is empty if every member has all data.
+  std::string_view of = {};
+  /// This many copies are assumed unless a setting shows the number.
+  int assumed = 0;
+  /// Reports add this remark to the assumed number, such as "the default".
+  std::string_view basis = {};
+  /// The first key sets the number of copies. Any further keys set it for the system's internal data.
+  std::string_view keys = {};
+  /// A piece needs more than half of its copies to be available. Otherwise one copy is enough.
+  bool majority = false;
+  /// The system itself keeps `assumed` copies by default.
+  bool by_default = false;
+  /// Returns the number of copies if the settings are those of a command that creates the cluster, and otherwise 0.
   int (*created)(const ProgramSettings& settings) = nullptr;
 };
 
-/// Which settings touch replication or votes: see unread_settings.hpp. `read` and `harmless` list keys. "KEY=VALUE" is
-/// that key with only this value, where on and off stand for all their spellings, and "WORDS*" is any key with them.
+/// Says which settings affect replication or voting, so that unread_settings.hpp can report those that swarmplan does
+/// not understand. `read` and `harmless` list keys. "KEY=VALUE" matches the key only with that value, where on and off
+/// stand for all their spellings, and "WORDS*" matches any key that contains the words.
 struct SettingWords {
-  std::string_view prefixes = {};  // first words of its variables, beside those in System::images
-  std::string_view marks = {};     // words in the key of such a setting, beside those that mark one in every system
-  std::string_view read = {};      // the system counts with their values, so these must be shown
-  std::string_view harmless = {};  // the rule of the system holds with them
-  std::string_view alike = {};     // keys that are harmless only if all members have the same value
+  /// The system's variables begin with one of these words, or with a word of System::images.
+  std::string_view prefixes = {};
+  /// A key with one of these words affects replication, in addition to general words such as "quorum".
+  std::string_view marks = {};
+  /// swarmplan calculates with the values of these keys, so the input must show them.
+  std::string_view read = {};
+  /// These keys do not change how many members must be up.
+  std::string_view harmless = {};
+  /// These keys are harmless only if all members have the same value.
+  std::string_view alike = {};
 };
 
-/// One system, as its file in known/ describes it. Lists have spaces between their words. A key is the end of the name
-/// of a variable or a flag, in lower case and with underscores: "seed_hosts" is discovery.seed_hosts, --seed-hosts and
-/// ES_SEED_HOSTS.
+/// Describes one system. Each description is defined in a file in known/. Lists have spaces between their words. A key
+/// is the end of the name of a variable or a flag, in lower case and with underscores: "seed_hosts" matches
+/// discovery.seed_hosts, --seed-hosts and ES_SEED_HOSTS.
 struct System {
-  std::string_view name;                // "ZooKeeper"
-  std::string_view images;              // words, one of which is in the name of its image
-  std::string_view servers = {};        // programs that start a server
-  std::string_view clients = {};        // programs in the same image that do not
-  std::string_view store_images = {};   // whole last names of images that hold data, also as a single server
-  std::string_view own_programs = {};   // of `servers`: these start a server in an image of any name
-  std::string_view cluster_words = {};  // anywhere in the settings of a database: it may be such a cluster
-  std::string_view rule;                // who votes, and how many are needed
-  std::string_view without;             // what happens without a quorum: "takes no writes"
-  std::string_view source;              // of the rule
+  /// Reports show this name, such as "ZooKeeper".
+  std::string_view name;
+  /// The image name of a server contains one of these words.
+  std::string_view images;
+  /// These programs start a server.
+  std::string_view servers = {};
+  /// These programs come in the same image, and do not start a server.
+  std::string_view clients = {};
+  /// Images with exactly these names, without registry and owner, hold data even as a single server.
+  std::string_view store_images = {};
+  /// These programs among `servers` identify a server in an image of any name.
+  std::string_view own_programs = {};
+  /// A database with one of these words anywhere in its settings may be in a cluster of this system.
+  std::string_view cluster_words = {};
+  /// This text tells users which members vote, and how many are needed.
+  std::string_view rule;
+  /// This phrase says what the cluster does without a quorum: "takes no writes".
+  std::string_view without;
+  /// This URL documents `rule`.
+  std::string_view source;
 
-  std::string_view peers = {};        // keys with the addresses of other members; each shows that it is in a cluster
-  std::string_view signs = {};        // further keys that show this
-  std::string_view cluster = {};      // keys with the name of its cluster
-  std::string_view own_keys = {};     // that only a server has, whatever its image; all have the same first word
-  std::string_view server_keys = {};  // with one of these, each of `servers` counts as one of `own_programs`
-  /// For settings that these fields cannot describe: see known/readers.hpp. The fields fill in what it leaves empty.
+  /// These keys hold the addresses of other members. Each is evidence that the server is in a cluster.
+  std::string_view peers = {};
+  /// These keys are further evidence that the server is in a cluster.
+  std::string_view signs = {};
+  /// These keys hold the name of the cluster.
+  std::string_view cluster = {};
+  /// Only a server has these keys, whatever its image. All of them begin with the same word.
+  std::string_view own_keys = {};
+  /// If one of these keys is set, every program of `servers` counts as one of `own_programs`.
+  std::string_view server_keys = {};
+  /// Reads the settings that the lists of keys cannot describe, and returns nullopt if the service is not a server (see
+  /// known/readers.hpp). The lists of keys then fill in the fields that this function leaves empty.
   std::optional<MemberConfig> (*read)(const ProgramSettings& settings, std::string_view image,
                                       std::string_view name) = nullptr;
 
   Voting voting = Voting::majority;
-  int most_voters = 0;             // of any number of servers, only this many vote; 0: all
-  bool majority_confirms = false;  // a write waits for a majority of the voters, and arbiters confirm none
-  bool all_confirm = false;        // a write waits for all members, until a silent one has been excluded
+  /// At most this many servers vote. With 0 there is no limit.
+  int most_voters = 0;
+  /// A write waits for a majority of the voters, and arbiters do not confirm writes.
+  bool majority_confirms = false;
+  /// A write waits for all members, until an unresponsive member has been excluded.
+  bool all_confirm = false;
   Copies copies = {};
+  /// Says which members have a write by the time it is acknowledged.
   model::Replication replication = model::Replication::unknown;
-  bool clients_learn = false;     // a client that is given one member learns the others from it
-  std::string_view uses = {};     // the systems in which it elects its primary, with commas between them
-  bool promoted_by_uses = false;  // those watch its servers and promote one; without them it is not a cluster
-  bool binds_other_stores =
-      false;  // a member of another cluster that names only one of its servers stops with that one
+  /// A client that is given one member learns the others from that member.
+  bool clients_learn = false;
+  /// The system elects its primary through one of these other systems, as Patroni does through etcd. Commas separate
+  /// the names.
+  std::string_view uses = {};
+  /// The system in `uses` watches the servers and promotes one, as Sentinel does. Without it they are not a cluster.
+  bool promoted_by_uses = false;
+  /// A member of another cluster that names only one server of this system stops when that server does.
+  bool binds_other_stores = false;
   SettingWords settings = {};
 
-  // What keeps the cluster from forming on Swarm: see traps.hpp.
-  std::string_view peer_checks = {};  // parts of health checks that pass only with peers, with commas between them
-  std::string_view own_check = {};    // one that passes on a lone member of real servers; empty: none is known
-  std::string_view announce = {};     // keys with the address that it tells its peers; without one it picks any
-  std::string_view identity = {};     // keys with the name under which the cluster knows a member and its data
+  // traps.hpp uses the remaining fields to find the settings that keep a cluster from forming on Swarm.
+  /// A health check that contains one of these texts passes only once the server has peers. Commas separate the texts.
+  std::string_view peer_checks = {};
+  /// This health check passes on a real server that has no peers yet. The text is empty if no such check is known.
+  std::string_view own_check = {};
+  /// These keys set the address that a server advertises to its peers. Without one, it picks any of its addresses.
+  std::string_view announce = {};
+  /// These keys set the name under which the cluster knows a member and its data.
+  std::string_view identity = {};
 };
 
 std::span<const System> known_systems();
@@ -135,10 +216,10 @@ std::span<const System> known_systems();
 /// Returns null for an unknown name.
 const System* find_system(std::string_view name);
 
-/// True if its writes pause whenever it loses a member.
+/// Returns true if writes to the cluster pause whenever it loses a member (System::all_confirm).
 bool waits_for_all_members(const model::DataQuorum& quorum);
 
-/// True if the text has one of the System::cluster_words of any system.
+/// Returns true if the text contains one of the System::cluster_words of any system.
 bool names_known_cluster(std::string_view text);
 
 struct Server {
@@ -146,16 +227,18 @@ struct Server {
   MemberConfig config = {};
 };
 
-/// Nullopt for a service that is no server of a known system: a client, an exporter, a job, anything else.
+/// Recognises the system that a service runs, and reads its settings. Returns nullopt if the service is not a server of
+/// a known system, but for example a client, an exporter or a job.
 std::optional<Server> server_of(const model::Service& service);
 
-/// True for the server of a database, a cache or a queue, also if its system is not known.
+/// Returns true for the server of a database, a cache or a queue, even if it is not one of known_systems().
 bool is_store(const model::Service& service);
 
-/// True for a program that is known to damage files that another task writes too.
+/// Returns true for a program that is known to damage its files if another task writes to them too.
 bool must_write_alone(const model::Service& service);
 
-/// Of a server of Vault or OpenBao.
+/// Returns whether the service is a Vault or OpenBao server that stays sealed after a restart until somebody unseals
+/// it.
 model::Sealed sealed_of(const model::Service& service);
 
 }  // namespace planner::systems

@@ -1,5 +1,5 @@
-// A word is a host where it has the place of one in an address, or where it is the value of a setting whose name does
-// not say that it is something else. In "postgres://shop@db:5432/web" only db is, and in POSTGRES_USER=web nothing.
+// A word is a host if it has the position of one in an address, or if it is the value of a setting whose name does not
+// suggest something else. In "postgres://shop@db:5432/web" only db is a host, and POSTGRES_USER=web has none.
 #include "planner/input/systems/named_hosts.hpp"
 
 #include <algorithm>
@@ -19,7 +19,7 @@ std::string with_slot_for_number(std::string name) {
   return name.replace(first, last + 1 - first, "{{.task.slot}}");
 }
 
-/// The hosts of "scheme://user@host/path", "host:port", "1:host:port" and "tasks.host".
+/// Adds the hosts in "scheme://user@host/path", "host:port", "1:host:port" and "tasks.host".
 void add_addresses(std::string_view all, std::vector<HostWord>& words) {
   for (std::string entry : split_at(all, kBetweenAddresses)) {
     entry.erase(std::min(entry.find('?'), entry.size()));
@@ -72,9 +72,9 @@ ServiceNames::ServiceNames(std::span<const NamedService> services) {
     const std::string& hostname = services[i].hostname;
     const auto add = [&](const std::string& name, const Networks& networks) {
       if (name.empty()) return;
-      Bearers& bearers = names_[name][services[i].stack];
-      if (bearers.services.empty() || bearers.services.back() != i) bearers.services.push_back(i);
-      bearers.networks.insert(networks.begin(), networks.end());
+      NameOwners& owners = names_[name][services[i].stack];
+      if (owners.services.empty() || owners.services.back() != i) owners.services.push_back(i);
+      owners.networks.insert(networks.begin(), networks.end());
     };
     Networks networks;
     for (const model::Attachment& network : service.networks) {
@@ -90,18 +90,19 @@ ServiceNames::ServiceNames(std::span<const NamedService> services) {
   }
 }
 
-/// Those of the same stack, else those of the only stack that has any on one of the networks.
+/// Returns the services with this name in `stack`. If there are none, it returns those of the only other stack that has
+/// the name on one of the `joined` networks.
 std::span<const std::size_t> ServiceNames::find(const std::string& name, const std::string& stack,
                                                 const Networks& joined) const {
   const auto found = names_.find(name);
   if (found == names_.end()) return {};
   if (const auto own = found->second.find(stack); own != found->second.end()) return own->second.services;
   std::span<const std::size_t> only;
-  for (const auto& [other, bearers] : found->second) {
+  for (const auto& [other, owners] : found->second) {
     const auto is_joined = [&](const std::string& network) { return joined.contains(network); };
-    if (!joined.empty() && !bearers.networks.empty() && std::ranges::none_of(bearers.networks, is_joined)) continue;
+    if (!joined.empty() && !owners.networks.empty() && std::ranges::none_of(owners.networks, is_joined)) continue;
     if (!only.empty()) return {};
-    only = bearers.services;
+    only = owners.services;
   }
   return only;
 }

@@ -1,5 +1,6 @@
 #pragma once
-// Finds the services that the variables and the command of a service name as hosts.
+// Finds host names in the environment and the command of a service, and resolves them to other services. swarmplan
+// infers from this which services depend on each other, and which servers form a cluster.
 #include <cstddef>
 #include <set>
 #include <span>
@@ -11,39 +12,47 @@
 
 namespace planner::systems {
 
-/// The names under which the tasks of a stack reach each service: its own, its aliases and its host name.
+/// Indexes the services by the names under which tasks reach them: service names, network aliases and host names.
 class ServiceNames {
  public:
   explicit ServiceNames(std::span<const NamedService> services);
 
-  /// Indices of the services. `host` is in lower case, and may be "tasks.db", "db.backend" or "STACK_db". A service
-  /// of another stack counts only if it has that name on a network that `stack` joins.
+  /// Returns the services that `host` means for a task of `stack`, as indices into the constructor's list. `host` is in
+  /// lower case, and may be "tasks.db", "db.backend" or "STACK_db". A service of another stack counts only if it has
+  /// that name on a network that `stack` joins.
   std::span<const std::size_t> resolve(std::string host, const std::string& stack) const;
 
-  /// The same for exactly this name, on whichever network.
+  /// Works like resolve, but matches only the exact name, and ignores networks.
   std::span<const std::size_t> named(const std::string& name, const std::string& stack) const;
 
  private:
-  using Networks = std::set<std::string>;  // empty: the input does not show them
+  /// The set is empty if the input does not show the networks.
+  using Networks = std::set<std::string>;
 
-  /// The services of one stack that have one name.
-  struct Bearers {
+  /// Lists the services of one stack that share a name.
+  struct NameOwners {
     std::vector<std::size_t> services;
-    Networks networks;  // on which they have it
+    /// The services have the name on these networks.
+    Networks networks;
   };
 
   std::span<const std::size_t> find(const std::string& name, const std::string& stack, const Networks& joined) const;
 
-  std::unordered_map<std::string, std::unordered_map<std::string, Bearers>> names_;  // then by stack
-  std::unordered_map<std::string, Networks> joined_;                                 // by stack
+  /// The outer key is the name, and the inner key is the stack.
+  std::unordered_map<std::string, std::unordered_map<std::string, NameOwners>> names_;
+  /// Maps each stack to the networks that its services join.
+  std::unordered_map<std::string, Networks> joined_;
 };
 
-/// A word of the settings that may be the name of a host.
+/// Holds a word from a command or a variable that may be a host name.
 struct HostWord {
   std::string name;
-  bool certain = false;  // false: a database or a subcommand may have this name too, so it counts only for a store
+  /// If this is false, the word may also be a database name or a subcommand. It then counts as a host only if it
+  /// resolves to a database, a cache or a queue.
+  bool certain = false;
 };
 
+/// Returns the possible host names in the flags, variables and command of a service, without public DNS names.
 std::vector<HostWord> host_words_of(const ProgramSettings& settings);
 
 }  // namespace planner::systems

@@ -15,7 +15,7 @@ std::string_view without_comment(std::string_view line) {
   return line.starts_with('#') ? std::string_view() : line.substr(0, line.find(" #"));
 }
 
-/// True for a switch or a small number, and false for a port.
+/// Returns true for a boolean or a small number, and false for a port.
 bool is_switch_or_count(std::string_view value) {
   const std::string_view whole = value.substr(0, value.find('.'));
   const bool small = !whole.empty() && whole.size() <= 2 && std::ranges::all_of(whole, text::is_digit);

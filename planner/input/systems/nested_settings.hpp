@@ -1,6 +1,7 @@
 #pragma once
-// Reads the settings of a configuration that is written into a variable or a command: YAML, JSON, HCL, a list such as
-// "pc.weight=2;gmcast.segment=1", or a line such as "replica-priority 0". Sections are not told apart.
+// Extracts keys and values from a configuration that is embedded in an environment variable or in the command of a
+// service. The text may be YAML, JSON, HCL, a list such as "pc.weight=2;gmcast.segment=1", or a line such as
+// "replica-priority 0". The result is flat, so it does not show which section a key is in.
 #include <string_view>
 #include <vector>
 
@@ -8,10 +9,12 @@
 
 namespace planner::systems {
 
-/// The value of a section or a list is empty.
+/// Returns the keys and values in `text`, which must be in lower case. A key that opens a section or a list gets an
+/// empty value.
 std::vector<Setting> settings_within(std::string_view text);
 
-/// `settings`, followed by those within its command and its variables.
+/// Takes the flags and variables of a service, and appends the settings that are embedded in its command and in the
+/// values of its variables.
 ProgramSettings with_nested_settings(ProgramSettings settings);
 
 }  // namespace planner::systems

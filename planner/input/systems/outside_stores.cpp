@@ -9,7 +9,8 @@
 namespace planner::systems {
 namespace {
 
-/// The host in DB_HOST=db, or in an address such as postgres://user@db/shop. Empty for other settings.
+/// Returns the host in DB_HOST=db, or in an address such as postgres://user@db/shop. The result is empty for other
+/// settings.
 std::string store_in(const Setting& setting) {
   constexpr std::string_view kStores = "postgres postgresql mysql mariadb mongo mongodb redis rediss amqp amqps";
   const std::size_t scheme = setting.value.find("://");

@@ -1,5 +1,6 @@
 #pragma once
-// Finds the databases, caches and queues that services name, and that the input lacks.
+// Finds the stores (databases, caches and queues) that services connect to, as with DB_HOST=db, but that no service of
+// the input provides. The application depends on such stores, and swarmplan cannot analyse them.
 #include <span>
 #include <string>
 #include <vector>
@@ -9,12 +10,13 @@
 
 namespace planner::systems {
 
-/// Their host names, sorted. Only a name without a dot counts, because no public DNS resolves it. `roles` are those of
-/// the services; tools and jobs are not asked.
+/// Returns the sorted host names of the missing stores that seem to be in the Swarm. Only a name without a dot counts,
+/// because no public DNS resolves it. `roles` has one entry for each service, and is used to skip the settings of
+/// stores and of optional services such as tools and jobs.
 std::vector<std::string> outside_stores(std::span<const NamedService> services,
                                         std::span<const model::ServiceRole> roles);
 
-/// The same, and also the hosts outside the Swarm.
+/// Works like outside_stores, but also returns domain names and IP addresses outside the Swarm.
 std::vector<std::string> all_outside_stores(std::span<const NamedService> services,
                                             std::span<const model::ServiceRole> roles);
 

@@ -10,7 +10,7 @@
 namespace planner::systems {
 namespace {
 
-/// The host that the service copies; empty if it shows none.
+/// Returns the host that the service replicates from, or an empty string if its settings show none.
 std::string followed_host(const model::Service& service) {
   const std::optional<Server> server = server_of(service);
   if (server && server->system->promoted_by_uses) return server->config.peers.empty() ? "" : server->config.peers[0];
@@ -48,7 +48,7 @@ std::map<std::size_t, std::size_t> find_plain_replicas(std::span<const NamedServ
     if (is_store(primary) && stackfile::database_served(primary) == stackfile::database_served(replica))
       primaries.emplace(i, named.front());
   }
-  // Servers that copy each other, or a replica of a replica, are not that simple.
+  // Servers that copy each other, and replicas of replicas, do not count as plain replicas.
   const std::map<std::size_t, std::size_t> all = primaries;
   std::erase_if(primaries, [&](const auto& each) { return all.contains(each.second); });
   if (primaries.empty()) return primaries;

@@ -1,5 +1,6 @@
 #pragma once
-// Finds the replicas of a database that nothing promotes. They hold a copy of the data, but never take over.
+// Finds database replicas without automatic failover. Such a replica holds a copy of the data, but nothing promotes it
+// when its primary fails.
 #include <cstddef>
 #include <map>
 #include <span>
@@ -8,11 +9,13 @@
 
 namespace planner::systems {
 
-/// By the index of each such replica, that of the service which it copies.
+/// Returns a map from each such replica to its primary, both as indices into `services`. `names` resolves host names to
+/// the same services.
 std::map<std::size_t, std::size_t> find_plain_replicas(std::span<const NamedService> services,
                                                        const ServiceNames& names);
 
-/// True for a program that watches databases, and promotes a standby.
+/// Returns true if the service runs a program that watches databases and promotes a standby, such as Pgpool or
+/// MaxScale.
 bool promotes_standbys(const NamedService& named);
 
 }  // namespace planner::systems

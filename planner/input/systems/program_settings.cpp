@@ -24,7 +24,7 @@ std::string with_defaults(const docker::Template& parts) {
   return text;
 }
 
-/// Also removes the spaces in "{{ .Task.Slot }}", so that it is one word.
+/// Replaces variables by their defaults, and removes the spaces in "{{ .Task.Slot }}", so that a template is one word.
 std::string as_written(const model::Text& text) {
   const auto parts = text.how() == model::Given::at_deploy ? docker::parse_template(*text) : std::nullopt;
   std::string whole = parts ? with_defaults(*parts) : *text;
@@ -157,7 +157,7 @@ bool contains_any(std::string_view text, Words parts) {
 }
 
 int number_in(std::string_view text, int otherwise) {
-  constexpr int kMost = 1000;  // far above any number of voters; sums of such numbers do not overflow
+  constexpr int kMost = 1000;  // The limit is far above any number of voters, and keeps sums from overflowing.
   text.remove_prefix(std::min(text.find_first_not_of(" \"':="), text.size()));
   int number = otherwise;
   std::from_chars(text.data(), text.data() + text.size(), number);

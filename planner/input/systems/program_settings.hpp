@@ -1,5 +1,7 @@
 #pragma once
-// What a service tells its program, whether by flag, variable or a line of a script. All text is in lower case.
+// Collects the settings that a service passes to its program, by flag, environment variable or a line of a script, in
+// one searchable form. swarmplan recognises clusters and dependencies from these settings. All text except
+// Setting::written is in lower case.
 #include <string>
 #include <string_view>
 #include <vector>
@@ -10,63 +12,77 @@
 
 namespace planner::systems {
 
+/// Holds one flag or variable.
 struct Setting {
-  std::string written;  // the name in the user's spelling: "--initial-cluster", "ETCD_INITIAL_CLUSTER"
-  std::string key;      // "initial_cluster", "etcd_initial_cluster"
-  std::string value;    // empty for a flag without one, and in a snapshot that leaves values out
+  /// The user spelled the name like this: "--initial-cluster" or "ETCD_INITIAL_CLUSTER".
+  std::string written;
+  /// The key is the normalised name: "initial_cluster" or "etcd_initial_cluster".
+  std::string key;
+  /// The value is empty for a flag without one, and if the input is a snapshot of a running Swarm that omits values.
+  std::string value;
 
   bool is_off() const { return value == "false" || value == "no" || value == "off" || value == "0"; }
   bool is_true() const { return value == "true" || value == "yes" || value == "on" || value == "1"; }
   bool is_flag() const { return written.starts_with('-'); }
-  /// False if a snapshot has left the value out, or if a variable or a template decides it.
+  /// Returns false if the value is unknown, because a snapshot omits it or a variable or a template decides it.
   bool is_shown() const;
-  /// True if its key is `end`, or ends in it after an underscore.
+  /// Returns true if the key equals `end`, or ends with an underscore followed by `end`.
   bool has_key(std::string_view end) const;
 };
 
+/// Holds all settings of one service. The parameter type Words is a braced list of strings.
 struct ProgramSettings {
-  std::vector<Setting> settings;   // flags first, because they win over variables
-  std::vector<std::string> words;  // of the entrypoint and the command; of a path, its last part
-  std::string command;             // the entrypoint and the command
-  std::string text;                // the entrypoint, the command and the values of all variables
-  std::string image;               // with its tag, and without the registry docker.io
-  std::string files;               // names of what is mounted: volumes, configs and secrets
+  /// Flags come first, because they take precedence over variables.
+  std::vector<Setting> settings;
+  /// The entrypoint and the command have these words, apart from those with ":" or "=". A path is cut to its last
+  /// component.
+  std::vector<std::string> words;
+  /// The entrypoint and the command are joined into this line.
+  std::string command;
+  /// The text consists of `command` and the values of all variables.
+  std::string text;
+  /// The image name includes its tag, but not the registry docker.io.
+  std::string image;
+  /// The text lists the sources and targets of all mounts, configs and secrets.
+  std::string files;
 
-  /// The first setting whose key is one of `keys` or ends in one after an underscore. Null if there is none.
+  /// Tries the keys in order, and returns the first setting for which Setting::has_key is true, or null.
   const Setting* find(Words keys) const;
-  /// The same for keys with spaces between them, as a System has them.
+  /// Works like `find` for a list of keys that are separated by spaces.
   const Setting* find_listed(std::string_view keys) const;
-  /// The same for all of them, with their values joined by spaces.
+  /// Returns the values of all settings that match one of the keys, joined by spaces.
   std::string all(Words keys) const;
-  /// The value of what `find` returns; empty if there is none.
+  /// Returns the value of the setting that `find` returns, or an empty string if there is none.
   std::string value(Words keys) const;
-  /// True if one of `names` is a word of the entrypoint or the command.
+  /// Returns true if one of `names` is a word of the entrypoint or the command.
   bool runs(Words names) const;
 };
 
 ProgramSettings settings_of(const model::Service& service);
 
-/// "initial_cluster" for "--initial-cluster" and "INITIAL.CLUSTER".
+/// Normalises a name: "--initial-cluster" and "INITIAL.CLUSTER" both give "initial_cluster".
 std::string key_of(std::string_view name);
 
-/// The doubt about a setting that decides what a cluster survives, and is not shown.
+/// Returns the clause "the input does not show the value of NAME", with which reports explain an uncertain result.
 std::string value_not_shown(const Setting& setting);
 
-/// Variables are replaced by their defaults; one without a default becomes "$name".
+/// Returns the text in lower case, with variables replaced by their defaults. A variable without one becomes "$name".
 std::string plain_text(const model::Text& text);
 
 using stackfile::image_word;
 
-/// The parts between any of `separators`, without empty ones.
+/// Splits the text at each character that is in `separators`, and drops empty pieces.
 std::vector<std::string> split_at(std::string_view text, std::string_view separators);
 
-/// For signs such as "{{". Words are found with `has_word`.
+/// Returns true if the text contains one of the substrings, such as "{{". Use `has_word` to match whole words.
 bool contains_any(std::string_view text, Words parts);
 
-/// The number at the start of the text, after quotes and signs of assignment; `otherwise` if there is none.
+/// Returns the number at the start of the text, after any spaces, quotes, ":" and "=". Returns `otherwise` if there is
+/// no number from 0 to 1000.
 int number_in(std::string_view text, int otherwise = 0);
 
-/// "zk1:2888" for each entry of a list such as "server.1=zk1:2888:3888,2@zk2:2888 nats://user:word@zk3".
+/// Returns the host and any first port, such as "zk1:2888", of each entry of a list such as
+/// "server.1=zk1:2888:3888,2@zk2:2888 nats://user:word@zk3".
 std::vector<std::string> addresses_in(std::string_view list);
 
 }  // namespace planner::systems

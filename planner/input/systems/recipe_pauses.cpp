@@ -11,8 +11,8 @@ namespace {
 
 struct MeasuredRecipe {
   std::string_view name;
-  model::Pauses pauses;                   // from the README of the recipe
-  std::array<std::string_view, 3> marks;  // each member has all of these in its command or its variables
+  model::Pauses pauses;                   // The figures come from the README of the recipe.
+  std::array<std::string_view, 3> marks;  // Each member has all of these texts in its command or its variables.
 };
 
 constexpr std::array<MeasuredRecipe, 3> kMeasuredRecipes{{

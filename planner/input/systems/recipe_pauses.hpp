@@ -1,5 +1,7 @@
 #pragma once
-// Recognises the stores of swarmplan's own recipes, whose pauses were measured.
+// Provides the measured failover pauses of swarmplan's recipes, the tested database stacks that `init --recipe` writes.
+// A pause is the time for which the database takes no writes after it loses a member. Reports can then give a measured
+// figure for a stack that uses a recipe.
 #include <optional>
 #include <span>
 #include <string_view>
@@ -10,10 +12,12 @@
 
 namespace planner::systems {
 
-/// The longest pauses that rehearsals of the recipe have shown. Returns nullopt for a recipe without a store.
+/// Returns the longest pauses that failure tests on real Docker engines have shown for a recipe, such as "postgres".
+/// Returns nullopt for a recipe without a database.
 std::optional<model::Pauses> pauses_of_recipe(std::string_view name);
 
-/// Sets DataQuorum::measured where all members have the scripts and the timeouts of a recipe.
+/// Stores these pauses in DataQuorum::measured of each of the `quorums` (groups of replicating servers) whose members
+/// all still have the scripts and the timeouts of a recipe.
 void mark_recipes(std::span<const NamedService> services, std::vector<model::DataQuorum>& quorums);
 
 }  // namespace planner::systems

@@ -24,7 +24,7 @@
 namespace planner::systems {
 namespace {
 
-/// The server that shows that the group is a cluster; null if none does. Two services without settings show nothing.
+/// Returns the server that shows that the group is a cluster, or null. Two services without settings show nothing.
 const Member* proof_of(const std::vector<Member>& group) {
   for (const Member& member : group)
     if (!member.config.sign.empty()) return &member;
@@ -39,10 +39,12 @@ std::string evidence_of(const Member& member) {
   return fmt::format("{} and {}{}", first, contains_any(sign, {" "}) ? "" : "its setting ", text::shortened(sign));
 }
 
-/// The name of its only service, else what their names have in common, else that of its system.
+/// Returns the name of the quorum's only service, or else the common stem of its services, or else the name of its
+/// system.
 std::string natural_id(const model::DataQuorum& quorum) {
   if (quorum.services.size() == 1) return quorum.services.front();
-  const auto [first, last] = std::ranges::minmax(quorum.services);  // all others begin with what both begin with
+  // A prefix of both the first and the last name is a prefix of all names.
+  const auto [first, last] = std::ranges::minmax(quorum.services);
   std::set<std::string> shared;
   for (const std::string& service : quorum.services)
     if (std::string stem = stem_of(service); !stem.empty() && first.starts_with(stem) && last.starts_with(stem))
@@ -53,11 +55,11 @@ std::string natural_id(const model::DataQuorum& quorum) {
                                                                : split_at(quorum.system, " ").back());
 }
 
-/// `id`, or a longer one if that is taken.
+/// Returns `id`, or a longer id if that one is taken.
 std::string free_id(std::string id, const std::vector<Member>& group, std::string_view suffix,
                     const std::set<std::string>& taken) {
   if (taken.contains(id) && !suffix.empty()) id += fmt::format("-{}", suffix);
-  std::string cluster;  // the servers that name it agree
+  std::string cluster;  // All servers that name the cluster agree on the name.
   for (const Member& member : group) cluster = std::max(cluster, member.config.cluster);
   const auto is_plain = [](char c) { return text::is_ascii_alnum(c) || c == '-' || c == '_'; };
   if (taken.contains(id) && !cluster.empty() && std::ranges::all_of(cluster, is_plain))
@@ -81,14 +83,14 @@ std::vector<std::vector<Member>> sorted_by_name(std::vector<std::vector<Member>>
   return groups;
 }
 
-/// The servers of each system, in the order of known_systems().
+/// Returns the servers of each system, in the order of known_systems().
 std::map<const System*, std::vector<Member>> servers_among(std::span<const NamedService> services) {
   std::map<const System*, std::vector<Member>> servers;
   for (const NamedService& named : services)
     if (std::optional<Server> server = server_of(*named.service))
       servers[server->system].push_back({&named, std::move(server->config)});
   for (auto& [system, members] : servers) {
-    std::set<std::string> sure;  // stacks in which some server is known to vote
+    std::set<std::string> sure;  // In these stacks, some server is known to vote.
     for (const Member& member : members)
       if (!member.config.guessed && member.config.weight > 0) sure.insert(member.named->stack);
     for (Member& member : members)
@@ -166,10 +168,11 @@ class Recogniser {
   ServiceNames names_;
   std::set<std::string> ids_;
   std::set<std::string_view> service_names_;
-  std::set<std::string> watched_;  // the Sentinels that have servers already
-  std::map<std::pair<std::string_view, std::string>, std::vector<RecognisedCluster>> clusters_;  // by system and stack
-  std::map<std::pair<std::string_view, std::string>, int> created_copies_;                       // the same
-  std::multimap<const NamedService*, model::DataQuorum> assumed_;                                // by the first service
+  std::set<std::string> watched_;  // These groups of Sentinels already have servers to watch.
+  /// The keys of this map and the next are the system and the stack.
+  std::map<std::pair<std::string_view, std::string>, std::vector<RecognisedCluster>> clusters_;
+  std::map<std::pair<std::string_view, std::string>, int> created_copies_;
+  std::multimap<const NamedService*, model::DataQuorum> assumed_;  // The key is the first service of the cluster.
 };
 
 /// Sentinels whose settings name no service of the stack may watch any.
@@ -184,7 +187,8 @@ bool Recogniser::watches(const std::vector<Member>& sentinels, const std::vector
   return !names_any;
 }
 
-/// Of several clusters that it may use, its settings name the right one.
+/// Returns the id of the cluster through which the group elects its primary, if there is exactly one candidate. With
+/// several candidates it returns none, and the hosts in the group's settings name the right one.
 std::vector<std::string> Recogniser::used_by(const System& system, const std::vector<Member>& group) const {
   std::vector<std::string> ids;
   for (const std::string& name : split_at(system.uses, ","))
@@ -194,7 +198,8 @@ std::vector<std::string> Recogniser::used_by(const System& system, const std::ve
   return ids.size() == 1 ? ids : std::vector<std::string>();
 }
 
-/// The command that creates a cluster is often in another service. 0 if none shows the number.
+/// Returns the number of copies in the command that creates the cluster, which is often in another service. Returns 0
+/// if no command shows the number.
 int Recogniser::created_copies(const System& system, const std::string& stack) {
   const auto [found, fresh] = created_copies_.try_emplace({system.name, stack}, 0);
   for (const NamedService& named : fresh ? services_ : std::span<const NamedService>()) {
@@ -218,15 +223,15 @@ void Recogniser::add(const System& system, std::vector<Member> group, const std:
   if (shown == nullptr) return;
   const std::vector<std::string> used = used_by(system, group);
   const bool sentinels = std::ranges::count(declared, system.uses, &model::DataQuorum::system) > 0;
-  if (system.promoted_by_uses && used.empty() && !sentinels) return;  // nothing promotes a replica
+  if (system.promoted_by_uses && used.empty() && !sentinels) return;  // Nothing promotes a replica.
   if (system.copies.created != nullptr)
     group.front().config.copies = created_copies(system, group.front().named->stack);
-  std::vector<Counted> counted = count_members(system, group);
+  std::vector<ClusterQuorum> counted = count_members(system, group);
   if (counted.empty()) return;
-  std::string doubt = why_it_may_not_form(system, group, services_, names_);
-  if (system.promoted_by_uses && !used.empty() && !watched_.insert(used.front()).second && doubt.empty())
-    doubt = fmt::format("the input does not show whether {} watches it too", used.front());
-  if (doubt.empty()) doubt = setting_not_understood(system, group);
+  std::string uncertainty = why_it_may_not_form(system, group, services_, names_);
+  if (system.promoted_by_uses && !used.empty() && !watched_.insert(used.front()).second && uncertainty.empty())
+    uncertainty = fmt::format("the input does not show whether {} watches it too", used.front());
+  if (uncertainty.empty()) uncertainty = setting_not_understood(system, group);
   const bool votes = std::ranges::any_of(group, [](const Member& each) { return each.config.weight > 0; });
   if (model::DataQuorum& first = counted.front().quorum;
       used.empty() && !system.uses.empty() && !system.promoted_by_uses && (first.has_primary || !votes))
@@ -239,18 +244,19 @@ void Recogniser::add(const System& system, std::vector<Member> group, const std:
     quorum.evidence = evidence_of(*shown);
     quorum.id = new_id(quorum, group, &quorum == &counted[0].quorum ? std::string() : suffix);
     quorum.uses = used;
-    if (quorum.doubt.empty()) quorum.doubt = doubt;
+    if (quorum.doubt.empty()) quorum.doubt = uncertainty;
   }
   for (std::size_t i = 0; counted.size() > 1 && i < counted.size(); ++i)
     counted[i].quorum.uses.push_back(counted[(i + 1) % counted.size()].quorum.id);
   std::set<std::string_view> members;
-  for (const Counted& each : counted) members.insert(each.quorum.services.begin(), each.quorum.services.end());
+  for (const ClusterQuorum& each : counted) members.insert(each.quorum.services.begin(), each.quorum.services.end());
   for (const Member& member : group)
-    if (!members.contains(member.named->service->name) && system.copies.of.empty())  // else it passes requests on
+    // In a system with partial copies, a server outside all quorums still passes requests on.
+    if (!members.contains(member.named->service->name) && system.copies.of.empty())
       counted.front().quorum.bystanders.push_back(member.named->service->name);
   const NamedService* first = group.front().named;
   clusters_[{system.name, first->stack}].push_back({counted.front().quorum.id, std::move(group)});
-  for (Counted& each : counted) assumed_.emplace(first, std::move(each.quorum));
+  for (ClusterQuorum& each : counted) assumed_.emplace(first, std::move(each.quorum));
 }
 
 }  // namespace

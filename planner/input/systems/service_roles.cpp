@@ -1,5 +1,5 @@
-// What the user declares replaces what the settings show. A dependency that is not found leaves a service required,
-// unless it is a known tool.
+// The user's declarations override the roles that the settings suggest. A service stays required even if no dependency
+// on it is found, unless it is a known tool.
 #include "planner/input/systems/service_roles.hpp"
 
 #include <fmt/format.h>
@@ -21,15 +21,15 @@
 namespace planner::systems {
 namespace {
 
-constexpr std::size_t kMostNamesSuggested = 100;  // each compares a name with all services
-constexpr std::size_t kMostWithOneName = 50;      // services that share an alias
+constexpr std::size_t kMostNamesSuggested = 100;  // Each suggestion compares a name with all services.
+constexpr std::size_t kMostWithOneName = 50;      // At most this many services that share an alias are followed.
 
 const model::Pair* label_named(const model::Service& service, std::string_view key) {
   const auto found = std::ranges::find_if(service.labels, [&](const model::Pair& each) { return each.name == key; });
   return found == service.labels.end() ? nullptr : &*found;
 }
 
-/// The last name of its image, or for an own build of Caddy with that module, the name of the public one.
+/// Returns the last component of the image name, or "caddy-docker-proxy" for a custom build of Caddy with that module.
 std::string proxy_program(const model::Service& service) {
   const std::string image = image_word(service);
   return contains_any(image, {"caddy"}) && settings_of(service).runs({"docker-proxy"}) ? "caddy-docker-proxy" : image;
@@ -84,7 +84,7 @@ class RoleFinder {
                    std::vector<text::Finding>& errors);
   std::string nearest_name(std::string_view name);
   void infer_uses(std::size_t user);
-  void add_bonds(std::size_t user, const std::set<std::size_t>& named);
+  void add_bound_members(std::size_t user, const std::set<std::size_t>& named);
   void add_routes(std::size_t proxy);
   void add_use(std::size_t user, std::size_t used);
 
@@ -92,9 +92,10 @@ class RoleFinder {
   ServiceNames names_;
   StoreHosts store_hosts_;
   std::set<std::string> quorums_, bystanders_;
-  std::set<std::string> declared_;  // the members of declared quorums
+  std::set<std::string> declared_;  // These services are members of declared quorums.
   std::map<std::string, const model::DataQuorum*> members_;
-  std::map<std::string, std::vector<std::size_t>> routed_;  // by the image of a proxy
+  /// Maps each proxy program to the services that it routes to.
+  std::map<std::string, std::vector<std::size_t>> routed_;
   std::size_t suggested_ = 0;
   Roles roles_;
 };
@@ -118,7 +119,8 @@ model::ServiceRole RoleFinder::role_of(const NamedService& named) const {
   return role;
 }
 
-/// A server without which its cluster or its primary goes on. It is still required if a required service uses it.
+/// Marks a server as optional because its cluster or its primary works without it. The server is still required if a
+/// required service uses it.
 void RoleFinder::mark_bystander(std::size_t service) {
   model::ServiceRole& role = roles_.of[service];
   if (!role.published && role.optional == model::Optional::no) role.optional = model::Optional::tool;
@@ -157,8 +159,8 @@ void RoleFinder::check_labels(std::size_t service) {
   model::ServiceRole& role = roles_.of[service];
   for (UnusableLabel& label : unusable_labels(named, declared_.contains(named.service->name))) {
     if (!label.finding.message.empty()) roles_.in_label.push_back(std::move(label.finding));
-    if (label.doubt.empty()) continue;
-    role.doubt = std::move(label.doubt);
+    if (label.uncertainty.empty()) continue;
+    role.doubt = std::move(label.uncertainty);
     if (role.optional != model::Optional::declared) role.optional = model::Optional::no;
   }
 }
@@ -207,7 +209,7 @@ void RoleFinder::infer_uses(std::size_t user) {
     for (const std::size_t other : names_.named(text::lower_case(name), named.stack))
       if (roles_.of[other].optional != model::Optional::job)
         (front && !roles_.of[other].store ? routed : used).insert(other);
-  std::set<const std::size_t*> followed;  // many services may share an alias
+  std::set<const std::size_t*> followed;  // Many services may share an alias.
   for (const HostWord& word :
        is_store(*named.service) ? store_hosts_.of(named) : host_words_of(settings_of(*named.service))) {
     const std::span<const std::size_t> found = names_.resolve(word.name, named.stack);
@@ -218,10 +220,10 @@ void RoleFinder::infer_uses(std::size_t user) {
       hosts.insert(other);
     }
   }
-  for (const std::size_t other : used)  // a member lists all its peers
+  for (const std::size_t other : used)  // A member lists all its peers, including those that it does not need.
     if (!members_.contains(named.service->name) || !bystanders_.contains(services_[other].service->name))
       add_use(user, other);
-  add_bonds(user, hosts);
+  add_bound_members(user, hosts);
   for (const std::size_t other : routed) roles_.of[user].routes.push_back(services_[other].service->declared_name());
 }
 
@@ -230,8 +232,9 @@ void RoleFinder::add_use(std::size_t user, std::size_t used) {
 }
 
 /// A client that names one member stops with it, unless it learns the others from that member or from Sentinels.
-void RoleFinder::add_bonds(std::size_t user, const std::set<std::size_t>& named) {
-  if (image_word(*services_[user].service) == "mysql-router") return;  // it reads them from the cluster
+void RoleFinder::add_bound_members(std::size_t user, const std::set<std::size_t>& named) {
+  // MySQL Router reads the members from the cluster.
+  if (image_word(*services_[user].service) == "mysql-router") return;
   std::map<const model::DataQuorum*, std::vector<const model::Service*>> known;
   for (const std::size_t other : named)
     if (const auto member = members_.find(services_[other].service->name); member != members_.end())

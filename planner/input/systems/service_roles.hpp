@@ -1,5 +1,7 @@
 #pragma once
-// Says whom each service uses, which ones are proxies, and which ones the application may not need.
+// Works out the role of each service in the application: which services it depends on, whether it is a proxy or a data
+// store, and whether the application works without it. Roles are inferred from images and settings, unless the user
+// declares them with labels or in the spec, swarmplan's TOML input file.
 #include <span>
 #include <vector>
 
@@ -11,12 +13,17 @@
 namespace planner::systems {
 
 struct Roles {
-  std::vector<model::ServiceRole> of;     // by service
-  std::vector<text::Finding> in_spec{};   // unknown names in the key `uses`; these findings have no rule and no file
-  std::vector<text::Finding> in_label{};  // the same in labels, and values that cannot be used
+  /// The list has one role for each service, in the order of the services.
+  std::vector<model::ServiceRole> of;
+  /// These errors report unknown names in the spec's key `uses`, which lists the dependencies of a service. The caller
+  /// fills in Finding::rule and Finding::file.
+  std::vector<text::Finding> in_spec{};
+  /// These findings report unknown names in the label swarmplan.uses, and other swarmplan labels that cannot be used.
+  /// They lack the rule and the file too.
+  std::vector<text::Finding> in_label{};
 };
 
-/// `quorums` are those of the services, with the assumed ones.
+/// Finds the roles. `quorums` has all groups of replicating servers among the services, both declared and inferred.
 Roles find_roles(std::span<const NamedService> services, std::span<const model::DataQuorum> quorums);
 
 }  // namespace planner::systems

@@ -22,7 +22,7 @@ bool has_word_among(std::string_view text, std::string_view list) {
                              [&](const std::string& word) { return contains_any(list, {" " + word + " "}); });
 }
 
-/// Also if the labels are those of its containers.
+/// Returns true if the labels of the service or of its containers ask any known proxy for requests.
 bool asks_any_proxy(const NamedService& named) {
   const model::Service of_containers{.labels = named.container_labels};
   return std::ranges::any_of(
@@ -42,8 +42,8 @@ bool has_check_of_server(const model::Service& service) {
   return !contains_any(check, {"[ -f ", "[ -e ", "test -f ", "test -e "});
 }
 
-/// The services that mount each volume, counted.
-using VolumeUsers = std::map<std::pair<std::string_view, std::string_view>, int>;  // by stack and name
+/// Counts the services that mount each volume. The key is the stack and the name of the volume.
+using VolumeUsers = std::map<std::pair<std::string_view, std::string_view>, int>;
 
 VolumeUsers count_volume_users(std::span<const NamedService> services) {
   VolumeUsers users;
@@ -64,7 +64,7 @@ bool has_volume_of_its_own(const NamedService& named, const VolumeUsers& users) 
   });
 }
 
-/// A restart policy alone does not show it: many servers have on-failure, and some have none.
+/// A restart policy alone does not show that a service runs once: many servers have "on-failure", and some have "none".
 bool runs_once(const NamedService& named, const VolumeUsers& users) {
   constexpr std::string_view kChores =
       " migrate migration migrations migrator init initiate initdb initializer initialize create createbucket "
@@ -92,7 +92,8 @@ bool waits_for_a_run(const NamedService& named, const std::set<std::string>& dep
          !depended_on.contains(short_name(named));
 }
 
-/// Two of three signs: its name, a program that dumps a database, and an image that holds no application.
+/// A backup service shows two of three signs: its name, a program that dumps a database, and an image that holds no
+/// application.
 bool makes_backups(const NamedService& named) {
   constexpr std::string_view kStockImages =
       " postgres postgresql postgis pgvector timescaledb mysql mariadb percona mongo mongodb redis valkey alpine "
@@ -106,7 +107,7 @@ bool makes_backups(const NamedService& named) {
          contains_any(settings_of(service).command, {"pg_dump", "mysqldump", "mariadb-dump", "mongodump"});
 }
 
-/// The image acme/shop-prometheus, if the name of the service or a mount says Prometheus too.
+/// Returns true for an image such as acme/shop-prometheus, if the name of the service or a mount says Prometheus too.
 bool is_own_build_of_tool(const NamedService& named) {
   const std::string_view tool = catalogue::tool_built_into(stackfile::plain_image(*named.service));
   const std::string name = stem_of(short_name(named));
@@ -119,7 +120,7 @@ bool is_clustered_server(const model::Service& service) {
   return server && !server->config.sign.empty();
 }
 
-/// True if a service that is no tool, store or proxy gets requests, itself or through a proxy.
+/// Returns true if a service that is not a tool, a store or a proxy gets requests, directly or through a proxy.
 bool serves_application(std::span<const NamedService> services, const std::vector<model::ServiceRole>& roles) {
   const bool has_proxy =
       std::ranges::any_of(roles, [](const model::ServiceRole& role) { return role.proxy && role.published; });
@@ -148,7 +149,7 @@ void mark_side_services(std::span<const NamedService> services, std::vector<mode
   std::set<std::string> depended_on;
   for (const NamedService& named : services)
     for (const std::string& name : named.service->depends_on) depended_on.insert(text::lower_case(name));
-  std::vector<std::size_t> beside_application;  // these may be the purpose of a stack that has no other
+  std::vector<std::size_t> beside_application;  // These tools may be the purpose of a stack that has no application.
   for (std::size_t i = 0; i < services.size(); ++i) {
     const model::Service& service = *services[i].service;
     if (service.placeholder) continue;

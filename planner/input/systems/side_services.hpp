@@ -1,5 +1,6 @@
 #pragma once
-// Tells the services that an application may not need: jobs, which run once, and tools.
+// Recognises the services that an application can work without, so that their failure does not count as an outage.
+// These are jobs, which run once like a database migration, and tools, such as monitoring and backups.
 #include <span>
 #include <string>
 #include <vector>
@@ -9,11 +10,12 @@
 
 namespace planner::systems {
 
-/// True if its labels, or a variable for nginx-proxy, ask a proxy for requests. `proxy` is the last name of its image.
+/// Returns true if the service's labels, or VIRTUAL_HOST for nginx-proxy, tell a reverse proxy to route requests to it.
+/// `proxy` is the last component of the proxy's image name, such as "traefik".
 bool asks_for_requests(const model::Service& service, const std::string& proxy);
 
-/// Sets `optional` of the jobs and tools. `roles` has an entry for each service, which says whether it is a proxy, a
-/// store or published.
+/// Sets ServiceRole::optional for the jobs and tools, and ServiceRole::makes_backups for backup tools. `roles` has one
+/// entry for each service, which must already say whether the service is a proxy, is a data store or publishes ports.
 void mark_side_services(std::span<const NamedService> services, std::vector<model::ServiceRole>& roles);
 
 }  // namespace planner::systems

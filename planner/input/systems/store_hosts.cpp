@@ -1,4 +1,4 @@
-// Cost: a look-up for each variable of each service.
+// The cost is one look-up for each variable of each service.
 #include "planner/input/systems/store_hosts.hpp"
 
 #include <algorithm>

@@ -1,6 +1,7 @@
 #pragma once
-// Says which hosts a store uses. An env file or an anchor often gives it the variables of the application too, such as
-// REDIS_HOST, which it does not read.
+// Finds the hosts that a store (a database, a cache or a queue) really connects to. An env file or a YAML anchor often
+// gives a store the application's variables too, such as REDIS_HOST. The store does not read those variables, so they
+// must not count as its dependencies.
 #include <map>
 #include <set>
 #include <span>
@@ -11,27 +12,32 @@
 
 namespace planner::systems {
 
-using Variable = std::pair<std::string_view, std::string_view>;  // its name and its value
+/// The pair holds the name and the value of an environment variable.
+using Variable = std::pair<std::string_view, std::string_view>;
 
-/// The variables that services with different images have, with the same value.
+/// Returns the variables that are set to the same value in services with different images.
 std::set<Variable> common_variables(std::span<const NamedService> services);
 
 class StoreHosts {
  public:
-  /// Keeps references to both.
+  /// `names` resolves host names to `services`. Both must outlive this object.
   StoreHosts(std::span<const NamedService> services, const ServiceNames& names);
 
-  /// As host_words_of. A variable that a service with another image has too, with the same value, counts only if it
-  /// names a peer of the store, or a server of the system in which it elects its primary.
+  /// Returns the possible host names in the command and the variables of the store. One of the common_variables counts
+  /// only if it names a peer of the store, or a server through which the store elects its primary, as Patroni does
+  /// through etcd.
   std::vector<HostWord> of(const NamedService& store);
 
  private:
+  /// Returns the clustered product that the service with this index runs, or null if it is not a known server.
   const System* system_of(std::size_t service);
 
   std::span<const NamedService> services_;
   const ServiceNames& names_;
+  /// The set is the result of common_variables.
   std::set<Variable> shared_;
-  std::map<std::size_t, const System*> systems_;  // by service; null if it is no server
+  /// The map caches the results of system_of.
+  std::map<std::size_t, const System*> systems_;
 };
 
 }  // namespace planner::systems

@@ -29,10 +29,11 @@ bool has_mount_of_slot(const model::Service& service, const stackfile::DataPlace
 }
 
 bool keeps_own_data(const model::Service& service, const stackfile::DataPlaces& places) {
-  if (service.listed) return false;  // the judge doubts these in any case
+  // The evaluator treats a service that is known only from a table of tasks as uncertain anyway.
+  if (service.listed) return false;
   if (catalogue::is_proxy_image(stackfile::plain_image(service)) &&
       !has_word(image_word(service), {"nginx", "openresty"}))
-    return false;  // each task gets its own certificates
+    return false;  // Each task gets its own certificates.
   if (const std::optional<stackfile::Reach> stated = stackfile::stated_reach(service))
     return *stated > stackfile::Reach::all || (*stated == stackfile::Reach::all && is_store(service));
   return places.of(service).may_stay_behind() || has_mount_of_slot(service, places) || is_store(service);
@@ -43,7 +44,7 @@ bool is_lone_database(const model::Service& service) {
          !has_word(settings_of(service).files, {".cnf", ".conf", ".sh", "conf.d"});
 }
 
-/// True if nothing suggests that its tasks copy their data to each other.
+/// Returns true if nothing suggests that the tasks of the service copy their data to each other.
 bool works_alone(const NamedService& named) {
   const model::Service& service = *named.service;
   if (!stackfile::database_served(service).empty()) return is_lone_database(service);
@@ -53,7 +54,7 @@ bool works_alone(const NamedService& named) {
   return is_web_application(service) || (service.is_global() && !is_store(service) && !server);
 }
 
-/// The names by which the other tasks of a stack reach this service.
+/// Returns the names by which the other tasks of a stack reach this service.
 std::vector<std::string> own_names(const NamedService& named) {
   std::vector<std::string> names{text::lower_case(named.service->name), short_name(named)};
   if (!named.hostname.empty()) names.push_back(named.hostname);
@@ -104,7 +105,8 @@ bool siblings_name_each_other(const Siblings& siblings) {
   });
 }
 
-/// A database server with standbys that somebody has to promote: the input has nothing that would do it.
+/// Returns true for a database server with standbys that somebody has to promote, because nothing in their settings
+/// would.
 bool is_primary_with_standbys(const Siblings& siblings) {
   const auto is_plain = [](const NamedService* each) {
     const ProgramSettings settings = settings_of(*each->service);
@@ -138,7 +140,7 @@ class Suspects {
 
   void look_at(const Siblings& siblings) {
     const bool named = siblings_name_each_other(siblings);
-    // Whoever says of a service that its data is on its node says that no sibling stands in for it.
+    // The label swarmplan.data=node also means that no sibling can stand in for the service.
     const auto shares = [&](const NamedService* each) {
       return keeps_own_data(*each->service, data_) && !is_web_application(*each->service) &&
              !is_lone_database(*each->service) && !is_unjoined(*each) &&
@@ -169,7 +171,7 @@ class Suspects {
   }
 
  private:
-  /// True if it would be an ordinary service with its mounts on shared storage.
+  /// Returns true if the service would not be suspected with its mounts on shared storage.
   bool rests_on_mounts(const model::Service& service) const {
     return !is_store(service) && !has_mount_of_slot(service, data_);
   }
@@ -218,7 +220,7 @@ void suspect_clusters(std::span<const NamedService> services, const stackfile::D
           &named);
   const bool may_fail_over = std::ranges::any_of(services, promotes_standbys);
   for (auto& [key, siblings] : numbered) {
-    // The first one may give the cluster its id, which must not depend on the order in the file.
+    // The first sibling may give the cluster its id, which must not depend on the order in the file.
     std::ranges::sort(siblings, {}, [](const NamedService* each) { return std::string_view(each->service->name); });
     if (siblings.size() > 1 && (may_fail_over || !is_primary_with_standbys(siblings))) suspects.look_at(siblings);
   }

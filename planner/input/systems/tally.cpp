@@ -5,13 +5,13 @@
 namespace planner::systems {
 
 Tally tally_of(const std::vector<Member>& group, const std::function<bool(const Member&)>& counts) {
-  constexpr int kMostTasks = 1000;  // of one service; more are counted like those of a global one
+  constexpr int kMostTasks = 1000;  // A service with more tasks is counted like a global service.
   Tally tally;
   model::DataQuorum& quorum = tally.quorum;
   for (const Member& member : group) {
     const model::Service& service = *member.named->service;
     if (quorum.assumption.empty()) quorum.assumption = member.config.assumption;
-    if (quorum.doubt.empty()) quorum.doubt = member.config.doubt;
+    if (quorum.doubt.empty()) quorum.doubt = member.config.uncertainty;
     if (!counts(member)) continue;
     if (!service.is_global() && service.count() == 0) {
       ++tally.stopped;
@@ -21,7 +21,7 @@ Tally tally_of(const std::vector<Member>& group, const std::function<bool(const 
     quorum.services.push_back(service.name);
     if (service.is_global() || service.per_zone || service.replicas.how() == model::Given::at_deploy ||
         service.count() > kMostTasks)
-      tally.open = true;
+      tally.size_unknown = true;
     else
       tally.weights.insert(tally.weights.end(), static_cast<std::size_t>(service.count()), member.config.weight);
   }
@@ -35,7 +35,7 @@ Tally tally_of_voters(const std::vector<Member>& group) {
     voters.listed = std::max(voters.listed, member.config.listed);
     named = std::max({named, member.config.listed, member.config.expected});
   }
-  if (!voters.open) voters.quorum.unseen = std::max(0, named - voters.tasks() - voters.stopped);
+  if (!voters.size_unknown) voters.quorum.unseen = std::max(0, named - voters.tasks() - voters.stopped);
   return voters;
 }
 

@@ -1,5 +1,7 @@
 #pragma once
-// What the settings of some servers of one cluster say together.
+// Counts the tasks and votes of selected servers of one cluster, such as an etcd cluster. The counts are used to work
+// out its quorum, which says how many members must be up. Each Member of a `group` is one service of the cluster with
+// its settings, and each task of that service is one server.
 #include <functional>
 #include <vector>
 
@@ -9,22 +11,30 @@
 namespace planner::systems {
 
 struct Tally {
-  model::DataQuorum quorum;  // with the services that count, and the assumption and the doubt of any server
-  std::vector<int> weights;  // of each task whose number is known
-  bool open = false;         // the number of tasks depends on the nodes or on a variable
-  int stopped = 0;           // services with no replicas
-  int listed = 0;            // as in MemberConfig; only of the voters
+  /// The unfinished quorum lists the selected services that have replicas. It also has the first assumption and the
+  /// first uncertainty that were noted for any service of the group.
+  model::DataQuorum quorum;
+  /// The list has the number of votes of each task, for the services whose number of tasks is known.
+  std::vector<int> weights;
+  /// The number of tasks of some service depends on the nodes or on a variable.
+  bool size_unknown = false;
+  /// This many selected services have 0 replicas.
+  int stopped = 0;
+  /// The settings list this many voters, or 0 if they have no complete list. Only tally_of_voters sets the field.
+  int listed = 0;
 
   int tasks() const { return static_cast<int>(weights.size()); }
+  /// Returns the number of tasks plus the voters that the settings name and the input lacks.
   int members() const { return tasks() + quorum.unseen; }
   bool empty() const { return quorum.services.empty(); }
-  bool several() const { return !empty() && listed != 1 && (open || members() > 1 || listed > 1); }
+  /// Returns true if there is, or may be, more than one server.
+  bool several() const { return !empty() && listed != 1 && (size_unknown || members() > 1 || listed > 1); }
 };
 
-/// Of the servers for which `counts` is true.
+/// Counts the services of the group for which `counts` returns true.
 Tally tally_of(const std::vector<Member>& group, const std::function<bool(const Member&)>& counts);
 
-/// Of the servers that vote, with those that their settings name and the input lacks.
+/// Counts the services that vote, and also the voters that their settings name and the input lacks.
 Tally tally_of_voters(const std::vector<Member>& group);
 
 }  // namespace planner::systems

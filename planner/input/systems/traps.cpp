@@ -1,4 +1,4 @@
-// Settings that may be in a file or a script are not judged.
+// Settings that may be in a file or a script are not evaluated.
 #include "planner/input/systems/traps.hpp"
 
 #include <fmt/format.h>
@@ -42,7 +42,7 @@ std::string check_that_needs_peers(const System& system, const Member& member, c
   if (has_word(check, {"|| true", "|| exit 0", "catch"})) return "";
   const bool asks_only_itself =
       passes_on_any_answer(check) || has_word(check, {"serializable=true", "local=true", "-only=true", "-only=1"});
-  const bool silent = member.config.silent_alone && !has_word(check, {":2380"});  // etcd's port for peers does answer
+  const bool silent = member.config.silent_alone && !has_word(check, {":2380"});  // The peer port of etcd does answer.
   if (asks_only_itself && !silent) return "";
   for (const std::string& part : split_at(system.peer_checks, ","))
     if (has_word(check, {part})) return part;

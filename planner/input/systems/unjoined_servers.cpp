@@ -1,4 +1,5 @@
-// Only what is certain counts. Whatever may hold a setting that swarmplan cannot read leaves a declaration in force.
+// Only certain evidence counts. If a service may have a setting that swarmplan cannot read, the user's declaration
+// stays in force.
 #include "planner/input/systems/unjoined_servers.hpp"
 
 #include <fmt/format.h>

@@ -1,5 +1,6 @@
 #pragma once
-// Finds servers that cannot be a cluster, whatever is declared, because nothing tells them of each other.
+// Finds servers that cannot be a cluster, even if the user declares them as one, because no setting tells them about
+// each other. For example, three replicas of the plain postgres image are three separate databases.
 #include <span>
 #include <vector>
 
@@ -8,11 +9,12 @@
 
 namespace planner::systems {
 
-/// True for a server of a known system that runs its public image, and has no setting, file or script that could join
-/// it to another server.
+/// Returns true for a server of a known database or clustered product that runs the public image, and has no setting,
+/// file or script that could join it to another server.
 bool is_unjoined(const NamedService& named);
 
-/// Marks each quorum of such servers as DataQuorum::separate, so that it needs all of its members.
+/// Sets DataQuorum::separate for each of the `quorums` (groups of supposedly replicating servers) that consists only of
+/// unjoined servers. Each member then has data of its own, so the group tolerates no failure.
 void mark_unjoined(std::span<const NamedService> services, std::vector<model::DataQuorum>& quorums);
 
 }  // namespace planner::systems

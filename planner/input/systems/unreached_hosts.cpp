@@ -13,7 +13,7 @@
 namespace planner::systems {
 namespace {
 
-/// The hosts that a setting tells its program to connect to.
+/// Returns the hosts that a setting tells its program to connect to.
 std::vector<std::string> connected_hosts(const Setting& setting) {
   constexpr std::string_view kNotConnected =
       "image origin origins cors allowed trusted redirect callback public external virtual advertise advertised "
@@ -38,7 +38,7 @@ bool is_surely_address(const Setting& setting, const std::string& host) {
          setting.value.find("://" + host) != std::string::npos || setting.value.find("@" + host) != std::string::npos;
 }
 
-/// Its variables, its command, and the peers that a member of a cluster joins.
+/// Returns the variables and the command of a service, and the peers that it joins if it is a member of a cluster.
 std::vector<Setting> settings_with_addresses(const model::Service& service) {
   ProgramSettings all = settings_of(service);
   all.settings.push_back({"its command", "", all.command});
@@ -56,7 +56,7 @@ class NetworkNames {
       const model::Service& service = *services[i].service;
       for (const model::Attachment& network : attachments_of(service)) {
         const auto add = [&](const std::string& name) {
-          bearers_[{services[i].stack, name}].emplace(networks_.name_of(*network.name), std::pair(i, *network.name));
+          owners_[{services[i].stack, name}].emplace(networks_.name_of(*network.name), std::pair(i, *network.name));
         };
         add(text::lower_case(service.name));
         add(short_name(services[i]));
@@ -65,20 +65,22 @@ class NetworkNames {
     }
   }
 
-  /// A service that has the name, and its network. Nullopt if none has it, or if `user` reaches one that does.
+  /// Returns a service that has the name `host`, and its network. Returns nullopt if no service has the name, or if
+  /// `user` reaches one that does.
   std::optional<std::pair<std::size_t, std::string>> unreached(const NamedService& user, std::string host) const {
     if (host.starts_with("tasks.")) host.erase(0, host.find('.') + 1);
-    const auto found = bearers_.find({user.stack, host});
-    if (found == bearers_.end() || host == user.hostname) return std::nullopt;
-    for (const auto& [network, bearer] : found->second)
+    const auto found = owners_.find({user.stack, host});
+    if (found == owners_.end() || host == user.hostname) return std::nullopt;
+    for (const auto& [network, owner] : found->second)
       if (networks_.may_join(*user.service, network)) return std::nullopt;
     return found->second.begin()->second;
   }
 
  private:
   StackNetworks networks_;
-  /// By the stack and a name, then by each network that has this name.
-  std::map<std::pair<std::string, std::string>, std::map<std::string, std::pair<std::size_t, std::string>>> bearers_;
+  /// Maps a stack and a host name, and then the name of a network, to the index of a service and the key of that
+  /// network.
+  std::map<std::pair<std::string, std::string>, std::map<std::string, std::pair<std::size_t, std::string>>> owners_;
 };
 
 }  // namespace

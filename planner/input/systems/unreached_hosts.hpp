@@ -1,6 +1,6 @@
 #pragma once
-// Finds the services that a service has the address of, and cannot reach: Docker resolves the name of a service only on
-// the networks that it joins.
+// Finds services that are configured to connect to another service, but share no network with it. Docker resolves the
+// name of a service only on the networks that the service joins.
 #include <cstddef>
 #include <span>
 #include <string>
@@ -11,14 +11,21 @@
 namespace planner::systems {
 
 struct UnreachedHost {
-  std::size_t user = 0, used = 0;  // indices of the services
-  std::string host;                // as the user has it
-  std::string setting;             // that has the address: "DB_HOST", "its command"
-  std::string network;             // one on which `used` has that name
-  bool certain = true;             // false: it may not be an address, or may be meant for a service with another image
+  /// The service `user` tries to connect to the service `used`. Both are indices into `services`.
+  std::size_t user = 0, used = 0;
+  /// The settings of `user` contain this host name.
+  std::string host;
+  /// The host name was found here, for example in "DB_HOST" or "its command".
+  std::string setting;
+  /// The host name resolves to `used` on this network.
+  std::string network;
+  /// The flag is false if the word may not be an address, or is in a shared variable that may be meant for another
+  /// image.
+  bool certain = true;
 };
 
-/// `networks` are the definitions of their stack. Returns at most one entry for each pair of services.
+/// Returns at most one entry for each pair of services. `networks` are the top-level network definitions of their
+/// stack.
 std::vector<UnreachedHost> find_unreached_hosts(std::span<const NamedService> services,
                                                 std::span<const yaml::YamlField> networks);
 

@@ -17,21 +17,21 @@
 namespace planner::systems {
 namespace {
 
-/// These mark such a setting in every system.
+/// These words mark a setting for replication or voting in every system.
 constexpr std::string_view kMarks =
     "quorum majority vote votes voter voters voting weight weights priority failover promote election arbiter "
     "arbitrator witness learner learners observer observers standby standbys replica replicas replicate replication "
     "replications synchronous consistency isr parity erasure";
 
-/// A name with one of these is that of a credential, a port, a time or a tuning of speed.
+/// A setting with one of these words in its name is a credential, a port, a time or a performance option.
 constexpr std::string_view kSideMatters =
     "user username password passwd pass secret token auth authentication ssl tls sasl port listen listener timeout "
     "interval period delay ttl lag ms seconds backoff retries bytes buffer threads workers";
 
-/// The same for the last word of a name, which says where something is.
+/// A setting whose name ends with one of these words only says where something is.
 constexpr std::string_view kWhereabouts = "name host hosts address addr ip url key file dir path";
 
-/// Variables that begin with these are for whatever program runs in the container.
+/// Variables that begin with these words are meant for whatever program runs in the container.
 constexpr std::string_view kAnyProgram = "cluster node member min max num default sync";
 
 bool is_variable_for(const System& system, const Setting& setting) {
@@ -41,12 +41,13 @@ bool is_variable_for(const System& system, const Setting& setting) {
                              [&](std::string_view list) { return has_listed_word(first, list); });
 }
 
-/// Its flags, its own variables, and the settings within both.
+/// Returns the flags of the service, the variables that are meant for the system, and the settings nested in both.
 std::vector<Setting> own_settings(const System& system, const model::Service& service) {
   const ProgramSettings all = settings_of(service);
   std::vector<Setting> own;
   const auto add_nested = [&](Setting nested) {
-    if (nested.value.empty()) nested.value = "section";  // not a value that a snapshot has left out
+    // An empty value would look like one that a snapshot has left out.
+    if (nested.value.empty()) nested.value = "section";
     own.push_back(std::move(nested));
   };
   for (const Setting& setting : all.settings) {
@@ -54,7 +55,7 @@ std::vector<Setting> own_settings(const System& system, const model::Service& se
     own.push_back(setting);
     if (!has_listed_word(setting.key, kSideMatters)) std::ranges::for_each(settings_within(setting.value), add_nested);
   }
-  for (Setting& setting : settings_within(all.command))  // a single word is more often part of a message
+  for (Setting& setting : settings_within(all.command))  // A key of a single word is more often part of a message.
     if (contains_any(setting.key, {"_"}) && is_variable_for(system, setting)) add_nested(std::move(setting));
   return own;
 }
@@ -65,7 +66,7 @@ bool has_value(const Setting& setting, std::string_view value) {
   return setting.value == value;
 }
 
-/// `list` is a column of SettingWords.
+/// `list` is a field of SettingWords.
 bool is_listed(const Setting& setting, std::string_view list) {
   return std::ranges::any_of(split_at(list, " "), [&](std::string_view entry) {
     if (entry.ends_with('*')) return has_word(setting.key, {entry.substr(0, entry.size() - 1)});
@@ -82,7 +83,7 @@ bool touches_replication(const System& system, const Setting& setting) {
          !has_listed_word(last, kWhereabouts);
 }
 
-std::string doubt_about(const System& system, const std::string& service, const Setting& setting) {
+std::string uncertainty_about(const System& system, const std::string& service, const Setting& setting) {
   if (is_listed(setting, system.settings.read) || is_listed(setting, system.copies.keys))
     return setting.is_shown() ? "" : value_not_shown(setting);
   if (!touches_replication(system, setting) || is_listed(setting, system.settings.harmless)) return "";
@@ -91,7 +92,7 @@ std::string doubt_about(const System& system, const std::string& service, const 
 }
 
 /// A member without the setting has its default, which is one more value.
-std::string doubt_about_sites(const System& system, const std::map<std::string, std::vector<Setting>>& members) {
+std::string uncertainty_about_sites(const System& system, const std::map<std::string, std::vector<Setting>>& members) {
   for (const std::string& key : split_at(system.settings.alike, " ")) {
     std::set<std::string> values;
     std::string written;
@@ -112,13 +113,15 @@ std::string doubt_about_sites(const System& system, const std::map<std::string, 
 }  // namespace
 
 std::string setting_not_understood(const System& system, const std::vector<Member>& group) {
-  std::map<std::string, std::vector<Setting>> members;  // by name, so that the order of the file does not matter
+  // The members are sorted by name, so the order of the file does not matter.
+  std::map<std::string, std::vector<Setting>> members;
   for (const Member& member : group)
     members.emplace(member.named->service->name, own_settings(system, *member.named->service));
   for (const auto& [service, settings] : members)
     for (const Setting& setting : settings)
-      if (std::string doubt = doubt_about(system, service, setting); !doubt.empty()) return doubt;
-  return doubt_about_sites(system, members);
+      if (std::string uncertainty = uncertainty_about(system, service, setting); !uncertainty.empty())
+        return uncertainty;
+  return uncertainty_about_sites(system, members);
 }
 
 }  // namespace planner::systems

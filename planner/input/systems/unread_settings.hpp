@@ -1,6 +1,7 @@
 #pragma once
-// Finds a setting of a member that touches replication or votes, and that the description of its system does not
-// understand. The rule of the row may not hold for such a cluster.
+// Finds flags and environment variables of a clustered product, such as Kafka, that seem to affect replication or
+// voting and that swarmplan does not understand. With such a setting, the product's usual rule for how many servers
+// must be up may not hold, so the result is reported as uncertain.
 #include <string>
 #include <vector>
 
@@ -8,7 +9,8 @@
 
 namespace planner::systems {
 
-/// A clause that names the setting, and never its value. Empty if there is none.
+/// Returns a clause for reports about the first such setting, or an empty string. The clause names the setting but
+/// never its value. `system` describes the product, and `group` has the services of one cluster.
 std::string setting_not_understood(const System& system, const std::vector<Member>& group);
 
 }  // namespace planner::systems

@@ -1,5 +1,5 @@
-// swarmplan does not guess what such a label should have said. It promises nothing for the service instead, unless the
-// label could only have made the verdict better.
+// swarmplan does not guess what an unusable label should have said. It guarantees nothing for the service instead,
+// unless the label could only have made the verdict better.
 #include "planner/input/systems/unusable_labels.hpp"
 
 #include <fmt/format.h>
@@ -20,11 +20,11 @@ constexpr std::string_view kLabelKeys[] = {model::kUsesLabel, model::kOptionalLa
 constexpr std::string_view kWrittenByProgram[] = {"swarmplan.files", "swarmplan.policy", stackfile::kLeftOverLabel};
 constexpr int kMostTypos = 2;
 
-/// What a label was meant to say.
+/// Holds the key and the value that the user probably intended.
 struct MeantLabel {
-  std::string_view key;  // one of kLabelKeys; empty if none is near
+  std::string_view key;  // The key is one of kLabelKeys, or empty if none is similar.
   std::string value;
-  bool joined = false;  // the value is part of the name, as in the list item "swarmplan.data: node"
+  bool joined = false;  // The value is part of the name, as in the list item "swarmplan.data: node".
 };
 
 MeantLabel meant_by(const model::Pair& label) {
@@ -60,15 +60,15 @@ class LabelChecker {
     return found == service_.labels.end() ? nullptr : &*found;
   }
 
-  /// `message` follows "services.NAME."
-  void add(const model::Pair& label, const std::string& message, std::string help, std::string doubt,
+  /// `message` follows the prefix "services.NAME." in the finding.
+  void add(const model::Pair& label, const std::string& message, std::string help, std::string uncertainty,
            text::Severity severity = text::Severity::error) {
     found_.push_back({{.severity = severity,
                        .message = fmt::format("services.{}.{}", service_.name, message),
                        .where = label.name.where,
                        .place = service_.name,
                        .help = std::move(help)},
-                      std::move(doubt)});
+                      std::move(uncertainty)});
   }
 
   const model::Service& service_;
@@ -108,18 +108,19 @@ void LabelChecker::check_container_label(const model::Pair& label) {
       may_make_worse(meant) ? fmt::format("the label {} is under labels, not under deploy.labels", meant.key) : "");
 }
 
-/// A value that only the shell that deploys knows is no mistake, but it leaves the same doubt.
+/// A value that is only known at deploy time is not a mistake, but it leaves the same uncertainty.
 void LabelChecker::check_value(const model::Pair& label) {
   const std::string& key = *label.name;
   const std::string value = plain_text(label.value), shown = text::shortened(*label.value);
-  const auto refuse = [&](std::string_view why, std::string help, bool doubted) {
+  const auto refuse = [&](std::string_view why, std::string help, bool is_uncertain) {
     add(label, fmt::format("deploy.labels.{} is \"{}\", {}", key, shown, why), std::move(help),
-        doubted ? fmt::format("the label {} is \"{}\", {}", key, shown, why) : "");
+        is_uncertain ? fmt::format("the label {} is \"{}\", {}", key, shown, why) : "");
     if (label.value.how() == model::Given::at_deploy) found_.back().finding.message.clear();
   };
   if (key == model::kOptionalLabel && value != "true" && value != "false")
     refuse("so the service counts as required", "write \"true\" or \"false\"", false);
-  if (key == model::kDataLabel && std::ranges::count(model::kDataValues, value) == 0)  // kept_data doubts other words
+  // kept_data.cpp records the uncertainty for invalid values that are not empty.
+  if (key == model::kDataLabel && std::ranges::count(model::kDataValues, value) == 0)
     refuse("which does not say where the data is", fmt::format("write one of {}", fmt::join(model::kDataValues, ", ")),
            value.empty());
   if (key == model::kQuorumLabel && !is_quorum_name(*label.value)) {

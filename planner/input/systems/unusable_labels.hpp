@@ -1,5 +1,7 @@
 #pragma once
-// Finds the labels of swarmplan that have no effect, because of their place, their name or their value.
+// Checks the labels with which users describe a service to swarmplan, such as swarmplan.data and swarmplan.quorum. A
+// label is unusable if it is misspelled, has an invalid value, or is under `labels` instead of `deploy.labels`. A
+// quorum is a group of replicating servers of which a certain number must be up.
 #include <string>
 #include <vector>
 
@@ -9,20 +11,26 @@
 namespace planner::systems {
 
 struct UnusableLabel {
-  text::Finding finding;  // without a rule and a file; without a message if the value is in a variable
-  std::string doubt;      // as in model::ServiceRole; empty if what was meant cannot make the verdict worse
+  /// The caller fills in the rule and the file of this diagnostic. Its message is empty if a variable sets the label's
+  /// value at deploy time.
+  text::Finding finding;
+  /// This clause for reports says why nothing can be guaranteed for the service. It is empty if the intended label
+  /// could not have made the result of the analysis worse.
+  std::string uncertainty;
 };
 
-/// Does not check the names in swarmplan.uses. `in_quorum`: the spec or a label declares it a member of a quorum.
+/// Returns the unusable labels of a service. It does not check the service names in swarmplan.uses. `in_quorum` says
+/// whether the user has declared the service a member of a quorum.
 std::vector<UnusableLabel> unusable_labels(const NamedService& named, bool in_quorum);
 
-/// True for a label that begins with "swarmplan.", except those that swarmplan writes for its own scripts.
+/// Returns true for a label that begins with "swarmplan.", except those that swarmplan writes itself.
 bool is_for_swarmplan(const model::Pair& label);
 
-/// False for what is not a name, and for the names of the other parts of an application, such as "database".
+/// Returns true if `name` is a valid value of swarmplan.quorum. It must be a valid service name, and not one of the
+/// reserved names "swarm", "entry", "database" and "storage".
 bool is_quorum_name(std::string_view name);
 
-/// True for a value of swarmplan.needs that is a number of members.
+/// Returns true if `value` is valid for swarmplan.needs, the number of members that must be up (1 to 1000).
 bool is_member_count(std::string_view value);
 
 }  // namespace planner::systems

@@ -1,4 +1,4 @@
-// What swarmplan knows of Cassandra and Scylla.
+// Describes how to recognise and evaluate a cluster of Cassandra and Scylla.
 #include "planner/input/systems/known/readers.hpp"
 
 namespace planner::systems::known {

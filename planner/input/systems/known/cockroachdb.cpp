@@ -1,10 +1,10 @@
-// What swarmplan knows of CockroachDB.
+// Describes how to recognise and evaluate a cluster of CockroachDB.
 #include "planner/input/systems/known/readers.hpp"
 
 namespace planner::systems::known {
 namespace {
 
-/// The outer tiers of a locality, as far as they name a zone or a larger place.
+/// Returns the outer tiers of a locality, as far as they name a zone or a larger place.
 std::string zone_of_locality(const std::string& locality) {
   std::string zone;
   for (const std::string& tier : split_at(locality, ",")) {
@@ -17,7 +17,7 @@ std::string zone_of_locality(const std::string& locality) {
   return zone;
 }
 
-Found read_cockroachdb(const ProgramSettings& in, std::string_view /*image*/, std::string_view /*name*/) {
+OptionalConfig read_cockroachdb(const ProgramSettings& in, std::string_view /*image*/, std::string_view /*name*/) {
   if (!in.runs({"start"})) return {};
   return MemberConfig{.sign = name_of(in.find({"join"})),
                       .cluster = in.value({"cluster_name"}),

@@ -1,4 +1,4 @@
-// What swarmplan knows of Consul.
+// Describes how to recognise and evaluate a cluster of Consul.
 #include <algorithm>
 
 #include "planner/input/systems/known/readers.hpp"
@@ -7,7 +7,7 @@
 namespace planner::systems::known {
 namespace {
 
-Found read_consul(const ProgramSettings& in, std::string_view /*image*/, std::string_view name) {
+OptionalConfig read_consul(const ProgramSettings& in, std::string_view /*image*/, std::string_view name) {
   const Setting *expect = in.find({"bootstrap_expect"}), *local = in.find({"local_config"});
   const auto flag = std::ranges::find(in.settings, "server", &Setting::key);
   const bool client = in.value({"agent_mode"}) == "client" || configured(in.text, "\"server\"") == "false" ||
@@ -17,7 +17,8 @@ Found read_consul(const ProgramSettings& in, std::string_view /*image*/, std::st
   const int expected = number_in(expect != nullptr ? expect->value : configured(in.text, "bootstrap_expect"));
   const bool server = flag != in.settings.end() || expect != nullptr || expected > 0 || by_file ||
                       configured(in.text, "\"server\"") == "true" || in.value({"agent_mode"}) == "server" ||
-                      has_word(in.image, {"bitnami", "bitnamilegacy", "bitnamisecure"});  // there it is the default
+                      // Bitnami's images run a server by default.
+                      has_word(in.image, {"bitnami", "bitnamilegacy", "bitnamisecure"});
   if (client || !server || in.runs({"-dev"})) return {};
   const Setting* join = in.find({"join", "join_address"});
   const std::string joined = std::string(configured(in.text, "retry_join\"")) + in.all({"join", "join_address"});

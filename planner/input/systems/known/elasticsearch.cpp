@@ -1,4 +1,4 @@
-// What swarmplan knows of Elasticsearch and OpenSearch.
+// Describes how to recognise and evaluate a cluster of Elasticsearch and OpenSearch.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -8,7 +8,7 @@
 namespace planner::systems::known {
 namespace {
 
-/// Of the roles of a node of Elasticsearch.
+/// Applies the node.roles of an Elasticsearch node to `config`.
 void add_roles(const std::vector<std::string>& roles, MemberConfig& config) {
   const auto has = [&](std::string_view role) { return std::ranges::count(roles, role) > 0; };
   for (const std::string_view tier : {"content", "hot", "warm", "cold", "frozen"})
@@ -18,7 +18,7 @@ void add_roles(const std::vector<std::string>& roles, MemberConfig& config) {
   config.may_lead = !has("voting_only");
 }
 
-Found read_elasticsearch(const ProgramSettings& in, std::string_view /*image*/, std::string_view /*name*/) {
+OptionalConfig read_elasticsearch(const ProgramSettings& in, std::string_view /*image*/, std::string_view /*name*/) {
   if (in.value({"discovery_type"}) == "single-node") return {};
   const auto unless_off = [&](Words keys) { return in.find(keys) == nullptr || is_on(in.find(keys)); };
   MemberConfig config{.weight = unless_off({"node_master", "node_cluster_manager"}) ? 1 : 0,
@@ -26,7 +26,7 @@ Found read_elasticsearch(const ProgramSettings& in, std::string_view /*image*/, 
                       .holds_data = unless_off({"node_data"}),
                       .may_lead = !is_on(in.find({"voting_only"}))};
   if (const Setting* roles = in.find({"node_roles"}); roles != nullptr && contains_any(roles->value, {"$"}))
-    config.doubt = value_not_shown(*roles);
+    config.uncertainty = value_not_shown(*roles);
   else if (roles != nullptr)
     add_roles(split_at(roles->value, ", []\"'"), config);
   config.named_by_host =

@@ -1,4 +1,4 @@
-// What swarmplan knows of etcd.
+// Describes how to recognise and evaluate a cluster of etcd.
 #include <algorithm>
 #include <set>
 
@@ -7,13 +7,13 @@
 namespace planner::systems::known {
 namespace {
 
-Found read_etcd(const ProgramSettings& in, std::string_view /*image*/, std::string_view /*name*/) {
+OptionalConfig read_etcd(const ProgramSettings& in, std::string_view /*image*/, std::string_view /*name*/) {
   const auto makes_proxy = [](const Setting& each) {
     return (each.key == "proxy" || each.key == "etcd_proxy") && (each.value == "on" || each.value == "readonly");
   };
   if (in.runs({"grpc-proxy", "gateway"}) || std::ranges::any_of(in.settings, makes_proxy)) return {};
   const std::string list = in.value({"initial_cluster"});
-  std::set<std::string> names;  // a member with two addresses is listed twice
+  std::set<std::string> names;  // A member with two addresses is listed twice.
   for (const std::string& entry : entries_of(list, "=")) names.insert(entry.substr(0, entry.find('=')));
   return MemberConfig{.sign = name_of(in.find({"initial_cluster", "discovery", "discovery_srv", "discovery_token",
                                                "cluster_size", "config_file"})),

@@ -1,4 +1,4 @@
-// What swarmplan knows of Galera, with MariaDB or MySQL.
+// Describes how to recognise and evaluate a cluster of Galera, with MariaDB or MySQL.
 #include <algorithm>
 
 #include "planner/input/systems/known/readers.hpp"
@@ -19,7 +19,7 @@ std::string founding_setting(const ProgramSettings& in) {
   return first != nullptr && first->is_true() && each_time ? first->written : "";
 }
 
-Found read_galera(const ProgramSettings& in, std::string_view image, std::string_view /*name*/) {
+OptionalConfig read_galera(const ProgramSettings& in, std::string_view image, std::string_view /*name*/) {
   const Words joins{"cluster_address", "cluster_join", "db_service_name"};
   const Words names{"wsrep_cluster_name", "galera_cluster_name", "cluster_name", "group"};
   const Setting* sign = in.find({"wsrep_cluster_address", "galera_cluster_address", "wsrep_new_cluster"});
@@ -33,7 +33,8 @@ Found read_galera(const ProgramSettings& in, std::string_view image, std::string
   const std::string_view url = after(in.text, "gcomm://");
   config.peers = addresses_in(in.all(joins) + std::string(url.substr(0, url.find_first_of(" \n\"'?"))));
   if (const auto node = std::ranges::find(in.words, "node"); node != in.words.end() && node + 1 != in.words.end())
-    config.peers = addresses_in(node[1]);  // mariadb-galera-swarm: "node tasks.seed,tasks.node"
+    // The image mariadb-galera-swarm takes the command "node tasks.seed,tasks.node".
+    config.peers = addresses_in(node[1]);
   config.founds = founding_setting(in);
   config.weight = number_in(after(in.text, "pc.weight"), 1);
   config.holds_data = !in.runs({"garbd"}) && !has_word(image, {"garb", "garbd", "arbitrator"});

@@ -1,4 +1,4 @@
-// What swarmplan knows of Kafka.
+// Describes how to recognise and evaluate a cluster of Kafka.
 #include <algorithm>
 
 #include "planner/input/systems/known/readers.hpp"
@@ -6,12 +6,12 @@
 namespace planner::systems::known {
 namespace {
 
-/// Of a server of Kafka: whether it votes, and whether it has partitions.
+/// Reads whether a Kafka server votes, and whether it has partitions.
 MemberConfig config_by_roles(const ProgramSettings& in, std::string_view name) {
   const Setting* roles = in.find({"process_roles"});
   const Setting* zookeeper = in.find({"zookeeper_connect"});
-  const bool named_by_host = in.image.starts_with("wurstmeister/");  // the name of its data folder
-  if (roles == nullptr && in.find({"quorum_voters"}) == nullptr)     // some images have a default for the roles
+  const bool named_by_host = in.image.starts_with("wurstmeister/");  // This image names its data folder after the host.
+  if (roles == nullptr && in.find({"quorum_voters"}) == nullptr)     // Some images have a default for the roles.
     return MemberConfig{.sign = name_of(zookeeper),
                         .cluster = std::string(after(in.value({"zookeeper_connect"}), "/")),
                         .peers = addresses_in(in.value({"zookeeper_connect"})),
@@ -33,17 +33,18 @@ MemberConfig config_by_roles(const ProgramSettings& in, std::string_view name) {
       .holds_data = unknown ? !has_word(name, {"controller", "controllers"}) : has_word(roles->value, {"broker"})};
 }
 
-Found read_kafka(const ProgramSettings& in, std::string_view /*image*/, std::string_view name) {
-  constexpr int kLogCopies = 3, kLogCopiesNeeded = 2;  // Kafka's defaults, which count once the settings name a log
+OptionalConfig read_kafka(const ProgramSettings& in, std::string_view /*image*/, std::string_view name) {
+  constexpr int kLogCopies = 3, kLogCopiesNeeded = 2;  // These defaults of Kafka count once the settings name a log.
   MemberConfig config = config_by_roles(in, name);
-  config.needs_names = config.weight > 0;  // a broker needs the controllers, not its peers
+  config.needs_names = config.weight > 0;  // A broker needs the controllers, not its peers.
   config.copies_needed = number_in(in.value({"min_insync_replicas"}));
   for (const std::string log : {"transaction_state_log", "share_coordinator_state_topic"}) {
     const std::string copies = in.value({log + "_replication_factor"}), needed = in.value({log + "_min_isr"});
     if (copies.empty() && needed.empty()) continue;
     config.own_data.push_back({std::max(1, number_in(copies, kLogCopies)), number_in(needed, kLogCopiesNeeded)});
   }
-  for (const std::string& topic : split_at(in.value({"kafka_create_topics"}), ", \n"))  // NAME:PARTITIONS:COPIES
+  // Each topic has the form NAME:PARTITIONS:COPIES.
+  for (const std::string& topic : split_at(in.value({"kafka_create_topics"}), ", \n"))
     if (const std::vector<std::string> fields = split_at(topic, ":"); fields.size() > 2 && number_in(fields[2]) > 0)
       config.own_data.push_back({number_in(fields[2])});
   return config;

@@ -1,4 +1,4 @@
-// What swarmplan knows of MinIO. Its drives are dealt into erasure sets as MinIO does it.
+// Describes how to recognise and evaluate a cluster of MinIO. Its drives are dealt into erasure sets as MinIO does it.
 //
 // Example: http://minio{1...6}/data{1...2} with MINIO_ERASURE_SET_DRIVE_COUNT=4 makes three sets, each with one drive
 // of four servers. A write needs three drives of a set, so one server may be down.
@@ -15,7 +15,7 @@ namespace {
 constexpr std::size_t kMostDrives = 1000;
 constexpr int kLargestSet = 16;
 
-/// The address of the server of each drive, in MinIO's order.
+/// Lists the address of the server of each drive, in MinIO's order.
 struct ServerPool {
   std::vector<std::string> drives;
   bool by_pattern = false;
@@ -23,7 +23,8 @@ struct ServerPool {
   int size() const { return static_cast<int>(drives.size()); }
 };
 
-/// "minio1" and "minio2" for "minio{1...2}". Of several ranges the first changes fastest. Empty if there are too many.
+/// Returns "minio1" and "minio2" for "minio{1...2}". Of several ranges the first changes fastest. Returns an empty list
+/// if there are too many names.
 std::vector<std::string> expanded(const std::string& pattern) {
   std::vector<std::string> names{pattern};
   for (std::size_t i = 0; i < names.size(); ++i) {
@@ -65,7 +66,8 @@ std::vector<ServerPool> pools_of(const ProgramSettings& in) {
   return pools;
 }
 
-/// The largest size that divides the drives; for a pattern, one that also gives each server the same share of a set.
+/// Returns the largest set size that divides the number of drives. For a pattern, it prefers a size that also gives
+/// each server the same share of a set.
 int default_set_size(const ServerPool& pool) {
   const int servers = static_cast<int>(std::set(pool.drives.begin(), pool.drives.end()).size());
   int largest = 1, even = 0;
@@ -77,8 +79,8 @@ int default_set_size(const ServerPool& pool) {
   return pool.by_pattern && even > 0 ? even : largest;
 }
 
-/// The servers that may be down, whichever they are. A set needs its data drives to read what it has, and more than
-/// half of its drives to write.
+/// Returns how many servers may be down, whichever they are. A set needs its data drives to read, and more than half of
+/// its drives to write.
 int tolerated_by_pool(const ServerPool& pool, int set_size, int parity) {
   const int spare_drives = std::min(parity < 0 ? std::min(set_size / 2, 4) : parity, (set_size - 1) / 2);
   int tolerated = spare_drives;
@@ -95,7 +97,7 @@ int tolerated_by_pool(const ServerPool& pool, int set_size, int parity) {
   return tolerated;
 }
 
-Found read_minio(const ProgramSettings& in, std::string_view /*image*/, std::string_view /*name*/) {
+OptionalConfig read_minio(const ProgramSettings& in, std::string_view /*image*/, std::string_view /*name*/) {
   if (in.runs({"gateway"})) return {};
   const int parity = number_in(after(in.value({"storage_class_standard"}), "ec:"), -1);
   const int stated_size = number_in(in.value({"erasure_set_drive_count"}));
@@ -105,7 +107,7 @@ Found read_minio(const ProgramSettings& in, std::string_view /*image*/, std::str
     if (pool.drives.empty()) return {};
     const bool fits = stated_size > 1 && stated_size <= kLargestSet && pool.size() % stated_size == 0;
     if (stated_size > 0 && !fits)
-      config.doubt = "its drives cannot be divided into sets of MINIO_ERASURE_SET_DRIVE_COUNT";
+      config.uncertainty = "its drives cannot be divided into sets of MINIO_ERASURE_SET_DRIVE_COUNT";
     const int own = tolerated_by_pool(pool, fits ? stated_size : default_set_size(pool), parity);
     config.tolerates = std::min(config.tolerates.value_or(own), own);
     servers.insert(pool.drives.begin(), pool.drives.end());

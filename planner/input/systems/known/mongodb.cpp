@@ -1,4 +1,5 @@
-// What swarmplan knows of MongoDB. replica_set_script.hpp reads the script that sets up a replica set.
+// Describes how to recognise and evaluate a cluster of MongoDB. replica_set_script.hpp reads the script that sets up a
+// replica set.
 #include <algorithm>
 
 #include "planner/input/systems/known/readers.hpp"
@@ -6,14 +7,14 @@
 namespace planner::systems::known {
 namespace {
 
-/// Names often join it to another word: "rsarbiter1".
+/// Names often join "arbiter" to another word: "rsarbiter1".
 bool is_named_as_arbiter(std::string_view name) {
   return has_word(name, {"arb"}) || std::ranges::any_of(split_at(name, "-_.0123456789"), [](const std::string& word) {
            return word.ends_with("arbiter") || word.ends_with("arbiters");
          });
 }
 
-Found read_mongodb(const ProgramSettings& in, std::string_view /*image*/, std::string_view name) {
+OptionalConfig read_mongodb(const ProgramSettings& in, std::string_view /*image*/, std::string_view name) {
   if (in.runs({"mongos"}) || in.value({"sharding_mode"}) == "mongos") return {};
   const std::string mode = in.value({"replica_set_mode"});
   MemberConfig config{.sign = name_of(in.find({"replset", "replica_set_mode", "replica_set_name"})),
@@ -21,7 +22,7 @@ Found read_mongodb(const ProgramSettings& in, std::string_view /*image*/, std::s
                       .peers = addresses_in(in.value({"primary_host"})),
                       .holds_data = mode != "arbiter" && !is_named_as_arbiter(name),
                       .may_lead = mode != "hidden"};
-  if (mode.starts_with('$')) config.doubt = value_not_shown(*in.find({"replica_set_mode"}));
+  if (mode.starts_with('$')) config.uncertainty = value_not_shown(*in.find({"replica_set_mode"}));
   return config;
 }
 

@@ -1,10 +1,11 @@
-// What swarmplan knows of MySQL with group replication.
+// Describes how to recognise and evaluate a cluster of MySQL with group replication.
 #include "planner/input/systems/known/readers.hpp"
 
 namespace planner::systems::known {
 namespace {
 
-Found read_group_replication(const ProgramSettings& in, std::string_view /*image*/, std::string_view /*name*/) {
+OptionalConfig read_group_replication(const ProgramSettings& in, std::string_view /*image*/,
+                                      std::string_view /*name*/) {
   const Setting* founds = in.find({"group_replication_bootstrap_group"});
   const Setting* at_start = in.find({"group_replication_start_on_boot"});
   if (!is_on(founds) || !founds->is_shown() || chooses_options(in)) return MemberConfig();

@@ -1,10 +1,10 @@
-// What swarmplan knows of NATS with JetStream.
+// Describes how to recognise and evaluate a cluster of NATS with JetStream.
 #include "planner/input/systems/known/readers.hpp"
 
 namespace planner::systems::known {
 namespace {
 
-Found read_nats(const ProgramSettings& in, std::string_view /*image*/, std::string_view /*name*/) {
+OptionalConfig read_nats(const ProgramSettings& in, std::string_view /*image*/, std::string_view /*name*/) {
   const bool streams = is_on(in.find({"js", "jetstream"}));
   const Setting* sign = in.find({"routes", "cluster_name", "cluster"});
   const bool by_file = streams && sign == nullptr && has_word(in.text + in.files, {"cluster.conf"});

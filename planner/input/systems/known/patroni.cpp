@@ -1,4 +1,4 @@
-// What swarmplan knows of PostgreSQL with Patroni.
+// Describes how to recognise and evaluate a cluster of PostgreSQL with Patroni.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -10,7 +10,8 @@
 namespace planner::systems::known {
 namespace {
 
-/// Patroni's settings for synchronous mode. Where the configuration is not shown, that mode is the worse case.
+/// Reads Patroni's settings for synchronous mode. If the input does not show the configuration, that mode is assumed,
+/// because it is the worse case.
 void add_synchronous_mode(const ProgramSettings& in, MemberConfig& config) {
   const Setting* configuration = in.find({"spilo_configuration", "patroni_configuration"});
   if (is_on(in.find({"synchronous_mode"}))) {
@@ -52,7 +53,7 @@ bool has_tag(const ProgramSettings& in, std::string_view tag, std::string_view p
   return value == "0" || value.starts_with('-');
 }
 
-Found read_patroni(const ProgramSettings& in, std::string_view image, std::string_view name) {
+OptionalConfig read_patroni(const ProgramSettings& in, std::string_view image, std::string_view name) {
   const Setting* sign = in.find({"patroni_scope", "patroni_name", "patroni_configuration", "patroni_raft_partner_addrs",
                                  "patroni_raft_self_addr"});
   if (sign == nullptr && !in.runs({"patroni", "patroni.py"}) && !has_word(image, {"patroni", "spilo"})) return {};

@@ -1,4 +1,4 @@
-// What swarmplan knows of RabbitMQ.
+// Describes how to recognise and evaluate a cluster of RabbitMQ.
 #include "planner/input/systems/known/readers.hpp"
 
 namespace planner::systems::known {
@@ -10,7 +10,7 @@ bool may_join_unseen(const ProgramSettings& in) {
          has_word(in.text, {"cluster", "autocluster", "discovery", "config"});
 }
 
-Found read_rabbitmq(const ProgramSettings& in, std::string_view /*image*/, std::string_view /*name*/) {
+OptionalConfig read_rabbitmq(const ProgramSettings& in, std::string_view /*image*/, std::string_view /*name*/) {
   const Words joins{"cluster_node_name", "join_cluster_host", "cluster_with", "cluster_nodes", "cluster_node"};
   const Setting* sign = in.find(joins);
   MemberConfig config{
@@ -21,8 +21,8 @@ Found read_rabbitmq(const ProgramSettings& in, std::string_view /*image*/, std::
     config.sign = "its settings for a cluster";
   if (config.sign.empty() && has_word(in.files, {"cookie", "erlangcookie"})) config.sign = "its Erlang cookie";
   if (!config.sign.empty() && sign == nullptr && in.image.starts_with("rabbitmq") && !may_join_unseen(in)) {
-    if (in.files.empty())  // without a volume, a node forgets a cluster that it has joined by hand
-      config.doubt = "its nodes share a cookie, but no setting joins them, so they may be separate servers";
+    if (in.files.empty())  // Without a volume, a node forgets a cluster that it was joined to by hand.
+      config.uncertainty = "its nodes share a cookie, but no setting joins them, so they may be separate servers";
     config.assumption = "somebody has joined its nodes by hand";
   }
   const bool has_quorum_queues = number_in(after(in.image, ":3."), 8) >= 8;

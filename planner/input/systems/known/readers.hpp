@@ -1,8 +1,8 @@
 #pragma once
-// What the files of this folder share. Each has all that swarmplan knows of one replicated system: its description, and
-// a reader for the settings that no field of the description covers. A reader returns nullopt for a service that is not
-// such a server. `image` is the last name of its image if that names the system, and `name` is the name of the service;
-// both are in lower case.
+// Provides helpers for the files of this folder, each of which describes one clustered product, such as etcd. Most
+// files define a reader, `read_NAME(settings, image, name)`, which extracts the cluster configuration from the flags
+// and environment variables of a service. `image` is the last component of the image name if that names the product,
+// and `name` is the name of the service. Both are in lower case.
 #include <optional>
 #include <string>
 #include <string_view>
@@ -12,27 +12,34 @@
 
 namespace planner::systems::known {
 
-using Found = std::optional<MemberConfig>;
+/// A reader returns nullopt for a service that is not a server of its product.
+using OptionalConfig = std::optional<MemberConfig>;
 
+/// These two lists name programs that may run from a database image and are not its server.
 inline constexpr std::string_view kMySqlClients = "mysql mariadb mysqldump mariadb-dump mariabackup xtrabackup mysqlsh";
 inline constexpr std::string_view kPostgresClients = "psql pg_dump haproxy patronictl pgbouncer";
 
+/// Returns the name of a flag or variable as the user spelled it, or an empty string for null.
 inline std::string name_of(const Setting* setting) { return setting == nullptr ? std::string() : setting->written; }
 
+/// Returns true if the setting exists and its value is not false, no, off or 0.
 inline bool is_on(const Setting* setting) { return setting != nullptr && !setting->is_off(); }
 
-/// True if the command is a script that may decide at each start which options the server gets.
+/// Returns true if the command is a script that may decide at each start which options the server gets.
 inline bool chooses_options(const ProgramSettings& in) {
   return contains_any(in.command, {"if ", "case ", "||", "&&"});
 }
 
-/// The value of a key in JSON or HCL: a word, or the content of a list.
+/// Returns the value of a key in JSON or HCL text, which is one word or the content of a list. The result is empty if
+/// the key is missing.
 std::string_view configured(std::string_view text, std::string_view key);
 
-/// The entries of a list of voters that have `mark`. None if a variable may hold further ones.
+/// Splits a list of cluster members, and returns the entries that contain `mark`, such as "@" in "1@kafka1:9093".
+/// Returns no entries if an unresolved variable in the list may hold further members.
 std::vector<std::string> entries_of(std::string_view list, std::string_view mark);
 
-/// For a server with synchronous standbys. `commit` is PostgreSQL's synchronous_commit, or null.
+/// Returns how a PostgreSQL server with synchronous standbys really replicates its writes. `commit` is its setting
+/// synchronous_commit, which can turn the waiting off, or null if that is not set.
 model::Replication replication_with(const Setting* commit);
 
 }  // namespace planner::systems::known

@@ -1,4 +1,4 @@
-// What swarmplan knows of Redis and Valkey: their Sentinels, a cluster, and a primary with replicas.
+// Describes how to recognise and evaluate Redis and Valkey: Sentinels, a cluster, and a primary with replicas.
 #include <algorithm>
 
 #include "planner/input/systems/known/readers.hpp"
@@ -12,7 +12,7 @@ constexpr std::string_view kRedisHarmless =
     "replication_mode replica_announce* replica_announced replica_read_only replica_serve_stale_data "
     "replica_lazy_flush replica_ignore* sentinel_quorum";
 
-Found read_sentinel(const ProgramSettings& in, std::string_view image, std::string_view name) {
+OptionalConfig read_sentinel(const ProgramSettings& in, std::string_view image, std::string_view name) {
   const Setting* quorum = in.find({"sentinel_quorum", "quorum"});
   const auto is_script = [](const std::string& word) { return word.ends_with(".sh") && has_word(word, {"sentinel"}); };
   const bool program = in.runs({"redis-sentinel", "valkey-sentinel", "--sentinel", "sentinel.conf"}) ||
@@ -25,7 +25,7 @@ Found read_sentinel(const ProgramSettings& in, std::string_view image, std::stri
   if (!program && !has_word(image, {"sentinel"}) && quorum == nullptr && !by_role && !by_name) return {};
   if (!program && !has_word(image, {"sentinel"}) &&
       (in.runs({"redis-server", "valkey-server"}) || !(by_role || has_word(name, {"sentinel"}))))
-    return {};  // the data servers often share the variables
+    return {};  // The data servers often share the variables of the Sentinels.
   MemberConfig config{.sign = quorum != nullptr ? quorum->written
                               : program         ? "its command"
                                                 : "its name",
@@ -34,13 +34,13 @@ Found read_sentinel(const ProgramSettings& in, std::string_view image, std::stri
                       .at_least = quorum == nullptr ? 0 : number_in(quorum->value)};
   config.by_image = quorum == nullptr && !program;
   const auto times = [&](std::string_view word) { return std::ranges::count(in.words, word); };
-  const auto sentinels = times("--sentinel");  // each of these makes one server a Sentinel
+  const auto sentinels = times("--sentinel");  // Each such flag makes one server a Sentinel.
   config.beside_server = (sentinels > 0 || in.runs({"redis-sentinel", "valkey-sentinel"})) &&
                          times("redis-server") + times("valkey-server") > sentinels;
-  config.needs_names =
-      is_on(with_nested_settings(in).find({"announce_hostnames"}));  // else the primary tells addresses
-  if (quorum != nullptr && quorum->value.starts_with('$')) config.doubt = value_not_shown(*quorum);
-  // sentinel monitor NAME HOST PORT QUORUM
+  // Without announce-hostnames, the Sentinels learn IP addresses from the primary.
+  config.needs_names = is_on(with_nested_settings(in).find({"announce_hostnames"}));
+  if (quorum != nullptr && quorum->value.starts_with('$')) config.uncertainty = value_not_shown(*quorum);
+  // The line has the form "sentinel monitor NAME HOST PORT QUORUM".
   const std::vector<std::string> monitor = split_at(after(in.text, "sentinel monitor "), " \t\r\n\\\"';>");
   if (monitor.size() < 4) return config;
   if (!contains_any(monitor[0], {"$"})) config.cluster = monitor[0];
@@ -49,7 +49,7 @@ Found read_sentinel(const ProgramSettings& in, std::string_view image, std::stri
   return config;
 }
 
-Found read_redis_cluster(const ProgramSettings& in, std::string_view image, std::string_view name) {
+OptionalConfig read_redis_cluster(const ProgramSettings& in, std::string_view image, std::string_view name) {
   const Setting *enabled = in.find({"cluster_enabled"}), *nodes = in.find({"redis_nodes", "valkey_nodes"});
   const bool by_file = has_word(in.files + in.text, {"cluster.conf", "cluster-enabled yes"});
   if (!is_on(enabled) && !by_file && !has_word(image, {"cluster"})) return {};
@@ -69,7 +69,7 @@ int read_copies_of_new_cluster(const ProgramSettings& in) {
   return has_word(in.command, {"--cluster create"}) ? 1 : 0;
 }
 
-Found read_redis(const ProgramSettings& in, std::string_view /*image*/, std::string_view name) {
+OptionalConfig read_redis(const ProgramSettings& in, std::string_view /*image*/, std::string_view name) {
   if (has_word(name, {"sentinel"}) && !has_word(name, {"master", "slave", "primary", "replica"})) return {};
   const std::string mode = in.value({"replication_mode"});
   const Setting* primary = in.find({"replicaof", "slaveof"});
@@ -79,7 +79,7 @@ Found read_redis(const ProgramSettings& in, std::string_view /*image*/, std::str
     if (const std::vector<std::string> hosts = addresses_in(after(in.text, word));
         config.peers.empty() && !hosts.empty())
       config = {.sign = "its command", .peers = {hosts.front()}};
-  config.peers.resize(std::min<std::size_t>(config.peers.size(), 1));  // the port may follow
+  config.peers.resize(std::min<std::size_t>(config.peers.size(), 1));  // The port may follow the host.
   if (config.sign.empty() && mode.empty() && has_word(in.files + in.text, {".conf", ".config", ".sh"})) {
     config.sign = "its configuration file";
     config.by_file = true;

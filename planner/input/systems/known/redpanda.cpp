@@ -1,11 +1,11 @@
-// What swarmplan knows of Redpanda.
+// Describes how to recognise and evaluate a cluster of Redpanda.
 #include "planner/input/systems/known/readers.hpp"
 
 namespace planner::systems::known {
 namespace {
 
 /// A seed opens its ports only once the other seeds have answered.
-Found read_redpanda(const ProgramSettings& in, std::string_view /*image*/, std::string_view /*name*/) {
+OptionalConfig read_redpanda(const ProgramSettings& in, std::string_view /*image*/, std::string_view /*name*/) {
   return MemberConfig{.silent_alone = addresses_in(in.all({"seeds"})).size() > 1};
 }
 

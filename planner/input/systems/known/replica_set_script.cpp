@@ -10,7 +10,7 @@
 namespace planner::systems {
 namespace {
 
-/// False for a variable of the shell or of the script.
+/// Returns false for a variable of the shell or of the script.
 bool is_literal(std::string_view value) {
   return value.empty() || text::is_digit(value.front()) || value.starts_with("true") || value.starts_with("false");
 }
@@ -46,10 +46,11 @@ void add_member_settings(const ProgramSettings& member, MemberConfig& config) {
   if (is_zero("priority") || member.value({"hidden"}) == "true") config.may_lead = false;
   for (const std::string_view key : {"votes", "arbiteronly", "priority"})
     if (const std::string value = member.value({key}); !is_literal(value))
-      config.doubt = value_not_shown(*member.find({key}));
+      config.uncertainty = value_not_shown(*member.find({key}));
   if (const Setting* delay = member.find({"secondarydelaysecs", "slavedelay"});
       delay != nullptr && !delay->is_off() && config.weight > 0)
-    config.doubt = fmt::format("a member that votes has the setting {}, so writes may wait for it", delay->written);
+    config.uncertainty =
+        fmt::format("a member that votes has the setting {}, so writes may wait for it", delay->written);
 }
 
 std::string_view change_not_read(std::string_view script) {

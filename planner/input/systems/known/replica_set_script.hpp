@@ -1,5 +1,6 @@
 #pragma once
-// Reads what a script that sets up a replica set of MongoDB says about its members. Scripts are in lower case.
+// Reads the votes and roles of the members from a script that sets up a MongoDB replica set, such as a call of
+// rs.initiate() in the command of a service. All functions expect the script in lower case.
 #include <string>
 #include <string_view>
 
@@ -7,16 +8,20 @@
 
 namespace planner::systems {
 
-/// The tags and horizons of a member have braces of their own, which would part its host from its other settings.
+/// Returns the script without the objects `tags` and `horizons`. The caller splits the script into members at braces,
+/// and these nested objects would separate a member's host from its other settings.
 std::string without_tags(std::string_view script);
 
-/// Blanks the calls around numbers, as in "priority: numberint(0)".
+/// Returns the script with "numberint(" and "numberlong(" replaced by spaces, so that "priority: numberint(0)" reads as
+/// a plain number.
 std::string with_plain_numbers(std::string script);
 
-/// `member` has the settings of one member in the configuration of a replica set.
+/// Records in `config` whether a member votes, holds data and may become the primary. `member` has the keys and values
+/// of one entry of `members` in the configuration of the replica set.
 void add_member_settings(const ProgramSettings& member, MemberConfig& config);
 
-/// What the script sets outside the list of the members. Empty if that touches no votes and no writes.
+/// Returns the name of a setting that affects votes or writes and that the script changes outside the list of members,
+/// such as "defaultWriteConcern". swarmplan does not interpret such changes. The result is empty if there is none.
 std::string_view change_not_read(std::string_view script);
 
 }  // namespace planner::systems

@@ -1,11 +1,11 @@
-// What swarmplan knows of PostgreSQL with repmgr.
+// Describes how to recognise and evaluate a cluster of PostgreSQL with repmgr.
 #include "planner/input/systems/known/readers.hpp"
 
 namespace planner::systems::known {
 namespace {
 
 /// A witness and a standby that never takes over still count when a standby looks for a majority.
-Found read_repmgr(const ProgramSettings& in, std::string_view /*image*/, std::string_view /*name*/) {
+OptionalConfig read_repmgr(const ProgramSettings& in, std::string_view /*image*/, std::string_view /*name*/) {
   const int synchronous = number_in(in.value({"num_synchronous_replicas"}));
   const bool witness = in.value({"repmgr_node_type"}) == "witness";
   MemberConfig config{
@@ -18,7 +18,7 @@ Found read_repmgr(const ProgramSettings& in, std::string_view /*image*/, std::st
     config.synchronous_standbys = synchronous;
   }
   if (witness && synchronous > 0)
-    config.doubt = "its writes wait for synchronous standbys, and its witness confirms none";
+    config.uncertainty = "its writes wait for synchronous standbys, and its witness confirms none";
   return config;
 }
 

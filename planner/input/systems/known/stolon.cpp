@@ -1,17 +1,17 @@
-// What swarmplan knows of PostgreSQL with Stolon.
+// Describes how to recognise and evaluate a cluster of PostgreSQL with Stolon.
 #include "planner/input/systems/known/readers.hpp"
 
 namespace planner::systems::known {
 namespace {
 
-Found read_stolon(const ProgramSettings& in, std::string_view /*image*/, std::string_view /*name*/) {
+OptionalConfig read_stolon(const ProgramSettings& in, std::string_view /*image*/, std::string_view /*name*/) {
   const Setting* sign = in.find({"stkeeper_cluster_name"});
   if (!in.runs({"stolon-keeper"}) && (sign == nullptr || in.runs({"stolon-proxy", "stolon-sentinel"}))) return {};
   const Setting* may_lead = in.find({"can_be_master"});
   return MemberConfig{
       .sign = sign != nullptr ? sign->written : "its command",
       .may_lead = may_lead == nullptr || !may_lead->is_off(),
-      .tolerates = 3,  // the default of maxStandbysPerSender: further keepers have no data
+      .tolerates = 3,  // maxStandbysPerSender is 3 by default, and further keepers have no data.
       .assumption = "a sentinel of Stolon runs, and that its cluster spec has no synchronous replication"};
 }
 

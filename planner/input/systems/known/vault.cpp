@@ -1,11 +1,11 @@
-// What swarmplan knows of Vault and OpenBao.
+// Describes how to recognise and evaluate a cluster of Vault and OpenBao.
 #include "planner/input/systems/known/readers.hpp"
 #include "planner/input/systems/nested_settings.hpp"
 
 namespace planner::systems::known {
 namespace {
 
-Found read_vault(const ProgramSettings& in, std::string_view /*image*/, std::string_view /*name*/) {
+OptionalConfig read_vault(const ProgramSettings& in, std::string_view /*image*/, std::string_view /*name*/) {
   const Setting* sign = in.find({"raft_node_id", "raft_path"});
   if (sign == nullptr && contains_any(in.text, {"\"raft\""})) sign = in.find({"local_config"});
   if (in.runs({"-dev", "agent", "proxy"})) return {};

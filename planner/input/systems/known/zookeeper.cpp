@@ -1,4 +1,4 @@
-// What swarmplan knows of ZooKeeper.
+// Describes how to recognise and evaluate a cluster of ZooKeeper.
 #include <algorithm>
 
 #include "planner/input/systems/known/readers.hpp"
@@ -6,30 +6,30 @@
 namespace planner::systems::known {
 namespace {
 
-/// ZOOKEEPER_WEIGHTS="3;1;1", or weight.1=3. They count only together with groups.
+/// Reads ZOOKEEPER_WEIGHTS="3;1;1" or weight.1=3. Weights count only together with groups.
 void add_zookeeper_weight(const ProgramSettings& in, int id, MemberConfig& config) {
   const std::vector<std::string> groups = split_at(in.value({"zookeeper_groups"}), ";");
   if (groups.empty() && !has_word(in.text, {"group."})) return;
   const std::vector<std::string> weights = split_at(in.value({"zookeeper_weights"}), ";");
   const bool weighted = !weights.empty() || has_word(in.text, {"weight."});
   if (groups.size() > 1 || has_word(in.text, {"group.2"}))
-    config.doubt = "its servers vote in several groups, which swarmplan does not count";
+    config.uncertainty = "its servers vote in several groups, which swarmplan does not count";
   else if (id < 1 && weighted)
-    config.doubt = "its servers have weights, and the settings do not show which one has which";
+    config.uncertainty = "its servers have weights, and the settings do not show which one has which";
   else if (config.weight > 0)
     config.weight = id > 0 && id <= std::ssize(weights)
                         ? number_in(weights[static_cast<std::size_t>(id - 1)], 1)
                         : number_in(after(in.text, "weight." + std::to_string(id) + "="), 1);
 }
 
-Found read_zookeeper(const ProgramSettings& in, std::string_view /*image*/, std::string_view /*name*/) {
+OptionalConfig read_zookeeper(const ProgramSettings& in, std::string_view /*image*/, std::string_view /*name*/) {
   const Setting *servers = in.find({"zoo_servers", "zookeeper_servers"}), *id = in.find({"my_id", "server_id", "myid"});
   MemberConfig config{.sign = name_of(servers != nullptr || !has_word(in.files, {".cfg"}) ? servers : id),
                       .plain = true};
   if (in.value({"peer_type"}) == "observer" || has_word(in.text, {"peertype=observer"})) config.weight = 0;
   int position = 0;
   for (const std::string& entry : entries_of(servers == nullptr ? "" : servers->value, ":")) {
-    if (std::ranges::count(entry, ':') < 2) continue;  // the address for clients
+    if (std::ranges::count(entry, ':') < 2) continue;  // This entry is the address for clients.
     const int number = number_in(after(entry, entry.starts_with("server.") ? "server." : "::"), ++position);
     const bool observer = has_word(entry, {":observer"});
     if (observer && id != nullptr && number_in(id->value, -1) == number) config.weight = 0;
