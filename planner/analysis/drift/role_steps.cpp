@@ -1,4 +1,5 @@
-// Puts the promotions and demotions of a drift into the order that roles/role_order.hpp finds.
+// Sorts the promotions and demotions that would bring a running Swarm back to its spec into the safe order that
+// roles/role_order.hpp finds.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -11,7 +12,8 @@
 namespace planner::drift {
 namespace {
 
-/// A node that the spec does not know is in the places that its labels name.
+/// Describes the running nodes with their present roles and failure domains. A node that the spec does not list is in
+/// the places that its labels name.
 std::vector<roles::Machine> machines_as_they_are(const model::Topology& planned, const live::Dump& dump,
                                                  const MatchedNodes& matched) {
   IndexedVector<model::NodeIndex, std::vector<int>> domains(planned.nodes.size(), std::vector<int>());
