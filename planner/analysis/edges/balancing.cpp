@@ -1,4 +1,4 @@
-// What HAProxy balances: service hosts in a decentralized plan, and the homes of edges in any plan.
+// HAProxy balances over the service hosts in a decentralized plan, and over the home regions of edges in any plan.
 #include "planner/analysis/edges/balancing.hpp"
 
 #include <fmt/format.h>
@@ -21,7 +21,7 @@ bool reaches_balancers(const model::Cluster& cluster, const model::Service& serv
   return port.mode != "host" || runs_on_role(service, model::Role::loadbalancer);
 }
 
-/// Pools whose machines the configurations name.
+/// Returns the pools whose machines appear in the HAProxy configurations.
 std::vector<model::PoolIndex> named_pools(const model::Cluster& cluster, const BalancedRegions& regions) {
   const model::Topology& topology = cluster.topology;
   const bool at_edges = !balanced_ports(cluster).at_edges.empty();

@@ -1,5 +1,8 @@
 #pragma once
-// Which load balancers need a configuration, for which ports, and whether the spec says enough to write one.
+// Works out which load balancers need an HAProxy configuration, for which ports, and whether the spec (the user's TOML
+// description of the cluster) has enough detail to write one. HAProxy is needed in a decentralized layout, where
+// standalone hosts run the stack without a Swarm, and at edges. An edge is a region outside the Swarm, close to users,
+// that forwards requests to its "home" regions.
 #include <string>
 #include <vector>
 
@@ -7,25 +10,32 @@
 
 namespace planner::edges {
 
+/// Lists the published ports that the load balancers can reach.
 struct BalancedPorts {
-  std::vector<int> tcp;             // sorted
-  std::vector<int> at_edges;        // of services that run at edges too
-  std::vector<std::string> others;  // "53/udp of dns": HAProxy passes on TCP only
+  /// HAProxy forwards these ports. The list is sorted and has no duplicates.
+  std::vector<int> tcp;
+  /// These TCP ports belong to services that also run at the edges.
+  std::vector<int> at_edges;
+  /// HAProxy forwards only TCP, so other ports are just described for the user: "53/udp of dns".
+  std::vector<std::string> others;
 };
 
+/// Collects the ports of all services, except those that depend on a variable.
 BalancedPorts balanced_ports(const model::Cluster& cluster);
 
+/// Has two flags for each place (group, region, zone or rack). Only regions have them set.
 struct BalancedRegions {
-  IndexedVector<model::PlaceIndex, bool> balanced;  // their load balancers run HAProxy
-  IndexedVector<model::PlaceIndex, bool> homes;     // of edges
+  IndexedVector<model::PlaceIndex, bool> balanced;  // The region's load balancers run HAProxy.
+  IndexedVector<model::PlaceIndex, bool> homes;     // Some edge forwards requests to the region.
 };
 
 BalancedRegions balanced_regions(const model::Cluster& cluster);
 
-/// The places with a managed load balancer that serves this region: its zones, itself, and those around it.
+/// Returns the places whose managed (cloud) load balancer serves `region`. These can be its zones, the region itself,
+/// and the places that contain it.
 std::vector<model::PlaceIndex> managed_entries(const model::Topology& topology, model::PlaceIndex region);
 
-/// Returns why `plan` cannot configure the load balancers; empty if it can.
+/// Returns why `swarmplan plan` writes no load balancer configuration, or an empty string if it writes one.
 std::string why_not_balanced(const model::Cluster& cluster);
 
 }  // namespace planner::edges
