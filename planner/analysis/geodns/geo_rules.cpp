@@ -18,7 +18,7 @@
 namespace planner::geodns {
 namespace {
 
-/// Turns orders of entrances into chains of the regions that have an address of one type.
+/// Turns an order of entrances (regions with load balancers) into a chain of those that have an address of one type.
 class ChainMaker {
  public:
   ChainMaker(const model::Topology& topology, const Entrances& entrances, const std::vector<RegionAddresses>& regions,
@@ -65,7 +65,8 @@ void add_states(const model::Cluster& cluster, const DecisionTable& table, const
   }
 }
 
-/// The chain of most countries of the continent; `others` unless a rule of its own saves codes.
+/// Returns the chain that most countries of the continent have, or `others` if a rule for the continent would not
+/// reduce the number of codes.
 Chain chain_of_continent(const DecisionTable& table, std::string_view continent, const ChainMaker& chains,
                          const Chain& others) {
   std::map<Chain, int> countries{{others, 1}};

@@ -13,7 +13,7 @@
 namespace planner::geodns {
 namespace {
 
-/// The state whose largest city is nearest stands for the one that holds the point.
+/// Approximates the state that contains `point` as the one whose largest city is nearest, and returns that city.
 model::Coordinates state_near(std::string_view country, const model::Coordinates& point) {
   return std::ranges::min(catalogue::all_provinces(), {},
                           [&](const catalogue::Province& state) {

@@ -1,5 +1,7 @@
 #pragma once
-// Which region each DNS server and provider gives to one client, by the file that `plan` writes for it.
+// Predicts the region to which each supported DNS server or provider sends one client after a failure, if it runs the
+// GeoDNS configuration that `swarmplan plan` writes. Providers can disagree, because some know only the client's
+// country and others its coordinates.
 #include <optional>
 #include <string_view>
 #include <vector>
@@ -9,19 +11,27 @@
 
 namespace planner::geodns {
 
+/// Says where a DNS client is.
 struct ClientAt {
+  /// The code follows ISO 3166-1: "FR".
   std::string_view country;
-  std::optional<model::Coordinates> point;      // nullopt: anywhere in the country
-  const model::DnsOverride* network = nullptr;  // which decides before both
+  /// Without coordinates, the client may be anywhere in the country.
+  std::optional<model::Coordinates> point;
+  /// If the client is in a network of [dns].overrides, that override takes precedence over `country` and `point`.
+  const model::DnsOverride* network = nullptr;
 };
 
 struct ProviderAnswer {
   std::string_view provider;
-  std::optional<model::PlaceIndex> serves;  // nullopt: none of the regions that it lists for this client is up
-  bool other_check = false;                 // its check drops other edges than the report assumes
+  /// The client is sent to this region. The value is nullopt if all regions that the provider lists for it are down.
+  std::optional<model::PlaceIndex> serves;
+  /// The provider's health check removes a different set of edges (sites outside the Swarm that forward requests to it)
+  /// from DNS than swarmplan's report assumes.
+  bool other_check = false;
 };
 
-/// For those that the spec names and that can serve it, in the order of kKnownProviders. Requires [dns].
+/// Returns an answer for each provider that the user's spec file selects and that can serve the cluster, in the order
+/// of kKnownProviders. `failure` says what is down. `cluster.dns` must be set.
 std::vector<ProviderAnswer> provider_answers(const model::Cluster& cluster, const failure::Failure& failure,
                                              const ClientAt& client);
 

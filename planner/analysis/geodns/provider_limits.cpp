@@ -1,4 +1,4 @@
-// The limits of DNS servers and providers, each with its source.
+// Checks the limits of DNS servers and providers. The links give the sources of the limits.
 #include "planner/analysis/geodns/provider_limits.hpp"
 
 #include <fmt/format.h>
@@ -69,7 +69,7 @@ std::optional<ProviderLimit> server_refuses(const model::Cluster& cluster, std::
                        "name fewer networks in `overrides`, or name gdnsd in `providers`"};
 }
 
-/// What route53.json holds.
+/// Counts the health checks and records in route53.json.
 struct Route53Counts {
   std::size_t checks = 0, records = 0, most_of_region = 0;
 };

@@ -1,5 +1,8 @@
 #pragma once
-// What each DNS server and provider cannot do. Rules, `dns resolve` and the files of a plan all ask here.
+// Checks a cluster's GeoDNS setup against the limits of each supported DNS server and provider (Bunny, gdnsd, octoDNS,
+// PowerDNS, Route 53). The lint rules, `swarmplan dns resolve` and the files of `swarmplan plan` all rely on these
+// checks. The setup comes from the [dns] table of the spec, the user's TOML file; a DecisionTable lists which regions
+// serve each country.
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -9,37 +12,39 @@
 
 namespace planner::geodns {
 
-/// The most regions that powerdns.zone and dns.json list for a country: a client needs the ninth only when eight are
-/// down at once.
+/// The generated powerdns.zone and dns.json list at most this many regions for a country: a client needs the ninth only
+/// when eight are down at once.
 constexpr std::size_t kMostChoices = 8;
 
-/// Bunny's monitor asks this port by HTTP. It can only ping otherwise.
+/// Bunny's health monitor can send HTTP requests only to this port. Otherwise it can only ping.
 constexpr int kBunnyPort = 80;
 
+/// Describes to the user a limit that the cluster runs into. The checks below return nullopt if there is none.
 struct ProviderLimit {
-  std::string what;  // a clause that names the provider
-  std::string fix;
+  std::string what;  // This clause states the problem and names the provider.
+  std::string fix;   // This advice says how to avoid the problem.
 };
 
-/// Whether the spec wants configuration for this server or provider: [dns].providers names it, or none.
+/// Returns whether the spec wants a configuration for the provider: [dns].providers either lists it or is empty.
 bool names_provider(const model::Dns& dns, std::string_view provider);
 
-/// The provider of kKnownProviders that a name in the spec stands for; empty if there is none.
+/// Returns the entry of kKnownProviders that equals `name` in any case, or an empty string if there is none.
 std::string_view known_provider(std::string_view name);
 
-/// Why the provider cannot serve this spec at all. All of the following require [dns].
+/// Returns why the provider cannot serve this cluster at all. Like every check that returns a ProviderLimit, it
+/// requires `cluster.dns` to be set.
 std::optional<ProviderLimit> provider_refuses(const model::Cluster& cluster, std::string_view provider);
 
-/// Returns why `plan` writes no file for the provider, because of its limits or of what the spec lacks; else "".
+/// Returns why `plan` writes no file for the provider (a limit, or a gap in the spec), or "" if it writes one.
 std::string why_no_file(const model::Cluster& cluster, std::string_view provider);
 
-/// How Bunny's check differs from that of the spec.
+/// Returns how Bunny's health check falls short of the one that the spec asks for.
 std::optional<ProviderLimit> bunny_check_differs(const model::Cluster& cluster);
 
-/// Which quota of an AWS account route53.json exceeds.
+/// Returns the AWS account quota that the generated route53.json exceeds.
 std::optional<ProviderLimit> route53_quota_exceeded(const model::Cluster& cluster, const DecisionTable& table);
 
-/// Why octoDNS cannot write octodns.yaml to Route 53.
+/// Returns why octoDNS cannot apply the generated octodns.yaml to Route 53.
 std::optional<ProviderLimit> octodns_misses_route53(const model::Cluster& cluster, const DecisionTable& table);
 
 }  // namespace planner::geodns
