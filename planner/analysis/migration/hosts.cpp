@@ -21,7 +21,7 @@ const model::Pool& pool_of(const Side& side, model::NodeIndex node) {
   return side.cluster.topology.pools[side.cluster.topology.nodes[node].pool];
 }
 
-/// Empty for a node of a dump that lacks the label of its zone.
+/// Returns the id of the node's place, or "" for a node of a dump that lacks the label of its zone.
 std::string known_place(const Side& side, model::NodeIndex node) {
   const model::Topology& topology = side.cluster.topology;
   const model::Place& place = topology.places[pool_of(side, node).place];
@@ -29,7 +29,7 @@ std::string known_place(const Side& side, model::NodeIndex node) {
   return place.level == model::Level::node || (has_zones && place.level < model::Level::zone) ? "" : place.id;
 }
 
-/// The nodes of the start by their names there, each with what the target makes of it.
+/// Returns the nodes of the start, keyed by their names there, each with its matching node in the target.
 std::map<std::string, Host> hosts_at_start(const Side& from, const Side& to) {
   std::map<std::string, Host> hosts;
   for (const model::NodeIndex node : from.cluster.topology.nodes.indices()) {
@@ -75,7 +75,7 @@ std::vector<Host> list_hosts(const Side& from, const Side& to) {
     Host& host = hosts.emplace_back(std::move(staying[node]));
     host.to = node;
     host.name = to.cluster.topology.nodes[node].id;
-    if (!host.from || host.down) host.known_as = host.name;  // it may come back with another id
+    if (!host.from || host.down) host.known_as = host.name;  // A host that is down may come back with another id.
     add_details(to, node, host);
   }
   for (auto& [node, host] : leaving) hosts.push_back(std::move(host));
@@ -111,7 +111,7 @@ class DomainMatch {
       if (same)
         merge(hosts, *same);
       else
-        keep(domain, hosts);
+        add_start_only_domain(domain, hosts);
       for (const std::size_t host : hosts)
         own[host].push_back(same.value_or(static_cast<int>(all_.domains.size()) - 1));
     }
@@ -149,7 +149,7 @@ class DomainMatch {
     return domain.place && holders.size() == 1 ? std::optional(*holders.begin()) : std::nullopt;
   }
 
-  /// The domains of the target that hold all of this one.
+  /// Returns the domain `number` and the domains of the target that contain all of it.
   std::vector<int> around(int number) const {
     const std::optional<model::PlaceIndex> place = target_.domains[model::DomainIndex(number)].place;
     std::vector<int> domains{number};
@@ -178,8 +178,8 @@ class DomainMatch {
     }
   }
 
-  /// New nodes belong to a declared domain of the start if it holds their whole place.
-  void keep(const model::FailureDomain& domain, const std::vector<std::size_t>& hosts) {
+  /// Adds a domain that only the start has. New nodes belong to a declared domain if it contains their whole place.
+  void add_start_only_domain(const model::FailureDomain& domain, const std::vector<std::size_t>& hosts) {
     const int number = add(domain);
     for (const std::size_t host : hosts) all_.machines[host].domains.push_back(number);
     for (const model::PlaceIndex whole : domain.whole_places) {
@@ -193,13 +193,13 @@ class DomainMatch {
   const model::Topology& start_;
   const model::Topology& target_;
   Hosts& all_;
-  std::vector<std::size_t> at_start_;                           // the host of each node
-  std::vector<std::vector<int>> in_target_;                     // by host
-  std::map<std::pair<std::string, std::string>, int> numbers_;  // by level and id
+  std::vector<std::size_t> at_start_;                           // Maps each node of the start to its host.
+  std::vector<std::vector<int>> in_target_;                     // Maps each host to its domains in the target.
+  std::map<std::pair<std::string, std::string>, int> numbers_;  // Maps a level and an id to a domain number.
 };
 
-/// The address by which a node is known. A dump also shows placeholders, and one address for all nodes behind a
-/// gateway.
+/// Returns the addresses that identify exactly one node. A dump also shows placeholders, and one address for all nodes
+/// behind a gateway.
 std::map<model::NodeIndex, std::string> own_addresses(const Side& side, std::string model::Node::*kind) {
   std::map<std::string, std::vector<model::NodeIndex>> holders;
   for (const model::NodeIndex node : side.cluster.topology.nodes.indices())

@@ -1,5 +1,7 @@
 #pragma once
-// The nodes of two layouts as one list, matched by host name, with one set of failure domains for all of them.
+// Matches the nodes of two cluster layouts by host name, so that a migration from the first (the start) to the second
+// (the target) can work on one list of machines. It also merges their failure domains: the sets of nodes that can fail
+// together. A domain is a place, such as a zone, or is declared by the user, such as a power feed.
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -13,49 +15,67 @@
 
 namespace planner::migration {
 
-/// One end of a migration.
+/// Refers to the start or the target of a migration.
 struct Side {
+  /// Messages call the layout by this file name.
   std::string file;
   const model::Cluster& cluster;
   const stackfile::Stack& stack;
-  const live::Dump* dump = nullptr;  // null for a spec
+  /// The pointer is set if the layout was read from the output of a running Swarm, and null for a TOML spec.
+  const live::Dump* dump = nullptr;
 };
 
+/// Describes a machine that is in either layout, or in both.
 struct Host {
   std::string name;
+  /// These are its nodes in the start and in the target. A new host has no `from`, and one that leaves has no `to`.
   std::optional<model::NodeIndex> from = {}, to = {};
-  std::string known_as = {};  // by docker: the name, or the node id where several nodes have that name
-  std::string place = {};     // id of its zone or rack; empty if it is not known
-  std::string address = {};   // for other nodes; may be empty
-  std::string way_in = {};    // its public address
-  bool down = false;          // now
-  bool scaled = false;        // belongs to an autoscaled pool of the target, and is left alone
+  /// Docker commands use this reference: the name, or the node id if several nodes have that name.
+  std::string known_as = {};
+  /// The id names the host's zone or rack. It is empty if the place is not known.
+  std::string place = {};
+  /// Other nodes reach the host at this address, which may be empty.
+  std::string address = {};
+  std::string way_in = {};
+  /// The host is down at the start.
+  bool down = false;
+  /// The host may belong to an autoscaled pool of the target, so the migration leaves it alone.
+  bool scaled = false;
 };
 
+/// Identifies a failure domain, such as the id "us.west" at the level "region".
 struct NamedDomain {
   std::string id;
   std::string level;
 };
 
+/// Holds the merged layouts. Host numbers are indices into `hosts`, and domain numbers are indices into `domains`.
 struct Hosts {
-  std::vector<Host> hosts;               // in the order of the target, then those that only the start has
-  std::vector<roles::Machine> machines;  // by host
-  std::vector<NamedDomain> domains;      // those of the target first
-  std::vector<std::size_t> relocated;    // hosts whose zone differs in the two layouts
-  std::vector<roles::Machine> at_start;  // as `machines`, in the domains that the start gives them
-  /// Hosts with a declared domain that both layouts have, and that holds them only in the start.
+  /// The hosts of the target come first, in its order, followed by those that only the start has.
+  std::vector<Host> hosts;
+  /// Element i gives the domains of host i, and says whether it is a manager before and after the migration.
+  std::vector<roles::Machine> machines;
+  /// The domains of the target come first.
+  std::vector<NamedDomain> domains;
+  /// These hosts have different zones in the two layouts.
+  std::vector<std::size_t> relocated;
+  /// This copy of `machines` has each host in the domains that the start gives it.
+  std::vector<roles::Machine> at_start;
+  /// Each pair is a host and a declared domain that exists in both layouts, but contains the host only in the start.
   std::vector<std::pair<std::size_t, int>> disputed;
-  /// The ids of the region and the zone that `import` and `suggest` make up for a Swarm without places. They mean
-  /// nothing to its owner.
+  /// `swarmplan import` and `suggest` invent a region and a zone with these ids for a Swarm whose nodes have no known
+  /// places. The ids mean nothing to the user.
   std::vector<std::string> made_up = {};
 };
 
-/// A name that the layouts give to different machines, or a machine that has two names, as a clause; empty if none.
+/// Compares addresses to find a name that the layouts give to different machines, or a machine that has two names.
+/// Returns a clause that describes the conflict, or an empty string if there is none.
 std::string mistaken_identity(const Side& from, const Side& to);
 
-/// A machine never moves. Where the layouts give it different places, the steps count with the target's; where they
-/// give it different declared domains, with both. A domain of the start is the target's domain of the same name, else
-/// the one of its level that holds all its remaining nodes, else one of its own.
+/// Merges the two layouts, assuming that no machine physically moves. If they give a machine different places, the
+/// target's place applies; if they give it different declared domains, both apply. A domain of the start maps to the
+/// target's domain of the same name. Failing that, a place maps to the target's place of the same level that contains
+/// all its remaining nodes. Any other domain stays separate.
 Hosts match_hosts(const Side& from, const Side& to);
 
 }  // namespace planner::migration

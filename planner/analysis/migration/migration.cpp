@@ -12,11 +12,12 @@
 namespace planner::migration {
 namespace {
 
-constexpr int kHarmful = 3;  // a disturbance with which no worker is promoted for a while
+constexpr int kHarmful = 3;  // A worker with this disturbance() is never promoted temporarily.
 
 class StepList {
  public:
-  /// `unsafe`: changes of roles because of which all managers that are up keep their role.
+  /// `unsafe` lists the role changes that would harm the application. If there are any, all managers that are up keep
+  /// their role.
   StepList(const Side& from, const Side& to, std::vector<HeldBack> unsafe)
       : from_(from),
         to_(to),
@@ -45,7 +46,7 @@ class StepList {
     for (std::size_t host = 0; host < hosts().size(); ++host)
       if (!hosts()[host].scaled && !keeps_old_role(host, changes) && !add_harmless_label(host))
         losing_tasks.push_back(host);
-    for (const std::size_t host : losing_tasks) add_retreat(host);
+    for (const std::size_t host : losing_tasks) add_task_stopping_steps(host);
     result_.approved = workload_.approved();
     result_.resized = resized_hosts(hosts(), from_, to_);
     result_.notes = notes_on(result_, from_, to_, workload_.known());
@@ -66,7 +67,8 @@ class StepList {
     return state;
   }
 
-  /// Of alike nodes the search promotes the first: the one that disturbs least.
+  /// Ranks how much a temporary promotion of the host would disturb. Among equivalent nodes the search promotes the
+  /// first, so the hosts are sorted by this rank.
   int disturbance(std::size_t host) const {
     if (!result_.all.machines[host].spare) return 0;
     const Effect effect = workload_.effect(host, with_role(host, true));
@@ -133,8 +135,8 @@ class StepList {
     joined_.insert(host);
   }
 
-  /// The step that gives a node of both layouts its labels, and what the node is like then. Keeps labels whose keys the
-  /// target gives to no node, and those whose value a spec cannot state.
+  /// Returns the step that gives a node of both layouts its labels, and the node's state after it. Keeps labels whose
+  /// keys the target gives to no node, and those whose value a spec cannot state.
   std::pair<MigrationStep, NodeState> relabelling(std::size_t host) const {
     const NodeState wanted = target_.of(*hosts()[host].to);
     NodeState next = workload_.state(host);
@@ -182,7 +184,7 @@ class StepList {
     return safe;
   }
 
-  void add_retreat(std::size_t host) {
+  void add_task_stopping_steps(std::size_t host) {
     const std::optional<model::NodeIndex> to = hosts()[host].to;
     NodeState drained = workload_.state(host);
     const bool drains = std::exchange(drained.availability, model::Availability::drain) != model::Availability::drain &&
@@ -201,7 +203,7 @@ class StepList {
   Workload workload_;
   NodeStates target_;
   roles::Standard standard_;
-  std::set<std::string> keys_;  // of all labels of the target
+  std::set<std::string> keys_;  // The set has the keys of all labels in the target.
   std::set<std::size_t> joined_;
 };
 

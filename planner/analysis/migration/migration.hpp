@@ -1,10 +1,12 @@
 #pragma once
-// The steps from one layout to another, in an order that keeps the quorum and the services.
+// Plans the steps of `swarmplan migrate`, which take a Swarm from one layout (the start) to another (the target) in an
+// order that keeps the managers' quorum and the services up.
 //
-// Lost managers are demoted first, because they count in the majority. New nodes join as drained workers and get their
-// labels. Then the roles change, in the order of roles/role_order.hpp. Then come the labels that stop no task, and last
-// the nodes that lose tasks, one at a time, when all other nodes can take them. If a change of a role would stop a part
-// of the application, only lost managers are demoted: half of the changes would leave managers that nobody has judged.
+// Unreachable managers are demoted first, because they count towards the majority. New nodes join as drained workers
+// and get their labels. Then nodes are promoted and demoted, in the order of roles/role_order.hpp. Then come the label
+// changes that stop no task, and last the nodes that lose tasks, one at a time, when all other nodes can take them. If
+// a role change would stop something that the application needs, only unreachable managers are demoted: making half of
+// the changes would leave a set of managers whose safety was never evaluated.
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -17,34 +19,45 @@
 
 namespace planner::migration {
 
+/// Says what a step does to its node.
 enum class Action { join, label, promote, demote, drain, leave };
 
 std::string_view name_of(Action action);
 
-/// The managers between two changes of roles.
+/// Describes the managers between two role changes. Failure domains (sets of nodes that can fail together, such as
+/// zones) are given as indices into `Migration::all.domains`.
 struct Stage {
   roles::Members members;
-  std::vector<int> fatal;    // numbers of domains
-  std::vector<int> exposed;  // those that are fatal in neither layout
-  bool too_few = false;
+  std::vector<int> fatal;    // The loss of any one of these domains loses the quorum.
+  std::vector<int> exposed;  // These domains are fatal now, but neither in the start nor in the target.
+  bool too_few = false;      // There are fewer than 3 managers, and fewer than in both the start and the target.
 
+  /// Returns whether the Swarm is more fragile at this stage than before and after the migration.
   bool is_exposed() const { return too_few || !exposed.empty(); }
 };
 
 struct MigrationStep {
   Action action = Action::join;
+  /// The index refers to `Migration::all.hosts`.
   std::size_t host = 0;
-  std::size_t stage = 0;                                 // after the step
-  bool temporary = false;                                // a later step undoes this change of role
-  model::Labels add = {};                                // of a label step, as the next two
-  std::vector<std::string> remove = {};                  // keys
-  std::optional<model::Availability> availability = {};  // set with the labels
+  /// The step leads to this element of Migration::stages.
+  std::size_t stage = 0;
+  /// A later step undoes this role change.
+  bool temporary = false;
+  /// A label step sets these labels.
+  model::Labels add = {};
+  /// A label step removes the labels with these keys.
+  std::vector<std::string> remove = {};
+  /// A label step may also set the node's availability.
+  std::optional<model::Availability> availability = {};
+  /// The effect lists the services that the step stops or puts at risk.
   Effect effect = {};
 
   bool changes_role() const { return action == Action::promote || action == Action::demote; }
 };
 
-/// A node that is left as it is, because the change would stop a service or a data quorum, or let pinned data move.
+/// Records a step that is left out of the plan, because it would stop a service or a replicated data store, or let a
+/// pinned service move away from its data.
 struct HeldBack {
   std::size_t host = 0;
   Action action = Action::drain;
@@ -52,28 +65,36 @@ struct HeldBack {
 };
 
 struct Migration {
+  /// The hosts and failure domains of both layouts are merged here.
   Hosts all;
-  Stage now = {};                  // the start, by its own domains
-  std::vector<Stage> stages = {};  // the first is the start
+  /// This stage describes the start with the failure domains that the start itself gives its nodes.
+  Stage now = {};
+  /// The first stage is the start, and each role change adds one.
+  std::vector<Stage> stages = {};
   std::vector<MigrationStep> steps = {};
   std::vector<HeldBack> held_back = {};
+  /// The search for the order of role changes has a limit, so this says how far the order is proved optimal.
   roles::Proved proved = roles::Proved::fewest_changes;
-  failure::ApprovedState approved = {};   // of the start
-  std::vector<std::string> resized = {};  // hosts whose size changes, which no step does
-  std::vector<std::string> notes = {};    // whole sentences
+  /// The generated script compares the Swarm with this expected state of the start's services before a risky step.
+  failure::ApprovedState approved = {};
+  /// The CPUs or memory of these hosts must change, which no step does.
+  std::vector<std::string> resized = {};
+  /// The notes are whole sentences for the user.
+  std::vector<std::string> notes = {};
 
+  /// Counts the stages for which is_exposed() is true.
   int exposed_states() const;
-  /// The steps reach the target.
+  /// Returns whether the steps reach the target.
   bool is_complete() const { return held_back.empty() && all.disputed.empty(); }
 };
 
-/// Both sides need a manager, and the start a quorum.
+/// Plans the migration. Both layouts must have a manager, and the start must have a quorum.
 Migration plan_migration(const Side& from, const Side& to);
 
-/// What the user must know beside the steps. `services`: whether any are known.
+/// Returns what the user must know besides the steps. `services` says whether either layout lists any services.
 std::vector<std::string> notes_on(const Migration& migration, const Side& from, const Side& to, bool services);
 
-/// True if `to` states a heartbeat that `from` does not have. No step sets it.
+/// Returns whether `to` states a dispatcher heartbeat that differs from that of `from`. No step sets the heartbeat.
 bool changes_heartbeat(const Side& from, const Side& to);
 
 }  // namespace planner::migration

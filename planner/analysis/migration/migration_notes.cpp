@@ -82,7 +82,7 @@ class Notes {
                                   migration_.proved == roles::Proved::nothing ? "exposed states" : "steps"));
   }
 
-  /// Of the services whose tasks a drain stops.
+  /// Adds notes on the update settings of the services whose tasks a drain stops.
   void on_updates() {
     std::set<std::string> drained;
     for (const MigrationStep& step : migration_.steps)

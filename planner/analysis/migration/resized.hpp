@@ -1,5 +1,6 @@
 #pragma once
-// Machines that stay and are to get another size. `migrate` and `plan` say the same about them.
+// Finds the machines that stay in the Swarm but need other CPUs or memory when it changes from one layout (`from`) to
+// another (`to`). `swarmplan migrate` and `swarmplan plan` share this code, so that they give the same advice.
 #include <string>
 #include <vector>
 
@@ -7,10 +8,12 @@
 
 namespace planner::migration {
 
-/// Their names. A running node has more than a spec leaves to its tasks, so it counts only if the spec asks for more.
+/// Returns the names of the hosts to resize, or nothing if `to` is a running Swarm rather than a spec (the user's TOML
+/// file). A running node reports its whole capacity, but a spec states only the share for tasks. So if `from` is a
+/// running Swarm, a host is listed only if the spec asks for more than the host has.
 std::vector<std::string> resized_hosts(const std::vector<Host>& hosts, const Side& from, const Side& to);
 
-/// Whole sentences. `spec` has the new sizes.
+/// Returns instructions for resizing these hosts, in whole sentences. `spec` names the file that has the new sizes.
 std::string how_to_resize(const std::vector<std::string>& names, const std::string& spec);
 
 }  // namespace planner::migration

@@ -83,7 +83,7 @@ SwarmBetween::SwarmBetween(const Side& base, const Side& from, const Side& to, s
     nodes_.push_back(in_base ? *in_base : topology.nodes.push_back(node));
     model::Pool pool = own.pools[node.pool];
     pool.place = places.at(host.place.empty() ? own.places[pool.place].id : host.place);
-    pool.down = false;  // such a host counts as drained
+    pool.down = false;  // A host that is down counts as drained instead.
     pool.count = pool.node_count = 1;
     pool.first_node = nodes_.back();
     topology.nodes[nodes_.back()].pool = topology.pools.push_back(std::move(pool));

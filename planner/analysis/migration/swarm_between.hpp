@@ -1,5 +1,7 @@
 #pragma once
-// The Swarm between two steps of a migration, as a Cluster that the judge can read.
+// Models the Swarm between two steps of a migration, when it has nodes of both the old layout (`from`) and the new one
+// (`to`). The result is an ordinary model::Cluster, so the code that evaluates node failures can say what the next step
+// would stop.
 #include <cstddef>
 #include <span>
 #include <vector>
@@ -9,12 +11,13 @@
 
 namespace planner::migration {
 
+/// Holds what decides whether a node may run a task: the attributes that constraints match, and its availability.
 struct NodeState {
   docker::NodeAttributes attributes = {};
   model::Availability availability = model::Availability::drain;
 };
 
-/// The nodes of a layout as constraints see them.
+/// Looks up the NodeState of a node, or of a pool (a set of identical nodes). The topology must outlive this object.
 class NodeStates {
  public:
   explicit NodeStates(const model::Topology& topology);
@@ -26,21 +29,23 @@ class NodeStates {
   IndexedVector<model::PoolIndex, NodeState> pools_;
 };
 
-/// The whole Cluster of one of the two layouts, with the hosts of both. Its own nodes and places keep their numbers,
-/// so all that refers to them stays true. Its failure domains lack the other hosts: only losses of nodes may be asked.
+/// Holds a copy of the Cluster of one layout, extended by the hosts of the other. The original nodes and places keep
+/// their indices, so references to them stay valid. The added hosts are missing from the failure domains (zones, racks
+/// and so on), so callers may evaluate the loss of nodes, but not the loss of a domain.
 class SwarmBetween {
  public:
-  /// `base` is `from` or `to`. Keeps the references.
+  /// `base` is the layout to copy, and must be the same object as `from` or `to`. `hosts` lists the machines of both.
   SwarmBetween(const Side& base, const Side& from, const Side& to, std::span<const Host> hosts);
 
+  /// Returns the Cluster's node for an index into `hosts`.
   model::NodeIndex node_of(std::size_t host) const { return nodes_[host]; }
 
-  /// With the roles, labels and availability that the hosts have now.
+  /// Gives host i the role, labels and availability of `states[i]`, and returns the updated Cluster.
   const model::Cluster& with(std::span<const NodeState> states);
 
  private:
   model::Cluster cluster_;
-  std::vector<model::NodeIndex> nodes_;  // by host
+  std::vector<model::NodeIndex> nodes_;  // Element i is the node of host i.
 };
 
 }  // namespace planner::migration

@@ -10,7 +10,7 @@ namespace {
 
 using docker::Holds;
 
-/// Engines on which it holds do not work with those on which it does not.
+/// Engines to which this fact applies do not work with those to which it does not.
 constexpr const docker::EngineFact& kMixedOnly = docker::engine_fact("encryption-not-understood");
 
 std::optional<EngineRisk> risk_when_mixed(std::span<const model::EngineGroup> engines, const std::string& target) {
@@ -24,9 +24,9 @@ std::optional<EngineRisk> risk_when_mixed(std::span<const model::EngineGroup> en
   return risk;
 }
 
-/// Whether the fact holds from the oldest release that `version` may mean up to the target, so that no upgrade brings
-/// it.
-bool holds_all_the_way(const docker::EngineFact& fact, std::string_view version, std::string_view target) {
+/// Returns whether the fact holds from the oldest release that `version` may mean up to the target, so that the upgrade
+/// does not introduce it.
+bool holds_up_to_target(const docker::EngineFact& fact, std::string_view version, std::string_view target) {
   const docker::Release oldest = docker::parse_releases(version).value_or(docker::kUnstated).from;
   const docker::Release wanted = docker::parse_releases(target)->from;
   return std::ranges::any_of(fact.in, [&](const docker::Releases& range) {
@@ -85,7 +85,7 @@ Upgrade judge_upgrade(std::span<const model::EngineGroup> engines, const std::st
     const Holds then = docker::holds(fact, target);
     const auto is_new = [&](const model::EngineGroup& group) {
       return !runs_release(group.version, target) && docker::holds(fact, group.version) != Holds::yes &&
-             !holds_all_the_way(fact, group.version, target);
+             !holds_up_to_target(fact, group.version, target);
     };
     if (&fact != &kMixedOnly && then != Holds::no && std::ranges::any_of(engines, is_new))
       upgrade.after.push_back({&fact, then == Holds::yes});

@@ -1,5 +1,6 @@
 #pragma once
-// What an upgrade of Docker Engine changes, from the table of engine facts.
+// Works out the risks of upgrading a Swarm's nodes to another release of Docker Engine. It uses the table of engine
+// facts, each of which describes a bug or a behaviour that only certain releases have.
 #include <optional>
 #include <span>
 #include <string>
@@ -14,23 +15,29 @@ namespace planner::migration {
 
 struct EngineRisk {
   const docker::EngineFact* fact = nullptr;
-  bool certain = true;  // false: it depends on what a version leaves open
+  bool certain = true;  // The flag is false if a version is too imprecise to tell whether the fact applies.
 };
 
 struct Upgrade {
-  std::string target;                          // "29.1.3", or less of it
-  std::vector<EngineRisk> mixed = {};          // while old and new engines run side by side
-  std::vector<EngineRisk> after = {};          // true of the target, and not of every engine now
-  std::optional<docker::Release> better = {};  // the first later release without the faults that lint warns of
-  std::vector<std::string> notes = {};         // whole sentences
-  // What the rules find in the user's services then, and not now. Whoever can run the rules fills these in.
+  /// The version to install may be complete, as "29.1.3" is, or partial, as "29" is.
+  std::string target;
+  /// These risks exist while old and new engines run side by side.
+  std::vector<EngineRisk> mixed = {};
+  /// These facts apply to the target release, but do not yet apply to every engine.
+  std::vector<EngineRisk> after = {};
+  /// If the target has bugs that `swarmplan lint` warns of, this is the first later release without them.
+  std::optional<docker::Release> better = {};
+  /// The notes are whole sentences for the user.
+  std::vector<std::string> notes = {};
+  /// The lint rules report these new findings in the user's services during and after the upgrade. The caller fills
+  /// them in, because this module cannot run the rules.
   std::vector<text::Finding> found_mixed = {}, found_after = {};
 };
 
-/// `target` must be a version.
+/// Compares the present `engines` (nodes grouped by version) with `target`, which must be a valid version.
 Upgrade judge_upgrade(std::span<const model::EngineGroup> engines, const std::string& target);
 
-/// Whether an engine of this version is certain to be one that `target` means.
+/// Returns whether an engine of this version certainly runs the target release already: "29.1.3" matches "29".
 bool runs_release(std::string_view version, std::string_view target);
 
 }  // namespace planner::migration

@@ -29,15 +29,16 @@ bool allows(const std::vector<docker::Constraint>& constraints, const NodeState&
   return node.availability != model::Availability::drain && docker::may_run(node.attributes, constraints);
 }
 
-/// A node that met the constraints before may have the data, even if it was drained or down.
-bool opens(const std::vector<docker::Constraint>& constraints, const NodeState& before, const NodeState& next,
-           const Host& host) {
+/// Returns whether the change makes the node newly eligible. A node that met the constraints before may have the data,
+/// even if it was drained or down.
+bool becomes_eligible(const std::vector<docker::Constraint>& constraints, const NodeState& before,
+                      const NodeState& next, const Host& host) {
   return allows(constraints, next) && !allows(constraints, before) &&
          (!host.from || !docker::may_run(before.attributes, constraints));
 }
 
-/// True if no task that starts on another node takes the place of one that stops.
-bool stays_at_start(const Part& part, bool sealed) {
+/// Returns whether a task that stops cannot be replaced by one that starts on another node.
+bool is_irreplaceable(const Part& part, bool sealed) {
   if (!part.checked()) return false;
   if (part.kind == Kind::quorum)
     return std::ranges::any_of(part.members.groups,
@@ -46,8 +47,9 @@ bool stays_at_start(const Part& part, bool sealed) {
   return part.kind == Kind::service && part.service.restart_blocker != RestartBlocker::none;
 }
 
-/// As in `simulate`, a tool counts only if it is certain to stop. So does a member of a quorum that holds: its node
-/// never comes back. The order of the roles keeps the quorum of the managers, and the script spares restart attempts.
+/// Returns whether the outcome forbids the step. As in `simulate`, a tool counts only if it is certain to stop. So does
+/// a member of a quorum that survives, because its node never comes back. The order of role changes keeps the quorum of
+/// the managers, and the script avoids using up restart attempts.
 bool holds_back(const PartOutcome& hit) {
   const Part& part = *hit.part;
   if (hit.outcome.cause == Cause::no_managers || hit.outcome.cause == Cause::attempts) return false;
@@ -67,14 +69,15 @@ std::string clause_of(const PartOutcome& hit, const std::string& name) {
   return fmt::format("{} {} stop: {}", name, outcome.by_choice() ? "may" : "would", application::why_it_stops(hit));
 }
 
-void add_hit(const PartOutcome& hit, const std::string& name, Effect& effect) {
+void add_part_outcome(const PartOutcome& hit, const std::string& name, Effect& effect) {
   if (hit.outcome.promised() || hit.outcome.cause == Cause::no_managers) return;
-  const bool held = holds_back(hit);
-  const bool stranded = held && hit.outcome.cause == Cause::pinned && !hit.outcome.by_choice();
-  std::vector<std::string>& list = stranded ? effect.stranded : held ? effect.stops : effect.cautions;
+  const bool forbids_step = holds_back(hit);
+  const bool stranded = forbids_step && hit.outcome.cause == Cause::pinned && !hit.outcome.by_choice();
+  std::vector<std::string>& list = stranded ? effect.stranded : forbids_step ? effect.stops : effect.cautions;
   std::string words = stranded ? name : clause_of(hit, name);
   if (std::ranges::find(list, words) == list.end()) list.push_back(std::move(words));
-  effect.may_be_spared = effect.may_be_spared || (held && hit.outcome.by_choice() && hit.outcome.cause != Cause::room);
+  effect.may_be_spared =
+      effect.may_be_spared || (forbids_step && hit.outcome.by_choice() && hit.outcome.cause != Cause::room);
 }
 
 }  // namespace
@@ -107,12 +110,12 @@ void Workload::add_services() {
     const Part& part = start_.parts[i];
     if (part.kind == Kind::service) part_of_service.emplace(part.id, i);
     if (part.kind == Kind::quorum) part_of_quorum.emplace(*part.quorum, i);
-    if (stays_at_start(part, sealed.contains(part.id))) lost_.try_emplace(i);
+    if (is_irreplaceable(part, sealed.contains(part.id))) lost_.try_emplace(i);
   }
   for (const model::Service& service : base_.stack.services) {
     if (!has_tasks(service)) continue;
-    Running running{stackfile::deployed_name(base_.stack.name, service.name), &service,
-                    part_of_service.at(service.declared_name())};
+    TrackedService running{stackfile::deployed_name(base_.stack.name, service.name), &service,
+                           part_of_service.at(service.declared_name())};
     if (const Part& part = start_.parts[running.part]; part.is_member())
       running.quorum = part_of_quorum.at(*part.quorum);
     running.constraints = docker::read_placement(service.constraints).constraints;
@@ -127,7 +130,7 @@ void Workload::learn_data_of_target() {
     if (part.kind == Kind::service && part.service.restart_blocker == RestartBlocker::data &&
         part.optional == model::Optional::no)
       data.emplace(stackfile::deployed_name(to_.stack.name, part.id), part.service.data.what);
-  for (Running& running : services_)
+  for (TrackedService& running : services_)
     if (running.service->listed && data.contains(running.name)) running.data_in_target = data.at(running.name);
 }
 
@@ -140,10 +143,10 @@ void Workload::add_tasks(const Hosts& hosts) {
   std::map<std::string, std::set<std::size_t>> seen;
   for (const model::RunningTask& task : cluster.live->tasks)
     seen[cluster.services[task.service].name].insert(host_of.at(task.node));
-  for (Running& running : services_) running.seen = seen[running.name];
+  for (TrackedService& running : services_) running.seen = seen[running.name];
 }
 
-bool Workload::stops(const Running& running, std::size_t host, const NodeState& next) const {
+bool Workload::stops(const TrackedService& running, std::size_t host, const NodeState& next) const {
   if (running.seen && !running.seen->contains(host)) return false;
   return allows(running.constraints, nodes_[host]) && !allows(running.constraints, next);
 }
@@ -158,8 +161,8 @@ application::HostRuns Workload::runs_of(std::size_t host) const {
   return {{index, index + 1}};
 }
 
-/// What happens to the part if the host loses its tasks, after all that has happened to it so far.
-PartOutcome Workload::hit_on(std::size_t part, std::size_t host) const {
+/// Returns what happens to the part if the host loses its tasks, in addition to the losses of earlier steps.
+PartOutcome Workload::outcome_after_loss(std::size_t part, std::size_t host) const {
   const auto lost = lost_.find(part);
   const bool at_start = lost != lost_.end();
   const application::Application& application = at_start ? start_ : now();
@@ -169,13 +172,13 @@ PartOutcome Workload::hit_on(std::size_t part, std::size_t host) const {
   return {&application.parts[part], application::outcome_of(application, application.parts[part], loss)};
 }
 
-void Workload::add_service(const Running& running, std::size_t host, Effect& effect) const {
+void Workload::add_service(const TrackedService& running, std::size_t host, Effect& effect) const {
   effect.stopped.push_back(running.name);
   if (running.quorum) {
-    const PartOutcome quorum = hit_on(*running.quorum, host);
-    add_hit(quorum, quorum.part->id, effect);
+    const PartOutcome quorum = outcome_after_loss(*running.quorum, host);
+    add_part_outcome(quorum, quorum.part->id, effect);
   }
-  const PartOutcome hit = hit_on(running.part, host);
+  const PartOutcome hit = outcome_after_loss(running.part, host);
   const Part& part = *hit.part;
   if (!running.data_in_target.empty() && running.seen && hit.outcome.left == 0) {
     effect.stops.push_back(
@@ -189,13 +192,14 @@ void Workload::add_service(const Running& running, std::size_t host, Effect& eff
   if (!leaves_data && !part.is_member() && !running.service->is_global() && part.members.total == 1 &&
       part.is_guarded())
     effect.single.push_back(running.name);
-  if (part.is_member() && !holds_back(hit)) return;    // its quorum speaks for it
-  if (running.service->listed && leaves_data) return;  // nothing else is known of it
-  add_hit(hit, stackfile::deployed_name(base_.stack.name, part.id), effect);
+  if (part.is_member() && !holds_back(hit)) return;    // The outcome of its quorum covers a member.
+  if (running.service->listed && leaves_data) return;  // A task list shows nothing else about the service.
+  add_part_outcome(hit, stackfile::deployed_name(base_.stack.name, part.id), effect);
 }
 
-/// The service may then run on one more node. If it is on one node only by chance, its owner has not pinned it.
-void Workload::add_new_place(const Running& running, Effect& effect) const {
+/// Records that the service may now run on one more node. A service that has only one eligible node by chance does not
+/// count as pinned.
+void Workload::add_eligible_node(const TrackedService& running, Effect& effect) const {
   const Part& part = start_.parts[running.part];
   if (&base_ != &from_ || !part.service.held || part.service.restarts_empty || running.service->listed ||
       !application::may_leave_data(part))
@@ -221,7 +225,7 @@ void Workload::add_entry(std::size_t host, Effect& effect) const {
   entry.dependencies.includes.clear();
   const application::HostLoss loss{{}, application::united(drained_, runs_of(host))};
   if (const PartOutcome hit{&entry, application::outcome_of(now(), entry, loss)}; hit.outcome.stops())
-    add_hit(hit, application::part_name(entry), effect);
+    add_part_outcome(hit, application::part_name(entry), effect);
 }
 
 /// A node that was drained earlier still has the data of the tasks that wait for it.
@@ -229,7 +233,7 @@ void Workload::add_waiting_data(std::size_t host, Effect& effect) const {
   const model::Topology& start = from_.cluster.topology;
   const model::Pool& pool = start.pools[start.nodes[*hosts_[host].from].pool];
   if (&base_ != &from_ || pool.availability != model::Availability::drain) return;
-  for (const Running& running : services_) {
+  for (const TrackedService& running : services_) {
     const Part& part = start_.parts[running.part];
     if (part.members.up >= part.members.total || running.service->listed || !application::may_leave_data(part))
       continue;
@@ -239,7 +243,7 @@ void Workload::add_waiting_data(std::size_t host, Effect& effect) const {
   }
 }
 
-/// The parts that stop when the machine is switched off, although none of their tasks is on it.
+/// Adds the parts that stop when the machine is switched off, although none of their tasks is on it.
 void Workload::add_storage_users(std::size_t host, Effect& effect) const {
   const application::HostLoss loss{runs_of(host), runs_of(host)};
   const auto is_served = [&](const application::Group& group) {
@@ -248,21 +252,21 @@ void Workload::add_storage_users(std::size_t host, Effect& effect) const {
   for (const Part& part : start_.parts) {
     if (std::ranges::none_of(part.members.groups, is_served)) continue;
     const bool of_service = part.kind == Kind::service;
-    add_hit({&part, application::outcome_of(start_, part, loss)},
-            of_service ? stackfile::deployed_name(base_.stack.name, part.id) : part.id, effect);
+    add_part_outcome({&part, application::outcome_of(start_, part, loss)},
+                     of_service ? stackfile::deployed_name(base_.stack.name, part.id) : part.id, effect);
   }
 }
 
 Effect Workload::effect(std::size_t host, const NodeState& next) const {
   Effect effect;
-  for (const Running& running : services_) {
+  for (const TrackedService& running : services_) {
     if (stops(running, host, next)) add_service(running, host, effect);
-    if (opens(running.constraints, nodes_[host], next, hosts_[host])) add_new_place(running, effect);
+    if (becomes_eligible(running.constraints, nodes_[host], next, hosts_[host])) add_eligible_node(running, effect);
   }
   if (next.availability != model::Availability::drain) return effect;
   if (nodes_[host].availability != model::Availability::drain) add_entry(host, effect);
   if (hosts_[host].to || hosts_[host].down || next.attributes.role != nodes_[host].attributes.role) return effect;
-  add_waiting_data(host, effect);  // the host leaves next
+  add_waiting_data(host, effect);  // The host leaves next.
   add_storage_users(host, effect);
   add_quorums_of_host(host, effect);
   return effect;
@@ -273,7 +277,7 @@ void Workload::apply(std::size_t host, NodeState next) {
     if (const auto lost = lost_.find(part); lost != lost_.end() && hosts_[host].from)
       lost->second = application::united(lost->second, runs_of(host));
   };
-  for (Running& running : services_) {
+  for (TrackedService& running : services_) {
     if (!stops(running, host, next)) continue;
     running.seen.reset();
     lose(running.part);
@@ -294,7 +298,7 @@ failure::ApprovedState Workload::approved() const {
   if (&base_ != &from_) return {};
   failure::ApprovedState state = failure::approved_state(from_.cluster, from_.stack, start_);
   for (failure::ApprovedService& service : state.services) {
-    service.pinning.reset();  // no node comes back
+    service.pinning.reset();  // No node comes back.
     if (!service.has_data && !keeping_data_.contains(stackfile::deployed_name(from_.stack.name, service.name)))
       continue;
     service.mounts.reset();

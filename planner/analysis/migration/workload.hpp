@@ -1,10 +1,12 @@
 #pragma once
-// Asks the judge what each step of a migration does to the application. Swarm stops a task at once if its node is
-// drained or no longer meets its constraints.
+// Tracks the services through a migration from one Swarm layout (the start) to another (the target), and works out what
+// each step does to the application. Swarm stops a task at once if its node is drained or no longer meets its
+// constraints. A part is one component of the application, such as a service, the load balancers, or a quorum (a
+// replicated data store of which enough members must be up).
 //
-// A task that Swarm can replace is judged in the Swarm as it is at that step, with the new nodes. One that it cannot
-// replace, because of its data, its vote or its seal, is judged in the Swarm of the start: a new node has nothing of
-// that. Each node on which such a task has stopped stays lost.
+// A task that Swarm can replace is evaluated in the Swarm as it is at that step, including the new nodes. A task cannot
+// be replaced if it has local data, votes in a quorum, or must be unsealed by hand as Vault must. Such a task is
+// evaluated in the Swarm of the start, and each node on which it has stopped counts as lost from then on.
 #include <cstddef>
 #include <map>
 #include <optional>
@@ -19,72 +21,96 @@
 
 namespace planner::migration {
 
-/// What a change of one node does to the application. Services have their deployed names.
+/// Describes what a change of one node does to the application. Services have their deployed names: "shop_web".
 struct Effect {
-  std::vector<std::string> stopped = {};   // services whose tasks on this node stop
-  std::vector<std::string> single = {};    // of those: they have one replica and no data
-  std::vector<std::string> data = {};      // of those: a task that stops here leaves its data behind
-  std::vector<std::string> stranded = {};  // of those: they are needed, and no other node may run them
-  std::vector<std::string> stops = {};     // other needed parts that stop or may stop, each as a clause
-  std::vector<std::string> cautions = {};  // optional parts that stop, and parts of which it is not known; the same
-  std::vector<std::string> sealed = {};    // of `stopped`: their last task may stop, and a new one may stay sealed
-  std::vector<std::string> unpinned = {};  // pinned services that could then start on this node, without their data
-  std::vector<std::string> quorums = {};   // declared quorums that have a member on this machine, which leaves
-  bool may_be_spared = false;              // a part stops only with some placements
+  /// The tasks of these services on the node stop.
+  std::vector<std::string> stopped = {};
+  /// These services of `stopped` have one replica and no data.
+  std::vector<std::string> single = {};
+  /// These services of `stopped` leave data behind on the node.
+  std::vector<std::string> data = {};
+  /// These services of `stopped` are needed, and no other node may run them.
+  std::vector<std::string> stranded = {};
+  /// Each clause tells the user of another needed part that stops or may stop.
+  std::vector<std::string> stops = {};
+  /// Each clause tells the user of an optional part that stops, or of a part whose outcome is not known.
+  std::vector<std::string> cautions = {};
+  /// These services of `stopped` may lose their last task, and a new task may stay sealed.
+  std::vector<std::string> sealed = {};
+  /// These pinned services could then start on this node, without their data.
+  std::vector<std::string> unpinned = {};
+  /// These user-declared quorums have a member on this machine, which leaves the Swarm.
+  std::vector<std::string> quorums = {};
+  /// Some part stops only if Swarm has placed its tasks unfavourably.
+  bool may_be_spared = false;
 
-  /// The step is held back.
+  /// Returns whether the change is so harmful that the migration must leave it out.
   bool harms_a_part() const { return !stranded.empty() || !stops.empty() || !unpinned.empty() || !quorums.empty(); }
 };
 
+/// Holds the state of all hosts and services as the steps are applied. A `host` is an index into Hosts::hosts.
 class Workload {
  public:
-  /// The services are those of the start; if it has none, those of the target.
+  /// Takes the services of the start, or those of the target if the start has none. The arguments must stay alive.
   Workload(const Side& from, const Side& to, const Hosts& hosts);
 
+  /// Returns whether either layout has services to evaluate.
   bool known() const { return !services_.empty(); }
   const NodeState& state(std::size_t host) const { return nodes_[host]; }
+  /// Predicts the effect of giving the host the role, labels and availability of `next`.
   Effect effect(std::size_t host, const NodeState& next) const;
+  /// Makes that change, so that later predictions build on it.
   void apply(std::size_t host, NodeState next);
 
-  /// Of the services of the start. Call it after the last step: new nodes may be where a task lacks its data.
+  /// Returns the state that the migration script expects of the start's services before a risky step. Call it after the
+  /// last step, because a new node may be one on which a task would lack its data.
   failure::ApprovedState approved() const;
 
  private:
-  struct Running {
+  struct TrackedService {
     std::string name;
     const model::Service* service = nullptr;
-    std::size_t part = 0;  // both applications have the same parts in the same order
+    /// The index is valid in the parts of both `start_` and `now_`, which have the same order.
+    std::size_t part = 0;
+    /// If the service is a member of a quorum, this is the index of the quorum's part.
     std::optional<std::size_t> quorum = {};
     std::vector<docker::Constraint> constraints = {};
-    std::optional<std::set<std::size_t>> seen = {};  // the hosts of its tasks; nullopt: any that may run it
-    std::string data_in_target = {};  // of a service that is only listed: what the target says of its data, a clause
+    /// The tasks run on these hosts. With nullopt, they may be on any eligible host.
+    std::optional<std::set<std::size_t>> seen = {};
+    /// If the service is known only from a task list, this clause repeats what the target says about its data.
+    std::string data_in_target = {};
   };
 
   void add_services();
   void learn_data_of_target();
   void add_tasks(const Hosts& hosts);
-  bool stops(const Running& running, std::size_t host, const NodeState& next) const;
+  bool stops(const TrackedService& running, std::size_t host, const NodeState& next) const;
   const application::Application& now() const;
+  /// Returns the set of hosts, in the form of index ranges, that contains only `host`.
   application::HostRuns runs_of(std::size_t host) const;
-  application::PartOutcome hit_on(std::size_t part, std::size_t host) const;
-  void add_service(const Running& running, std::size_t host, Effect& effect) const;
-  void add_new_place(const Running& running, Effect& effect) const;
+  application::PartOutcome outcome_after_loss(std::size_t part, std::size_t host) const;
+  void add_service(const TrackedService& running, std::size_t host, Effect& effect) const;
+  void add_eligible_node(const TrackedService& running, Effect& effect) const;
   void add_quorums_of_host(std::size_t host, Effect& effect) const;
   void add_entry(std::size_t host, Effect& effect) const;
   void add_waiting_data(std::size_t host, Effect& effect) const;
   void add_storage_users(std::size_t host, Effect& effect) const;
 
   const Side &from_, &to_;
-  const Side& base_;  // the one whose services are judged
+  /// The services come from this side.
+  const Side& base_;
   const std::vector<Host>& hosts_;
-  std::vector<NodeState> nodes_;  // by host; those that are down or have not joined count as drained
-  std::vector<Running> services_;
+  /// Element i belongs to host i. Hosts that are down or have not joined count as drained.
+  std::vector<NodeState> nodes_;
+  std::vector<TrackedService> services_;
+  /// A step has stopped a task of these services that may have left data behind.
   std::set<std::string> keeping_data_;
 
   mutable SwarmBetween swarm_;
   application::Application start_;
-  std::map<std::size_t, application::HostRuns> lost_;  // by each part that is judged at the start
-  /// After the last change other than a drain; `drained_` has the nodes that were drained since.
+  /// Maps each part with irreplaceable tasks to the hosts that it has lost so far.
+  std::map<std::size_t, application::HostRuns> lost_;
+  /// Caches the parts as of the last change other than a drain. `drained_` has the nodes that were drained since.
   mutable std::optional<application::Application> now_;
   application::HostRuns drained_;
 };
