@@ -20,8 +20,8 @@ std::vector<NodeIndex> nodes_of_tasks(const State& state, ServiceIndex service) 
 std::vector<NodeIndex> nodes_in_reach(const State& whole, ServiceIndex service) {
   const View& view = whole.layout->view_of(service);
   const std::size_t most = at(std::max(1, whole.services[service].replicas));
-  IndexedVector<BranchIndex, std::vector<std::pair<int, NodeIndex>>> best(
-      view.branches.size());  // heaps, the worst on top
+  // Each leaf has a heap with its worst node on top.
+  IndexedVector<BranchIndex, std::vector<std::pair<int, NodeIndex>>> best(view.branches.size());
   IndexedVector<BranchIndex, bool> seen(view.branches.size(), false);
   std::vector<NodeIndex> nodes = nodes_of_tasks(whole, service);
   Filters filters(whole, service);

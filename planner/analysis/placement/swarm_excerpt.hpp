@@ -1,23 +1,25 @@
 #pragma once
-// The part of a large Swarm that an update of one service can touch, so that it can be played without the rest.
+// Extracts from a large simulated Swarm the few nodes that a rolling update of one service can touch, so that the
+// update can be simulated quickly without the rest. A State is the scheduler simulation's record of nodes and tasks.
 #include <vector>
 
 #include "planner/analysis/placement/state.hpp"
 
 namespace planner::placement {
 
-/// The nodes that run the service and, in each leaf of its spread, as many of the best others as it has replicas. The
-/// scheduler never reaches further: it prefers a node with fewer tasks. Pending tasks of other services are left out.
+/// Holds a small Swarm with one service. It has the nodes that run the service and, from each group of nodes that the
+/// spread preferences form, as many of the least loaded eligible nodes as the service has replicas. The scheduler never
+/// picks any other node, because it prefers nodes with fewer tasks. Pending tasks of other services are left out.
 class Excerpt {
  public:
-  /// The number of the service in `state()`.
+  /// The service has this index in `state()`.
   static constexpr ServiceIndex kService{};
 
   Excerpt(const State& whole, ServiceIndex service);
   Excerpt(const Excerpt&) = delete;
   Excerpt& operator=(const Excerpt&) = delete;
 
-  /// Copies of it must not outlive the excerpt.
+  /// Returns the state of the small Swarm. Copies of the state must not outlive the excerpt.
   const State& state() const { return state_; }
 
   /// Moves the tasks of the service in `whole` to where they are in `after`, a changed copy of `state()`.
@@ -25,7 +27,7 @@ class Excerpt {
 
  private:
   ServiceIndex service_;
-  std::vector<NodeIndex> nodes_;  // of the whole, by node of the excerpt; sorted
+  std::vector<NodeIndex> nodes_;  // Maps each node of the excerpt to its index in the whole Swarm. The list is sorted.
   Layout layout_;
   State state_;
 };
