@@ -10,7 +10,7 @@
 namespace planner::catalogue {
 namespace {
 
-// Words, with a space on both sides of each.
+// Each word in these lists has a space on both sides.
 constexpr std::string_view kProxyNames =
     " traefik caddy caddy-docker-proxy nginx-proxy nginx-proxy-manager nginx nginx-unprivileged openresty haproxy "
     "envoy "
@@ -30,11 +30,11 @@ constexpr std::string_view kToolPaths =
     "redpandadata/console vectorized/console jaegertracing/all-in-one mher/flower grafana/alloy "
     "beats/heartbeat prymitive/karma lmierzwa/karma containrrr/shepherd mazzolino/shepherd ";
 constexpr std::string_view kRunnerNames = " gitlab-runner act_runner github-runner actions-runner forgejo-runner ";
-/// Tools whose configuration is often built into an image, and whose names are not ordinary words.
+/// These tools often have their configuration built into an image, and their names are not ordinary words.
 constexpr std::string_view kOftenBuilt[] = {"prometheus", "alertmanager", "grafana",    "loki",
                                             "promtail",   "kibana",       "telegraf",   "fluentd",
                                             "fluent-bit", "filebeat",     "metricbeat", "pgadmin"};
-/// What exporters watch, and what backups save.
+/// Exporters watch these systems, and backups save them.
 constexpr std::string_view kWatched =
     " node docker dockerd swarm volume db blackbox snmp statsd jmx process redis postgres postgresql pg pgbouncer "
     "mysql "
@@ -43,7 +43,7 @@ constexpr std::string_view kWatched =
 
 bool names(std::string_view list, std::string_view word) { return text::is_listed(word, list); }
 
-/// "portainer/agent" for "docker.io/portainer/agent:2.21".
+/// Returns "portainer/agent" for "docker.io/portainer/agent:2.21".
 std::string_view owner_and_name(std::string_view image) {
   image = image.substr(0, image.find('@'));
   const std::size_t slash = image.rfind('/');

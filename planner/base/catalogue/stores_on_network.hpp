@@ -1,17 +1,22 @@
 #pragma once
-// What the makers of a program say about keeping its data on a network file system.
+// Lists what the vendors of databases and other data stores say about keeping their data on a network file system, such
+// as NFS. swarmplan uses the list in its advice on shared storage.
 #include <string_view>
 
 namespace planner::catalogue {
 
 struct StoreOnNetwork {
+  /// The name is spelled as users know it: "PostgreSQL".
   std::string_view product;
-  std::string_view image;  // the last name of its public image
-  std::string_view terms;  // a sentence on how to mount the storage; empty: the makers do not support that
-  bool locks = false;      // a file lock keeps a server on another node out of the same folder
+  /// The name of the product's public image ends in this path component: "postgres".
+  std::string_view image;
+  /// This sentence says what the storage must provide. It is empty if the vendor does not support network storage.
+  std::string_view terms;
+  /// A file lock keeps a second server on another node from using the same directory.
+  bool locks = false;
 };
 
-/// By the product or by the last name of an image. Returns null if swarmplan does not know.
+/// Returns the first entry whose `product` or `image` matches, or null if there is none.
 const StoreOnNetwork* find_store_on_network(std::string_view product, std::string_view image);
 
 }  // namespace planner::catalogue

@@ -1,16 +1,18 @@
 #pragma once
-// The flags that only one major version of Traefik has. The other versions do not start with them.
+// Lists command-line flags that only one major version of Traefik has. The other versions refuse to start with them, so
+// `swarmplan lint` reports such a flag.
 #include <string_view>
 
 namespace planner::catalogue {
 
 struct DatedTraefikFlag {
-  std::string_view name;  // it also stands for the options below it
-  int major;              // the only version that has it
-  std::string_view help;
+  std::string_view name;  // The name also covers nested options: "pilot" covers "pilot.token".
+  int major;              // Only this major version has the flag.
+  std::string_view help;  // This advice tells users of other versions what to write instead.
 };
 
-/// `name` is without its dashes, in any case. Returns null if nothing is known against it in this version.
+/// Returns the entry for a flag that Traefik version `major` refuses, or null if it is not known to refuse the flag.
+/// `name` has no leading dashes, and its case does not matter.
 const DatedTraefikFlag* refused_traefik_flag(std::string_view name, int major);
 
 }  // namespace planner::catalogue

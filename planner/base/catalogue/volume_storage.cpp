@@ -12,7 +12,7 @@
 namespace planner::catalogue {
 namespace {
 
-// Words, with a space on both sides of each.
+// Each word in these lists has a space on both sides.
 constexpr std::string_view kFileSystems =
     " nfs cifs smb smbfs ceph cephfs gluster glusterfs efs juicefs seaweedfs moosefs lizardfs lustre beegfs ";
 constexpr std::string_view kNetworkDrivers = " rbd azurefile filestore netshare sshfs rclone gcsfuse ";
@@ -31,7 +31,7 @@ constexpr std::string_view kFileEndings =
     " conf cnf cfg config ini toml yml yaml xml properties env hcl template tmpl sh py js lua php html sql vcl rules "
     "pem crt cer key pub sock socket log ";
 
-/// The runs of letters, in lower case.
+/// Splits the name into runs of letters, in lower case.
 std::vector<std::string> letter_runs(std::string_view name) {
   std::vector<std::string> words(1);
   for (const char c : text::lower_case(name)) {

@@ -1,31 +1,36 @@
 #pragma once
-// What the names of volume drivers, file systems and paths say about the data in a mount.
+// Guesses from the names of volume drivers, file systems and paths whether a mount holds data, and which nodes can
+// access that data. This decides whether a task keeps its data when Swarm moves it to another node.
 #include <string_view>
 
 namespace planner::catalogue {
 
-/// Which nodes reach the data of a mount, from the best case to the worst. With `none` it holds no data.
+/// Says which nodes can access the data of a mount, ordered from the best case to the worst: all nodes, or only those
+/// of one region, those of one zone, or a single node. `none` means that the mount holds no data.
 enum class Reach { none, all, unknown, region, zone, node };
 
-/// `driver` as in a stack file: "local", "rexray/ebs:0.11". An empty one is the local driver.
+/// Classifies a volume driver as a stack file names it: "local", "rexray/ebs:0.11". An empty name means "local".
 Reach reach_of_driver(std::string_view driver);
 
-/// `type` of a mount, in lower case: "nfs4".
+/// Returns whether a mount type, in lower case, is a network file system such as "nfs4".
 bool is_network_file_system(std::string_view type);
 
-/// Whoever names a directory after a network file system has mounted it on the nodes: /mnt/cephfs/db.
+/// Returns whether a host path is named after a network file system, as /mnt/cephfs/db is. Such a file system is
+/// assumed to be mounted on the nodes.
 bool names_network_storage(std::string_view path);
 
-/// Such a server keeps its own disk under a name of that kind too.
+/// Returns whether the image is a file server, such as NFS or Samba. Its own local disk often has a path that
+/// names_network_storage() would mistake for shared storage.
 bool serves_network_storage(std::string_view image);
 
-/// True for sockets, single configuration files, system paths and logs. `source` is empty for a volume.
+/// Returns whether a mount is only a socket, a single configuration file, a system path or logs. `source` is the host
+/// path, which is empty for a volume, and `target` is the path in the container.
 bool holds_no_data(std::string_view source, std::string_view target);
 
-/// True for a path that every Linux host with Docker has.
+/// Returns whether every Linux host with Docker has this path.
 bool is_on_every_host(std::string_view path);
 
-/// True for the path `root` itself, and for all below it.
+/// Returns whether `path` is `root` itself or lies below it.
 bool lies_under(std::string_view path, std::string_view root);
 
 }  // namespace planner::catalogue
