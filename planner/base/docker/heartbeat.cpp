@@ -21,7 +21,7 @@
 namespace planner::docker {
 namespace {
 
-constexpr double kRegistering = 1;  // seconds for the attempt that succeeds
+constexpr double kRegistering = 1;  // The attempt that succeeds takes this many seconds.
 
 double shortest_heartbeat(int lost_managers) {
   double search = kRegistering;

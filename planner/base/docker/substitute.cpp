@@ -7,8 +7,8 @@
 namespace planner::docker {
 namespace {
 
-/// `inner` is the variable without its dollar sign and braces. The client takes the first operation of its list that it
-/// finds anywhere in it, and all that is in front for the name.
+/// `inner` is the variable without its dollar sign and braces. The Docker client tries the operators in a fixed order,
+/// takes the first that occurs anywhere in `inner`, and reads everything before it as the name.
 std::string value_of_variable(std::string_view inner, const model::Variables& variables, Substituted& result) {
   for (const std::string_view operation : {":-", "-", ":?", "?"}) {
     const std::size_t at = inner.find(operation);
@@ -37,7 +37,7 @@ std::optional<Substituted> substitute(std::string_view text, const model::Variab
     if (result.text.size() > kLongestValue) return result;
     result.text += text.substr(done, use.at - done);
     done = use.at + use.size;
-    result.missing.clear();  // the client forgets the error if another variable follows
+    result.missing.clear();  // The client forgets the error if another variable follows.
     const std::string_view inner =
         use.braced ? text.substr(use.at + 2, use.size - 3) : text.substr(use.at + 1, use.size - 1);
     const std::string value = value_of_variable(inner, variables, result);

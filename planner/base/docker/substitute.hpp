@@ -1,6 +1,6 @@
 #pragma once
-// Gives the variables in a text of a stack file their values, as `docker stack deploy` does. Compose has another
-// grammar: see template.hpp.
+// Substitutes variables such as `${TAG:-latest}` in a string of a stack file, as `docker stack deploy` does. Compose
+// has another grammar: see template.hpp.
 #include <optional>
 #include <string>
 #include <string_view>
@@ -11,16 +11,20 @@
 namespace planner::docker {
 
 struct Substituted {
-  std::string text;                // with doubled dollars; it ends soon after kLongestValue
-  std::string missing;             // a required variable that is not set: deploy refuses the file
-  std::string message;             // the file's error message for it
-  std::vector<std::string> unset;  // variables without a value or a default
+  /// The result has `$$` for each literal dollar sign. It is cut off soon after it exceeds kLongestValue bytes.
+  std::string text;
+  /// If not empty, this names a required variable (`${NAME?message}`) that is not set, so Docker refuses the file.
+  std::string missing;
+  /// The file gives this error message for the missing variable.
+  std::string message;
+  /// These variables have neither a value nor a default.
+  std::vector<std::string> unset;
 };
 
-/// What becomes of a variable that gives an empty text.
+/// Says whether a variable that expands to nothing vanishes, as in Docker, or stays in the result as `${NAME}`.
 enum class EmptyVariable { vanishes, stays };
 
-/// Returns nullopt if a dollar sign starts no variable that deploy can read.
+/// Expands the variables in `text`. Returns nullopt if a dollar sign starts something that Docker cannot parse.
 std::optional<Substituted> substitute(std::string_view text, const model::Variables& variables,
                                       EmptyVariable empty = EmptyVariable::vanishes);
 
