@@ -1,4 +1,4 @@
-// The reverse of the order in which a depth-first search finishes the vertices.
+// The result is the reverse of the order in which a depth-first search finishes the vertices.
 #include "planner/base/graph/forward_order.hpp"
 
 #include <boost/graph/adjacency_list.hpp>

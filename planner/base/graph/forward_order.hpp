@@ -1,13 +1,14 @@
 #pragma once
-// An order of the vertices in which edges lead forward, as far as cycles allow.
+// Sorts the vertices of a directed graph topologically, as far as its cycles allow.
 #include <vector>
 
 #include "planner/base/graph/graph.hpp"
 
 namespace planner::graph {
 
-/// All vertices. An edge goes from its first vertex to its second, and leads backward only if it closes a cycle. A
-/// cycle is entered from the lowest vertex that reaches it. Linear time, and not recursive.
+/// Returns all vertices in an order in which an edge leads backward only if it closes a cycle. An edge goes from its
+/// first vertex to its second. A cycle is entered from the lowest vertex that reaches it. The search takes linear time
+/// and does not recurse.
 std::vector<int> forward_order(const Graph& graph);
 
 }  // namespace planner::graph

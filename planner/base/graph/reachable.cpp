@@ -1,4 +1,4 @@
-// Breadth-first search from several vertices at once.
+// Runs a breadth-first search from several vertices at once.
 #include "planner/base/graph/reachable.hpp"
 
 #include <boost/graph/adjacency_list.hpp>

@@ -1,5 +1,5 @@
 #pragma once
-// What some vertices reach when each edge is followed only from its first vertex to its second.
+// Finds the vertices of a directed graph that can be reached from a set of sources, and the shortest paths to them.
 #include <memory>
 #include <span>
 #include <vector>
@@ -10,11 +10,11 @@ namespace planner::graph {
 
 class DirectedGraph {
  public:
-  /// Cycles and parallel edges are allowed.
+  /// Directs each edge from its first vertex to its second. Cycles and parallel edges are allowed.
   explicit DirectedGraph(const Graph& graph);
 
-  /// For each vertex the one before it on a shortest path from one of `sources`: itself for a source, and -1 if there
-  /// is no path. Linear time, and not recursive.
+  /// Returns each vertex's predecessor on a shortest path from one of `sources`. A source is its own predecessor, and
+  /// an unreachable vertex has -1. The search takes linear time and does not recurse.
   std::vector<int> search_from(std::span<const int> sources) const;
 
  private:
