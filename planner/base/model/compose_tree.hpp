@@ -1,5 +1,5 @@
 #pragma once
-// The YAML of the compose or stack files of a cluster.
+// Holds the parsed YAML of a cluster's compose or stack files, and looks up a service's definition in it by name.
 #include <memory>
 #include <string_view>
 
@@ -7,16 +7,16 @@
 
 namespace planner::model {
 
-/// It never changes, so the copies of a cluster share it.
+/// The tree is immutable, so copies share it and are cheap.
 class ComposeTree {
  public:
   ComposeTree() = default;
   explicit ComposeTree(yaml::YamlValue root);
 
-  /// A null value if there are no files.
+  /// Returns the top of the tree, or a YAML null value if there are no files.
   const yaml::YamlValue& root() const;
 
-  /// The entry below `services`; null if there is none.
+  /// Returns the entry with this name under `services`, or null if there is none.
   const yaml::YamlField* service(std::string_view name) const;
 
  private:

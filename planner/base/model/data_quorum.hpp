@@ -1,5 +1,7 @@
 #pragma once
-// A data quorum: members of which a certain number must be up, such as the servers of etcd.
+// Describes a data quorum: a replicated system, such as etcd, that works only while enough of its members are up. The
+// user declares it, or swarmplan recognises it from the images and settings of services. The analysis uses it to decide
+// whether a failure stops the system or loses data. Fields called clauses are inserted into messages.
 #include <algorithm>
 #include <optional>
 #include <string>
@@ -10,71 +12,100 @@
 
 namespace planner::model {
 
-/// One vote outside the stack. Exactly one of `place` and `node` is set.
+/// Describes a voting member that runs outside the stack. Exactly one of `place` and `node` is set.
 struct OutsideMember {
-  std::optional<PlaceIndex> place;  // somewhere in this place, on a machine that the spec does not list
-  std::optional<NodeIndex> node;
+  std::optional<PlaceIndex> place;  // The member is on an unlisted machine in this place, such as a zone.
+  std::optional<NodeIndex> node;    // The member is on this node.
 };
 
-/// Which members have a write when its client is told that it is done. Later values are safer.
+/// Says which members have stored a write by the time that it is acknowledged. Later values are safer.
 enum class Replication {
-  unknown,       // a file, a command or the client decides
-  no_data,       // the members only vote
-  asynchronous,  // the primary alone
-  standbys,      // the primary and DataQuorum::synchronous_standbys others
-  majority,      // more than half; with DataQuorum::copies, enough for each loss after which it still works
+  /// A configuration file, a command or the client decides.
+  unknown,
+  /// The members only vote, and store no data.
+  no_data,
+  /// Only the primary has the write.
+  asynchronous,
+  /// The primary and DataQuorum::synchronous_standbys other members have the write.
+  standbys,
+  /// More than half have the write. If DataQuorum::copies is set, the write survives every loss that the system does.
+  majority,
 };
 
-/// For how many seconds a store takes no writes after the loss of one member.
+/// Says for how many seconds a store accepts no writes after the loss of one member.
 struct Pauses {
-  double primary_s = 0;  // of the member that has the clients
-  double other_s = 0;
+  double primary_s = 0;  // This pause follows the loss of the member that serves the clients.
+  double other_s = 0;    // This pause follows the loss of any other member.
 };
 
 struct DataQuorum {
   std::string id;
-  std::vector<std::string> services;   // names as in Cluster::services; every task of these is a member
-  std::vector<OutsideMember> members;  // in addition to those tasks
-  std::optional<int> needs;            // members that must be up; nullopt: a majority
-  std::optional<int> at_least;         // a setting that raises the majority, such as the quorum of Redis Sentinel
-  int unseen = 0;                      // further voters that its settings name, and whose place is not known
-  std::string system;                  // "etcd", the name of a known system; empty if it is not recognised
-  bool assumed = false;                // recognised, not declared
-  std::string evidence;                // of an assumed one: "the image etcd and its setting ETCD_INITIAL_CLUSTER"
-  std::string file;                    // of `where`; empty: the spec or the dump
+  /// Every task of these services is a member. The names refer to Cluster::services.
+  std::vector<std::string> services;
+  /// These members count in addition to those tasks.
+  std::vector<OutsideMember> members;
+  /// This many members must be up; nullopt means a majority.
+  std::optional<int> needs;
+  /// A setting, such as the quorum of Redis Sentinel, raises the number needed to at least this.
+  std::optional<int> at_least;
+  /// The settings name this many further voters, whose location is not known.
+  int unseen = 0;
+  /// The name is that of a known system, such as "etcd", or empty if the system is not recognised.
+  std::string system;
+  /// The quorum was recognised by swarmplan, not declared by the user.
+  bool assumed = false;
+  /// An assumed quorum was recognised by this: "the image etcd and its setting ETCD_INITIAL_CLUSTER".
+  std::string evidence;
+  /// `where` is a position in this file. An empty name means the main input: the TOML spec or the dump of a Swarm.
+  std::string file;
   text::SourceRange where;
   /// The services may be a cluster of an unknown system, so `needs` is 1 only as a lower bound. `evidence` is then a
   /// clause: "its 3 tasks keep data".
   bool suspected = false;
-  /// Of a suspected one: only data that stays on the nodes makes it so.
+  /// The only reason for `suspected` is that the tasks keep data on their nodes.
   bool by_data = false;
-  /// Its members are not a cluster, and each has data that the others lack. A suspected one then has one service.
+  /// The members do not form a cluster, and each has data that the others lack. If the quorum is also `suspected`, it
+  /// has only one service.
   bool separate = false;
 
-  // From the description of its system.
-  std::optional<int> tolerates = {};         // at most this many members may be down, because of the copies of its data
-  bool may_be_spared = false;                // more may be down if they happen not to hold the copies of the same data
-  bool has_primary = false;                  // one member serves, and another takes over
-  std::string assumption = {};               // what the settings do not show, a clause: "each index has 2 copies"
-  bool rests_on_it = false;                  // with the defaults of its system it would tolerate no loss
-  std::string needs_all = {};                // why more members would not help, a clause: "each topic has 1 copy"
-  std::string doubt = {};                    // why nothing is promised once a member is lost, a clause
-  std::vector<std::string> bystanders = {};  // services of its cluster that count for nothing, such as observers
-  std::vector<std::string> uses = {};        // ids of the quorums without which it does not work
+  // The remaining fields come from swarmplan's built-in description of the system.
+  /// At most this many members may be down, because the data has a limited number of copies.
+  std::optional<int> tolerates = {};
+  /// More than `tolerates` may be down if they happen not to hold copies of the same data.
+  bool may_be_spared = false;
+  /// One member serves the clients, and another takes over when it fails.
+  bool has_primary = false;
+  /// This clause states what is assumed because the settings do not show it: "each index has 2 copies".
+  std::string assumption = {};
+  /// The tolerance depends on `assumption`: with its default settings the system would tolerate no loss.
+  bool rests_on_it = false;
+  /// If every member is needed, this clause says why more members would not help: "each topic has 1 copy".
+  std::string needs_all = {};
+  /// If not empty, this clause says why nothing can be guaranteed once a member is lost.
+  std::string doubt = {};
+  /// These services belong to the system but do not count as members, such as observers.
+  std::vector<std::string> bystanders = {};
+  /// The system does not work without the quorums that have these ids.
+  std::vector<std::string> uses = {};
   Replication replication = Replication::unknown;
   int synchronous_standbys = 0;
-  std::vector<std::string> arbiters = {};  // of `services`: they vote, and have no copy of the data
-  int copies = 0;                          // of the piece of its data that has the fewest; 0: each member has all data
-  /// These services start as the primary, and may be back before a replica is promoted. The replicas then copy them.
+  /// These entries of `services` vote, but have no copy of the data.
+  std::vector<std::string> arbiters = {};
+  /// The least replicated piece of data has this many copies; 0 means that each member has all data.
+  int copies = 0;
+  /// These services always start as the primary. They may restart before a replica is promoted, and the replicas then
+  /// copy whatever data they came back with.
   std::vector<std::string> first_primaries = {};
-  bool failover_wait_shown = true;      // false: a file says how soon a replica is promoted, which may be soon enough
-  std::optional<Pauses> measured = {};  // the longest, if it is a recipe whose timeouts are unchanged
+  /// The input shows how soon a replica is promoted. If not, an unseen file sets that delay, which may be short enough.
+  bool failover_wait_shown = true;
+  /// The longest measured pauses are known if the system is one of swarmplan's tested stacks, with unchanged timeouts.
+  std::optional<Pauses> measured = {};
 
-  /// How many of so many members are enough, whichever they are.
+  /// Returns how many of `count` members must be up for the system to work, no matter which ones they are.
   int needed_of(int count) const {
     return std::max({needs.value_or(count / 2 + 1), at_least.value_or(1), count - tolerates.value_or(count)});
   }
-  /// False for ordinary services, of which any one is enough.
+  /// Returns false if the members are just ordinary services, of which any one is enough.
   bool counts_members() const { return needs != 1 || has_primary || tolerates; }
 };
 

@@ -6,7 +6,7 @@
 namespace planner::model {
 namespace {
 
-/// `first` has, for each pool before the change and for the end, the number of its first pool after it.
+/// `first` maps each old pool index, and the index past the end, to the first new pool that it has become.
 void renumber_pools(Topology& topology, const IndexedVector<PoolIndex, PoolIndex>& first) {
   for (Place& place : topology.places) {
     place.pool_count =

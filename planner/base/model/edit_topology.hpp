@@ -1,5 +1,6 @@
 #pragma once
-// Changes single nodes of a layout that is complete.
+// Edits single nodes of a cluster model that is already built, and keeps its cross-references valid. The model stores
+// the role and labels of nodes in pools: a pool is a set of identical nodes in one place, such as a zone.
 #include <set>
 #include <string>
 
@@ -7,16 +8,18 @@
 
 namespace planner::model {
 
-/// Gives each of these nodes a pool of its own. Nodes keep their numbers, and pools do not.
+/// Gives each of these nodes a pool of its own, so that it can be changed alone. Node indices stay valid, but pool
+/// indices change.
 void separate_nodes(Topology& topology, const std::set<NodeIndex>& nodes);
 
 /// Adds the label, or replaces its value.
 void set_label(Labels& labels, const std::string& key, const std::string& value);
 
-/// Adds a node with a pool of its own, as the first of the pool's place. `domains` are the declared ones that hold it.
+/// Adds a node, alone in `pool`, as the first node of the pool's place. Later nodes and pools move up by one index. The
+/// node also joins `domains`, which are failure domains that the user has declared, such as a power feed.
 void insert_node(Cluster& cluster, const std::string& name, Pool pool, const std::vector<DomainIndex>& domains);
 
-/// The name with its last number raised, or with a number added, until it is not taken.
+/// Returns `name` if it is not taken. Otherwise raises its final number, or appends one, until the name is free.
 std::string next_name(std::string name, const std::set<std::string>& taken);
 
 }  // namespace planner::model

@@ -1,5 +1,6 @@
 #pragma once
-// What a finding of `lint` does to a service. The rules find it, and the judge of the application reads it.
+// Defines hazards: problems found by the lint rules that can keep a service from working. The failure analysis reads
+// them, so that a report does not guarantee that a misconfigured service survives the loss of a node or a zone.
 #include <string>
 #include <vector>
 
@@ -7,36 +8,51 @@
 
 namespace planner::model {
 
+/// Says what the problem that a lint rule finds can do to a service.
 enum class Harm {
-  unstated,  // no rule may leave it at this
-  none,
-  start,     // the service does not start, or cannot do its work
-  reach,     // its clients do not reach it
-  comeback,  // it does not come back whole after a loss
+  unstated,  // Every rule must replace this default.
+  none,      // The problem does not affect availability.
+  start,     // The service does not start, or cannot do its work.
+  reach,     // Clients cannot reach the service.
+  comeback,  // The service does not fully recover after a failure.
 };
 
-/// A promise holds only if this is so. Conditions with the same clause are told as one.
-/// `report --against` compares the kind, the subject and the amount, so these must not change between releases.
+/// States something that the input does not show, and that must be true for the report's guarantees to hold. Conditions
+/// with the same clause are printed as one. `report --against` compares the kind, the subject and the amount with those
+/// in an earlier report, so they must not change between releases.
 struct Condition {
-  std::string kind = {};                  // the name of the rule that finds it, or a name of the same form
-  std::string clause = {};                // "every node has {}"
-  std::vector<std::string> things = {};   // for its last {}
-  std::vector<std::string> subject = {};  // of what it is demanded, if that is not `things`
-  double amount = 0;                      // a larger one demands more, such as more nodes with a label
+  /// The kind is the name of the rule that finds the condition, or a similar name such as the constants below.
+  std::string kind = {};
+  /// The user sees this wording: "every node has {}".
+  std::string clause = {};
+  /// These names fill the last {} of `clause`.
+  std::vector<std::string> things = {};
+  /// These names say what the condition applies to. If the list is empty, `things` does.
+  std::vector<std::string> subject = {};
+  /// A larger amount makes the condition stricter, for example by requiring more nodes with a label.
+  double amount = 0;
 };
 
+/// These kinds of Condition come from no rule. They require that the dispatcher heartbeat is long enough, that shared
+/// storage outlives the failure, and that required variables are set at deployment.
 inline constexpr const char* kHeartbeatCondition = "heartbeat";
 inline constexpr const char* kStorageCondition = "shared-storage";
 inline constexpr const char* kVariablesCondition = "required-variables";
 
 struct Hazard {
-  std::string rule = {};  // empty if the judge finds it by itself
-  std::string service;    // as in Cluster::services; empty: the whole application
+  /// This lint rule found the hazard. The name is empty if the analysis found it without a rule.
+  std::string rule = {};
+  /// The name refers to Cluster::services. It is empty if the hazard affects the whole application.
+  std::string service;
   Harm harm = Harm::none;
-  text::Bearing::Kind kind = text::Bearing::Kind::condition;  // or doubt, or certain
-  Condition condition = {};                                   // of a condition
-  std::string why = {};                                       // of the other kinds, a clause
-  std::string fix = {};                                       // empty for a hint
+  /// The harm either depends on a condition, depends on what Swarm happens to do, or is certain.
+  text::Bearing::Kind kind = text::Bearing::Kind::condition;
+  /// If `kind` is `condition`, the service is unharmed as long as this holds.
+  Condition condition = {};
+  /// For the other kinds, this clause gives the user the reason.
+  std::string why = {};
+  /// This advice says how to remove the hazard. It is empty if the finding is only a hint.
+  std::string fix = {};
 };
 
 }  // namespace planner::model

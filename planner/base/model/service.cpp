@@ -1,4 +1,4 @@
-// What follows from the fields of a service.
+// Computes the properties that follow from the fields of a service.
 #include "planner/base/model/service.hpp"
 
 #include <algorithm>
@@ -23,7 +23,7 @@ bool PortMapping::has_variable() const {
 }
 
 std::int64_t Resources::nano_cpus() const {
-  constexpr double kMostCpus = 9e9;  // its billionths still fit
+  constexpr double kMostCpus = 9e9;  // This many CPUs still fit in 64 bits as nano-CPUs.
   return std::llround(std::min(cpus.value_or(0), kMostCpus) * 1e9);
 }
 

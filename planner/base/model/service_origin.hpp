@@ -1,5 +1,5 @@
 #pragma once
-// Where the user has written a service, for advice that names a file and a key.
+// Finds where the user has defined a service, so that advice can name the file and the key to edit.
 #include <string>
 
 #include "planner/base/model/cluster.hpp"
@@ -7,8 +7,11 @@
 namespace planner::model {
 
 struct ServiceOrigin {
-  int file = 0;     // the first that has the service, as an index in ComposeSource::files; 0: the spec or the dump
-  std::string key;  // below `services` there: "web" for shop_web of --stack shop=FILE
+  /// The index into ComposeSource::files gives the first compose or stack file that has the service. 0 means the main
+  /// input instead: the TOML spec, or the dump of a running Swarm.
+  int file = 0;
+  /// The service has this key under `services`, without the stack's prefix: "web" for shop_web of --stack shop=FILE.
+  std::string key;
 };
 
 ServiceOrigin origin_of(const Cluster& cluster, const Service& service);

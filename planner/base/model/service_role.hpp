@@ -1,36 +1,55 @@
 #pragma once
-// What a service is to the application: whom it uses, and whether the application can do without it.
+// Describes the role of a service in the application: what it depends on, and whether the application can do without
+// it. The failure analysis uses this to decide which services are required, and which fail together.
 #include <string>
 #include <vector>
 
 namespace planner::model {
 
+/// Says why the application works without a service.
 enum class Optional {
+  /// The service is required.
   no,
-  tool,      // a known dashboard, exporter or log shipper, or an observer; required if a required service uses it
-  job,       // it runs once; the same
-  off,       // it has 0 replicas, publishes nothing, and no service uses it
-  declared,  // by the user
+  /// It is a known dashboard, exporter, log shipper or observer. It is still required if a required service uses it.
+  tool,
+  /// It runs only once. It is still required if a required service uses it.
+  job,
+  /// It has 0 replicas, publishes nothing, and no service uses it.
+  off,
+  /// The user has declared it optional.
+  declared,
 };
 
-/// Whether a new task serves only after somebody has unsealed it.
+/// Says whether a new task serves requests only after somebody has unsealed it, as with Vault.
 enum class Sealed { no, maybe, yes };
 
 struct ServiceRole {
-  std::vector<std::string> uses = {};      // names of services and quorums, "database", "storage"
-  std::vector<std::string> routes = {};    // of a proxy: the services to which it passes requests
-  std::vector<std::string> bound_to = {};  // of `uses`: members of a cluster of which it knows no other
-  std::vector<std::string> replicas = {};  // of a primary: the services that copy it, and that nothing promotes
+  /// The service depends on these services and data quorums (replicated systems such as etcd). The names "database" and
+  /// "storage" stand for the cluster's own database and storage.
+  std::vector<std::string> uses = {};
+  /// If the service is a proxy, it passes requests to these services.
+  std::vector<std::string> routes = {};
+  /// These entries of `uses` are each the only member of a replicated system whose address the service knows.
+  std::vector<std::string> bound_to = {};
+  /// If the service is a primary, these services copy its data, but nothing promotes them when it fails.
+  std::vector<std::string> replicas = {};
   Optional optional = Optional::no;
+  /// The service is a reverse proxy.
   bool proxy = false;
-  bool published = false;  // clients outside the Swarm reach it
-  bool store = false;      // a database, a cache or a queue
-  bool cache = false;      // a store that usually holds nothing that cannot be made again
-  bool server = false;     // of a replicated system, also if it runs alone
-  bool routed = false;     // its labels ask a proxy for requests, which may be in another stack
+  /// Clients outside the Swarm can reach the service.
+  bool published = false;
+  /// The service is a database, a cache or a queue.
+  bool store = false;
+  /// The service is a store whose content can usually be rebuilt.
+  bool cache = false;
+  /// The service runs the server of a replicated system, even if it is the only one.
+  bool server = false;
+  /// The service has routing labels for a proxy, which may be in another stack.
+  bool routed = false;
   bool makes_backups = false;
   Sealed sealed = Sealed::no;
-  std::string doubt = {};  // why its labels cannot be followed, a clause; may be empty
+  /// If not empty, this clause says why the dependencies that the service's labels declare cannot be resolved.
+  std::string doubt = {};
 };
 
 }  // namespace planner::model

@@ -1,5 +1,6 @@
 #pragma once
-// A setting of a service: its value if that is known, the text as written, and its position.
+// Defines Value, which holds one setting of a service: its value if that is known, its text as written, and its
+// position in the file. A setting of a stack file can be missing, invalid, or dependent on a variable.
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -10,17 +11,17 @@
 
 namespace planner::model {
 
-/// How a file gives a value.
+/// Says how a file gives a value.
 enum class Given : std::uint8_t {
-  no,
-  fixed,
-  by_default,  // "${PORT:-80}": the default of the variable is the value
-  at_deploy,   // "${PORT}": only the shell that deploys knows the value
-  invalid,     // "many" where a number is needed
+  no,          // The setting is missing.
+  fixed,       // The setting is a literal.
+  by_default,  // The default of a variable is taken as the value: "${PORT:-80}".
+  at_deploy,   // Only the shell that deploys knows the value: "${PORT}".
+  invalid,     // The text has the wrong form, such as "many" for a number.
 };
 
-/// Reads like std::optional, and is true if the value is known. `*` is always safe. It gives Swarm's default for a
-/// missing value, and the written text for a text that is not known.
+/// Works like std::optional, and converts to true if the value is known. Dereferencing is always safe: it gives Swarm's
+/// default for a missing value, and the written text for a string whose value is not known.
 template <class T>
 class Value {
  public:
@@ -31,7 +32,7 @@ class Value {
   // NOLINTNEXTLINE(google-explicit-constructor): so is a string literal
   Value(const char* value) requires std::is_same_v<T, std::string> : Value(std::string(value)) {}
 
-  /// A missing value for which Swarm uses `value`.
+  /// Returns a missing setting for which Swarm's default is `value`.
   static Value usually(T value) { return {std::move(value), {}, Given::no}; }
 
   explicit operator bool() const { return how_ == Given::fixed || how_ == Given::by_default; }
@@ -47,7 +48,7 @@ class Value {
   bool is_assumed() const { return how_ == Given::by_default; }
   bool has_variable() const { return how_ == Given::by_default || how_ == Given::at_deploy; }
 
-  std::string written;  // in the syntax of a stack file; may be empty for a fixed value
+  std::string written;  // The text has the syntax of a stack file. It may be empty for a fixed value.
   text::SourceRange where;
 
  private:
@@ -55,11 +56,11 @@ class Value {
   Given how_ = Given::no;
 };
 
-/// The value is what reaches the Swarm: `$$` in a file is one dollar sign here.
+/// Holds a string as Swarm receives it: `$$` in a file is one dollar sign here.
 using Text = Value<std::string>;
 using Count = Value<std::int64_t>;
 
-/// True for a text that is missing, or empty whatever the variables are.
+/// Returns whether the text is missing, or is empty whatever the variables are.
 inline bool is_blank(const Text& text) { return text->empty() && !text.has_variable(); }
 
 }  // namespace planner::model
