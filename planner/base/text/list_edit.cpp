@@ -23,14 +23,14 @@ class BracketEditor {
       : text_(text), list_(list), edits_(edits), erased_to_(list.begin) {}
 
   void run() {
-    std::size_t left = 0;  // items of the result that are still to come
+    std::size_t left = 0;  // This many items of the result are still to come.
     for (const BracketItem& item : list_.items) left += item.removed ? 0 : 1;
     for (const std::vector<std::string>& added : list_.added) left += added.size();
     const std::string_view inside = text_.substr(list_.begin, list_.end - list_.begin);
     if (left == 0 && inside.find('#') == std::string_view::npos) return erase(list_.begin, list_.end);
 
     const bool last_comma = !list_.items.empty() && comma_after(list_.items.back());
-    std::vector<std::string> waiting;  // what comes before a removed item goes before the next that stays
+    std::vector<std::string> waiting;  // Items to add before a removed item go before the next one that stays.
     for (std::size_t i = 0; i < list_.items.size(); ++i) {
       waiting.insert(waiting.end(), list_.added[i].begin(), list_.added[i].end());
       if (list_.items[i].removed) {
@@ -49,7 +49,7 @@ class BracketEditor {
   void insert(std::size_t at, std::string text) { edits_.push_back({at, 0, std::move(text)}); }
 
   void erase(std::size_t begin, std::size_t end) {
-    begin = std::max(begin, erased_to_);  // neighbours may both claim the blanks between them
+    begin = std::max(begin, erased_to_);  // Neighbours may both claim the blanks between them.
     edits_.push_back({begin, end - begin, ""});
     erased_to_ = end;
   }
@@ -86,7 +86,7 @@ class BracketEditor {
       erase(others_follow && end == item.end ? item.begin : before_blanks(text_, item.begin), end);
   }
 
-  /// On lines of their own they go above the comments that lead the item.
+  /// Inserts `items` before item i. If they get lines of their own, they go above that item's leading comments.
   void add_before(std::size_t i, const std::vector<std::string>& items) {
     const BracketItem& item = list_.items[i];
     const std::size_t previous = i == 0 ? list_.begin : end_with_comma(list_.items[i - 1]);

@@ -1,5 +1,6 @@
 #pragma once
-// Changes a list in a text item by item, so that the other items keep their layout and comments.
+// Changes a list in the text of a YAML, JSON or TOML file item by item, so that the other items keep their layout and
+// comments. All positions are byte offsets into the text.
 #include <cstddef>
 #include <optional>
 #include <span>
@@ -11,28 +12,35 @@
 
 namespace planner::text {
 
+/// Describes how an old list becomes a new one. The values are indices into the new list.
 struct ItemPairs {
-  std::vector<std::optional<std::size_t>> successor;  // for each old item, the new one in its place
-  std::vector<std::vector<std::size_t>> added;        // the other new items: before each old one, and at the end
+  /// Element i is the new item that takes the place of old item i, or nullopt if that item is removed.
+  std::vector<std::optional<std::size_t>> successor;
+  /// Element i lists the new items to insert before old item i. One more element lists those to append.
+  std::vector<std::vector<std::size_t>> added;
 };
 
-/// Items are given by their hashes. Equal ones are paired first, and those between them by position.
+/// Compares two lists whose items are given by their hashes. Equal items are paired first, and the items between them
+/// are paired by position.
 ItemPairs pair_items(std::span<const std::size_t> before, std::span<const std::size_t> after);
 
+/// Locates an existing item of a BracketList.
 struct BracketItem {
-  std::size_t begin = 0, end = 0;  // without its comma
-  bool removed = false;
+  std::size_t begin = 0, end = 0;  // The range excludes the item's comma.
+  bool removed = false;            // The edit is to remove the item.
 };
 
-/// Items or entries with commas between them, as in YAML, JSON and TOML.
+/// Describes a comma-separated list in [] or {}, together with the changes to make in it.
 struct BracketList {
-  std::size_t begin = 0, end = 0;  // of what is between the brackets
+  /// The range covers the text between the brackets.
+  std::size_t begin = 0, end = 0;
   std::vector<BracketItem> items = {};
-  std::vector<std::vector<std::string>> added = {};  // before each item, and at the end
+  /// Element i has the texts to insert before item i. One more element has those to append.
+  std::vector<std::vector<std::string>> added = {};
 };
 
-/// Appends the edits that remove and add items. They follow the list's use of lines and of a last comma. A comment
-/// after a removed item stays. Edits inside the items must have been appended before.
+/// Appends to `edits` the edits that remove and add items. The edits follow the list's style of line breaks and of a
+/// trailing comma. A comment after a removed item stays. Any edits inside the items must already be in `edits`.
 void edit_in_brackets(std::string_view text, const BracketList& list, std::vector<TextEdit>& edits);
 
 }  // namespace planner::text

@@ -1,5 +1,5 @@
 #pragma once
-// The hash by which a Content-Security-Policy allows a script or a style sheet.
+// Computes the SHA-256 hash, in Base64, by which a Content-Security-Policy allows an inline script or style sheet.
 #include <string>
 #include <string_view>
 

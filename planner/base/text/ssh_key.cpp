@@ -65,7 +65,7 @@ bool is_nistp521_key(const KeyFields& fields) {
 
 struct SshKeyType {
   std::string_view name;
-  std::size_t fields;  // with the type
+  std::size_t fields;  // The count includes the field with the type.
   bool (*is_key)(const KeyFields&);
 };
 
@@ -91,7 +91,7 @@ std::optional<std::vector<std::uint8_t>> key_bytes(std::string_view base64) {
   return bytes;
 }
 
-/// None if the bytes end inside a field.
+/// Splits the bytes into fields. Returns no fields if the bytes end inside one.
 KeyFields key_fields(KeyBytes bytes) {
   KeyFields fields;
   while (!bytes.empty()) {

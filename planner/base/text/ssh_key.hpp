@@ -1,15 +1,15 @@
 #pragma once
-// Checks the line of a public key file of OpenSSH.
+// Validates an OpenSSH public key, given as the line of a .pub file.
 #include <string>
 #include <string_view>
 
 namespace planner::text {
 
-/// The line without the blanks and line breaks around it.
+/// Returns the line without the blanks and line breaks around it.
 std::string_view key_line(std::string_view written);
 
 /// Returns why sshd cannot use the line "TYPE BASE64 [COMMENT]" in authorized_keys, as the rest of a sentence about the
-/// key: "is cut off …". Empty if it can.
+/// key: "is cut off …". Returns an empty string if the key is valid.
 std::string ssh_key_fault(std::string_view line);
 
 }  // namespace planner::text

@@ -27,7 +27,7 @@ std::string not_after(std::string_view base64) {
   // The version is optional.
   if ((first == ASN1_ITERATOR_CONSTRUCTED ? asn1_der_iterator_next(&field) : first) != ASN1_ITERATOR_PRIMITIVE)
     return "";
-  for (int i = 0; i < 3; ++i)  // the algorithm, the issuer, and then the two times
+  for (int i = 0; i < 3; ++i)  // Step over the algorithm and the issuer to the two times.
     if (asn1_der_iterator_next(&field) != ASN1_ITERATOR_CONSTRUCTED) return "";
   if (asn1_der_decode_constructed(&field, &time) != ASN1_ITERATOR_PRIMITIVE ||
       asn1_der_iterator_next(&time) != ASN1_ITERATOR_PRIMITIVE)

@@ -1,5 +1,5 @@
 #pragma once
-// Reads the end of an X.509 certificate with Nettle's decoders of Base64 and DER.
+// Reads the expiry time of an X.509 certificate with Nettle's Base64 and DER decoders.
 #include <string>
 #include <string_view>
 
