@@ -14,7 +14,7 @@ namespace {
 
 using ChangeKind = KeyChange::Kind;
 
-/// One change for each path.
+/// Merges the changes so that each path has only one.
 std::vector<KeyChange> joined_changes(std::span<const KeyChange> changes) {
   std::vector<KeyChange> joined;
   std::map<Path, std::size_t> positions;
@@ -46,7 +46,7 @@ std::optional<toml::array> parsed_values(const std::vector<std::string>& values)
   return parsed;
 }
 
-/// The table that has the last key of the path; null if there is none.
+/// Returns the table that has the last key of the path, or null if there is none.
 toml::table* table_around(toml::table& root, std::span<const std::string> path, bool create) {
   toml::table* table = &root;
   for (const std::string& key : path.first(path.size() - 1)) {
@@ -67,7 +67,7 @@ Effect change_table(toml::table& root, const KeyChange& change) {
 
   std::optional<toml::array> values = parsed_values(change.values);
   if (table == nullptr || !values || (change.kind == ChangeKind::set && values->size() != 1)) return Effect::impossible;
-  toml::table before, after;  // toml++ compares tables, but not nodes
+  toml::table before, after;  // The values are wrapped because toml++ compares tables, but not nodes.
   const toml::node* old = table->get(key);
   if (old != nullptr) before.insert(key, *old);
   if (change.kind == ChangeKind::append && old != nullptr) {
@@ -83,7 +83,8 @@ Effect change_table(toml::table& root, const KeyChange& change) {
   return Effect::changed;
 }
 
-/// A table that only a dotted key or a header below it implies goes with its last key.
+/// Removes the empty tables along the path. A table that is only implied by a dotted key or by a deeper header
+/// disappears with its last key.
 void prune_above(toml::table& root, std::span<const std::string> path) {
   for (path = path.first(path.size() - 1); !path.empty(); path = path.first(path.size() - 1)) {
     toml::table* around = table_around(root, path, false);

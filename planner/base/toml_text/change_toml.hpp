@@ -1,5 +1,6 @@
 #pragma once
-// Changes keys in the text of a spec, and keeps the rest as it is written.
+// Sets and removes keys in the text of a TOML file, and keeps its comments and layout. swarmplan uses this to edit the
+// spec, the user's description of the cluster.
 #include <optional>
 #include <span>
 #include <string>
@@ -11,15 +12,18 @@
 namespace planner::toml_text {
 
 struct KeyChange {
+  /// A change sets the key to a value, sets it to a list, appends items to its list, or removes the key.
   enum class Kind { set, set_list, append, remove };
 
   Kind kind = Kind::set;
-  Path path;                             // unquoted keys, e.g. {"cluster", "labels", "db-member=1"}
-  std::vector<std::string> values = {};  // as TOML text. set: one value; set_list: all items; append: the new items
+  /// The keys lead from the root table and have no quotes: {"cluster", "labels", "db-member=1"}.
+  Path path;
+  /// Each value is TOML text. `set` takes one value, `set_list` all items, and `append` the new items.
+  std::vector<std::string> values = {};
 };
 
-/// Needs a text without syntax errors. Changes to one path count in their order, but no path may lead through another.
-/// Returns nullopt if the text cannot be changed faithfully.
+/// Returns the edited text. Changes to the same path apply in order, but no path may be a prefix of another. Returns
+/// nullopt if `toml` has syntax errors, or if the edited text would not parse to exactly the intended content.
 std::optional<std::string> with_changes(std::string_view toml, std::span<const KeyChange> changes);
 
 }  // namespace planner::toml_text

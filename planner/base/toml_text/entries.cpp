@@ -62,8 +62,8 @@ class EntryWalk {
 
   TokenScan scan_;
   std::vector<Entry> entries_;
-  std::vector<std::size_t> open_;  // the entries of the open lists and tables
-  std::map<Path, int> items_;      // how many each list has so far
+  std::vector<std::size_t> open_;  // These entries are the lists and tables that are still open.
+  std::map<Path, int> items_;      // Counts the items that each list has so far.
   Path header_, names_;
   std::vector<std::size_t> parts_;
   std::size_t header_at_ = 0;

@@ -1,5 +1,7 @@
 #pragma once
-// Where each header, key and value of a spec is in its text, so that one can be changed and the rest kept.
+// Locates each header, key and list item in the text of a TOML file, so that one can be edited and the rest kept. It
+// also accepts one-line zones, swarmplan's shorthand for an inline table: `[az-1] managers = 1, workers = 10`. All
+// positions are byte offsets.
 #include <cstddef>
 #include <string>
 #include <string_view>
@@ -9,19 +11,23 @@
 
 namespace planner::toml_text {
 
-/// The keys from the top; an item of a list is "#0", "#1".
+/// Lists the keys that lead from the root table to a value. The items of a list have the keys "#0", "#1" and so on.
 using Path = std::vector<std::string>;
 
 struct Entry {
-  enum class Form { header, line, in_braces, item };  // a key of a one-line zone is `in_braces`
+  /// An entry is a [header], a `key = value` line, a key in an inline table or a one-line zone, or an item of a list.
+  enum class Form { header, line, in_braces, item };
   Form form = Form::line;
   Path path;
-  std::size_t start = 0;           // of the header, the key or the item
-  std::vector<std::size_t> parts;  // where each part of its own key begins; these are the last names of the path
-  Stretch value;                   // of a header, the header itself
+  /// The header, key or item begins here.
+  std::size_t start = 0;
+  /// Each part of the dotted key begins at one of these offsets. The parts are the last names of `path`.
+  std::vector<std::size_t> parts;
+  /// The range covers the value or, for a header, the header itself.
+  Stretch value;
 };
 
-/// In the order in which they begin. Needs a text without syntax errors; it may have one-line zones.
+/// Returns the entries in the order in which they begin. The text must have no syntax errors.
 std::vector<Entry> entries_of(std::string_view text);
 
 }  // namespace planner::toml_text

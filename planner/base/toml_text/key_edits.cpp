@@ -25,7 +25,7 @@ std::string dotted_key(std::span<const std::string> path) {
   return key;
 }
 
-/// The same for a string in any kind of quotes.
+/// Hashes a value. A string has the same hash in any kind of quotes.
 std::size_t hash_of_value(std::string_view value) {
   const std::optional<toml::table> parsed = parse_toml("value = " + std::string(value));
   const toml::value<std::string>* string = parsed ? parsed->get_as<std::string>("value") : nullptr;
@@ -40,15 +40,16 @@ class KeyEditor {
   std::string finish();
 
  private:
-  /// Where the keys of a table are written.
-  struct Home {
-    const Entry* container = nullptr;  // a header or an inline table; null at the top of the file
-    const Entry* last = nullptr;       // the last key there that belongs to the table
+  /// Says where the keys of a table are written.
+  struct TableLocation {
+    const Entry* container = nullptr;  // The container is a header or an inline table, or null at the top of the file.
+    const Entry* last = nullptr;       // This key is the container's last one that belongs to the table.
   };
-  /// What happens to the keys of an inline table.
+  /// Collects the changes to the keys of an inline table.
   struct Braces {
     std::set<const Entry*> removed;
-    std::map<const Entry*, std::vector<std::string>> added;  // after this key, or null
+    /// New keys follow the given key, which is null in an empty table.
+    std::map<const Entry*, std::vector<std::string>> added;
   };
 
   std::string_view value_of(const Entry& entry) const {
@@ -63,7 +64,7 @@ class KeyEditor {
     edits_.push_back({begin, end - begin, std::move(text)});
   }
 
-  void note_homes(const Entry& entry, const Entry* container);
+  void note_table_locations(const Entry& entry, const Entry* container);
   std::string list_text(const std::vector<std::string>& items, std::string_view before, bool may_wrap) const;
   std::string key_text(const KeyChange& change, std::size_t depth, std::string_view indent, bool may_wrap) const;
   void replace(const Entry& entry, const KeyChange& change);
@@ -76,19 +77,23 @@ class KeyEditor {
   std::string_view text_;
   std::string line_break_;
   std::vector<Entry> entries_;
-  std::vector<const Entry*> containers_;                       // for each entry
-  std::map<const Entry*, std::vector<const Entry*>> members_;  // of headers, inline tables and lists
+  std::vector<const Entry*> containers_;  // Element i contains entry i.
+  /// Maps headers, inline tables and lists to their entries.
+  std::map<const Entry*, std::vector<const Entry*>> members_;
   std::multimap<Path, const Entry*> by_path_;
-  std::map<Path, Home> homes_;
+  std::map<Path, TableLocation> table_locations_;
 
   std::vector<text::TextEdit> edits_;
-  std::map<const Entry*, Braces, std::greater<>> braces_;  // inner tables first
+  std::map<const Entry*, Braces, std::greater<>> braces_;  // Inner tables come first.
   std::map<Path, std::size_t> new_table_positions_;
   std::vector<std::string> new_tables_;
 };
 
 KeyEditor::KeyEditor(std::string_view toml)
-    : text_(toml), line_break_(text::line_break_of(toml)), entries_(entries_of(toml)), homes_{{Path(), Home()}} {
+    : text_(toml),
+      line_break_(text::line_break_of(toml)),
+      entries_(entries_of(toml)),
+      table_locations_{{Path(), TableLocation()}} {
   const Entry* header = nullptr;
   std::vector<const Entry*> open;
   for (const Entry& entry : entries_) {
@@ -99,22 +104,22 @@ KeyEditor::KeyEditor(std::string_view toml)
     by_path_.emplace(entry.path, &entry);
     if (is_header) {
       header = &entry;
-      if (!value_of(entry).starts_with("[[")) homes_[entry.path] = {&entry};
+      if (!value_of(entry).starts_with("[[")) table_locations_[entry.path] = {&entry};
       continue;
     }
     members_[container].push_back(&entry);
     open.push_back(&entry);
-    note_homes(entry, container);
+    note_table_locations(entry, container);
   }
 }
 
 /// A dotted key belongs to several tables.
-void KeyEditor::note_homes(const Entry& entry, const Entry* container) {
+void KeyEditor::note_table_locations(const Entry& entry, const Entry* container) {
   Path table = entry.path;
-  if (is_table(entry)) homes_[table] = {&entry};
+  if (is_table(entry)) table_locations_[table] = {&entry};
   for (std::size_t i = 0; i < entry.parts.size(); ++i) {
     table.pop_back();
-    homes_[table] = {container, &entry};
+    table_locations_[table] = {container, &entry};
   }
 }
 
@@ -128,7 +133,7 @@ std::string KeyEditor::list_text(const std::vector<std::string>& items, std::str
   return list + new_line + "]";
 }
 
-/// `depth` keys of the path are given by the place.
+/// Formats `key = value` without the first `depth` keys of the path, which the enclosing table supplies.
 std::string KeyEditor::key_text(const KeyChange& change, std::size_t depth, std::string_view indent,
                                 bool may_wrap) const {
   const std::string key = fmt::format("{}{} = ", indent, dotted_key(std::span(change.path).subspan(depth)));
@@ -184,17 +189,17 @@ void KeyEditor::change_items(const Entry& list, const KeyChange& change) {
 void KeyEditor::add(const KeyChange& change) {
   const Path table(change.path.begin(), change.path.end() - 1);
   Path known = table;
-  while (!homes_.contains(known)) known.pop_back();
-  const Home& home = homes_[known];
-  const std::size_t depth = home.container ? home.container->path.size() : 0;
-  if (home.container != nullptr && home.container->form != Entry::Form::header) {
-    braces_[home.container].added[home.last].push_back(key_text(change, depth, "", false));
+  while (!table_locations_.contains(known)) known.pop_back();
+  const TableLocation& table_location = table_locations_[known];
+  const std::size_t depth = table_location.container ? table_location.container->path.size() : 0;
+  if (table_location.container != nullptr && table_location.container->form != Entry::Form::header) {
+    braces_[table_location.container].added[table_location.last].push_back(key_text(change, depth, "", false));
   } else if (known.size() == depth && known != table) {
     const auto [position, is_new] = new_table_positions_.emplace(table, new_tables_.size());
     if (is_new) new_tables_.push_back(fmt::format("{}[{}]", line_break_, dotted_key(table)));
     new_tables_[position->second] += line_break_ + key_text(change, table.size(), "", true);
   } else {
-    const Entry* above = home.last ? home.last : home.container;
+    const Entry* above = table_location.last ? table_location.last : table_location.container;
     const std::size_t at = above ? text::end_of_line(text_, above->value.end) : 0;
     put(at, at, line_break_ + key_text(change, depth, above ? text::indentation_at(text_, above->start) : "", true));
   }
@@ -206,7 +211,7 @@ void KeyEditor::remove(const Path& path) {
   };
   for (auto each = by_path_.lower_bound(path); each != by_path_.end() && is_inside(each->second); ++each) {
     const Entry& entry = *each->second;
-    if (is_inside(container_of(entry))) continue;  // it goes with its container
+    if (is_inside(container_of(entry))) continue;  // The entry is removed with its container.
     if (entry.form == Entry::Form::in_braces)
       braces_[container_of(entry)].removed.insert(&entry);
     else

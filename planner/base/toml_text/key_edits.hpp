@@ -1,5 +1,6 @@
 #pragma once
-// Finds where a change goes in the text of a spec, however its tables are written.
+// Makes the text edits that set and remove keys in a TOML file, whether its tables are written as headers, dotted keys
+// or inline tables. with_changes() in change_toml.hpp wraps this step with validation.
 #include <span>
 #include <string>
 #include <string_view>
@@ -8,7 +9,9 @@
 
 namespace planner::toml_text {
 
-/// The text is `text::framed`. Each path is named once, and its values are valid. The caller has to check the result.
+/// Returns the edited text. `toml` must come from text::framed(), which puts a line break before the first line. No two
+/// changes may have the same path, and their values must be valid TOML. The caller must parse the result to check that
+/// it means what was intended.
 std::string edit_keys(std::string_view toml, std::span<const KeyChange> changes);
 
 }  // namespace planner::toml_text

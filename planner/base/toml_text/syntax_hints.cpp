@@ -20,7 +20,7 @@
 namespace planner::toml_text {
 namespace {
 
-// A bit for each context, so that one hint can serve several.
+// Each context has its own bit, so that one hint can serve several.
 enum SyntaxContext : unsigned {
   kLineStart = 1U << 0U,
   kHeaderStart = 1U << 1U,
@@ -30,12 +30,12 @@ enum SyntaxContext : unsigned {
   kAfterKey = 1U << 5U,
   kAfterEquals = 1U << 6U,
   kAfterValue = 1U << 7U,
-  kBeforeItem = 1U << 8U,  // of a list
+  kBeforeItem = 1U << 8U,  // An item belongs to a list.
   kAfterItem = 1U << 9U,
-  kBeforePair = 1U << 10U,  // of an inline table or a one-line zone
+  kBeforePair = 1U << 10U,  // A pair belongs to an inline table or a one-line zone.
   kAfterPair = 1U << 11U,
-  kWord = 1U << 12U,    // a value without quotes
-  kEscape = 1U << 13U,  // a backslash in a string
+  kWord = 1U << 12U,    // The error is in a value without quotes.
+  kEscape = 1U << 13U,  // The error is at a backslash in a string.
   kName = kLineStart | kHeaderStart | kAfterDot | kBeforePair,
 };
 
@@ -43,7 +43,7 @@ enum class Underline { here, key, token, bracket, statement };
 
 struct Hint {
   unsigned contexts;
-  // For fnmatch, with alternatives between bars. It sees a word in lower case, and otherwise the rest of the line.
+  // Bars separate these fnmatch patterns. They match the word in lower case for kWord, and else the rest of the line.
   std::string_view patterns;
   std::string_view message;
   std::string_view help;
@@ -168,7 +168,7 @@ text::Mistake hinted(const Notation& notation, const TokenScan& scan, SyntaxCont
   return {where.begin, where.end - where.begin, filled(hint.message), filled(hint.help)};
 }
 
-// A character that is invisible, or that only looks like one of TOML's.
+// Reports a character that is invisible, or that only looks like one of TOML's.
 std::optional<text::Mistake> odd_character(std::string_view toml, std::size_t at) {
   if (const std::optional<Pasted> pasted = pasted_at(toml, at))
     return text::Mistake{at, pasted->bytes, pasted->described, pasted->help};
@@ -214,8 +214,8 @@ std::optional<text::Mistake> word_mistake(const Notation& notation, const TokenS
   return hinted(notation, scan, kWord, scan.token.begin);
 }
 
-// A goal or a rate with a decimal comma or a percent sign. In an inline table, the error shows only after the digits
-// that follow the comma, so the number is found from the last = of the line.
+// Reports a goal or a rate with a decimal comma or a percent sign. In an inline table, the error shows only after the
+// digits that follow the comma, so the number is found from the last = of the line.
 std::optional<text::Mistake> mistyped_number(std::string_view toml, std::size_t at) {
   const std::size_t equals = toml.substr(0, at).find_last_of("=\n");
   if (equals == std::string_view::npos || toml[equals] != '=') return std::nullopt;

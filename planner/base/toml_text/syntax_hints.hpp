@@ -1,5 +1,7 @@
 #pragma once
-// Explains a syntax error of toml++ in our own words, with the probable cause and its fix.
+// Turns the errors of the toml++ parser into messages that give the probable cause and its fix. A text::Mistake holds
+// such a message with its position. `notation.toml` is the text that toml++ has parsed: the user's file, with
+// swarmplan's shorthand for zones rewritten as standard TOML.
 #include <cstddef>
 #include <optional>
 #include <string_view>
@@ -10,18 +12,19 @@
 
 namespace planner::toml_text {
 
-/// `at` is the offset in `notation.toml` at which toml++ stopped, and `description` is its message.
+/// Explains a syntax error. toml++ stopped at the offset `at` in `notation.toml`, with the message `description`.
 text::Mistake explain_syntax_error(const Notation& notation, std::size_t at, std::string_view description);
 
-// Explains duplicates that TOML forbids: a header or key that exists already, or an addition to a closed table or list.
+// A redefinition is a header or key that exists already, or an addition to a closed table or list. TOML forbids both.
 
-/// Returns whether this message of toml++ is about a duplicate.
+/// Returns whether this message of toml++ is about a redefinition.
 bool is_redefinition(std::string_view description);
 
-/// `at` is the offset in `notation.toml` at which toml++ stopped, and `description` is its message.
+/// Explains a redefinition. The parameters are those of explain_syntax_error().
 text::Mistake explain_redefinition(const Notation& notation, std::size_t at, std::string_view description);
 
-/// toml++ lets a header declare a table again after keys with dots have added only tables to it. Finds such a header.
+/// Finds a redefinition that toml++ wrongly accepts: a header that declares a table again after dotted keys have added
+/// only tables to it. `document` is the result of the parser.
 std::optional<text::Mistake> overlooked_redefinition(const Notation& notation, const toml::table& document);
 
 }  // namespace planner::toml_text

@@ -1,37 +1,53 @@
 #pragma once
-// Walks over the tokens of TOML without judging them. It measures a text before toml++ gets it, and it tells what
-// surrounds the position of an error. Its state is right as far as the text is valid.
+// Scans the tokens of a TOML text without validating them. The scan measures the nesting and size of a text before the
+// toml++ parser gets it, and finds the context of a syntax error. Its state is correct up to the first error. All
+// positions are byte offsets.
 #include <cstddef>
 #include <string_view>
 #include <vector>
 
 namespace planner::toml_text {
 
+/// Covers the bytes from `begin` up to, but not including, `end`.
 struct Stretch {
   std::size_t begin = 0;
   std::size_t end = 0;
 };
 
+/// A `name` is one part of a key or header. `opening` and `closing` are the brackets of lists and inline tables.
 enum class Token { none, header_start, header_end, name, dot, equals, value, comma, opening, closing };
 
+/// Records the position of a bracket that is not closed yet, and the nesting depth inside it.
 struct OpenBracket {
   std::size_t at = 0;
   int depth = 0;
 };
 
+/// Holds the state of a scan. A statement is a header, or a top-level `key = value`.
 struct TokenScan {
   std::string_view text;
+  /// The scan continues at this offset.
   std::size_t at = 0;
-  std::size_t statement = 0;      // the start of the line on which the current header or key begins
-  std::string_view header_end;    // "]" or "]]" if the statement is a header
-  Token last = Token::none;       // the last token of the statement, apart from comments
-  Stretch token;                  // where that token is
-  Stretch key;                    // the last key, with all its parts
-  int key_parts = 0;              // a.b has two
-  std::vector<OpenBracket> open;  // lists and inline tables, the outermost first
-  int header_depth = 0;           // of the table that the last header began
-  int depth = 0;                  // each part of a key and each bracket adds one
-  std::size_t values = 0;         // with lists and tables; each part of a header or of a dotted key is a table
+  /// The first line of the current statement begins here.
+  std::size_t statement = 0;
+  /// If the statement is a header, it must end with this: "]" or "]]".
+  std::string_view header_end;
+  /// The statement's latest token, apart from comments, is of this kind.
+  Token last = Token::none;
+  /// The range covers that token.
+  Stretch token;
+  /// The range covers the latest key, with all its dotted parts.
+  Stretch key;
+  /// The key a.b has two parts.
+  int key_parts = 0;
+  /// These lists and inline tables are open. The outermost comes first.
+  std::vector<OpenBracket> open;
+  /// The table of the latest header has this nesting depth.
+  int header_depth = 0;
+  /// Each part of a key and each bracket adds one to the nesting depth.
+  int depth = 0;
+  /// Counts the values so far, including lists and the tables that headers and dotted keys imply.
+  std::size_t values = 0;
 };
 
 /// Moves over one token, comment, blank or line break. The scan must not be at the end of its text.
@@ -53,9 +69,11 @@ std::string_view text_in(const TokenScan& scan, const Stretch& stretch);
 std::size_t end_of_bare_value(std::string_view text, std::size_t at);
 
 struct StringExtent {
-  std::size_t end = 0;  // after the closing quotes; if unclosed, the end of the line or text
+  /// The string ends after its closing quotes or, if it has none, at the end of the line or text.
+  std::size_t end = 0;
   bool closed = false;
-  bool multiline = false;  // in """ or '''
+  /// The string is in """ or '''.
+  bool multiline = false;
 };
 
 /// Finds the string whose first quote is at `at`. Considers only quotes and backslashes.

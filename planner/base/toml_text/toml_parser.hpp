@@ -1,5 +1,5 @@
 #pragma once
-// Calls toml++ on a text whose nesting is known to be within the limit, and converts its positions to offsets.
+// Wraps the toml++ parser so that it does not throw, and converts its positions to byte offsets.
 #include <toml++/toml.h>
 
 #include <cstddef>
@@ -10,7 +10,7 @@
 
 namespace planner::toml_text {
 
-/// Returns nullopt if the text is not TOML.
+/// Returns nullopt if the text is not TOML. The caller must know that the text is not nested too deeply for toml++.
 inline std::optional<toml::table> parse_toml(std::string_view toml) {
   try {
     return toml::parse(toml, std::string_view());
@@ -19,6 +19,7 @@ inline std::optional<toml::table> parse_toml(std::string_view toml) {
   }
 }
 
+/// Converts a line and column that toml++ reports to a byte offset in `toml`.
 inline std::size_t offset_of(std::string_view toml, const toml::source_position& position) {
   std::size_t at = 0;
   for (toml::source_index line = 1; line < position.line; ++line) at = toml.find('\n', at) + 1;

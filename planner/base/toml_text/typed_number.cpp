@@ -29,7 +29,7 @@ double meant_unavailability(double number, bool percent) {
   return std::min(number, 1 - number);
 }
 
-/// Without an exponent, and without the digits that rounding has added.
+/// Formats the number without an exponent, and without the digits that rounding has added.
 std::string in_plain_digits(double number) {
   std::string digits = fmt::format("{:.12f}", number);
   digits.erase(digits.find_last_not_of('0') + 1);
