@@ -39,7 +39,7 @@ void take_positions(YamlValue& value, const YamlValue& old) {
     for (const std::size_t item : added) take_positions(value.items[item], none);
 }
 
-/// By the key at this depth, in the order in which the keys first appear.
+/// Groups the changes by their key at this depth, in the order in which the keys first appear.
 std::vector<KeyChanges> grouped_by_key(const KeyChanges& changes, std::size_t depth) {
   std::vector<KeyChanges> groups;
   std::unordered_map<std::string_view, std::size_t> positions;

@@ -1,6 +1,7 @@
 #pragma once
-// Changes keys in the text of a YAML file. Comments, anchors, quotes, order, indentation and line endings stay, and a
-// change affects only the path that it names: what repeats a changed anchor keeps its old meaning.
+// Sets and removes keys in the text of a YAML file. Comments, anchors, quotes, order, indentation and line endings are
+// preserved. A change affects only the path that it names: if it edits an anchored value, the aliases of that anchor
+// are rewritten to keep their old meaning.
 #include <optional>
 #include <span>
 #include <string>
@@ -12,13 +13,17 @@
 namespace planner::yaml {
 
 struct KeyChange {
-  std::vector<std::string> path;        // keys from the top; missing or null mappings on the way are created
-  std::optional<YamlValue> value = {};  // replaces the whole value of the key; nullopt removes the key
-  std::string comment = {};  // only for a removal: one comment line (without "# ") that takes the place of the key
+  /// The keys lead from the root to the value. Missing or null mappings along the path are created.
+  std::vector<std::string> path;
+  /// This value replaces the whole value of the key; nullopt removes the key.
+  std::optional<YamlValue> value = {};
+  /// If the key is removed, this comment line (without "# ") takes its place.
+  std::string comment = {};
 };
 
-/// No path may be a prefix of another. Returns nullopt if the text cannot be changed faithfully. Where a merged anchor
-/// gains a mapping, those who merge it get that key with `{}`. A JSON file gets no comments.
+/// Returns the edited text, or nullopt if it would lose comments or would not parse to the intended content. No path
+/// may be a prefix of another. If an anchor gains a key whose value is a mapping, each mapping that merges the anchor
+/// with `<<` overrides that key with `{}`. No comments are added to a JSON file.
 std::optional<std::string> with_changes(std::string_view yaml, std::span<const KeyChange> changes);
 
 }  // namespace planner::yaml

@@ -41,7 +41,7 @@ void SlotEdits::replace_in_brackets(const Slot& slot, const std::string& value) 
 }
 
 void SlotEdits::replace(const Slot& slot, const YamlValue& value, std::string_view anchor) {
-  if (slot.role == Slot::Role::root)  // a file without a value
+  if (slot.role == Slot::Role::root)  // The file has no value yet.
     return insert(text::end_of_line(text_, text_.find_last_not_of("\r\n") + 1), style_.lines(value, 0));
   const std::string named = anchor.empty() ? "" : '&' + std::string(anchor);
   const bool is_item = slot.role == Slot::Role::item;
@@ -88,13 +88,13 @@ void SlotEdits::remove_lines(const Member& member, const Member* next) {
     left += comment_lines(slot.begin, end, slot.indent);
 
   if (text::starts_line(text_, slot.begin)) return put(text::end_of_line_above(text_, slot.begin), end, left);
-  // It shares its line with a dash. The next entry moves up if nothing is between them.
+  // The member shares its line with a dash. The next entry moves up if nothing is between them.
   if (next != nullptr && !next->removed && left.empty() && source_.comments_in(end, next->slot.begin).empty())
     return put(slot.begin, next->slot.begin, "");
   put(text::before_blanks(text_, slot.begin), end, left);
 }
 
-/// In a block, which cannot be empty.
+/// Removes members of a block collection. A block cannot be empty, so it becomes {} or [] if nothing is left.
 void SlotEdits::remove_members(const Slot& collection, std::span<const Member> members, bool gains) {
   if (!gains && std::ranges::all_of(members, &Member::removed)) {
     const std::string brackets = source_.nodes()[collection.node].is_mapping() ? "{}" : "[]";
@@ -123,7 +123,7 @@ void SlotEdits::change_in_brackets(const Slot& collection, std::span<const Membe
     const std::size_t above = text::end_of_line_above(text_, slot.begin);
     if (text::starts_line(text_, slot.begin) || above < list.begin)
       insert(above, lines);
-    else  // that line break may be inside an earlier member
+    else  // That line break may be inside an earlier member.
       insert(list.begin, lines + style_.new_line(indent));
   }
   text::edit_in_brackets(text_, list, edits_);

@@ -1,5 +1,6 @@
 #pragma once
-// Replaces, removes and adds values in the text of a YAML file, and keeps the comments around them.
+// Replaces, removes and adds values in the text of a YAML file, and keeps the comments around them. A Slot gives the
+// position of one value in that text: a mapping entry, a list item, or the root.
 #include <cstddef>
 #include <span>
 #include <string>
@@ -12,31 +13,33 @@
 
 namespace planner::yaml {
 
-/// An entry or item that is written in a collection.
+/// Describes an existing entry of a mapping or item of a list, and says whether to remove it.
 struct Member {
   Slot slot;
   bool removed = false;
-  bool with_comments = false;     // if it has several lines, the comments in them go too
-  std::string_view comment = {};  // takes its place
+  bool with_comments = false;     // If the removed member spans several lines, the comments in them are removed too.
+  std::string_view comment = {};  // This comment takes the place of the removed member.
 };
 
-/// The text must be `text::framed`. What is inside a collection must be edited before the collection is.
+/// Collects edits, which result() applies. The source text must come from text::framed(), which puts a line break
+/// before the first line. The values inside a mapping or list must be edited before the mapping or list itself.
 class SlotEdits {
  public:
   explicit SlotEdits(const YamlSource& source) : source_(source), style_(source), text_(source.text()) {}
 
-  /// The anchor of the slot stays. `anchor` is a name for a slot that has none.
+  /// Replaces the value in the slot, and keeps its anchor. If the slot has no anchor, `anchor` can give it one.
   void replace(const Slot& slot, const YamlValue& value, std::string_view anchor = {});
-  /// Turns the alias of an entry into a merge with own keys.
+  /// Turns `key: *alias` into a mapping with `<<: *alias` and the `added` entries.
   void extend_alias(const Slot& slot, std::span<const YamlField* const> added);
 
+  /// Removes the entries that are marked as removed, and appends `added`. `entries` must list all entries of `map`.
   void change_entries(const Slot& map, std::span<const Member> entries, std::span<const YamlField* const> added);
-  /// `added` has the new items before each old one, and at the end.
+  /// Does the same for a list. `added[i]` goes before item i, and the last element of `added` goes at the end.
   void change_items(const Slot& list, std::span<const Member> items,
                     const std::vector<std::vector<const YamlValue*>>& added);
 
   std::string result() const { return text::apply_edits(text_, edits_); }
-  /// The comments of the file, except those that went with a removed entry.
+  /// Returns the comments of the source, except those that were deliberately removed with a member.
   std::vector<std::string_view> kept_comments() const;
 
  private:

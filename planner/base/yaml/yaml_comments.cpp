@@ -5,22 +5,23 @@
 namespace planner::yaml {
 namespace {
 
-/// From the first byte of a text in quotes or in a block to the byte after its last.
+/// Covers a quoted or block scalar, from its first byte to the byte after its last.
 struct TextPart {
   std::size_t begin = 0, end = 0;
 };
 
-/// In order. What looks like a comment there is none.
+/// Returns the quoted and block scalars in order. A # inside them does not begin a comment.
 std::vector<TextPart> texts_of(std::string_view yaml, const std::vector<YamlNode>& nodes) {
   std::vector<TextPart> texts;
   for (const YamlNode& node : nodes) {
     if (!node.is_scalar()) continue;
     std::size_t begin = node.at;
-    while (begin < node.end && (yaml[begin] == '&' || yaml[begin] == '!'))  // an anchor, a tag
+    while (begin < node.end && (yaml[begin] == '&' || yaml[begin] == '!'))  // Skip an anchor or a tag.
       begin = std::min(yaml.find_first_not_of(" \t\r\n", yaml.find_first_of(" \t\r\n", begin)), node.end);
     if (begin >= node.end) continue;
     if (yaml[begin] == '|' || yaml[begin] == '>')
-      texts.push_back({std::min(yaml.find('\n', begin), node.end), node.end});  // its first line may have a comment
+      // The first line of a block scalar may have a comment.
+      texts.push_back({std::min(yaml.find('\n', begin), node.end), node.end});
     else if (yaml[begin] == '"' || yaml[begin] == '\'')
       texts.push_back({begin, node.end});
   }

@@ -8,7 +8,8 @@
 
 namespace planner::yaml {
 
-/// In the order of the text.
+/// Returns the comments in the order of the text. `index` holds the text and its line offsets. `nodes` are its parsed
+/// nodes, which show where a # is part of a string.
 std::vector<text::Comment> comments_of(const text::TextIndex& index, const std::vector<YamlNode>& nodes);
 
 }  // namespace planner::yaml

@@ -9,7 +9,7 @@
 namespace planner::yaml {
 namespace {
 
-constexpr std::size_t kFewFields = 12;  // a search among so few is faster than a hash
+constexpr std::size_t kFewFields = 12;  // A linear search among so few fields is faster than a hash.
 
 std::size_t hash_of(const YamlValue& value) {
   const std::hash<std::string> hash;

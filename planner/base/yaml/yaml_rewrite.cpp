@@ -1,6 +1,6 @@
-// One walk through the text, beside the old tree and the wanted one. An anchor comes before its aliases, so at each
-// alias and merge the walk knows what the anchor means after the edits, and writes out what differs from that. The
-// same step thus changes a value that is an alias, and keeps one whose anchor has changed.
+// Walks through the text once, beside the old tree and the wanted one. An anchor comes before its aliases, so at each
+// alias and merge the walk knows what the anchor means after the edits, and writes out what differs from that. The same
+// step thus changes a value that is an alias, and keeps one whose anchor has changed.
 #include "planner/base/yaml/yaml_rewrite.hpp"
 
 #include <algorithm>
@@ -28,7 +28,7 @@ void inherit(const YamlValue& merged, Inherited& inherited) {
   for (const YamlValue& item : merged.items) inherit(item, inherited);
 }
 
-/// The entries that have to be written, beside the own ones.
+/// Returns the wanted entries that the mapping neither has itself nor inherits with the right value.
 std::vector<const YamlField*> missing_entries(const YamlValue& wanted, const KeySet& own, const Inherited& inherited) {
   std::vector<const YamlField*> missing;
   for (const YamlField& entry : wanted.entries) {
@@ -51,10 +51,10 @@ class Rewriter {
   }
 
  private:
-  /// What the merges of a mapping bring.
+  /// Holds the entries that a mapping inherits through its merge keys.
   struct Merges {
     Inherited inherited;
-    bool broken = false;  // an anchor that they need is gone, or no longer a mapping
+    bool broken = false;  // A merged anchor is gone, or is no longer a mapping.
   };
 
   void resolve_merged_in_place();
@@ -72,11 +72,12 @@ class Rewriter {
   SlotEdits edits_;
   const ChangedPaths& changed_;
   std::vector<std::string_view> path_;
-  std::unordered_map<std::size_t, YamlValue> anchors_;   // what the anchors that were passed mean now, by their node
-  std::unordered_map<std::size_t, YamlValue> in_place_;  // the mappings that are written right after a <<
+  /// Maps the node of each anchor visited so far to its value after the edits.
+  std::unordered_map<std::size_t, YamlValue> anchors_;
+  std::unordered_map<std::size_t, YamlValue> in_place_;  // These mappings are written right after a <<.
 };
 
-/// The tree has no value for them.
+/// Parses the mappings that are written right after a <<, because the tree has no value for them.
 void Rewriter::resolve_merged_in_place() {
   const std::vector<YamlNode>& nodes = source_.nodes();
   std::vector<std::size_t> merged;
@@ -102,7 +103,7 @@ void Rewriter::visit(const Slot& slot, const YamlValue& before, YamlValue& wante
     visit_list(slot, before, wanted);
   else if (!means_the_same(before, wanted))
     edits_.replace(slot, wanted);
-  else if (before.is_mapping())  // it may merge an anchor that was empty
+  else if (before.is_mapping())  // An empty mapping may merge an anchor that was empty.
     visit_mapping(slot, before, wanted);
   if (source_.has_aliases(slot.node)) anchors_[slot.node] = wanted;
 }
@@ -125,7 +126,7 @@ bool Rewriter::hide_unwanted(const Inherited& inherited, const YamlValue& before
 
 void Rewriter::visit_alias(const Slot& slot, const YamlValue& before, YamlValue& wanted) {
   const auto anchor = anchors_.find(slot.node);
-  if (anchor == anchors_.end()) {  // it was removed, and its first user defines it now
+  if (anchor == anchors_.end()) {  // The anchor was removed, so its first alias defines it now.
     edits_.replace(slot, wanted, source_.part(slot.content + 1, slot.end));
     anchors_[slot.node] = wanted;
     return;
@@ -159,7 +160,7 @@ void Rewriter::visit_merge(const Slot& slot, Merges& merges) {
   inherit(merged->second, merges.inherited);
 }
 
-/// The anchors that it defines go with it.
+/// Removes a merge key, and forgets the anchors that are defined inside it.
 void Rewriter::remove_merge(Member& merge) {
   merge.removed = true;
   if (merge.slot.is_alias) return;
@@ -191,7 +192,7 @@ void Rewriter::visit_mapping(const Slot& map, const YamlValue& before, YamlValue
   for (const Slot& slot : source_.slots_in(map)) {
     const YamlNode& key = source_.key_of(map, entries.size());
     entries.push_back({slot});
-    if (!key.is_scalar()) continue;  // the tree has no such key
+    if (!key.is_scalar()) continue;  // The tree has only scalar keys.
     const std::optional<std::size_t> position = wanted_keys.position(key.text);
     if (key.is_merge_key()) {
       visit_merge(slot, merges);

@@ -1,5 +1,6 @@
 #pragma once
-// Edits a YAML text until it means another tree.
+// Edits a YAML text so that it parses to a given tree, and leaves the unchanged parts as they are written.
+// with_changes() in change_yaml.hpp builds that tree and verifies the result.
 #include <map>
 #include <string>
 #include <string_view>
@@ -9,19 +10,20 @@
 
 namespace planner::yaml {
 
-/// The position of a key or scalar that is not in the text.
+/// A new key or scalar, which is not in the text yet, has this position.
 constexpr text::SourceRange kNotWritten{.line = 0};
 
-/// The paths that the changes name, each with the comment that takes the place of a removed key, or an empty one.
+/// Maps the key path of each change to the comment that replaces the key if it is removed. The comment may be empty.
 using ChangedPaths = std::map<std::vector<std::string_view>, std::string_view>;
 
 struct Rewritten {
   std::string yaml;
-  std::vector<std::string_view> kept_comments;  // of the old text
+  std::vector<std::string_view> kept_comments;  // These comments of the old text must still be present in `yaml`.
 };
 
-/// `yaml` is `text::framed`, and read_yaml has made `before` of it. `wanted` gains the empty mappings that hide what an
-/// anchor has gained. The caller has to check the result.
+/// Rewrites `yaml`, which parses to `before`, so that it parses to `wanted`. The text must come from text::framed(),
+/// which puts a line break before the first line. If an anchor gains a nested mapping, the mappings that merge the
+/// anchor override that key with `{}`, and these overrides are added to `wanted` too. The caller must check the result.
 Rewritten rewrite_yaml(std::string_view yaml, const YamlValue& before, YamlValue& wanted, const ChangedPaths& changed);
 
 }  // namespace planner::yaml

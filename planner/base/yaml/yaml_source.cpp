@@ -35,7 +35,7 @@ void YamlSource::find_content(Slot& slot) const {
   const YamlNode& node = nodes_[slot.node];
   std::size_t limit = node.end;
   if (node.is_mapping() && !node.in_brackets && !alias_at(slot.node, 0))
-    limit = nodes_[node.children.front()].at;  // the first key may have an anchor of its own
+    limit = nodes_[node.children.front()].at;  // The first key may have an anchor of its own.
   slot.content = text::next_token(text(), slot.lead);
   while (slot.content < limit && (text()[slot.content] == '&' || text()[slot.content] == '!')) {
     slot.lead = std::min(text().find_first_of(" \t\r\n", slot.content), node.end);

@@ -1,5 +1,6 @@
 #pragma once
-// Where the values, aliases and comments of a YAML file are written. No question costs a search through the file.
+// Indexes where the values, aliases and comments of a YAML file are written, so that the file can be edited in place
+// without scanning it for each lookup. All positions are byte offsets. A collection is a mapping or a list.
 #include <cstddef>
 #include <map>
 #include <span>
@@ -15,48 +16,59 @@
 
 namespace planner::yaml {
 
-/// The place of a value: `key: &anchor content`, `- content`, or the root.
+/// Locates one value in the text: a mapping entry `key: &anchor content`, a list item `- content`, or the root.
 struct Slot {
   enum class Role { root, entry, item };
 
   Role role = Role::root;
-  std::size_t node = 0;  // for an alias, that of its anchor
+  /// The index refers to YamlSource::nodes(). An alias has the node of its anchor.
+  std::size_t node = 0;
   bool is_alias = false;
-  bool in_brackets = false;  // the collection around it is
-  bool lacks_colon = false;  // as in {a, b}
-  std::size_t begin = 0;     // of the key or dash
-  std::size_t lead = 0;      // after the colon or dash, and after the anchor and tag of the value
-  std::size_t content = 0;   // of the value itself; `lead` if nothing is written
+  /// The enclosing collection is in flow style, with [] or {}.
+  bool in_brackets = false;
+  /// The key has no colon, as in {a, b}.
+  bool lacks_colon = false;
+  /// The key or dash begins here.
+  std::size_t begin = 0;
+  /// The lead-in ends here: it includes the colon or dash, and the anchor and tag of the value.
+  std::size_t lead = 0;
+  /// The value itself runs from here to `end`. Both equal `lead` if no value is written.
+  std::size_t content = 0;
   std::size_t end = 0;
-  std::size_t indent = 0;  // columns before `begin`; 0 in brackets
+  /// This many columns precede `begin`. The number is 0 in flow style.
+  std::size_t indent = 0;
 };
 
 class YamlSource {
  public:
-  /// The text must be one that read_yaml accepts, and stay alive.
+  /// The text must be one that read_yaml accepts, and must outlive this object.
   explicit YamlSource(std::string_view yaml);
 
   std::string_view text() const { return index_.text; }
   std::string_view part(std::size_t begin, std::size_t end) const { return text().substr(begin, end - begin); }
   const std::vector<YamlNode>& nodes() const { return nodes_; }
+  /// Returns the key of the mapping's entry with this index.
   const YamlNode& key_of(const Slot& map, std::size_t entry) const;
+  /// Returns whether some alias refers to the node.
   bool has_aliases(std::size_t node) const { return aliased_.contains(node); }
 
   Slot root() const;
-  /// The entries or items of a collection that is not an alias.
+  /// Returns the entries or items of a collection, which must not be an alias.
   std::vector<Slot> slots_in(const Slot& collection) const;
 
-  /// The scalar or key that read_yaml found at this position, with its tag but without its anchor. Empty if there is
-  /// none, or if it has several lines.
+  /// Returns the source text of the scalar or key that read_yaml found at this position, with its tag but without its
+  /// anchor. The result is empty if there is none, or if it has several lines.
   std::string_view written_at(text::SourceRange where) const;
 
-  /// Those that begin between two offsets.
+  /// Returns the comments that begin between two offsets.
   std::span<const text::Comment> comments_in(std::size_t begin, std::size_t end) const;
 
-  /// The end of the last line of an entry or item in a block. Deeper comments right below it count as its lines.
+  /// Returns the end of the last line of an entry or item in block style. Comments right below it count as its lines if
+  /// they are indented further.
   std::size_t end_of_lines(const Slot& slot) const;
 
-  /// Returns whether the slot ends in a block of text and the file ends there too: a line break would join the text.
+  /// Returns whether the slot ends in a block scalar (| or >) that ends the file without a line break. Appending a line
+  /// would then add a line break to the scalar's value.
   bool ends_in_open_text(const Slot& slot) const;
 
  private:
@@ -67,9 +79,11 @@ class YamlSource {
   text::TextIndex index_;
   std::vector<YamlNode> nodes_;
   std::vector<text::Comment> comments_;
-  std::map<std::pair<std::size_t, std::size_t>, YamlAlias> aliases_;  // by parent and position
+  /// The key is the parent node and the alias's index among its children.
+  std::map<std::pair<std::size_t, std::size_t>, YamlAlias> aliases_;
   std::unordered_set<std::size_t> aliased_;
-  std::unordered_map<std::size_t, std::string_view> block_headers_;  // by the end of their text
+  /// Maps the end of each block scalar to its header, such as "|+".
+  std::unordered_map<std::size_t, std::string_view> block_headers_;
 };
 
 }  // namespace planner::yaml

@@ -1,6 +1,6 @@
 #pragma once
-// Prints values in the style of a file: its indentation, its line breaks, JSON if it is JSON. A scalar or key that has
-// a position in the file is copied as it is written there.
+// Formats values for insertion into an existing YAML file, in the style of that file: with its indentation and line
+// breaks, and as JSON if the file is JSON. A scalar or key that comes from the file is copied as it is written there.
 #include <cstddef>
 #include <string>
 #include <string_view>
@@ -10,24 +10,31 @@
 
 namespace planner::yaml {
 
-/// Each line that it prints has its line break before it.
+/// Every line that this class formats begins with its line break. `indent` is a number of spaces, and "in brackets"
+/// means inside a flow collection, [] or {}.
 class YamlStyle {
  public:
   explicit YamlStyle(const YamlSource& source);
 
   bool is_json() const { return json_; }
+  /// Returns the number of spaces by which the file indents a nested mapping.
   std::size_t step() const { return step_; }
+  /// Returns a line break followed by `indent` spaces.
   std::string new_line(std::size_t indent) const;
 
-  /// A text has the quotes of `replaced`, the value as it was written, if it can.
+  /// Formats the value in flow style. `replaced` is the old value as written, whose quotes a string keeps if it can.
   std::string on_one_line(const YamlValue& value, bool in_brackets, std::string_view replaced = {}) const;
+  /// Formats `key: value` in flow style.
   std::string entry_in_brackets(const YamlField& entry) const;
 
+  /// Formats `key: value` in block style.
   std::string entry_lines(const YamlField& entry, std::size_t indent) const;
+  /// Formats `- item` in block style.
   std::string item_lines(const YamlValue& item, std::size_t indent) const;
-  /// What follows the colon of a key, or a dash, that is indented so far.
+  /// These two functions format only the text after the colon of a key, or after a dash, that is indented by `indent`.
   std::string after_colon(const YamlValue& value, std::size_t indent) const;
   std::string after_dash(const YamlValue& value, std::size_t indent) const;
+  /// Formats all entries of a mapping, or all items of a list, in block style.
   std::string lines(const YamlValue& collection, std::size_t indent) const;
 
  private:
@@ -38,10 +45,11 @@ class YamlStyle {
   const YamlSource& source_;
   std::string_view line_break_;
   bool json_ = false;
-  std::size_t step_ = 2, dash_step_ = 2;  // how much deeper than its key a mapping is, and a list
+  /// A mapping is indented `step_` spaces further than its key, and a list `dash_step_` spaces.
+  std::size_t step_ = 2, dash_step_ = 2;
 };
 
-/// False for scalars and empty collections.
+/// Returns whether the value is a mapping or list that is not empty.
 inline bool has_content(const YamlValue& value) { return !value.items.empty() || !value.entries.empty(); }
 
 }  // namespace planner::yaml
