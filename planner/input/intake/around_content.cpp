@@ -1,6 +1,6 @@
-// A banner can say anything, so unknown lines go only where something shows that they are outside: before the prompt or
-// fence that precedes the first statement, or outside of all brackets of JSON. Whatever may be content stays, and is a
-// syntax error rather than a loss.
+// A banner can say anything, so unknown lines are removed only where they are clearly outside the content: before the
+// prompt or fence that precedes the first statement, or outside all JSON brackets. A line that may be content stays,
+// because a syntax error is better than a silent loss.
 #include "planner/input/intake/around_content.hpp"
 
 #include <algorithm>
@@ -27,20 +27,20 @@ class Eraser {
       if (const std::string_view line = take_line(lines); !trimmed(line).empty() && !line.starts_with('#')) add(line);
   }
 
-  std::vector<PassedLine> erase() {
-    std::vector<PassedLine> passed;
+  std::vector<SkippedLine> erase() {
+    std::vector<SkippedLine> skipped;
     std::size_t read = 0, written = 0;
     int line = 1;
     for (const std::string_view part : parts_) {
       const std::string_view kept(text_.data() + read, part.data());
       line += static_cast<int>(std::ranges::count(kept, '\n'));
-      if (part != text::kByteOrderMark) passed.push_back({line, text::shortened(trimmed(part))});
+      if (part != text::kByteOrderMark) skipped.push_back({line, text::shortened(trimmed(part))});
       std::char_traits<char>::move(text_.data() + written, kept.data(), kept.size());
       written += kept.size();
       read += kept.size() + part.size();
     }
     text_.erase(written, read - written);
-    return passed;
+    return skipped;
   }
 
  private:
@@ -48,7 +48,7 @@ class Eraser {
   std::vector<std::string_view> parts_;
 };
 
-/// The length of the escape sequence that the text begins with (ECMA-48); 0 if it is none that is known.
+/// Returns the length of the escape sequence (ECMA-48) that the text begins with, or 0 if it is not a known one.
 std::size_t escape_bytes(std::string_view text) {
   if (text.starts_with("\x1b(B")) return 3;
   const std::string_view start = text.substr(0, 256);
@@ -72,7 +72,7 @@ std::size_t follow_brackets(std::string_view line, std::size_t& depth) {
   return line.size();
 }
 
-/// A line of a value whose beginning is missing or damaged.
+/// Returns whether the line may belong to a JSON value whose beginning is missing or damaged.
 bool may_be_json(std::string_view words) {
   if (words.starts_with('[')) return words.size() == 1 || words.find_first_of("\"{") != std::string_view::npos;
   return words.find_first_of("\"{}],") == 0 || words.find("\": ") != std::string_view::npos ||
@@ -101,9 +101,10 @@ void add_before(std::string_view before, Eraser& eraser) {
   }
 }
 
-/// What follows the last line that may be a statement goes, from the first prompt, fence or message on.
+/// Erases the text after the last line that may be a statement, from the first prompt, fence or message on.
 void add_after(std::string_view statements, Eraser& eraser) {
-  const std::size_t indent = statements.find_first_not_of(' ');  // a deeper fence is in a text of YAML
+  // A fence that is indented further is inside a YAML string.
+  const std::size_t indent = statements.find_first_not_of(' ');
   std::string_view after;
   for (std::string_view rest = statements; !rest.empty();) {
     const std::string_view from_here = rest, line = take_line(rest);
@@ -130,14 +131,15 @@ int remove_colours(std::string& text) {
   return text::line_of(text, first);
 }
 
-std::vector<PassedLine> pass_around_json(std::string& text) {
+std::vector<SkippedLine> clear_around_json(std::string& text) {
   Eraser eraser(text);
   std::size_t depth = 0;
   const char* const end = text.data() + text.size();
   for (std::string_view rest = text; !rest.empty();) {
     std::string_view line = take_line(rest);
     for (bool whole_line = true; !(line = trimmed(line)).empty(); whole_line = false) {
-      if (depth == 0 && line.starts_with(text::kByteOrderMark)) {  // of files that were joined
+      // Concatenated files may each have a byte order mark.
+      if (depth == 0 && line.starts_with(text::kByteOrderMark)) {
         eraser.add(line.substr(0, text::kByteOrderMark.size()));
         line.remove_prefix(text::kByteOrderMark.size());
       } else if (depth > 0 ? line[0] == '"' || noise_in(line).empty() : opens_json({line.data(), end})) {
@@ -146,14 +148,14 @@ std::vector<PassedLine> pass_around_json(std::string& text) {
         eraser.add(line);
         break;
       } else {
-        return eraser.erase();  // the reader stops here too
+        return eraser.erase();  // The JSON reader stops here too.
       }
     }
   }
   return eraser.erase();
 }
 
-std::vector<PassedLine> pass_around_statements(std::string& text) {
+std::vector<SkippedLine> clear_around_statements(std::string& text) {
   Eraser eraser(text);
   const std::string_view whole = text;
   for (std::string_view rest = whole; !rest.empty();) {

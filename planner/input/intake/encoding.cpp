@@ -48,7 +48,7 @@ bool is_mostly_ascii(std::string_view start, Encoding encoding) {
 
 SavedAs encoding_of(std::string_view start) {
   if (start.starts_with(text::kByteOrderMark)) return {Encoding::utf8, true};
-  if (start.starts_with(std::string_view("\xFF\xFE\0\0", 4))) return {};  // UTF-32, which is not read
+  if (start.starts_with(std::string_view("\xFF\xFE\0\0", 4))) return {};  // UTF-32 is not supported.
   if (start.starts_with("\xFF\xFE")) return {Encoding::utf16_little, true};
   if (start.starts_with("\xFE\xFF")) return {Encoding::utf16_big, true};
   for (const Encoding encoding : {Encoding::utf16_little, Encoding::utf16_big})

@@ -1,5 +1,7 @@
 #pragma once
-// Tells what a decoded text is, and why it is not what a command needs.
+// Detects which kind of input a decoded text is, and words the error when a command gets the wrong kind. The main kinds
+// are a spec (the user's TOML description of a cluster), a stack file, and a dump (the output of docker commands about
+// a running Swarm, as JSON or tables). A text::Finding is a message with a position in a file.
 #include <optional>
 #include <string_view>
 
@@ -13,20 +15,23 @@ enum class FileKind { spec, stack, dump, unknown };
 /// input a text that fits no kind counts as a spec, so that its errors are reported.
 FileKind kind_of(std::string_view name, std::string_view text);
 
-/// Whether the text has tables or messages of the docker client, and no spec or stack file begins before them.
+/// Returns whether the text has tables or messages of the docker client, and no spec or stack file begins before them.
 bool is_docker_text(std::string_view text);
 
-/// Whether JSON other than a stack file begins in some line, and no spec, stack file or env file begins before it.
+/// Returns whether some line begins JSON other than a stack file, and no spec, stack file or env file begins before it.
 bool holds_json(std::string_view text);
 
-/// The first error in the JSON of one file of a dump; nullopt if there is none, or if the file is empty or has tables.
+/// Returns the first JSON error in one file of a dump, or nullopt if there is none or the file is empty or has tables.
 std::optional<text::Finding> syntax_error_of_dump(std::string_view text, std::string_view file);
 
-enum class Wanted { spec, dump, layout, stack, table, baseline, settings, variables };  // layout: a spec or a dump
+/// Names the kind of file that a command expects. `layout` is a spec or a dump, `table` gives the regions and zones of
+/// hosts, `baseline` lists accepted lint findings, `settings` is a TOML file with [lint], and `variables` is an env
+/// file.
+enum class Wanted { spec, dump, layout, stack, table, baseline, settings, variables };
 
-/// Calls the text by its kind and names the command that takes it, if it clearly is something else than what is wanted.
-/// In doubt there is no finding, and the reader reports what it cannot read. `who` is a command or an option; it may be
-/// empty.
+/// Returns an error if the text is clearly not of the wanted kind. The error says what the text is, and which command
+/// takes it. An unclear case gives nullopt, and is left to the parser. `who` is the command or option that wants the
+/// file; it may be empty.
 std::optional<text::Finding> refuse_kind(std::string_view text, std::string_view file, Wanted wanted,
                                          std::string_view who = {});
 

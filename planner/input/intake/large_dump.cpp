@@ -16,7 +16,7 @@
 namespace planner::intake {
 namespace {
 
-constexpr std::size_t kMostBytesStreamed = std::size_t{4} << 30;  // a pipe may never end
+constexpr std::size_t kMostBytesStreamed = std::size_t{4} << 30;  // A pipe may never end.
 constexpr int kDeepestTask = 32;
 
 /// Checks one object, and copies it without blanks and without the members that no reader of tasks looks at.
@@ -93,7 +93,7 @@ std::size_t columns_of(std::string_view text) { return static_cast<std::size_t>(
 
 }  // namespace
 
-void LargeDump::keep(std::string_view text) {
+void LargeDump::append_text(std::string_view text) {
   const auto lines = static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n'));
   if (text.substr(0, text.find('\n')).find_first_not_of(", ]\r") != std::string_view::npos)
     kept_.text.append(std::min(std::exchange(columns_owed_, 0), text::kLargestDump), ' ');
@@ -102,7 +102,7 @@ void LargeDump::keep(std::string_view text) {
   kept_.text += text;
 }
 
-void LargeDump::keep_task(std::string_view whole, std::string_view shortened) {
+void LargeDump::append_task(std::string_view whole, std::string_view shortened) {
   const auto lines = static_cast<std::size_t>(std::count(whole.begin(), whole.end(), '\n'));
   kept_.text.append(shortened).append(lines, '\n');
   lines_ += lines;
@@ -114,16 +114,16 @@ void LargeDump::scan() {
   std::string_view rest = unscanned_;
   while (!rest.empty() && kept_.text.size() <= text::kLargestDump) {
     const std::size_t begin = std::min(rest.find('{'), rest.size());
-    keep(rest.substr(0, begin));
+    append_text(rest.substr(0, begin));
     rest.remove_prefix(begin);
     ObjectScan object{rest.data(), rest.data() + rest.size()};
     const bool valid = object.value(0, true);
-    if (!valid && object.at == object.end) break;  // the next piece has the rest
+    if (!valid && object.at == object.end) break;  // The next piece has the rest.
     const std::string_view whole(rest.data(), object.at);
     if (valid && object.is_task)
-      keep_task(whole, object.copy);
+      append_task(whole, object.copy);
     else
-      keep(whole);
+      append_text(whole);
     rest.remove_prefix(whole.size());
   }
   unscanned_.erase(0, unscanned_.size() - rest.size());
@@ -141,7 +141,7 @@ bool LargeDump::add(std::string_view bytes) {
 }
 
 Input LargeDump::finish() {
-  keep(unscanned_ + undecoded_);
+  append_text(unscanned_ + undecoded_);
   kept_.text.shrink_to_fit();
   return std::move(kept_);
 }

@@ -1,5 +1,6 @@
 #pragma once
-// Reads a dump in pieces, and keeps little of each task: as Docker indents them, 100,000 tasks take 400 MB.
+// Reads a very large dump (the JSON of `docker inspect` for a Swarm's nodes, services and tasks) in chunks, and shrinks
+// it by dropping the whitespace and unused fields of each task. As Docker indents them, 100,000 tasks take 400 MB.
 #include <cstddef>
 #include <string>
 #include <string_view>
@@ -8,27 +9,28 @@
 
 namespace planner::intake {
 
-/// Everything but the tasks keeps its text, its line and its column.
+/// Builds the shrunken text. Everything but the tasks keeps its text, line and column, so error positions stay right.
 class LargeDump {
  public:
   /// Takes the next bytes of the file; the first piece shows the encoding. Returns false once the dump is too large.
   bool add(std::string_view bytes);
 
-  /// The text, for `take_in_text`.
+  /// Returns the shrunken text as UTF-8, which the caller passes on to take_in_text() for the usual cleanup.
   Input finish();
 
  private:
-  void keep(std::string_view text);
-  void keep_task(std::string_view whole, std::string_view shortened);
+  void append_text(std::string_view text);
+  void append_task(std::string_view whole, std::string_view shortened);
   void scan();
 
   Input kept_;
   std::string undecoded_, unscanned_;
   std::size_t bytes_ = 0, lines_ = 0;
-  std::size_t columns_owed_ = 0;  // that tasks have lost in the current line
+  /// Shrinking tasks has removed this many columns from the current line. Spaces restore them before other content.
+  std::size_t columns_owed_ = 0;
 };
 
-/// Whether a file that is too large to be held begins like a dump.
+/// Returns whether the first bytes of a file, which is too large to load whole, look like a JSON dump.
 bool begins_like_dump(std::string_view bytes);
 
 }  // namespace planner::intake

@@ -11,7 +11,7 @@ namespace {
 using tables::begins_with_any, tables::from_first_word, tables::is_dotted_name;
 
 constexpr std::size_t kNowhere = std::string_view::npos;
-constexpr std::string_view kNoBreakSpace = "\xC2\xA0";  // damaged JSON is still JSON
+constexpr std::string_view kNoBreakSpace = "\xC2\xA0";  // JSON that pasting has damaged is still JSON.
 
 }  // namespace
 

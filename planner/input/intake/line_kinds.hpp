@@ -1,26 +1,30 @@
 #pragma once
-// What a single line of a pasted text is: a statement of a file, or something that a terminal or a web page adds.
+// Classifies single lines of pasted input, to tell where the content of a file begins and which lines a terminal or a
+// web page has added.
 #include <string_view>
 
 #include "planner/input/tables/surroundings.hpp"
 
 namespace planner::intake {
 
+/// These helpers recognize Markdown code fences, shell prompts and messages of other programs, and split and trim
+/// lines.
 using tables::is_fence, tables::is_prompt, tables::noise_in, tables::take_line, tables::trimmed;
 
-/// A header of TOML, or a key at the top of a stack file.
+/// Returns whether the line is a TOML header, or a top-level key of a stack file such as `services:`.
 bool opens_section(std::string_view line);
 
-/// The comment that a baseline of known findings begins with.
+/// Returns whether the line is the comment that begins a baseline, the file of accepted findings for `swarmplan lint`.
 bool opens_baseline(std::string_view line);
 
-/// NAME = VALUE, as in TOML and env files.
+/// Returns whether the line has the form NAME = VALUE, as in TOML and env files.
 bool is_assignment(std::string_view line);
 
-/// Whether a list of objects or an object of JSON begins here. `text` may go on over many lines.
+/// Returns whether `text` begins with a JSON object or a list of objects. The text may have many lines.
 bool opens_json(std::string_view text);
 
-/// A sentence or a rule of a banner, or the name of the language that a web page shows above its code.
+/// Returns whether the line looks like a sentence or a divider of a login banner, or like a label such as "yaml" or
+/// "Copy code" that a web page shows above its code.
 bool is_heading(std::string_view line);
 
 }  // namespace planner::intake

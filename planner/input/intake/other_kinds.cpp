@@ -65,7 +65,7 @@ std::optional<Content> json_content(std::string_view start) {
   return std::nullopt;
 }
 
-/// What the client prints in place of a dump.
+/// Recognizes the errors that the docker client prints in place of a dump.
 std::optional<Content> docker_refusal(std::string_view start) {
   if (has_any(start, {"\"ID\""})) return std::nullopt;
   for (int number = 1; !start.empty(); ++number) {
@@ -80,7 +80,7 @@ std::optional<Content> docker_refusal(std::string_view start) {
   return std::nullopt;
 }
 
-/// Groups with host names, where a spec has keys and values.
+/// Recognizes an Ansible inventory, whose sections have host names where a spec has keys and values.
 bool is_inventory(const Statements& lines) {
   const auto is_host = [](std::string_view line) {
     const std::string_view name = line.substr(0, line.find_first_of(" \t"));
@@ -105,11 +105,11 @@ bool is_env_file(const Statements& lines) {
     const std::size_t end = line.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ_0123456789");
     return end > 0 && end != std::string_view::npos && line[end] == '=';
   };
-  const auto is_no_toml = [](std::string_view line) {
+  const auto is_not_toml = [](std::string_view line) {
     const std::string_view value = line.substr(line.find('=') + 1);
     return value.empty() || (value.find_first_of("\"'[{ +-0123456789") != 0 && value != "true" && value != "false");
   };
-  return std::ranges::all_of(lines, is_variable) && std::ranges::any_of(lines, is_no_toml);
+  return std::ranges::all_of(lines, is_variable) && std::ranges::any_of(lines, is_not_toml);
 }
 
 bool is_table(const Statements& lines) {
@@ -163,14 +163,15 @@ bool has_line_with(std::string_view text, std::string_view start) {
 
 std::optional<Content> stack_beside_table(std::string_view text) {
   if (!has_any(text, {"services:"})) return std::nullopt;
-  int services = 0, table = 0;  // their lines
+  int services = 0, table = 0;  // Both are line numbers.
   bool follows_output = false;
   std::size_t indentation = std::string_view::npos;
   std::string_view rest = text;
   for (int number = 1; !rest.empty() && (services == 0 || table == 0); ++number) {
     const std::string_view line = take_line(rest);
     const std::size_t depth = line.find_first_not_of(" \t");
-    if (depth > indentation || trimmed(line).starts_with('#')) continue;  // a text in the stack file may show a table
+    // A string in the stack file may contain a table.
+    if (depth > indentation || trimmed(line).starts_with('#')) continue;
     if (services == 0 && trimmed(line).starts_with("services:")) {
       services = number;
       indentation = depth;

@@ -1,5 +1,7 @@
 #pragma once
-// Recognizes files that people have at hand, and that are not a spec, a stack file or a dump.
+// Recognizes files that users pass by mistake, such as Kubernetes manifests or spreadsheets, so that the error can say
+// what the file is and what to do. It covers the kinds other than the three main inputs: a TOML spec of a cluster, a
+// stack file, and a dump (docker's output about a running Swarm).
 #include <optional>
 #include <string_view>
 
@@ -7,26 +9,32 @@
 
 namespace planner::intake {
 
+/// Describes a recognized kind of file.
 struct Content {
-  std::string_view name;                // "an Ansible inventory"
-  std::string_view fix;                 // {0} is the name of the file
-  std::optional<Wanted> taken_as = {};  // nullopt: no command reads it
-  int line = 0;                         // that shows it; 0: the whole file
+  /// Messages use this name: "an Ansible inventory".
+  std::string_view name;
+  /// This advice is a format string, in which {0} is the name of the file.
+  std::string_view fix;
+  /// Some command accepts the file as this kind of input; nullopt means that none does.
+  std::optional<Wanted> taken_as = {};
+  /// The kind was recognized at this line; 0 stands for the whole file.
+  int line = 0;
 };
 
-/// Nullopt in doubt. No valid spec, stack file or dump is of another kind.
+/// Recognizes a file by its name and text. Returns nullopt if the kind is unclear, and for every valid main input.
 std::optional<Content> other_content(std::string_view file, std::string_view text);
 
-/// A paste with the output of docker and a stack file: the reader of either would skip the other. Else nullopt.
+/// Recognizes a text that has both docker's output and a stack file, and returns nullopt for any other. Such a text
+/// must be refused, because the parser of either half would skip the other.
 std::optional<Content> stack_beside_table(std::string_view text);
 
-/// The first line that is not blank, a comment or the start of a YAML document, without blanks around it.
+/// Returns the first line that is not blank, a comment or the start of a YAML document, without blanks around it.
 std::string_view first_statement(std::string_view text);
 
-/// Whether some line begins with these characters.
+/// Returns whether some line begins with `start`.
 bool has_line_with(std::string_view text, std::string_view start);
 
-/// Whether the text has the key `services` at the start of a line, or as far indented as its first statement.
+/// Returns whether the text has the key `services` at the start of a line, or indented like its first statement.
 bool has_services_key(std::string_view text);
 
 }  // namespace planner::intake

@@ -17,7 +17,8 @@
 namespace planner::intake {
 namespace {
 
-constexpr std::size_t kMostLookedAt = 400;  // bytes of a line: one line may have thousands of errors
+/// Only this many bytes of a line are searched, because one line may have thousands of errors.
+constexpr std::size_t kMostLookedAt = 400;
 
 struct PasteCause {
   text::SourceRange where;
@@ -26,7 +27,7 @@ struct PasteCause {
 
 std::optional<PasteCause> cause_in(std::string_view line, int number, bool blanks_only) {
   line = line.substr(0, kMostLookedAt);
-  char before = ',';  // the last character that is not a blank
+  char before = ',';  // Tracks the last character that is not a blank.
   bool quoted = false;
   for (std::size_t at = 0; at < line.size() && (quoted || line[at] != '#'); ++at) {
     if (line[at] == '"') quoted = !quoted;
@@ -51,7 +52,7 @@ void reword_syntax(text::Finding& finding, const text::TextIndex& index) {
     return;
   }
   if (finding.file.ends_with(".toml") || finding.message.find("pasted from") != std::string::npos)
-    return;  // TOML names them
+    return;  // The TOML reader names such characters itself.
   std::optional<PasteCause> cause;
   for (int number = 1; number <= finding.where.line && !cause; ++number)
     if (const std::string_view each = text::line_at(index, number); has_pasted_indentation(each))

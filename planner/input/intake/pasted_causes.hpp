@@ -1,6 +1,6 @@
 #pragma once
-// Names the cause of errors that come from pasting: characters that look like others, and a prompt or a code fence in
-// the middle of a file.
+// Improves error messages whose real cause is copying and pasting: look-alike characters such as curly quotes and
+// no-break spaces, or a shell prompt or Markdown code fence in the middle of a file.
 #include <span>
 #include <string_view>
 
@@ -9,10 +9,11 @@
 
 namespace planner::intake {
 
-/// Rewords errors, and moves a syntax error to its cause. Adds and removes none.
+/// Rewords the errors among `findings` that have such a cause, and moves the position of a syntax error to that cause.
+/// It neither adds nor removes findings. `sources` maps file names to their texts.
 void name_pasted_causes(std::span<text::Finding> findings, const text::Sources& sources);
 
-/// Whether a line is indented with a no-break space or the like.
+/// Returns whether some line of the text is indented with a no-break space or a similar character.
 bool has_pasted_indentation(std::string_view text);
 
 }  // namespace planner::intake

@@ -1,4 +1,4 @@
-// Decodes, removes colours, and then passes over what surrounds the content, by its kind.
+// Decodes the input, removes colours, and then skips the text around the content, depending on the kind of content.
 #include "planner/input/intake/take_in.hpp"
 
 #include <fmt/format.h>
@@ -16,15 +16,15 @@
 namespace planner::intake {
 namespace {
 
-/// "line 1", "lines 1 to 3 and 9"
-std::string passed_lines(const std::vector<PassedLine>& passed) {
+/// Formats the line numbers: "line 1", "lines 1 to 3 and 9".
+std::string skipped_line_numbers(const std::vector<SkippedLine>& skipped) {
   std::vector<std::string> runs;
-  for (std::size_t first = 0, last = 0; first < passed.size(); first = ++last) {
-    while (last + 1 < passed.size() && passed[last + 1].line == passed[last].line + 1) ++last;
-    runs.push_back(first == last ? std::to_string(passed[first].line)
-                                 : fmt::format("{} to {}", passed[first].line, passed[last].line));
+  for (std::size_t first = 0, last = 0; first < skipped.size(); first = ++last) {
+    while (last + 1 < skipped.size() && skipped[last + 1].line == skipped[last].line + 1) ++last;
+    runs.push_back(first == last ? std::to_string(skipped[first].line)
+                                 : fmt::format("{} to {}", skipped[first].line, skipped[last].line));
   }
-  return fmt::format("{} {}", passed.size() == 1 ? "line" : "lines", text::enumerate(runs));
+  return fmt::format("{} {}", skipped.size() == 1 ? "line" : "lines", text::enumerate(runs));
 }
 
 /// The value of a variable may hold escape sequences on purpose.
@@ -45,34 +45,34 @@ Input take_in_text(Input decoded, std::string_view file, Latin1 latin1) {
   std::string& content = decoded.text;
   Form& form = decoded.form;
   const bool has_zero = std::string_view(content).substr(0, 4096).find('\0') != std::string_view::npos;
-  if (has_zero && !is_docker_text(content)) return decoded;  // not a text
+  if (has_zero && !is_docker_text(content)) return decoded;  // The file is binary.
   const std::size_t line_end = content.find('\n');
   form.crlf = line_end != std::string::npos && line_end > 0 && content[line_end - 1] == '\r';
   if (!begins_with_variable(content)) form.coloured_line = remove_colours(content);
   if (const std::optional<Content> other = other_content(file, content); other && other->line > 0) return decoded;
   const bool tables = is_docker_text(content), json = !tables && holds_json(content);
-  if (!tables) form.passed = json ? pass_around_json(content) : pass_around_statements(content);
+  if (!tables) form.skipped = json ? clear_around_json(content) : clear_around_statements(content);
   if (!tables && !json && latin1 == Latin1::keep) return decoded;
   if (const std::optional<std::size_t> at = text::first_byte_not_utf8(content)) {
     form.guessed_line = text::line_of(content, *at);
     content = from_windows_1252(content);
   }
   if (!tables) return decoded;
-  live::PassedOver passed = live::passed_over_in(content);
-  for (auto& [line, start] : passed.lines) form.passed.push_back({line, std::move(start)});
-  form.notes = std::move(passed.notes);
+  live::SkippedText skipped = live::skipped_text_in(content);
+  for (auto& [line, start] : skipped.lines) form.skipped.push_back({line, std::move(start)});
+  form.notes = std::move(skipped.notes);
   return decoded;
 }
 
 std::vector<std::string> notes_on(const Form& form) {
   std::vector<std::string> notes = form.notes;
-  if (!form.passed.empty()) {
-    const auto error = std::ranges::find_if(form.passed, [](const PassedLine& line) {
+  if (!form.skipped.empty()) {
+    const auto error = std::ranges::find_if(form.skipped, [](const SkippedLine& line) {
       return line.text.starts_with("Error") || line.text.starts_with("Status: ");
     });
-    notes.push_back(fmt::format("skipped {} as unrelated text: {}{}", passed_lines(form.passed),
-                                form.passed.front().text, form.passed.size() > 1 ? " …" : ""));
-    if (error != form.passed.end())
+    notes.push_back(fmt::format("skipped {} as unrelated text: {}{}", skipped_line_numbers(form.skipped),
+                                form.skipped.front().text, form.skipped.size() > 1 ? " …" : ""));
+    if (error != form.skipped.end())
       notes.push_back(
           fmt::format("line {} reports an error, so something may be missing: {}", error->line, error->text));
   }
@@ -94,18 +94,19 @@ std::optional<text::Finding> refused_as_saved(const Form& form, std::string_view
   };
   if (form.saved.encoding != Encoding::utf8 && !form.saved.mark)
     return refusal(1, "this file is UTF-16 without a byte order mark", "save it as UTF-8");
-  if (!form.passed.empty())
-    return refusal(form.passed.front().line,
-                   fmt::format("this line is not part of the stack file ({})", form.passed.front().text),
-                   "remove " + passed_lines(form.passed));
+  if (!form.skipped.empty())
+    return refusal(form.skipped.front().line,
+                   fmt::format("this line is not part of the stack file ({})", form.skipped.front().text),
+                   "remove " + skipped_line_numbers(form.skipped));
   if (form.coloured_line > 0)
     return refusal(form.coloured_line, "this line has the colour codes of a terminal", "save the file without colours");
   return std::nullopt;
 }
 
 std::string why_not_rewritable(const Form& form) {
-  if (!form.passed.empty())
-    return fmt::format("the text around its content would be lost; remove {} first", passed_lines(form.passed));
+  if (!form.skipped.empty())
+    return fmt::format("the text around its content would be lost; remove {} first",
+                       skipped_line_numbers(form.skipped));
   if (form.coloured_line > 0)
     return fmt::format("line {} has the colour codes of a terminal; save it without colours first", form.coloured_line);
   if (form.guessed_line > 0) return fmt::format("line {} is not UTF-8; save it as UTF-8 first", form.guessed_line);

@@ -1,5 +1,7 @@
 #pragma once
-// The one way from the bytes of any input to the text that readers get, and back for commands that rewrite a file.
+// Turns the bytes of any input file into clean text for the parsers: it decodes them, and removes terminal colours and
+// the prompts and banners around pasted content. It records what it changed, so that the user can be told and so that
+// commands can safely rewrite the file.
 #include <optional>
 #include <string>
 #include <string_view>
@@ -11,41 +13,50 @@
 
 namespace planner::intake {
 
-/// How the file differs from its text.
+/// Records how the file on disk differs from the cleaned text.
 struct Form {
+  /// The file has this encoding and byte order mark.
   SavedAs saved{};
-  std::vector<PassedLine> passed{};  // lines that are empty in the text, or that the reader of tables skips
-  int coloured_line = 0;             // the first with escape sequences; 0: none
-  int guessed_line = 0;              // the first that was read as Windows-1252; 0: none
-  bool crlf = false;                 // the first line ends with CR LF
-  std::vector<std::string> notes{};  // on Docker's tables
+  /// These unrelated lines were emptied in the text, or will be skipped by the parser of Docker's tables.
+  std::vector<SkippedLine> skipped{};
+  /// This line is the first that had escape sequences; 0 means that none had.
+  int coloured_line = 0;
+  /// This line is the first that was read as Windows-1252; 0 means that none was.
+  int guessed_line = 0;
+  /// The first line ends with CR LF.
+  bool crlf = false;
+  /// These sentences tell the user about problems in Docker's tables, such as a column that is cut off.
+  std::vector<std::string> notes{};
 };
 
 struct Input {
-  std::string text;  // UTF-8, unless the file is damaged or in another encoding; lines have their numbers
+  /// The text is UTF-8, unless the file is damaged or in an unknown encoding. Every line keeps its original number.
+  std::string text;
   Form form{};
 };
 
-/// Whether bytes that are not UTF-8 are read as Windows-1252. Values of specs, stack files and env files are deployed,
-/// so nothing is guessed there: their readers report such a byte. Dumps are always guessed.
+/// Says whether bytes that are not UTF-8 are kept, or are guessed to be Windows-1252. The values of TOML specs, stack
+/// files and env files get deployed, so nothing is guessed there: their parsers report such a byte. In the output of
+/// docker commands, the encoding is always guessed.
 enum class Latin1 { keep, guess };
 
-/// Docker's tables and messages keep their prompts and banners, which their reader passes over.
+/// Decodes and cleans the content of the file named `file`. A text with Docker's tables or messages keeps its prompts
+/// and banners, which its own parser handles.
 Input take_in(std::string bytes, std::string_view file, Latin1 latin1 = Latin1::keep);
 
-/// The second half of `take_in`, for a text that is decoded already.
+/// Does the cleaning of `take_in` for a text that is already decoded.
 Input take_in_text(Input decoded, std::string_view file, Latin1 latin1 = Latin1::keep);
 
-/// What was passed over or guessed, as sentences for the user.
+/// Returns sentences that tell the user what was skipped or guessed.
 std::vector<std::string> notes_on(const Form& form);
 
-/// Why Docker cannot read this stack file as it is saved; nullopt if it can.
+/// Returns why Docker cannot read this stack file as it is saved, or nullopt if it can.
 std::optional<text::Finding> refused_as_saved(const Form& form, std::string_view file);
 
-/// Why writing a new text would lose something of the file; empty if nothing is lost.
+/// Returns why overwriting the file with an edited text would lose something, or an empty string if it would not.
 std::string why_not_rewritable(const Form& form);
 
-/// The text with the line ends of the file.
+/// Returns the text with CR LF line endings if the file had them.
 std::string with_line_ends(std::string_view text, const Form& form);
 
 }  // namespace planner::intake
