@@ -16,7 +16,7 @@ bool begins_json(std::string_view rest) {
   return rest[0] == '{' ? rest[next] == '"' : rest[0] == '[' && (rest[next] == '{' || rest[next] == ']');
 }
 
-/// The end of the text if the string that opens at `at` does not close.
+/// Returns the offset of the quote that closes the string at `at`, or the end of the text if there is none.
 std::size_t closing_quote(std::string_view text, std::size_t at) {
   while (true) {
     at = text.find('"', at + 1);
@@ -26,7 +26,7 @@ std::size_t closing_quote(std::string_view text, std::size_t at) {
   }
 }
 
-/// The length of the JSON value that the text begins with; all of it if the value does not end.
+/// Returns the length of the JSON value that the text begins with, or of the whole text if the value does not end.
 std::size_t json_length(std::string_view rest) {
   int depth = 0;
   for (std::size_t at = 0; at < rest.size(); ++at) {
@@ -50,13 +50,14 @@ bool is_output_line(std::string_view line) {
   if (words[1].raw == "=" || words[0].raw.starts_with('#') || (words[0].raw == "---" && words[1].raw == "#"))
     return false;
   if (tables::is_prompt(line) && says(line, " node ls") && says(line, "json") && !says(line, "inspect"))
-    return true;  // the reader must know whether the lines of JSON are filtered
+    return true;  // The reader must know whether the lines of JSON are filtered.
   if (const std::optional<std::size_t> before = words_before_block(bare); before && bare[*before].text != "ID:")
     return true;
   if (tables::read_heading({&line, 1}) || !tables::command_of_other_table(bare).empty() || has_id_and_state(bare))
     return true;
   const auto id = std::ranges::find_if(bare, [](const tables::Word& word) { return tables::is_docker_id(word.text); });
-  if (id != bare.end() && tables::docker_heading({bare.begin(), id})) return true;  // a web page has joined the lines
+  // A web page may have joined the heading and the rows into one line.
+  if (id != bare.end() && tables::docker_heading({bare.begin(), id})) return true;
   // `docker node inspect` prints "Status: Error response ...", and parallel shells put the host there.
   const bool is_value = words[0].raw == "-" || (words[0].raw.ends_with(':') && words[0].raw != "Error:");
   if (is_value && words[1].raw != "Error") return false;
@@ -74,7 +75,8 @@ std::string without_quoted(std::string_view line) {
     const bool opens = (line[at] == '\'' || line[at] == '"') && says(line.substr(0, at), "docker");
     const std::size_t close = opens ? line.find(line[at], at + 1) : std::string_view::npos;
     rest += close == std::string_view::npos ? line[at] : ' ';
-    if (close != std::string_view::npos && !says(line.substr(at, close - at), "=")) at = close;  // a filter stays
+    // A quoted filter stays.
+    if (close != std::string_view::npos && !says(line.substr(at, close - at), "=")) at = close;
   }
   return rest;
 }
@@ -89,20 +91,22 @@ bool drops_rows(std::string_view command) {
   return has_word(command, {"grep", "egrep", "fgrep", "rg", "awk", "head", "tail", "findstr", "select-string", "sls"});
 }
 
-/// Of what follows `docker node ls` or `docker service ps` in a line, to the end of its pipes.
-Extent extent_of(std::string_view rest, std::string_view line) {
+/// Returns which rows a command prints. `rest` is the text after `docker node ls` or `docker service ps`, to the end of
+/// the pipeline.
+ListCoverage extent_of(std::string_view rest, std::string_view line) {
   const std::string_view own = rest.substr(0, rest.find('|'));
   const bool is_diverted = own.find_first_of(">)\\") != std::string_view::npos && !says(own, "2>");
-  if (has_word(own, {"q", "quiet"})) return Extent::unknown;
-  if (drops_rows(is_diverted ? line : rest.substr(own.size()))) return Extent::filtered;
+  if (has_word(own, {"q", "quiet"})) return ListCoverage::unknown;
+  if (drops_rows(is_diverted ? line : rest.substr(own.size()))) return ListCoverage::filtered;
   const auto filters = std::ranges::count_if(tables::words_of(own), [](const tables::Word& word) {
     return word.raw.starts_with("--filter") || word.raw == "-f" || word.raw.starts_with("-f=");
   });
-  if (filters == 1 && says(own, "role=manager")) return Extent::managers;
+  if (filters == 1 && says(own, "role=manager")) return ListCoverage::managers;
   if (filters > (says(own, "desired-state=running") ? 1 : 0))
-    return says(own, "node=") ? Extent::one_node : Extent::filtered;
-  const bool is_plain = tables::trimmed(own).empty() || tables::trimmed(own).starts_with('-');  // and not a sentence
-  return is_plain && !is_diverted && own.size() == rest.size() ? Extent::whole : Extent::unknown;
+    return says(own, "node=") ? ListCoverage::one_node : ListCoverage::filtered;
+  // Anything but options means that a sentence only mentions the command.
+  const bool is_plain = tables::trimmed(own).empty() || tables::trimmed(own).starts_with('-');
+  return is_plain && !is_diverted && own.size() == rest.size() ? ListCoverage::whole : ListCoverage::unknown;
 }
 
 }  // namespace
@@ -121,7 +125,8 @@ bool holds_docker_output(std::string_view text) {
   constexpr std::size_t kLongestLine = 1000;
   for (bool is_json = false; !text.empty();) {
     const std::string_view line = tables::trimmed(take_line_or_json(text, is_json)).substr(0, kLongestLine);
-    const bool is_member = line.starts_with('"') && says(line, "\":") && !says(line, "HOSTNAME");  // of damaged JSON
+    // Such a line is a member of a damaged JSON object.
+    const bool is_member = line.starts_with('"') && says(line, "\":") && !says(line, "HOSTNAME");
     if (!is_json && !is_member && is_output_line(line)) return true;
   }
   return false;
@@ -142,7 +147,8 @@ std::optional<std::size_t> words_before_block(tables::Words words) {
     if ((key == "Joined" && value == "at:") || (key == "Raft" && value == "Status:") ||
         (key == "ID:" && last && tables::is_docker_id(value)) || (key == "Swarm:" && last && is_swarm_state(value)))
       return at;
-    if (!key.ends_with(':') && std::ranges::none_of(key, text::is_digit)) break;  // neither a host nor a time
+    // The word is neither a host nor a time.
+    if (!key.ends_with(':') && std::ranges::none_of(key, text::is_digit)) break;
   }
   return std::nullopt;
 }
@@ -159,7 +165,8 @@ bool has_id_and_state(tables::Words words) {
 std::string typed_text(tables::Words words) {
   std::string joined;
   for (const tables::Word& word : words)
-    if (!joined.empty() || word.raw.find_first_not_of('>') != std::string_view::npos)  // a mail's quotation
+    // Skip the leading quotation marks of an email.
+    if (!joined.empty() || word.raw.find_first_not_of('>') != std::string_view::npos)
       joined.append(joined.empty() ? "" : " ").append(word.raw);
   return joined;
 }
@@ -168,8 +175,9 @@ DaemonError daemon_error(std::string_view said) {
   constexpr std::string_view kNoLeader = "desc = The swarm does not have a";
   const bool of_daemon = says(said, "response from daemon:") || says(said, "rpc error:");
   if (!of_daemon && !tables::begins_with_any(said, {"The ", "Error: "})) return DaemonError::none;
-  const std::size_t wrapped = said.find("desc = The swarm");                             // by a window or a mail
-  if (says(said, "swarm does not have a") || says(said, "no elected cluster leader") ||  // the latter in Docker 1.12
+  const std::size_t wrapped = said.find("desc = The swarm");  // A terminal or an email may have wrapped the message.
+  // The second wording is that of Docker 1.12.
+  if (says(said, "swarm does not have a") || says(said, "no elected cluster leader") ||
       (wrapped != std::string_view::npos && kNoLeader.starts_with(said.substr(wrapped))))
     return DaemonError::no_leader;
   if (says(said, "rpc error:") && (says(said, "context deadline exceeded") || says(said, "DeadlineExceeded")))
@@ -193,7 +201,7 @@ TypedCommand command_in(std::string_view typed_line) {
     const bool lists_nodes = object == "node" && (verb == "ls" || verb == "list");
     const bool lists_tasks = verb == "ps" && (object == "node" || object == "service" || object == "stack");
     if (lists_nodes) typed.nodes = extent_of(rest, line);
-    if (lists_tasks) typed.tasks = object == "node" ? Extent::one_node : extent_of(rest, line);
+    if (lists_tasks) typed.tasks = object == "node" ? ListCoverage::one_node : extent_of(rest, line);
     typed.is_docker = typed.is_docker || lists_nodes || lists_tasks ||
                       (object == "docker" && has_word(verb, {"node", "service", "stack", "swarm", "info", "ps"}));
   }

@@ -1,5 +1,7 @@
 #pragma once
-// Recognizes what the docker client prints for people, wherever it stands in a pasted text, and the commands above it.
+// Recognizes the human-readable output of the docker client, and the commands that produced it, anywhere in a text that
+// the user has pasted from a terminal. read_dump(), which builds the model of a running Swarm from such a text, relies
+// on these helpers. tables::Words is a line split into words.
 #include <optional>
 #include <string>
 #include <string_view>
@@ -15,43 +17,55 @@ namespace planner::live {
 /// JSON alone do not count. read_dump takes such a text as it is.
 bool holds_docker_output(std::string_view text);
 
-/// Whether the first line after prompts and the like is the heading of a table of nodes, tasks or services.
+/// Returns whether the first line after prompts and similar noise is the heading of a table of nodes, tasks or
+/// services.
 bool begins_with_table(std::string_view text);
 
-/// What read_dump does not use of such a text, apart from prompts and known messages.
-struct PassedOver {
-  std::vector<std::pair<int, std::string>> lines{};  // by number, with their start
-  std::vector<std::string> notes{};                  // sentences that name their line
+/// Lists what read_dump ignores in such a text, apart from prompts and known messages, so that the user can be told.
+struct SkippedText {
+  /// Each pair has the number and the start of a skipped line.
+  std::vector<std::pair<int, std::string>> lines{};
+  /// Each sentence names a line and a problem there, such as an unused column.
+  std::vector<std::string> notes{};
 };
 
-PassedOver passed_over_in(std::string_view text);
+SkippedText skipped_text_in(std::string_view text);
 
-/// Takes the next line that is not empty off the text, or else the JSON value that begins there.
+/// Removes the next non-empty line from `text` and returns it. If a JSON value begins there, it takes the whole value
+/// instead and sets `is_json`.
 std::string_view take_line_or_json(std::string_view& text, bool& is_json);
 
-/// The number of words that another program has put before the line that shows `docker info` or `--pretty`.
+/// Recognizes a typical line of `docker info` or `docker node inspect --pretty`, and returns how many words, such as a
+/// host name or a time, another program has put before it. Returns nullopt for any other line.
 std::optional<std::size_t> words_before_block(tables::Words words);
 
-/// As `docker info` has it behind "Swarm:".
+/// Returns whether `docker info` can print this word after "Swarm:", such as "active".
 bool is_swarm_state(std::string_view word);
 
-/// Whether the words have an id of Docker's and a state, as a row that is damaged has.
+/// Returns whether a Docker id is followed by at least two state words, such as Ready and Active. Even a damaged table
+/// row can be recognized by this.
 bool has_id_and_state(tables::Words words);
 
-/// The words as they were typed, with single blanks.
+/// Joins the words with single spaces. They keep their punctuation, except for the leading > of a quoted email.
 std::string typed_text(tables::Words words);
 
+/// The daemon can report that the Swarm has no leader, that a request timed out, that the node is not a manager, or
+/// that the Swarm is locked.
 enum class DaemonError { none, no_leader, deadline, not_manager, locked };
 
-/// What a line of the client says, or the error that `docker info` shows.
+/// Classifies an error line of the docker client, or the error that `docker info` shows.
 DaemonError daemon_error(std::string_view said);
 
-/// How much of a list a command prints.
-enum class Extent { unknown, whole, filtered, managers, one_node };
+/// Says which rows a command prints: all, a filtered subset, only the managers, or only the tasks of one node.
+enum class ListCoverage { unknown, whole, filtered, managers, one_node };
 
+/// Describes a shell command in the pasted text, which shows whether the table below it is complete.
 struct TypedCommand {
-  Extent nodes = Extent::unknown, tasks = Extent::unknown;
+  /// The command lists this much of the nodes (`docker node ls`) and of the tasks (`docker service ps` and the like).
+  ListCoverage nodes = ListCoverage::unknown, tasks = ListCoverage::unknown;
+  /// The line has a known docker command.
   bool is_docker = false;
+  /// command_in() leaves the line number at 0, for the caller to set.
   int line = 0;
 };
 

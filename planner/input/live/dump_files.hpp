@@ -1,5 +1,6 @@
 #pragma once
-// The files of one dump travel as one text, in which a line of JSON names each file but the first.
+// Joins the files of a dump (the saved output of docker commands about one Swarm) into one text for the parser, and
+// maps lines of that text back to their files. A marker line of JSON precedes and names each file but the first.
 #include <cstdint>
 #include <span>
 #include <string>
@@ -10,27 +11,29 @@
 
 namespace planner::live {
 
+/// A marker line is an object with this key.
 constexpr std::string_view kFileKey = "SwarmplanFile";
 
 struct DumpFile {
   std::string name;
-  int line = 1;             // of the whole text, where this file begins
-  std::size_t offset = 0;   // the same in bytes
-  std::int64_t moment = 0;  // when it was written, if it is a snapshot; seconds since 1970
+  int line = 1;             // The file begins at this line of the joined text.
+  std::size_t offset = 0;   // The file begins at this byte of the joined text.
+  std::int64_t moment = 0;  // `swarmplan snapshot` wrote the file at this Unix time. Other files have 0.
 };
 
+/// Appends a marker line and the file's content to the joined text.
 void append_file(std::string& text, std::string_view name, std::string_view content);
 
-/// `first` is the name of the first one.
+/// Lists the files in a joined text. `first` is the name of the first file, which has no marker.
 std::vector<DumpFile> files_in(std::string_view text, std::string_view first);
 
-/// The index of the file that has this line of the whole text.
+/// Returns the index of the file that has this line of the joined text.
 std::size_t file_at(std::span<const DumpFile> files, int line);
 
-/// "line 4", or "line 4 of nodes.txt" if there are several files.
+/// Describes a line of the joined text for the user: "line 4", or "line 4 of nodes.txt" if there are several files.
 std::string line_words(std::span<const DumpFile> files, int line);
 
-/// Moves findings on the whole text to the file and the line where they are.
+/// Changes the position of each finding (a diagnostic) from the joined text to the original file and line.
 void name_files(std::span<text::Finding> findings, std::span<const DumpFile> files);
 
 }  // namespace planner::live

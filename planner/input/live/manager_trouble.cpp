@@ -15,7 +15,7 @@
 namespace planner::live {
 namespace {
 
-/// Some engines report a manager at an address that is nobody's.
+/// Returns false for the placeholder addresses that some engines report for a manager.
 bool has_own_endpoint(const DumpedNode& node) {
   const std::string host = host_of_endpoint(node.manager->endpoint);
   return !host.empty() && host != "0.0.0.0" && host != "::" && host != "127.0.0.1";

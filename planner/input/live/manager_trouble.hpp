@@ -1,5 +1,6 @@
 #pragma once
-// States of a running Swarm in which the list of managers does not mean what it seems to.
+// Detects states of a running Swarm in which its list of managers is misleading: a stale entry of a machine that has
+// rejoined, an unfinished promotion, or a recent change of leader. A Dump is the parsed output of docker commands.
 #include <string>
 #include <string_view>
 
@@ -7,17 +8,18 @@
 
 namespace planner::live {
 
-/// "10.0.0.1" of "10.0.0.1:2377", "fd00::1" of "[fd00::1]:2377".
+/// Strips the port: "10.0.0.1:2377" gives "10.0.0.1", and "[fd00::1]:2377" gives "fd00::1".
 std::string host_of_endpoint(std::string_view endpoint);
 
-/// Sets the successor of each manager whose machine has joined again as another node.
+/// Finds each manager whose machine has joined again as another node, and sets its `successor` to that node's id.
 void mark_replaced_managers(Dump& dump);
 
-/// Whether the dump shows that the leader has just changed, or was missing.
+/// Returns whether the dump shows that the leader has just changed, or was missing.
 bool leader_has_changed(const Dump& dump);
 
-/// Why no manager may be stopped, promoted or demoted before the Swarm is repaired, as one sentence that names the
-/// command with the fix. Empty if there is no such reason. Managers that are simply down are none.
+/// Returns why no manager may be stopped, promoted or demoted before the Swarm is repaired, as one sentence that names
+/// the command that shows the fix. The result is empty if there is no such reason. A manager that is simply down is not
+/// such a reason.
 std::string why_repair_first(const Dump& dump);
 
 }  // namespace planner::live

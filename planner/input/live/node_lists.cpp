@@ -1,7 +1,7 @@
-// Question: which description of a node counts? Model: the input is a row of lists, each of one moment. Of two
-// descriptions the newer is the one with the higher version, else the later one in the same file, else that of the
-// later snapshot. The order of files says nothing. A list removes the nodes that it lacks only if its command shows
-// that it is whole. Where neither can be told and it matters, the input is refused.
+// Merges the descriptions of nodes that the input has more than once. The input is a series of lists, each from one
+// moment. Of two descriptions, the newer is the one with the higher version, else the later one in the same file, else
+// that of the later snapshot. The order of files says nothing. A list removes the nodes that it lacks only if its
+// command shows that it is complete. If age or completeness is unclear and matters, the input is refused.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -22,11 +22,12 @@ struct NodeList {
   TypedCommand command{};
   int line = 0;
   bool has_heading = false, inspected = false, has_leader = false;
-  std::set<std::size_t> members{};  // of the result
+  std::set<std::size_t> members{};  // The indices refer to NodeMerger::known_.
 
-  /// grep takes the heading away, and most filters the leader.
+  /// Returns whether the list may be complete. `grep` removes the heading, and most filters remove the leader.
   bool may_be_whole() const {
-    return has_leader && (command.nodes == Extent::whole || (command.nodes == Extent::unknown && has_heading));
+    return has_leader &&
+           (command.nodes == ListCoverage::whole || (command.nodes == ListCoverage::unknown && has_heading));
   }
 };
 
@@ -44,7 +45,7 @@ std::vector<NodeList> split_lists(std::vector<ListedNode> rows, const Pasted& pa
         return !node.id.empty() && ids.contains(node.id + node.hostname);
       return first.id == node.id && first.hostname == node.hostname;
     };
-    // sort puts the heading between the rows.
+    // Piping through `sort` puts the heading between the rows.
     if (lists.empty() || command.line > 0 || (row.heading != last_heading && last_heading > 0) ||
         file_at(dump.files, last_line) != file_at(dump.files, node.where.line) ||
         lists.back().inspected != is_inspected(node) || comes_again(lists.back().nodes.front())) {
@@ -81,7 +82,7 @@ bool has_own_id(const DumpedNode& node) {
   return is_inspected(node) || (node.id != node.hostname && node.id.find_first_of("-.") == std::string::npos);
 }
 
-/// "down and unreachable"
+/// Describes the state of the node: "down and unreachable".
 std::string state_words(const DumpedNode& node) {
   std::vector<std::string> words{node.state, node.availability};
   words.push_back(leads(node) ? "the leader" : !node.manager ? "a worker" : node.manager->reachability);
@@ -106,7 +107,7 @@ bool differ_in_labels(const DumpedNode& a, const DumpedNode& b) {
   return is_inspected(a) && is_inspected(b) && labels(a) != labels(b);
 }
 
-/// The state of the newer description, with all else from the more complete one.
+/// Takes the state from the newer description, and everything else from the more complete one.
 DumpedNode combined(const DumpedNode& newer, const DumpedNode& older) {
   DumpedNode node = is_inspected(older) && !is_inspected(newer) ? older : newer;
   const DumpedNode& voter = newer.role.empty() ? older : newer;
@@ -150,14 +151,15 @@ class NodeMerger {
  private:
   struct Known {
     DumpedNode node;
-    std::size_t last = 0, last_full = 0;  // the last list that has it, and the last such list that is not filtered
+    /// `last` is the last list that has the node, and `last_full` the last such list that is not filtered.
+    std::size_t last = 0, last_full = 0;
     bool removed = false;
   };
 
   std::string at(int line) const { return line_words(dump_.files, line); }
   bool in_one_file(int a, int b) const { return file_at(dump_.files, a) == file_at(dump_.files, b); }
   std::int64_t moment_at(int line) const { return dump_.files[file_at(dump_.files, line)].moment; }
-  /// Above 0 if the first line is of a later moment; 0 if nothing tells.
+  /// Returns a positive number if line `a` was printed later than `b`, a negative one if earlier, and 0 if unknown.
   std::int64_t order_of(int a, int b) const {
     if (in_one_file(a, b)) return a >= b ? 1 : -1;
     return moment_at(a) > 0 && moment_at(b) > 0 ? moment_at(a) - moment_at(b) : 0;
@@ -225,7 +227,7 @@ std::int64_t NodeMerger::update(DumpedNode& known, const DumpedNode& seen) {
 void NodeMerger::add_list(std::size_t number) {
   NodeList& list = lists_[number];
   if (!list.inspected) make_ids_differ(list.nodes);
-  std::set<std::size_t> others;  // earlier lists of the same Swarm
+  std::set<std::size_t> others;  // These earlier lists describe the same Swarm.
   std::int64_t by_version = 0;
   for (DumpedNode& node : std::exchange(list.nodes, {})) {
     const std::size_t index = find(node, number).value_or(known_.size());
@@ -249,7 +251,7 @@ void NodeMerger::add_list(std::size_t number) {
   }
 }
 
-/// Decides on the nodes that the other list has and this one lacks, which has a leader and is not the older one.
+/// Decides whether the nodes that `other` has and `list` lacks were removed. `list` has a leader and is not older.
 void NodeMerger::compare_members(const NodeList& list, const NodeList& other, std::int64_t order) {
   const bool follows = in_one_file(list.line, other.line) && other.line < list.line;
   const bool newer_dump = list.inspected && other.inspected && list.members.size() > 1;
@@ -261,7 +263,7 @@ void NodeMerger::compare_members(const NodeList& list, const NodeList& other, st
       earlier_leaders_.insert(name_of(known.node));
       known.node.manager->leader = false;
     }
-    if (is_snapshot || (follows && list.command.nodes == Extent::whole)) {
+    if (is_snapshot || (follows && list.command.nodes == ListCoverage::whole)) {
       known.removed = true;
       removed_.insert(name_of(known.node));
     } else if (list.may_be_whole() || (newer_dump && known.node.manager)) {
@@ -279,9 +281,9 @@ void NodeMerger::compare_members(const NodeList& list, const NodeList& other, st
 std::optional<text::Finding> check_filters(const std::vector<NodeList>& lists, Dump& dump) {
   const NodeList *filtered = nullptr, *managers = nullptr;
   for (const NodeList& list : lists) {
-    if (list.command.nodes == Extent::managers)
+    if (list.command.nodes == ListCoverage::managers)
       managers = &list;
-    else if (list.command.nodes != Extent::whole && list.command.nodes != Extent::unknown)
+    else if (list.command.nodes != ListCoverage::whole && list.command.nodes != ListCoverage::unknown)
       filtered = &list;
     else if (list.has_leader)
       return std::nullopt;

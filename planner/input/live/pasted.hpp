@@ -1,5 +1,8 @@
 #pragma once
-// What Docker's tables, `docker info` and its errors say, as text or as JSON lines, and how it becomes part of a dump.
+// Parses docker output that a user has pasted: tables (as text or JSON lines), `docker info`,
+// `docker node inspect --pretty` and daemon errors. read_pasted() collects them in a Pasted, and merge_pasted() adds
+// that to the Dump, the model of a running Swarm that is otherwise read from the JSON of `docker inspect`. Errors are
+// returned as a text::Finding whose file name the caller fills in.
 #include <map>
 #include <optional>
 #include <string>
@@ -15,60 +18,71 @@
 
 namespace planner::live {
 
-/// A row of `docker node ls`.
+/// Holds a row of `docker node ls`.
 struct ListedNode {
   DumpedNode node;
-  int heading = 0;  // the line of its heading; 0: it has none; -1: it is JSON, which needs none
+  /// The table's heading is in this line. 0 means that it is missing, and -1 that the row is JSON, which needs none.
+  int heading = 0;
+  /// The row ends before MANAGER STATUS and ENGINE VERSION, so it may be a manager's row that was cut off.
   bool may_be_cut = false;
 };
 
-/// A row of `docker service ps`. The task's service and node are names here.
+/// Holds a row of `docker service ps`. The task refers to its service and node by name here, not by id.
 struct ListedTask {
   DumpedTask task;
-  bool global = false;
-  bool of_node = false;  // its list leaves out the tasks of other nodes
+  bool global = false;   // The task belongs to a global service.
+  bool of_node = false;  // The table lists the tasks of only one node.
   text::SourceRange where{};
-  int list = 0;           // the line of the heading or the command above it
-  bool filtered = false;  // that command may leave out any task
+  int list = 0;           // The line of the heading or command above the row identifies its table.
+  bool filtered = false;  // That command has a filter, which may leave out any task.
 };
 
-/// What `docker info` says of the Swarm.
+/// Holds what `docker info` on one node says about the Swarm.
 struct EngineInfo {
-  std::string state{};  // "active", "inactive", "pending", "error", "locked"
+  /// The state is "active", "inactive", "pending", "error" or "locked".
+  std::string state{};
+  /// These are the values of Error, NodeID, Name, Node Address and Server Version.
   std::string error{}, id{}, name{}, address{}, engine{};
   bool is_manager = false, autolock = false;
-  int managers = 0, nodes = 0;           // 0 unless it is a manager with a leader
-  std::vector<std::string> endpoints{};  // of the managers that it remembers
+  /// Both counts are 0 unless the node is a manager of a Swarm with a leader.
+  int managers = 0, nodes = 0;
+  /// The node remembers managers at these addresses.
+  std::vector<std::string> endpoints{};
   text::SourceRange where{};
-  std::optional<std::int64_t> heartbeat{};  // seconds, as its text rounds them
+  /// The heartbeat period is in seconds, but rounded as `docker info` prints it.
+  std::optional<std::int64_t> heartbeat{};
 };
 
+/// Collects everything that was read from the pasted text.
 struct Pasted {
-  std::vector<DumpedNode> described;  // by `docker node inspect --pretty`
+  std::vector<DumpedNode> described;  // These nodes come from `docker node inspect --pretty`.
   std::vector<ListedNode> nodes;
-  std::vector<std::string> promoted;  // names or ids of which `docker node promote` reports it
+  std::vector<std::string> promoted;  // The output of `docker node promote` reports these names or ids as promoted.
   std::vector<ListedTask> tasks;
-  std::vector<ReplicaCount> counts;
+  std::vector<ReplicaCount> counts;  // The replica counts come from `docker service ls`.
   std::vector<EngineInfo> infos;
-  std::map<int, TypedCommand> commands;  // every prompt, by its line
-  std::optional<NoLeader> no_leader;     // the last such error
-  std::optional<text::Finding> unread;   // the first line that cannot be read; without its file
-  PassedOver passed;
-  bool refused_by_worker = false;
-  std::size_t rows = 0;  // of all tables
+  std::map<int, TypedCommand> commands;  // Maps the line number of every shell prompt to its command.
+  std::optional<NoLeader> no_leader;     // Only the last error that says that the Swarm has no leader is kept.
+  std::optional<text::Finding> unread;   // This error is about the first line that cannot be parsed.
+  SkippedText skipped;                   // The user is told about the lines and columns that were ignored.
+  bool refused_by_worker = false;        // Docker refused a command because the node is not a manager.
+  std::size_t rows = 0;                  // Counts the rows of all tables, for the size limit.
 
+  /// Adds a row to `nodes`, `tasks` or `counts`. `heading` has the meaning of ListedNode::heading.
   void add(const tables::DockerRow& row, text::SourceRange where, int heading);
   void add(DaemonError error, text::SourceRange where);
+  /// Records a parse error in `unread`, unless there is one already.
   void refuse(text::SourceRange where, std::string message, std::string help);
 
-  /// It has more rows or nodes than are read.
+  /// Returns whether the number of rows or nodes exceeds the size limit.
   bool is_too_long() const;
 
-  /// The last command between these two lines in the file of the second; one that says nothing if there is none.
+  /// Returns the last command between the lines `after` and `before` that is in the same file as `before`. Returns a
+  /// default TypedCommand if there is none.
   TypedCommand command_between(int after, int before, const Dump& dump) const;
 };
 
-/// The refusal of a text with too many rows or nodes, without its file.
+/// Returns the error for a text with too many rows or nodes.
 text::Finding too_much_pasted();
 
 /// Reads the lines "Key: value" of `docker node inspect --pretty` and `docker info`, and the lists below them.
@@ -76,12 +90,13 @@ class BlockReader {
  public:
   BlockReader(const text::TextIndex& index, Pasted& pasted) : index_(index), pasted_(pasted) {}
 
-  /// Of a line of the indexed text.
+  /// Reads one line, whose words must point into the text of `index`.
   void read(tables::Words words);
 
-  /// Returns whether the lines since the last call held one of the two.
+  /// Ends the current block. Returns whether the lines since the last call held the output of either command.
   bool end();
 
+  /// Returns whether the reader is inside the output of `docker info`.
   bool in_info() const { return in_info_; }
 
  private:
@@ -94,28 +109,34 @@ class BlockReader {
   const text::TextIndex& index_;
   Pasted& pasted_;
   bool in_info_ = false, found_ = false;
-  bool is_node_ = false, has_end_ = false;  // the block has a key of nodes alone; one that follows "Manager Status:"
-  DumpedNode node_;                         // begun by the last "ID:"
-  std::string heading_;                     // the last key without a value
+  /// `is_node_` is set by a key that only nodes have. `has_end_` is set by a key that Docker prints after the place of
+  /// "Manager Status:", so the node's role is known.
+  bool is_node_ = false, has_end_ = false;
+  /// The last "ID:" began this node.
+  DumpedNode node_;
+  /// The last key without a value heads the lines that follow.
+  std::string heading_;
   std::string server_version_;
 };
 
-/// Reads all but the JSON of a text. Returns the text with blanks in place of everything else, so that the JSON keeps
-/// its positions; empty if it has none.
+/// Reads everything in a text except its JSON. Returns the text with all but the JSON blanked out, so that the JSON
+/// keeps its offsets, or an empty string if there is no JSON.
 std::string read_pasted(const text::TextIndex& index, Pasted& pasted);
 
-/// Whether the value is a line of a table with `--format json`, or the JSON of `docker info`.
+/// Returns whether the value is a table row printed with `--format json`, or the JSON of `docker info`.
 bool is_listed(const JsonValue& value);
+/// Adds a value for which is_listed() is true.
 void add_listed(const JsonValue& value, text::SourceRange where, Pasted& pasted);
 
-/// Adds what the dump does not have yet, and says in it what the forms cannot show. Returns why the text describes no
-/// Swarm, without the file.
+/// Adds to `dump` the nodes, services and tasks that it lacks, with notes on what the pasted output cannot show.
+/// Returns an error if the text does not describe a Swarm.
 std::optional<text::Finding> merge_pasted(Pasted pasted, Dump& dump);
 
-/// The first step of merge_pasted: makes one node of all descriptions of it. Returns why that cannot be done.
+/// Merges all descriptions of each node into one, as the first step of merge_pasted. Returns an error if the lists
+/// conflict or may lack managers.
 std::optional<text::Finding> merge_node_lists(Pasted& pasted, Dump& dump);
 
-/// The step of merge_pasted that follows the nodes.
+/// Adds the services and tasks of the tables. merge_pasted calls it after the nodes are merged.
 void merge_listed_services(Pasted& pasted, Dump& dump);
 
 }  // namespace planner::live

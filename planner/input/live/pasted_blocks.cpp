@@ -1,4 +1,4 @@
-// Reads `docker node inspect --pretty` and `docker info`. Keys that no verdict needs are passed over.
+// Reads `docker node inspect --pretty` and `docker info`. Keys that no verdict needs are skipped.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -14,7 +14,7 @@
 namespace planner::live {
 namespace {
 
-/// "7.771GiB", "3.859 GiB": four significant digits.
+/// Parses a size that Docker prints with four significant digits: "7.771GiB", "3.859 GiB".
 std::optional<std::int64_t> printed_bytes(const std::string& size) {
   double number = 0;
   const std::size_t unit = size.find_first_of("KMGT");
@@ -28,7 +28,7 @@ std::optional<std::int64_t> printed_bytes(const std::string& size) {
 constexpr std::string_view kCopyPretty =
     "copy the whole output and change nothing in it, or use docker node inspect without --pretty";
 
-/// Whether the value is what `docker node ls` can have in this column.
+/// Returns whether `docker node ls` can have the value in this column.
 bool fits_column(tables::Words value, tables::Cell cell) {
   const std::vector<tables::Column>& columns = tables::docker_tables().front().known;
   return std::ranges::find(columns, static_cast<int>(cell), &tables::Column::meaning)->holds(value);
@@ -137,16 +137,17 @@ void BlockReader::read_info_key(const std::string& key, tables::Words value) {
   if (key != "Manager Addresses:") heading_.clear();
 }
 
-/// An item of the list under the last heading: a label, or the address of a manager.
+/// Reads an item of the list under the last heading: a label, or the address of a manager.
 void BlockReader::read_item(tables::Words words) {
-  const std::string_view first = words[0].raw.starts_with('[') ? words[0].raw : words[0].text;  // IPv6 has brackets
+  // An IPv6 address keeps its brackets.
+  const std::string_view first = words[0].raw.starts_with('[') ? words[0].raw : words[0].text;
   if (in_info_ && heading_ == "Manager Addresses:" && !first.empty() && first.rfind(':') < first.size() - 1 &&
       text::is_digit(first.back()))
     pasted_.infos.back().endpoints.emplace_back(first);
   if (in_info_ || words.size() < 2 || (words[0].raw != "-" && words[0].raw != "*")) return;
   std::string key = typed_text(words.subspan(1)), value;
   if (const std::size_t equals = key.find('='); equals != std::string::npos) {
-    const std::size_t blank = words.size() > 2 && words[2].raw == "=" ? 1 : 0;  // "zone = a" of old clients
+    const std::size_t blank = words.size() > 2 && words[2].raw == "=" ? 1 : 0;  // Old clients print "zone = a".
     value = key.substr(std::min(equals + 1 + blank, key.size()));
     key.resize(equals - std::min(blank, equals));
   }

@@ -51,7 +51,7 @@ void add_nodes_of(const EngineInfo& info, Dump& dump) {
     dump.not_shown.emplace_back("On a worker it shows the managers that this worker remembers, and no other worker.");
 }
 
-/// The managers that an engine remembers, with the names that the dump has for their addresses.
+/// Returns the managers that an engine remembers, with the names that the dump has for their addresses.
 std::vector<KnownManager> remembered_managers(const EngineInfo& info, const Dump& dump) {
   std::map<std::string, std::string> names{{info.address, info.name}};
   for (const DumpedNode& node : dump.nodes) names.emplace(node.address, node.hostname);
@@ -61,11 +61,11 @@ std::vector<KnownManager> remembered_managers(const EngineInfo& info, const Dump
   return managers;
 }
 
-/// A deadline may pass in any command. It stands for a lost quorum only in `docker info`, or if there is nothing else.
+/// Any command may time out. A timeout means a lost quorum only in `docker info`, or if the input has no nodes.
 std::optional<NoLeader> find_no_leader(Pasted& pasted, const Dump& dump) {
   if (pasted.no_leader && pasted.no_leader->only_deadline && !dump.nodes.empty()) pasted.no_leader.reset();
   const EngineInfo* witness = nullptr;
-  int leads_at = 0;  // the last line that shows a leader
+  int leads_at = 0;  // This line is the last that shows a leader.
   for (const EngineInfo& info : pasted.infos) {
     const DaemonError error = daemon_error("Error: " + info.error);
     const bool lost = error == DaemonError::no_leader || (error == DaemonError::deadline && info.is_manager);
@@ -135,20 +135,21 @@ void note_missing_nodes(const EngineInfo* info, bool is_pretty, Dump& dump) {
 /// An engine prints the managers that it remembers beside any error: moby daemon/cluster/swarm.go, Info.
 bool is_in_trouble(const EngineInfo& info) { return info.state != "active" || !info.error.empty(); }
 
-/// Refuses an engine in trouble that is the only witness, or that a list which is not later shows as up.
+/// Refuses the input if an engine in trouble is its only source, or is shown as up by a list that is not newer.
 std::optional<text::Finding> check_infos(const std::vector<EngineInfo>& infos, Dump& dump) {
   const auto follows = [&](int line, const EngineInfo& info) {
     return line > info.where.line && file_at(dump.files, line) == file_at(dump.files, info.where.line);
   };
-  std::map<std::string_view, const DumpedNode*> nodes;  // by id and by name
+  std::map<std::string_view, const DumpedNode*> nodes;  // Both ids and names are keys.
   for (const DumpedNode& node : dump.nodes) nodes.insert({{node.id, &node}, {node.hostname, &node}});
   nodes.erase("");
-  std::map<std::string_view, const EngineInfo*> last;  // of each engine
+  std::map<std::string_view, const EngineInfo*> last;  // Only the last output of each engine counts.
   for (const EngineInfo& info : infos) last[info.name.empty() ? info.id : info.name] = &info;
   for (const auto& [name, info] : last) {
     if (!is_in_trouble(*info)) continue;
     const auto found = nodes.find(nodes.contains(info->id) ? info->id : info->name);
-    if (found == nodes.end() && info->state == "inactive") continue;  // any machine, such as the user's own
+    // An inactive engine may be on any machine, such as the user's own.
+    if (found == nodes.end() && info->state == "inactive") continue;
     if (found != nodes.end() && (is_down(*found->second) || follows(found->second->where.line, *info))) continue;
     if (found == nodes.end() && !dump.nodes.empty() && follows(dump.nodes.back().where.line, *info)) continue;
     text::Finding finding = why_no_swarm(*info);
@@ -163,7 +164,7 @@ std::optional<text::Finding> check_infos(const std::vector<EngineInfo>& infos, D
   return std::nullopt;
 }
 
-/// The one that knows most: the last of a manager with a leader, else the last that remembers managers.
+/// Returns the most informative output: the last from a manager with a leader, else the last that lists managers.
 const EngineInfo* best_info(const std::vector<EngineInfo>& infos) {
   const EngineInfo* best = nullptr;
   for (const EngineInfo& info : infos)

@@ -65,7 +65,7 @@ ListedTask listed_task(const tables::DockerRow& row) {
           global};
 }
 
-/// The keys are the headings: "ManagerStatus". Returns what is wrong.
+/// Reads a JSON object whose keys are the headings, such as "ManagerStatus". Returns an error message, or "".
 std::string read_json_row(const JsonValue& value, const tables::DockerTable& table, tables::DockerRow& row) {
   tables::Heading heading{&table};
   for (const JsonMember& member : value.members)
@@ -99,7 +99,7 @@ void Pasted::add(const tables::DockerRow& row, text::SourceRange where, int head
   } else if (row.listed == tables::Listed::tasks) {
     tasks.emplace_back(listed_task(row)).where = where;
     tasks.back().list = heading;
-  } else if (const std::string& replicas = row[Cell::replicas];  // the numbers of a job mean something else
+  } else if (const std::string& replicas = row[Cell::replicas];  // The numbers of a job mean something else.
              !row[Cell::mode].ends_with("job") && replicas.find("completed") == std::string::npos &&
              replicas != "global") {
     counts.push_back({row[Cell::name], tables::leading_number(replicas),

@@ -18,8 +18,8 @@ using TaskRows = std::vector<const ListedTask*>;
 
 bool is_wanted(const ListedTask* row) { return row->task.desired == "running" || row->task.desired == "ready"; }
 
-/// By service. Of a task that is listed again the last row counts, and of the tasks that should run in one slot
-/// those of the last list: during an update they may be two.
+/// Groups the rows by service. If a task is listed again, its last row counts. Of the tasks that should run in one
+/// slot, those of the last list count: during an update there may be two.
 std::map<std::string, TaskRows> rows_by_service(const std::vector<ListedTask>& rows) {
   std::map<std::string, TaskRows> by_service;
   std::set<std::string> seen;
@@ -42,7 +42,8 @@ int slots_in(const TaskRows& rows) {
   return static_cast<int>(slots.size());
 }
 
-/// Whether tasks of the service are missing: `docker node ps` lists those of one node, with gaps in their slots.
+/// Returns whether tasks of the service are missing: `docker node ps` lists those of one node, with gaps in their
+/// slots.
 bool lacks_rows(const TaskRows& rows) {
   if (std::ranges::all_of(rows, &ListedTask::of_node)) return true;
   int last = 0;
@@ -55,15 +56,15 @@ bool lacks_rows(const TaskRows& rows) {
   return last > std::ssize(slots);
 }
 
-/// Whether the rows of a service without a task that is meant to run say anything of it: they are not those of a job
-/// that is complete, or those of one node.
+/// Returns whether the rows show that a service has stopped, given that none of its tasks is meant to run. The rows of
+/// a completed job, or of only one node, do not show that.
 bool shows_its_end(const TaskRows& rows) {
   return std::ranges::none_of(rows,
                               [](const ListedTask* row) { return row->of_node || row->task.desired != "shutdown"; });
 }
 
-/// Without the ended tasks of slots that are not meant to be filled: a filter may hide the task that runs there, and
-/// the rows of a slot may stay when the service is scaled down.
+/// Removes the ended tasks of slots that only seem to be empty: a filter may hide the task that runs there, and the
+/// rows of a slot may stay when the service is scaled down.
 TaskRows without_false_gaps(TaskRows rows, const std::vector<ReplicaCount>& counts) {
   const auto count =
       std::ranges::find(counts.rbegin(), counts.rend(), rows.front()->task.service, &ReplicaCount::service);
@@ -94,7 +95,7 @@ DumpedService listed_service(const std::string& name, const TaskRows& rows) {
     std::set<int> slots;
     for (const ListedTask* row : rows) slots.insert(row->task.slot);
     if (!service.is_global()) service.replicas = static_cast<int>(slots.size());
-    // It acts as one that is never restarted, and that is a sign of a job.
+    // The service behaves as if it is never restarted, which is a sign of a job.
     if (rows.front()->task.state == "complete") service.restart->condition = "none";
   }
   service.where = rows.front()->where;
@@ -153,9 +154,9 @@ void forget_placement(Dump& dump) {
     dump.not_shown.emplace_back("Constraints and spreads that need the labels of the nodes were not judged.");
 }
 
-/// A slot whose last task has failed, and that has no next one: the restart policy has given it up.
+/// Returns a replica count if the restart policy has given up a slot: its last task has failed and has no successor.
 std::optional<ReplicaCount> count_with_dead_slots(const TaskRows& rows) {
-  std::map<int, const ListedTask*> newest;  // Docker lists that one first
+  std::map<int, const ListedTask*> newest;  // Docker lists the newest task of a slot first.
   std::set<int> running;
   for (const ListedTask* row : rows) {
     if (row->global || row->of_node || row->task.desired == "complete") return std::nullopt;
@@ -173,7 +174,7 @@ std::optional<ReplicaCount> count_with_dead_slots(const TaskRows& rows) {
 
 /// Keeps the last count of each service, unless its tasks show that all replicas run, or why one does not.
 void add_counts(const std::vector<ReplicaCount>& counts, Dump& dump) {
-  std::map<std::string_view, int> running;  // by id
+  std::map<std::string_view, int> running;  // The keys are service ids.
   std::set<std::string_view> waiting, counted;
   for (const DumpedTask& task : dump.tasks) {
     running[task.service] += task.desired == "running" && task.state == "running" ? 1 : 0;
@@ -192,21 +193,21 @@ void add_counts(const std::vector<ReplicaCount>& counts, Dump& dump) {
   }
 }
 
-/// No listed task has a node, but it may say why.
+/// Keeps the rows when no listed task has a node, because their errors may say why.
 void keep_rows_without_nodes(const Pasted& pasted, Dump& dump) {
   for (const ListedTask& row : pasted.tasks) dump.left_out_tasks.push_back(row.task);
   add_counts(pasted.counts, dump);
 }
 
-/// What the command above a list of tasks says of it.
+/// Marks each task with what the command above its list says about the completeness of that list.
 void apply_commands(Pasted& pasted, Dump& dump) {
   std::ranges::stable_sort(pasted.tasks, {}, [](const ListedTask& row) { return row.where.line; });
   int filtered = 0;
   for (ListedTask& row : pasted.tasks) {
     const TypedCommand command = pasted.command_between(-1, row.where.line, dump);
     row.list = std::max(row.list, command.line);
-    row.of_node = command.tasks == Extent::one_node;
-    row.filtered = command.tasks == Extent::filtered;
+    row.of_node = command.tasks == ListCoverage::one_node;
+    row.filtered = command.tasks == ListCoverage::filtered;
     if (row.filtered) filtered = command.line;
   }
   if (filtered > 0)
@@ -234,8 +235,8 @@ void merge_listed_services(Pasted& pasted, Dump& dump) {
   if (dump.nodes.empty() && !pasted.tasks.empty()) add_nodes_of_tasks(pasted.tasks, dump);
   if (dump.nodes.empty()) return keep_rows_without_nodes(pasted, dump);
   const std::map<std::string, std::string> nodes = node_ids_by_name(dump);
-  std::map<std::string, std::string> services;  // name → id
-  std::set<std::string> with_tasks;             // ids
+  std::map<std::string, std::string> services;  // Maps names to ids.
+  std::set<std::string> with_tasks;             // The set holds service ids.
   for (const DumpedService& service : dump.services) services.emplace(service.name, service.id);
   for (const DumpedTask& task : dump.tasks) with_tasks.insert(task.service);
   const bool only_listed = dump.tasks.empty();

@@ -40,7 +40,7 @@ class PasteReader {
     for (const tables::DockerTable& table : tables::docker_tables()) usual_.push_back(tables::usual_heading(table));
   }
 
-  /// The lines between two values of JSON.
+  /// Reads the lines between two JSON values.
   void read_all(tables::Lines lines) {
     while (!lines.empty() && !pasted_.unread && !pasted_.is_too_long()) {
       lines = lines.subspan(read(lines.first(std::min(lines.size(), kMostLinesOfRow))));
@@ -52,7 +52,7 @@ class PasteReader {
   }
 
  private:
-  /// Of a part of the text, from its first word on.
+  /// Returns the position of a part of the text, from its first word on.
   text::SourceRange where(std::string_view part) const {
     part = tables::trimmed(part);
     return text::range_at(index_, static_cast<std::size_t>(part.data() - index_.text.data()), part.size());
@@ -82,12 +82,12 @@ class PasteReader {
   Pasted& pasted_;
   BlockReader blocks_;
   std::vector<tables::Heading> usual_;
-  std::optional<tables::Heading> table_;  // the last one; a filtered list may have its columns
-  bool in_table_ = false;                 // no prompt has followed it
-  bool after_heading_ = false;            // nor anything else
+  std::optional<tables::Heading> table_;  // The last heading is kept, because a filtered list may have its columns.
+  bool in_table_ = false;                 // No prompt has followed that heading.
+  bool after_heading_ = false;            // Nothing at all has followed that heading.
   int heading_line_ = 0, width_ = kNarrowestWindow;
   std::string_view prefix_;
-  std::vector<std::string_view> others_;  // lines since the last row or prompt that are not understood
+  std::vector<std::string_view> others_;  // These lines since the last row or prompt were not understood.
 };
 
 /// Returns the number of lines that it has read.
@@ -119,12 +119,12 @@ void PasteReader::begin_table(tables::HeadingRead read, std::string_view line) {
                    fmt::format("run {} without --format, and copy the whole lines", read.heading.table->command));
   for (const tables::Column& column : read.heading.columns)
     if (column.meaning < 0)
-      pasted_.passed.notes.push_back(
+      pasted_.skipped.notes.push_back(
           fmt::format("line {}: the column {} was not used; only a table that is given with --places names places",
                       at.line, text::shortened(column.heading)));
   if (read.heading.is_cut)
-    pasted_.passed.notes.push_back(fmt::format("line {}: the table is cut off inside its column {}", at.line,
-                                               read.heading.columns.back().heading));
+    pasted_.skipped.notes.push_back(fmt::format("line {}: the table is cut off inside its column {}", at.line,
+                                                read.heading.columns.back().heading));
   table_ = std::move(read.heading);
   in_table_ = after_heading_ = true;
   heading_line_ = at.line;
@@ -132,7 +132,7 @@ void PasteReader::begin_table(tables::HeadingRead read, std::string_view line) {
   prefix_ = read.prefix;
 }
 
-/// By the last heading, or else by the columns that a table usually has.
+/// Parses a row with the columns of the last heading, or else with the columns that a table usually has.
 tables::RowRead PasteReader::row_in(tables::Lines lines) const {
   if (table_)
     if (tables::RowRead found = tables::read_row(lines, *table_, width_); found.row) return found;
@@ -149,12 +149,13 @@ bool PasteReader::may_begin_row(std::string_view line) const {
   return !words.empty() && (in_table_ || is_id_word(words[0]));
 }
 
-/// Whether a window may have wrapped the line before it here.
+/// Returns whether the line may be the wrapped end of the previous line.
 bool PasteReader::may_go_on(std::string_view line) const {
   if (begins_with_id(line)) return false;
   const std::vector<Word> words = tables::bare_words_of(line);
-  if (words.empty()) return line.find('"') != std::string_view::npos;  // the end of an error
-  if (words.size() == 1 && tables::is_state_word(words[0]) && words[0].raw != words[0].text) return false;  // a remark
+  if (words.empty()) return line.find('"') != std::string_view::npos;  // A lone quote is the end of an error.
+  // A lone state word with marks around it is the user's remark.
+  if (words.size() == 1 && tables::is_state_word(words[0]) && words[0].raw != words[0].text) return false;
   return !is_id_word(words[0]) && tables::noise_in(line).empty() && !tables::read_heading({&line, 1}) &&
          !row_in({&line, 1}).row;
 }
@@ -196,7 +197,7 @@ bool PasteReader::read_joined(std::string_view line, Words words) {
   return true;
 }
 
-/// Prompts, rulers, and the answers of other commands.
+/// Reads prompts, rulers, and the output of other commands. Returns false for any other line.
 bool PasteReader::read_known(std::string_view line) {
   constexpr std::size_t kMostPromotions = 100;
   const std::vector<Word> words = tables::bare_words_of(line);
@@ -220,7 +221,7 @@ bool PasteReader::read_known(std::string_view line) {
   if (promotes && pasted_.promoted.size() < kMostPromotions) pasted_.promoted.push_back(words[1].text);
   if (demotes) std::erase(pasted_.promoted, words[1].text);
   if (!other_table.empty())
-    pasted_.passed.notes.push_back(
+    pasted_.skipped.notes.push_back(
         fmt::format("line {} begins a table of {}, which shows nothing that a verdict needs", at.line, other_table));
   pasted_.add(error, at);
   return true;
@@ -243,7 +244,7 @@ void PasteReader::read_other(std::string_view line) {
   if (has_id_and_state(words) || (in_table_ && !words.empty() && is_id_word(words[0])) ||
       (follows_row && (words.empty() || short_with_state || has_two_states_in_a_row(words))))
     return refuse_row(line);
-  if (tables::trimmed(line).ends_with(':') && in_table_) end_output();  // it announces the next output
+  if (tables::trimmed(line).ends_with(':') && in_table_) end_output();  // Such a line announces the next output.
   if (!in_table_ || !tables::trimmed(line).starts_with('#')) others_.push_back(line);
   blocks_.read(tables::words_of(line));
 }
@@ -262,7 +263,7 @@ void PasteReader::refuse_row(std::string_view line) {
 void PasteReader::end_output() {
   if (!blocks_.end())
     for (const std::string_view line : others_)
-      pasted_.passed.lines.emplace_back(where(line).line, text::shortened(tables::trimmed(line)));
+      pasted_.skipped.lines.emplace_back(where(line).line, text::shortened(tables::trimmed(line)));
   others_.clear();
   in_table_ = false;
   heading_line_ = 0;
@@ -274,7 +275,7 @@ void check_ends_of_rows(Pasted& pasted) {
   const auto is_whole = [](const std::string& version) {
     return (std::ranges::count(version, '.') >= 2 && !version.ends_with('.')) || version.find_first_of("dm") == 0;
   };
-  std::set<int> with_versions;  // by their headings
+  std::set<int> with_versions;  // Each table is identified by the line of its heading.
   for (const ListedNode& row : pasted.nodes)
     if (is_whole(row.node.engine)) with_versions.insert(row.heading);
   for (ListedNode& row : pasted.nodes) {
@@ -286,12 +287,12 @@ void check_ends_of_rows(Pasted& pasted) {
                                 text::shortened(row.node.hostname)),
                     copy_again("docker node ls"));
     row.node.engine.clear();
-    if (pasted.passed.notes.size() < kMostCutRows)
-      pasted.passed.notes.push_back(fmt::format("line {}: the ENGINE VERSION of {} is missing or cut off",
-                                                row.node.where.line, text::shortened(row.node.hostname)));
+    if (pasted.skipped.notes.size() < kMostCutRows)
+      pasted.skipped.notes.push_back(fmt::format("line {}: the ENGINE VERSION of {} is missing or cut off",
+                                                 row.node.where.line, text::shortened(row.node.hostname)));
   }
   if (!pasted.nodes.empty() && std::ranges::count(pasted.nodes, 0, &ListedNode::heading) == std::ssize(pasted.nodes))
-    pasted.passed.notes.push_back(
+    pasted.skipped.notes.push_back(
         fmt::format("line {}: the list of nodes has no heading; if it went through grep or tail, nodes may be missing",
                     pasted.nodes.front().node.where.line));
 }
@@ -317,10 +318,10 @@ std::string read_pasted(const text::TextIndex& index, Pasted& pasted) {
   return json;
 }
 
-PassedOver passed_over_in(std::string_view text) {
+SkippedText skipped_text_in(std::string_view text) {
   Pasted pasted;
   read_pasted(text::index_text(text), pasted);
-  return pasted.unread ? PassedOver() : std::move(pasted.passed);
+  return pasted.unread ? SkippedText() : std::move(pasted.skipped);
 }
 
 }  // namespace planner::live

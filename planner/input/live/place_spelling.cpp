@@ -1,4 +1,4 @@
-// Errs towards one place: that never promises too much.
+// Errs towards merging two names into one place, because that never overstates the fault tolerance.
 #include "planner/input/live/place_spelling.hpp"
 
 #include <algorithm>
@@ -12,23 +12,24 @@
 namespace planner::live {
 namespace {
 
-/// The length of the blank at this offset; 0 for another character.
+/// Returns the length in bytes of the blank at this offset, or 0 for another character.
 std::size_t blank_bytes(std::string_view name, std::size_t at) {
   if (static_cast<unsigned char>(name[at]) <= ' ') return 1;
   const std::optional<toml_text::Pasted> pasted = toml_text::pasted_blank_at(name, at);
   return pasted ? pasted->bytes : 0;
 }
 
-/// The code point of a character of two or three bytes.
+/// Returns the code point of a character of two or three bytes.
 unsigned code_of_letter(std::string_view bytes) {
   unsigned code = static_cast<unsigned char>(bytes[0]) & (bytes.size() == 2 ? 0x1FU : 0x0FU);
   for (const char next : bytes.substr(1)) code = code << 6U | (static_cast<unsigned char>(next) & 0x3FU);
   return code;
 }
 
-/// In lower case and without accents, which a Mac writes as characters of their own.
+/// Returns the letter in lower case and without accents, which a Mac writes as characters of their own.
 std::string plain_letter(std::string_view bytes) {
-  constexpr std::string_view kFrom0xC0 =  // to U+017F; a dot for what is not a letter with an accent
+  // The table ends at U+017F. A dot marks a character that is not a letter with an accent.
+  constexpr std::string_view kFrom0xC0 =
       "aaaaaaaceeeeiiiidnooooo.ouuuuyt.aaaaaaaceeeeiiiidnooooo.ouuuuyty"
       "aaaaaaccccccccddddeeeeeeeeeegggggggghhhhiiiiiiiiiiiijjkkklllllll"
       "lllnnnnnnnnnoooooooorrrrrrssssssssttttttuuuuuuuuuuuuwwyyyzzzzzzs";
@@ -38,7 +39,8 @@ std::string plain_letter(std::string_view bytes) {
   const auto within = [&code](unsigned first, unsigned last) { return code >= first && code <= last; };
   if (within(0x300, 0x36F)) return {};
   if (within(0xC0, 0x17F) && kFrom0xC0[code - 0xC0] != '.') return {kFrom0xC0[code - 0xC0]};
-  if (within(0xFF01, 0xFF5E)) return {text::lower_case(static_cast<char>(code - 0xFEE0))};  // of full width
+  // This range has the full-width forms of ASCII.
+  if (within(0xFF01, 0xFF5E)) return {text::lower_case(static_cast<char>(code - 0xFEE0))};
   if (within(0x2010, 0x2015)) return "-";
   if (!within(0x391, 0x3A9) && !within(0x400, 0x42F)) return std::string(bytes);
   code += within(0x400, 0x40F) ? 0x50U : 0x20U;
@@ -97,7 +99,8 @@ bool is_placeholder(std::string_view value, model::Level level) {
   // In UTF-8, dashes, quotes and arrows begin with the byte E2.
   const bool has_letter = std::ranges::any_of(
       key, [](char c) { return text::is_ascii_alnum(c) || (static_cast<unsigned char>(c) > 0xC2 && c != '\xE2'); });
-  if (key == "na") return level == model::Level::zone || level == model::Level::rack;  // else North America
+  // At higher levels, "NA" means North America.
+  if (key == "na") return level == model::Level::zone || level == model::Level::rack;
   return !whole.empty() &&
          (!has_letter || key.ends_with('?') || of_spreadsheet || is_variable || std::ranges::count(kWords, key) > 0);
 }
@@ -115,9 +118,10 @@ std::string without_blanks_around(std::string_view name) {
 
 void unify_spellings(std::vector<Location>& locations) {
   drop_remarks(locations);
-  std::vector<std::string> paths(locations.size());  // the keys of the places from the outermost down to this level
+  // Each path joins the keys of a node's places, from the outermost down to the current level.
+  std::vector<std::string> paths(locations.size());
   for (std::size_t level = 0; level < kPlaceLevels.size(); ++level) {
-    std::map<std::string, std::map<std::string, int, std::greater<>>> spellings;  // lower case wins a tie
+    std::map<std::string, std::map<std::string, int, std::greater<>>> spellings;  // Lower case wins a tie.
     for (std::size_t node = 0; node < locations.size(); ++node) {
       paths[node] += place_key(locations[node][level]) + " ";
       ++spellings[paths[node]][without_blanks_around(locations[node][level])];

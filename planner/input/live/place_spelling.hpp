@@ -1,6 +1,7 @@
 #pragma once
-// Names of places that differ only in case or blanks are one place: as two, they would promise a tolerance that is not
-// there.
+// Normalizes the names of places (regions, zones and racks) that users have typed in node labels or tables. Names that
+// differ only in spelling, such as "AZ-1" and "az1", must count as one place: as two, they would make the Swarm look
+// more fault tolerant than it is.
 #include <string>
 #include <string_view>
 #include <vector>
@@ -9,19 +10,22 @@
 
 namespace planner::live {
 
-/// In lower case (Latin, Greek and Cyrillic letters), without accents, a final period, and any blanks, also no-break
-/// and invisible ones.
+/// Returns a key for comparing names. It has Latin, Greek and Cyrillic letters in lower case, and has no accents, no
+/// final period and no whitespace, including no-break and invisible spaces.
 std::string name_key(std::string_view name);
 
-/// The same, and also without leading zeros, and without hyphens and underscores unless they part two numbers.
+/// Returns the name_key() without leading zeros, and without hyphens and underscores unless they separate two numbers.
 std::string place_key(std::string_view name);
 
-/// Whether the value only says that the place is not known: "#N/A", "?", "TBD", a ditto mark, a variable.
+/// Returns whether the value only says that the place is not known: "#N/A", "?", "TBD", a ditto mark, a variable.
+/// `level` matters for "NA", which is a placeholder for a zone or rack, but otherwise means North America.
 bool is_placeholder(std::string_view value, model::Level level);
 
+/// Trims whitespace, including no-break and invisible spaces.
 std::string without_blanks_around(std::string_view name);
 
-/// Gives all spellings of a place the one that most nodes have.
+/// Replaces all spellings of a place with the one that most nodes have. Each Location holds the place names of one
+/// node.
 void unify_spellings(std::vector<Location>& locations);
 
 }  // namespace planner::live

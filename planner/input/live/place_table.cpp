@@ -25,12 +25,12 @@ constexpr std::size_t kRegionLevel = 1, kZoneLevel = 2, kMostColumns = 200;
 enum Meaning { kHostColumn, kPlaceColumn };
 
 struct TableHead {
-  tables::Records rows;  // after the line that names the columns
+  tables::CsvReader rows;  // The reader stands after the line that names the columns.
   std::vector<Column> columns{};
-  std::array<std::optional<std::size_t>, kPlaceLevels.size()> of{};  // the column of each level
-  std::vector<std::size_t> others{};                                 // those with a heading for hosts first
+  std::array<std::optional<std::size_t>, kPlaceLevels.size()> of{};  // Maps each level to its column.
+  std::vector<std::size_t> others{};  // Among the remaining columns, those with a heading for hosts come first.
   bool names_hosts = false, repeats = false, has_guessed_region = false;
-  bool is_aligned = false;  // it has separators, or runs of blanks
+  bool is_aligned = false;  // The heading has separators, or runs of blanks.
 };
 
 std::vector<Column> known_columns() {
@@ -45,13 +45,13 @@ std::vector<Column> known_columns() {
   return known;
 }
 
-std::optional<TableHead> head_of(std::vector<Word> words, const tables::Records& rows) {
+std::optional<TableHead> head_of(std::vector<Word> words, const tables::CsvReader& rows) {
   static const std::vector<Column> known = known_columns();
   if (words.size() > kMostColumns || (rows.has_separator && std::cmp_greater(rows.width, kMostColumns)))
     return std::nullopt;
   for (Word& word : words)
     if (std::ranges::any_of(word.text, [](char c) { return (c & 0x80) != 0; })) word.text = name_key(word.text);
-  for (int field = 0; rows.has_separator && field < rows.width; ++field)  // one without a heading is a column too
+  for (int field = 0; rows.has_separator && field < rows.width; ++field)  // A field without a heading is a column too.
     if (const auto at = words.begin() + field; at == words.end() || at->start != field)
       words.insert(at, {"", "", field, true});
   TableHead head{rows, tables::columns_of(words, known, {})};
@@ -72,7 +72,8 @@ std::optional<TableHead> head_of(std::vector<Word> words, const tables::Records&
   for (const char* name : {"data center", "data centre", "dc", "site"}) take(kRegionLevel, name);
   for (std::size_t column = 0; column < keys.size(); ++column)
     if (std::ranges::count(head.of, std::optional(column)) == 0) head.others.push_back(column);
-  if (!head.of[kRegionLevel]) head.of[0].reset();  // groups hold regions; without them the word means something else
+  // Groups contain regions, so without regions the heading "group" means something else.
+  if (!head.of[kRegionLevel]) head.of[0].reset();
   if (head.others.empty() || std::ranges::count(head.of, std::optional<std::size_t>()) == std::ssize(head.of))
     return std::nullopt;
   const auto for_hosts = [&](std::size_t column) { return head.columns[column].meaning == kHostColumn; };
@@ -87,10 +88,11 @@ std::optional<TableHead> best_head(std::string_view table) {
   constexpr int kMostLinesAbove = 50;
   const auto rank = [](const TableHead& head) { return (head.rows.is_comment ? 0 : 2) + (head.names_hosts ? 1 : 0); };
   std::optional<TableHead> found;
-  const std::size_t said = table.substr(0, 5).find("sep=");  // Excel's first line, also in quotes
+  // Excel's first line names the separator, and may be in quotes.
+  const std::size_t said = table.substr(0, 5).find("sep=");
   const std::string_view separators = said == std::string_view::npos ? ",;\t| " : table.substr(said + 4, 1);
   for (const char separator : separators)
-    for (tables::Records rows{table, separator}; !rows.rest.empty() && rows.line < kMostLinesAbove;) {
+    for (tables::CsvReader rows{table, separator}; !rows.rest.empty() && rows.line < kMostLinesAbove;) {
       std::vector<Word> words = rows.take_row();
       if ((rows.line == 1 && said != std::string_view::npos) || (separator != ' ' && !rows.has_separator)) continue;
       if (separator == ' ' && words.size() > 1 && words[0].text == "#" && !words[1].after_gap)
@@ -112,7 +114,7 @@ std::vector<Word> values_between_gaps(const std::vector<Word>& words) {
   return values.size() > 1 ? values : words;
 }
 
-/// A value without a remark behind it, and without the marks of Markdown or of somebody who points at it.
+/// Returns the value without a remark after it, and without Markdown marks or arrows that point at it.
 std::string unmarked(const std::string& cell) {
   constexpr std::string_view kMarks = "*`_!<>-= ";
   const std::string whole = without_blanks_around(cell);
@@ -143,9 +145,9 @@ bool may_have_next_value(const std::vector<std::string>& cells, const TableHead&
          });
 }
 
-/// The cells of the next row that is not a comment or a ruler; none at the end. If they do not fit, these are its
-/// words.
-std::vector<std::string> take_cells(tables::Records& rows, const TableHead& head, std::string& why_not) {
+/// Returns the cells of the next row that is not a comment or a ruler, or nothing at the end. If the row does not fit
+/// the columns, it returns the row's words and sets `why_not`.
+std::vector<std::string> take_cells(tables::CsvReader& rows, const TableHead& head, std::string& why_not) {
   const auto is_ruler = [](const Word& word) { return word.text.find_first_not_of("-=:+") == std::string::npos; };
   std::vector<Word> words = rows.take_row();
   while (!words.empty() && (rows.is_comment || std::ranges::all_of(words, is_ruler))) words = rows.take_row();
@@ -175,7 +177,7 @@ std::optional<TableHead> find_head(std::string_view table) {
   std::optional<TableHead> head = best_head(table);
   if (!head || !head->has_guessed_region || !head->of[kRegionLevel] || !head->of[kZoneLevel]) return head;
   std::map<std::string, std::string> around;
-  tables::Records rows = head->rows;
+  tables::CsvReader rows = head->rows;
   std::string why_not;
   for (std::vector<std::string> cells; !(cells = take_cells(rows, *head, why_not)).empty();) {
     const std::string zone = place_key(cells[*head->of[kZoneLevel]]), site = place_key(cells[*head->of[kRegionLevel]]);
@@ -222,7 +224,7 @@ class NodesByName {
 std::size_t column_of_hosts(const TableHead& head, const NodesByName& nodes) {
   if (head.others.size() == 1) return head.others.front();
   std::vector<int> named(head.columns.size());
-  tables::Records rows = head.rows;
+  tables::CsvReader rows = head.rows;
   std::string why_not;
   for (std::vector<std::string> cells; !(cells = take_cells(rows, head, why_not)).empty();)
     for (std::size_t column = 0; why_not.empty() && column < cells.size(); ++column)
@@ -236,18 +238,18 @@ struct TableReader {
   NodesByName nodes{dump};
   std::size_t hosts = column_of_hosts(head, nodes);
   std::vector<std::optional<Location>> locations = std::vector<std::optional<Location>>(dump.nodes.size());
-  std::string stranger{};  // the first name that no node has
-  int stranger_line = 0;
+  std::string unknown_host{};  // Remembers the first host name that no node has.
+  int unknown_host_line = 0;
 
   /// Returns what is wrong. A line that names no node may be a total, or a machine outside the Swarm.
-  std::string add(const std::vector<std::string>& cells, const std::string& why_not, const tables::Records& rows) {
+  std::string add(const std::vector<std::string>& cells, const std::string& why_not, const tables::CsvReader& rows) {
     const auto names_node = [&](const std::string& cell) { return !nodes.find(cell).empty(); };
     if (!why_not.empty() && (rows.unclosed || std::ranges::any_of(cells, names_node)))
       return fmt::format("line {} {}", rows.line, why_not);
     const std::string& host = cells[why_not.empty() ? hosts : 0];
-    if (!names_node(host) && stranger.empty() && !host.empty()) {
-      stranger = host;
-      stranger_line = rows.line;
+    if (!names_node(host) && unknown_host.empty() && !host.empty()) {
+      unknown_host = host;
+      unknown_host_line = rows.line;
     }
     if (!names_node(host)) return {};
     Location location;
@@ -277,7 +279,7 @@ std::vector<std::string> notes_on_places(std::string_view table) {
           "line {}: the column {} was not used, so the loss of such a place was not judged; the levels are called "
           "group, region, zone and rack, and a group needs regions",
           head->rows.line, text::shortened(head->columns[at].heading)));
-  tables::Records rows = head->rows;
+  tables::CsvReader rows = head->rows;
   std::string why_not;
   for (std::vector<std::string> cells;
        notes.size() < kMostPlaceNotes && !(cells = take_cells(rows, *head, why_not)).empty();)
@@ -302,7 +304,7 @@ Places places_in_table(const Dump& dump, const model::PlaceLabels& request) {
   if (!head) return refused(1, "the first line must name the columns: host, and one or more of region, zone and rack");
   if (head->repeats) return refused(head->rows.line, "two columns have the name of the same level; rename one");
   TableReader reader{dump, *head};
-  for (tables::Records above{request.table, head->rows.separator}; above.next_line < head->rows.line;) {
+  for (tables::CsvReader above{request.table, head->rows.separator}; above.next_line < head->rows.line;) {
     const std::vector<Word> words = above.take_row();
     const bool is_row = above.line < head->rows.line && !above.is_comment && words.size() > 1 &&
                         words.size() <= 2 * head->columns.size() && above.has_separator == head->rows.has_separator;
@@ -310,7 +312,7 @@ Places places_in_table(const Dump& dump, const model::PlaceLabels& request) {
       return refused(above.line,
                      fmt::format("line {} names a node, but the names of the columns must come first", above.line));
   }
-  tables::Records rows = head->rows;
+  tables::CsvReader rows = head->rows;
   std::string why_not;
   for (std::vector<std::string> cells; !(cells = take_cells(rows, *head, why_not)).empty();)
     if (const std::string why = reader.add(cells, why_not, rows); !why.empty()) return refused(rows.line, why);
@@ -318,9 +320,9 @@ Places places_in_table(const Dump& dump, const model::PlaceLabels& request) {
   for (std::size_t level = 0; level < kPlaceLevels.size(); ++level)
     if (head->of[level]) places.sources.push_back({kPlaceLevels[level], std::string(model::kFromPlaceTable)});
   for (std::size_t node = 0; node < dump.nodes.size(); ++node) {
-    if (!reader.locations[node] && !reader.stranger.empty())  // then that name may be a mistake
-      return refused(reader.stranger_line,
-                     fmt::format("no node is called {}, and {} has no line", text::shortened(reader.stranger),
+    if (!reader.locations[node] && !reader.unknown_host.empty())  // The unknown name may be a typo for this node.
+      return refused(reader.unknown_host_line,
+                     fmt::format("no node is called {}, and {} has no line", text::shortened(reader.unknown_host),
                                  text::shortened(name_of(dump.nodes[node]))));
     places.locations.push_back(reader.locations[node].value_or(Location()));
   }

@@ -1,5 +1,9 @@
 #pragma once
-// The user's own table of places, for nodes whose labels and host names do not show where they are.
+// Reads the table of `--places FILE`, in which the user says where each node of a running Swarm is: in which group of
+// regions, region, zone and rack. It is needed when labels and host names do not show these places.
+//
+// A heading line names the columns, in any order: the host, and one or more of group, region, zone and rack. Other
+// columns, and lines above the heading, are ignored. Values are separated by commas, semicolons, tabs, bars or spaces.
 #include <string>
 #include <string_view>
 #include <vector>
@@ -10,14 +14,15 @@
 
 namespace planner::live {
 
-/// A line names the columns, in any order: the host, and one or more of group, region, zone and rack. Other columns,
-/// and lines above that one, are ignored. Values are separated by commas, semicolons, tabs, bars or blanks.
+/// Looks up each node of `dump`, the parsed state of the Swarm, in the text `request.table`. The result has a location
+/// for each node, or an error message with its line.
 Places places_in_table(const Dump& dump, const model::PlaceLabels& request);
 
-/// Whether the text has such a line.
+/// Returns whether the text has the heading line of such a table.
 bool names_places(std::string_view table);
 
-/// Sentences on the columns that look like places and are not used, and on placeholders. Each names its line.
+/// Returns sentences that warn of unused columns that look like places, and of cells that are empty or have a
+/// placeholder such as "TBD". Each sentence names its line.
 std::vector<std::string> notes_on_places(std::string_view table);
 
 }  // namespace planner::live

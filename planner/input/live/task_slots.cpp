@@ -1,7 +1,7 @@
 // Question: how many restart attempts has a running task left?
 // Model: Swarm counts, for each slot, the tasks that it has made to replace another one, until an update makes one.
 // With a window it counts those within the window before the last change in the state of the task that has to be
-// replaced. The loss of a node is no such change, so what counted when the task started still counts days later.
+// replaced. The loss of a node is not such a change, so what counted when the task started still counts days later.
 // Idea: for a service with max_attempts N, Swarm keeps the last N + 1 tasks of each slot, whatever the limit of the
 // task history is, and a new leader counts them again. So does this file.
 //
@@ -22,18 +22,18 @@
 namespace planner::live {
 namespace {
 
-constexpr std::int64_t kSameMoment = 2;  // seconds between two changes that Swarm makes together
+constexpr std::int64_t kSameMoment = 2;  // Two changes that Swarm makes together are at most this many seconds apart.
 
 /// Swarm itself changes a new service once, when it gives it its addresses.
 bool was_updated(const DumpedService& service) {
   return !service.update_state.empty() || service.changed > service.created + kSameMoment;
 }
 
-/// True if the restart policy has made `next` in place of `old`, and no update.
+/// Returns whether the restart policy, rather than an update, created `next` in place of `old`.
 bool is_restart(const DumpedService& service, const DumpedTask& old, const DumpedTask& next) {
   if (old.image != next.image || old.forced != next.forced) return false;
   if (!was_updated(service)) return true;
-  if (next.created == 0) return false;  // a table has no exact times
+  if (next.created == 0) return false;  // A table has no exact times.
   const bool updating = service.update_state == "updating" || service.update_state == "rollback_started";
   if (next.created > service.changed + kSameMoment && !updating) return true;
   if (old.created < service.update_started && service.update_started <= next.created) return false;

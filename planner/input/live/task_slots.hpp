@@ -1,5 +1,6 @@
 #pragma once
-// The tasks that each replica of a running service has had, and how many of its restart attempts they have used.
+// Groups the tasks of a running Swarm by slot, and counts how many restart attempts each slot has used. This shows
+// whether Swarm would still replace a task after a node fails. A Dump is the parsed output of docker commands.
 #include <map>
 #include <string_view>
 #include <vector>
@@ -8,30 +9,31 @@
 
 namespace planner::live {
 
-/// The tasks of one replica, or of a global service on one node. First comes one that is meant to run, if there is
-/// one; then the newest.
+/// Holds the task history of one replica, or of a global service on one node. A task that is meant to run comes first,
+/// and the others follow from newest to oldest.
 using Slot = std::vector<const DumpedTask*>;
 
-/// True if it runs, or Swarm is about to start it.
+/// Returns whether the task's desired state says that it should run, now or soon.
 bool is_meant_to_run(const DumpedTask& task);
 
-/// True if its restart policy can leave a slot empty, or is not known.
+/// Returns whether the service's restart policy can leave a slot without a task, or is not known.
 bool may_be_given_up(const DumpedService& service);
 
-/// `tasks` are those of one service.
+/// Groups the tasks of one service into slots. `global` says whether the service is in global mode.
 std::vector<Slot> slots_of(const std::vector<const DumpedTask*>& tasks, bool global);
 
-/// By the id of each service that may be given up.
+/// Returns the slots of each service for which may_be_given_up() is true, keyed by service id.
 std::map<std::string_view, std::vector<Slot>> slots_by_service(const Dump& dump);
 
-/// The restarts that count against max_attempts when the node of the first task is lost. Where the dump does not tell a
-/// restart from an update, the result is too low.
+/// Returns how many restarts already count against max_attempts if the node of the slot's first task fails. Where the
+/// dump cannot distinguish a restart from an update, the result errs on the low side.
 int restarts_used(const DumpedService& service, const Slot& slot);
 
-/// True if `swarmplan snapshot` has written it, so that it has every task that is meant to run.
+/// Returns whether `swarmplan snapshot` wrote the dump, which then has every task that is meant to run.
 bool is_snapshot(const Dump& dump);
 
-/// True if a service without a task in the dump does not run. False for a dump of nodes and services alone.
+/// Returns whether the dump covers tasks, so that a service without a task in it is really not running. The result is
+/// false for a dump of only nodes and services.
 bool shows_tasks(const Dump& dump);
 
 }  // namespace planner::live

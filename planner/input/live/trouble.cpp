@@ -19,7 +19,7 @@ Trouble trouble_in(std::span<const std::string> answers) {
     }
   };
   for (const std::string& answer : answers)
-    if (read_json(answer, look_at)) return {};  // no snapshot can be made of it
+    if (read_json(answer, look_at)) return {};  // No snapshot can be made of invalid JSON.
   return {{nodes.begin(), nodes.end()}, {services.begin(), services.end()}};
 }
 
