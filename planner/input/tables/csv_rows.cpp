@@ -9,11 +9,11 @@
 namespace planner::tables {
 namespace {
 
-std::string take_field(Records& records, std::string_view ends) {
+std::string take_field(CsvReader& records, std::string_view ends) {
   std::string_view& rest = records.rest;
   std::string field;
   if (ends[0] != ' ') rest.remove_prefix(std::min(rest.find_first_not_of(' '), rest.size()));
-  while (rest.starts_with('"')) {  // a quote inside is doubled
+  while (rest.starts_with('"')) {  // A quote inside a field is doubled.
     const std::size_t end = rest.find('"', 1);
     records.unclosed = end == std::string_view::npos;
     field += rest.substr(1, end - 1);
@@ -29,7 +29,7 @@ std::string take_field(Records& records, std::string_view ends) {
 
 }  // namespace
 
-std::vector<Word> Records::take_row() {
+std::vector<Word> CsvReader::take_row() {
   std::vector<Word> fields;
   while (fields.empty() && !rest.empty()) {
     line = next_line++;
@@ -52,7 +52,8 @@ std::vector<Word> Records::take_row() {
       if (last) break;
     }
     if (!is_comment || !unclosed) continue;
-    rest = std::string_view(text.data() + text.size(), rest.data() + rest.size());  // a comment may have one quote
+    // A comment may have an unpaired quote.
+    rest = std::string_view(text.data() + text.size(), rest.data() + rest.size());
     next_line = line;
     unclosed = false;
     fields.clear();

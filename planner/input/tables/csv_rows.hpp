@@ -1,5 +1,5 @@
 #pragma once
-// The rows of CSV as RFC 4180 defines it, with the separators that spreadsheets and people use.
+// Reads CSV row by row, with the quoting of RFC 4180 and any separator, such as a comma, a semicolon or whitespace.
 #include <string_view>
 #include <vector>
 
@@ -7,17 +7,18 @@
 
 namespace planner::tables {
 
-/// The part of a table that is not read yet.
-struct Records {
-  std::string_view rest;
-  char separator = ',';         // a blank stands for any run of blanks
-  int line = 0, next_line = 1;  // where the last row began, and where the next begins
-  bool unclosed = false;        // a quote of the last row never ends
-  bool is_comment = false;      // the last row begins with #
-  int width = 0;                // the number of its fields, also the empty ones
-  bool has_separator = false;   // else the last row was split at its blanks
+/// Acts as a cursor in the text, and describes the row that was read last.
+struct CsvReader {
+  std::string_view rest;        // This part of the text is not read yet.
+  char separator = ',';         // A space stands for any run of spaces and tabs.
+  int line = 0, next_line = 1;  // The last row began in `line`, and the next one begins in `next_line`.
+  bool unclosed = false;        // A quote in the last row is never closed.
+  bool is_comment = false;      // The last row begins with #.
+  int width = 0;                // If `has_separator` is set, the last row has this many fields, including empty ones.
+  bool has_separator = false;   // The last row contains the separator. Otherwise it was split at whitespace.
 
-  /// The fields of the next row that has any, without the empty ones; none at the end. They keep their marks.
+  /// Returns the non-empty fields of the next row that has any, each with its text and position, or nothing at the end.
+  /// Fields are unquoted and trimmed, but keep any other punctuation.
   std::vector<Word> take_row();
 };
 

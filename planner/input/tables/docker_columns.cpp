@@ -15,7 +15,7 @@ namespace {
 
 using Vocabulary = std::initializer_list<std::string_view>;
 
-/// As Docker spells it, or in capitals. In small letters it may be a host name.
+/// Matches a word as Docker spells it, or in capitals. In small letters the word may be a host name.
 bool is_one_of(const Word& word, Vocabulary some) {
   return std::ranges::any_of(some, [&](std::string_view one) {
     return word.text == one || (text::same_word(word.text, one) && is_heading_word(word));
@@ -70,7 +70,7 @@ bool holds_tls_status(Words cell) {
   return text_of(cell) == "Needs Rotation" || (cell.size() == 1 && is_one_of(cell[0], {"Ready", "Unknown"}));
 }
 
-/// "28.5.2+dfsg4", "v27.1.1", what a window leaves of them, and the names of builds without a release.
+/// Accepts "28.5.2+dfsg4", "v27.1.1", versions that are cut off, and the names of builds without a release.
 bool holds_engine(Words cell) {
   const std::string_view word = std::string_view(cell[0].text).substr(cell[0].text.starts_with('v') ? 1 : 0);
   const std::string_view release = word.substr(0, word.find_first_of("-+~_"));
@@ -82,7 +82,7 @@ bool holds_engine(Words cell) {
 
 bool holds_current(Words cell) { return is_task_state(cell[0]) && (cell.size() == 1 || age_in(cell.subspan(1))); }
 
-/// The only cell in quotes. Its end may be cut off, so it must not take the ports, or another row.
+/// ERROR is the only cell in quotes. Its end may be cut off, so it must not swallow the ports or another row.
 bool holds_error(Words cell) {
   const auto both_states = [](const Word& a, const Word& b) { return is_task_state(a) && is_task_state(b); };
   const std::string_view first = cell[0].raw;
@@ -95,7 +95,7 @@ bool holds_mode(Words cell) {
   return is_one_of(cell[0], {"replicated", "global"}) && (cell.size() == 1 || text_of(cell.subspan(1)) == "job");
 }
 
-/// "2/3", "2/3 (max 1 per node)", "0/1 (1/1 completed)"; "global" in Docker 1.12.
+/// Accepts "2/3", "2/3 (max 1 per node)", "0/1 (1/1 completed)", and the "global" of Docker 1.12.
 bool holds_replicas(Words cell) {
   if (cell.size() == 1) return is_count(cell[0]) || cell[0].text == "global";
   return is_count(cell[0]) && cell[1].raw.starts_with('(') && cell.size() > 2 &&
@@ -159,7 +159,8 @@ std::span<const DockerTable> docker_tables() {
         filled_or_empty("MANAGER STATUS", Cell::manager_status, holds_manager_status, 2),
         filled_or_empty("ENGINE VERSION", Cell::engine, holds_engine),
         filled("TLS STATUS", Cell::unused, holds_tls_status, 2),
-        filled_or_empty("MEMBERSHIP", Cell::unused, holds_nothing),  // this and the next are read with their neighbours
+        // MEMBERSHIP and LEADER are read as part of the neighbouring cells.
+        filled_or_empty("MEMBERSHIP", Cell::unused, holds_nothing),
         filled_or_empty("LEADER", Cell::unused, holds_nothing)},
        6,
        {Cell::name, Cell::status, Cell::manager_status}},
@@ -247,11 +248,11 @@ bool is_state_word(const Word& word) {
 }
 
 std::string_view manager_status_in(Words cell) {
-  constexpr std::size_t kLeastLetters = 3;                // that tell the word, if the edge of a window has cut it
-  if (text_of(cell) == "Reachable Yes") return "leader";  // the column LEADER of Docker 1.12
+  constexpr std::size_t kLeastLetters = 3;                // This many letters identify a word that is cut off.
+  if (text_of(cell) == "Reachable Yes") return "leader";  // Docker 1.12 has a column LEADER.
   if (cell.size() != 1 || cell[0].text.size() < kLeastLetters || cell[0].text[0] >= 'a') return {};
   const std::string word = text::lower_case(cell[0].text);
-  if (word == "unavailable") return "unreachable";  // as Docker's manual calls it
+  if (word == "unavailable") return "unreachable";  // Docker's manual uses this word.
   for (const std::string_view status : {"leader", "reachable", "unreachable", "unknown"})
     if (status.starts_with(word)) return status;
   return {};

@@ -1,5 +1,7 @@
 #pragma once
-// The tables that the docker client prints for nodes, tasks and services: their columns, and what each can hold.
+// Describes the tables of `docker node ls`, `docker service ps` and `docker service ls`: their columns, and the values
+// that each column can hold. swarmplan uses this to recognize and parse tables that users paste. `Words` is a line, or
+// a cell, split into words.
 #include <cstdint>
 #include <optional>
 #include <span>
@@ -11,9 +13,11 @@
 
 namespace planner::tables {
 
+/// Says what the rows of a table list.
 enum class Listed { nodes, tasks, services };
 
-/// The meanings of columns. `name` is a host name too, and `status` the current state of a task.
+/// Says what a column means. `name` also stands for HOSTNAME, and `status` for a task's CURRENT STATE. `unused` marks
+/// columns that swarmplan ignores, such as PORTS.
 enum class Cell {
   id,
   name,
@@ -32,51 +36,52 @@ enum class Cell {
 
 struct DockerTable {
   Listed listed{};
-  std::string_view command;    // "docker node ls"
-  std::vector<Column> known;   // those of the usual table first
-  std::size_t usual = 0;       // their number
-  std::vector<Cell> needed{};  // for a verdict
+  std::string_view command;    // This command prints the table: "docker node ls".
+  std::vector<Column> known;   // The table can have these columns. Those of the default format come first.
+  std::size_t usual = 0;       // The default format has this many columns.
+  std::vector<Cell> needed{};  // The Swarm cannot be analysed without these columns.
 };
 
-/// In the order of Listed.
+/// Returns the three tables, in the order of Listed.
 std::span<const DockerTable> docker_tables();
 
 inline bool means(const Column& column, Cell cell) { return column.meaning == static_cast<int>(cell); }
 
+/// Describes the heading line of a pasted table: which table it is, and which columns it has.
 struct Heading {
   const DockerTable* table = nullptr;
   std::vector<Column> columns{};
-  bool is_cut = false;  // the edge of a window has taken the end of the last one
+  bool is_cut = false;  // The edge of the terminal has cut off the end of the last column.
 };
 
-/// Nullopt unless all words are headings, and they tell one of the tables.
+/// Parses a heading line. Returns nullopt unless all words are in capitals and identify one of the three tables.
 std::optional<Heading> docker_heading(Words words);
 
-/// The columns of a table whose heading is missing.
+/// Returns the default columns, which are assumed for a table whose heading line is missing.
 Heading usual_heading(const DockerTable& table);
 
-/// Why the table is of no use, as a sentence; empty if it has the columns that a verdict needs.
+/// Returns a message that names the needed columns that the heading lacks, or an empty string if it has them all.
 std::string why_too_few_columns(const Heading& heading);
 
-/// "docker stack ls" for the heading of a table that shows neither nodes, tasks nor services; else empty.
+/// Recognizes the heading of another Docker table, and returns its command, such as "docker stack ls", or else "".
 std::string_view command_of_other_table(Words words);
 
-/// In capitals, as every word of a heading is.
+/// Returns whether the word is in capitals, as every word of a heading is.
 bool is_heading_word(const Word& word);
 
-/// An id as Docker prints it, whole or shortened.
+/// Returns whether the word looks like the id of a Swarm object, in full or shortened to 12 characters.
 bool is_docker_id(std::string_view word);
 
-/// One of the fixed words of these tables, such as Ready or Running, or a number of replicas.
+/// Returns whether the word is a keyword of these tables, such as Ready or Running, or a replica count such as 2/3.
 bool is_state_word(const Word& word);
 
-/// "leader", "reachable", "unreachable" or "unknown" for a MANAGER STATUS; else empty.
+/// Returns "leader", "reachable", "unreachable" or "unknown" for a MANAGER STATUS cell, and "" for anything else.
 std::string_view manager_status_in(Words cell);
 
-/// The seconds of "about an hour ago"; nullopt for anything else.
+/// Converts an age such as "about an hour ago" to seconds. Returns nullopt for anything else.
 std::optional<std::int64_t> age_in(Words words);
 
-/// The number that the text begins with; 0 if there is none, and at most a billion.
+/// Returns the number that the text begins with, capped at a billion, or 0 if there is none.
 int leading_number(std::string_view text);
 
 }  // namespace planner::tables

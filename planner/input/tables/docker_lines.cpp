@@ -20,8 +20,8 @@ std::string joined_lines(Lines lines, int edge) {
 }
 
 constexpr int kNoEdge = 1 << 30;
-constexpr std::size_t kMostWrappedWords = 14;  // of a heading
-constexpr std::size_t kMostRemarked = 100;     // words of a row with a remark
+constexpr std::size_t kMostWrappedWords = 14;  // A wrapped heading has at most this many words.
+constexpr std::size_t kMostRemarked = 100;     // A remark is looked for only in rows with fewer words.
 
 int widest_of(Lines lines) {
   int widest = 0;
@@ -29,7 +29,7 @@ int widest_of(Lines lines) {
   return widest;
 }
 
-/// What stands between the first quote and the last.
+/// Returns the text between the first quote and the last.
 std::string quoted_text(std::string_view line, Words cell) {
   const std::string_view rest = line.substr(static_cast<std::size_t>(cell[0].raw.data() - line.data()));
   const std::size_t open = rest.find('"'), close = rest.rfind('"');
@@ -37,7 +37,7 @@ std::string quoted_text(std::string_view line, Words cell) {
   return std::string(rest.substr(open + 1, close > open ? close - open - 1 : std::string_view::npos));
 }
 
-/// The line up to its last arrow or comment sign, unless what follows may belong to the row.
+/// Returns the line up to its last arrow or comment sign, unless what follows may belong to the row.
 std::string_view without_remark(std::string_view line) {
   const std::vector<Word> words = words_of(line);
   for (std::size_t at = words.size(); at-- > 1;) {
@@ -52,7 +52,7 @@ std::string_view without_remark(std::string_view line) {
 }
 
 /// The last cell of a row that fits may still be a remark, or a part of a number.
-std::string why_doubtful(std::string_view line, const Heading& heading, const Fit& fit) {
+std::string why_last_cell_is_unclear(std::string_view line, const Heading& heading, const RowFit& fit) {
   std::size_t last = fit.cells.size() - 1;
   while (last > 0 && fit.cells[last].empty()) --last;
   if (fit.cells[last].empty()) return {};
@@ -67,13 +67,13 @@ std::string why_doubtful(std::string_view line, const Heading& heading, const Fi
 
 RowRead row_in(std::string_view line, const Heading& heading) {
   const std::vector<Word> words = bare_words_of(line);
-  const Fit fit = fit_row(words, heading.columns);
+  const RowFit fit = fit_row(words, heading.columns);
   if (fit.cells.empty()) {
     const std::string_view shorter = words.size() < kMostRemarked ? without_remark(line) : line;
     return shorter.size() < line.size() ? row_in(shorter, heading) : RowRead{.why_not = fit.why_not};
   }
   DockerRow row{heading.table->listed};
-  bool ended = false;  // all cells from MANAGER STATUS on are empty
+  bool ended = false;  // All cells from MANAGER STATUS on are empty.
   for (std::size_t at = 0; at < fit.cells.size(); ++at) {
     const Column& column = heading.columns[at];
     const Words cell = fit.cells[at];
@@ -82,7 +82,7 @@ RowRead row_in(std::string_view line, const Heading& heading) {
     if (column.meaning >= 0 && !cell.empty() && !means(column, Cell::unused))
       row[static_cast<Cell>(column.meaning)] = means(column, Cell::error) ? quoted_text(line, cell) : text_of(cell);
   }
-  if (std::string why = why_doubtful(line, heading, fit); !why.empty()) return {.why_not = std::move(why)};
+  if (std::string why = why_last_cell_is_unclear(line, heading, fit); !why.empty()) return {.why_not = std::move(why)};
   if (heading.is_cut && means(heading.columns.back(), Cell::engine)) row[Cell::engine].clear();
   if (row[Cell::id].empty() && row[Cell::name].empty()) return {.why_not = "it lacks its HOSTNAME"};
   if (row.listed == Listed::tasks && row[Cell::node].empty() && row[Cell::status].starts_with("Running"))
@@ -90,11 +90,11 @@ RowRead row_in(std::string_view line, const Heading& heading) {
   return {std::move(row)};
 }
 
-/// False if the last letter or digit shows that the last word is not one of a heading. Most lines are told by that.
+/// Returns false if the last letter or digit shows that the line is not a heading. This rules out most lines quickly.
 bool may_end_in_capitals(std::string_view line) {
   const auto last = std::find_if(line.rbegin(), line.rend(), text::is_ascii_alnum);
   if (last == line.rend()) return false;
-  const bool escaped = last + 1 != line.rend() && last[1] == '\\';  // as \n, which is a separator
+  const bool escaped = last + 1 != line.rend() && last[1] == '\\';  // An escape such as \n is a separator.
   return escaped || (*last >= 'A' && *last <= 'Z');
 }
 

@@ -1,5 +1,6 @@
 #pragma once
-// A heading or a row of one of Docker's tables, from the lines over which a window or a mail has spread it.
+// Parses the heading or one row of a pasted table of `docker node ls`, `service ps` or `service ls`, even if a terminal
+// or an email has wrapped it over several lines.
 #include <array>
 #include <cstddef>
 #include <optional>
@@ -11,13 +12,16 @@
 
 namespace planner::tables {
 
-/// A line and those that may go on with it. At least one.
+/// Holds the line to parse, followed by the lines that may be its wrapped continuation. It must not be empty.
 using Lines = std::span<const std::string_view>;
 
+/// Holds the cells of a row, indexed by the meaning of their column. A missing cell is empty.
 struct DockerRow {
+  /// The row describes a node, a task or a service.
   Listed listed{};
   std::array<std::string, static_cast<std::size_t>(Cell::unused) + 1> cells{};
-  bool may_be_cut = false;  // it ends before MANAGER STATUS, and its table goes on with ENGINE VERSION
+  /// The row ends before MANAGER STATUS although the table also has ENGINE VERSION, so it may have been cut off.
+  bool may_be_cut = false;
 
   std::string& operator[](Cell cell) { return cells[static_cast<std::size_t>(cell)]; }
   const std::string& operator[](Cell cell) const { return cells[static_cast<std::size_t>(cell)]; }
@@ -26,23 +30,26 @@ struct DockerRow {
 
 struct HeadingRead {
   Heading heading;
-  std::size_t lines = 1;
-  std::string_view prefix{};  // what another program has put in front of it, such as a host name or a time
-  int width = 0;              // of its first line
+  std::size_t lines = 1;      // The heading takes up this many lines.
+  std::string_view prefix{};  // Another program has put this text, such as a host name or a time, before the heading.
+  int width = 0;              // The first line has this many characters after the prefix.
 };
 
+/// Returns the heading that begins in the first line, or nullopt if there is none.
 std::optional<HeadingRead> read_heading(Lines lines);
 
 struct RowRead {
   std::optional<DockerRow> row{};
-  std::size_t lines = 1;
-  std::string why_not{};  // of the first line alone
+  std::size_t lines = 1;  // The row takes up this many lines.
+  std::string why_not{};  // If `row` is empty, this clause says why the first line is not a row.
 };
 
-/// Takes as many of the lines as give a row. Only a line of at least `width` characters can end inside a word.
+/// Parses a row from as many of the lines as fit the columns. `width` is the least width of the terminal: only a line
+/// of at least that many characters can have been wrapped inside a word.
 RowRead read_row(Lines lines, const Heading& heading, int width);
 
-/// The line without a start that equals `prefix` but for numbers and the width of blanks.
+/// Removes `prefix` from the start of the line, ignoring differences in numbers and in whitespace. A line without that
+/// prefix is returned unchanged.
 std::string_view without_prefix(std::string_view line, std::string_view prefix);
 
 }  // namespace planner::tables

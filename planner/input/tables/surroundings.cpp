@@ -10,9 +10,10 @@ namespace {
 
 constexpr std::size_t kNowhere = std::string_view::npos;
 
-/// me@m1:~$, [me@m1 ~]#, me@mac ~ %
+/// Recognizes prompts such as "me@m1:~$", "[me@m1 ~]#" and "me@mac ~ %".
 bool is_prompt_with_host(std::string_view line) {
-  if (line.starts_with('(')) line = from_first_word(line.substr(line.find(')') + 1));  // (venv)
+  // Skip a prefix such as "(venv)".
+  if (line.starts_with('(')) line = from_first_word(line.substr(line.find(')') + 1));
   if (line.starts_with('[')) line.remove_prefix(1);
   const std::size_t at = line.find('@'), end = line.find_first_of("$#%>");
   if (at == kNowhere || end == kNowhere || end < at || !is_dotted_name(line.substr(0, at))) return false;

@@ -17,7 +17,7 @@
 namespace planner::tables {
 namespace {
 
-/// Whether a byte is one of some, at one look.
+/// Holds a set of bytes as a lookup table.
 class Bytes {
  public:
   constexpr explicit Bytes(std::string_view some) {
@@ -31,7 +31,7 @@ class Bytes {
 
 constexpr Bytes kSeparators(" \t\r\n|`");
 
-/// Punctuation, and by their first byte arrows, lines of boxes, curly quotes and emoji.
+/// Marks are punctuation and, recognized by their first byte, arrows, box lines, curly quotes and emoji.
 constexpr Bytes kMarks("*_<>()[]{}\"'!?\\+-=,.^#\xE2\xF0");
 
 bool is_ascii(char byte) { return static_cast<unsigned char>(byte) < 0x80; }
@@ -43,7 +43,7 @@ std::size_t separator_bytes(std::string_view rest) {
   return blank ? blank->bytes : 0;
 }
 
-/// The end of the word that begins at `at`; `at` itself if a separator does.
+/// Returns the end of the word that begins at `at`, or `at` itself if a separator is there.
 std::size_t end_of_word(std::string_view line, std::size_t at) {
   while (at < line.size() && (text::is_ascii_alnum(line[at]) || separator_bytes(line.substr(at)) == 0)) ++at;
   return at;
@@ -53,7 +53,8 @@ std::string_view without_marks(std::string_view word) {
   if (text::is_ascii_alnum(word.front()) && text::is_ascii_alnum(word.back())) return word;
   std::size_t begin = word.size(), end = word.size();
   for (std::size_t at = 0; at < word.size();) {
-    const bool kept = !kMarks.has(word[at]) && !word.substr(at).starts_with("\xEF\xB8");  // the style of an emoji
+    // The bytes EF B8 begin the variation selector of an emoji.
+    const bool kept = !kMarks.has(word[at]) && !word.substr(at).starts_with("\xEF\xB8");
     if (kept) begin = std::min(begin, at);
     at += std::max<std::size_t>(toml_text::character_bytes(word, at), 1);
     if (kept) end = at;
@@ -66,17 +67,18 @@ bool can_hold(const Column& column, Words cell) {
   return cell.empty() ? column.may_be_empty : column.holds == nullptr || column.holds(cell);
 }
 
-/// How the first words of a row can fill the first columns.
-struct Dealt {
-  int ways = 0;           // counted up to two
-  std::size_t taken = 0;  // by the last of these columns
+/// Records how the first words of a row can fill the first columns.
+struct PartialFit {
+  int ways = 0;           // The possible assignments are counted up to two.
+  std::size_t taken = 0;  // The last of these columns takes this many words.
 };
 
-/// Blames the word that no way gets past.
-std::string why_no_fit(Words row, std::span<const Column> columns, const std::vector<std::vector<Dealt>>& dealt) {
+/// Blames the word that no assignment gets past.
+std::string why_no_fit(Words row, std::span<const Column> columns,
+                       const std::vector<std::vector<PartialFit>>& partial_fits) {
   for (std::size_t used = row.size() + 1; used-- > 0;)
     for (std::size_t column = 0; column <= columns.size(); ++column) {
-      if (dealt[column][used].ways == 0) continue;
+      if (partial_fits[column][used].ways == 0) continue;
       if (column == columns.size())
         return fmt::format("\"{}\" follows its last column", text::shortened(row[used].raw));
       const std::string& heading = columns[column].heading;
@@ -173,24 +175,25 @@ std::vector<Words> cells_by_position(Words row, std::span<const Column> columns)
   return row.empty() ? cells : std::vector<Words>();
 }
 
-Fit fit_row(Words row, std::span<const Column> columns) {
+RowFit fit_row(Words row, std::span<const Column> columns) {
   constexpr std::size_t kMostWords = 400;
   if (std::vector<Words> cells = cells_by_position(row, columns); !cells.empty()) return {std::move(cells)};
   if (row.size() > kMostWords || columns.size() > kMostWords) return {{}, "it has too many words"};
-  std::vector<std::vector<Dealt>> dealt(columns.size() + 1, std::vector<Dealt>(row.size() + 1));
-  dealt[0][0].ways = 1;
+  std::vector<std::vector<PartialFit>> partial_fits(columns.size() + 1, std::vector<PartialFit>(row.size() + 1));
+  partial_fits[0][0].ways = 1;
   for (std::size_t column = 0; column < columns.size(); ++column)
     for (std::size_t used = 0; used <= row.size(); ++used) {
-      const int ways = dealt[column][used].ways;
+      const int ways = partial_fits[column][used].ways;
       for (std::size_t count = 0; ways > 0 && count <= std::min(columns[column].most_words, row.size() - used); ++count)
-        if (Dealt& next = dealt[column + 1][used + count]; can_hold(columns[column], row.subspan(used, count)))
+        if (PartialFit& next = partial_fits[column + 1][used + count];
+            can_hold(columns[column], row.subspan(used, count)))
           next = {std::min(next.ways + ways, 2), count};
     }
-  if (dealt.back().back().ways == 0) return {{}, why_no_fit(row, columns, dealt)};
-  if (dealt.back().back().ways > 1) return {{}, "its words fit them in more than one way"};
+  if (partial_fits.back().back().ways == 0) return {{}, why_no_fit(row, columns, partial_fits)};
+  if (partial_fits.back().back().ways > 1) return {{}, "its words fit them in more than one way"};
   std::vector<Words> cells(columns.size());
   for (std::size_t column = columns.size(); column > 0; --column) {
-    cells[column - 1] = row.last(dealt[column][row.size()].taken);
+    cells[column - 1] = row.last(partial_fits[column][row.size()].taken);
     row = row.first(row.size() - cells[column - 1].size());
   }
   return {std::move(cells)};
