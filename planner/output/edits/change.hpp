@@ -1,5 +1,7 @@
 #pragma once
-// What a step of the advice changes, in the terms of the cluster. draft.hpp turns it into the edits of files.
+// Describes a change that the report advises, such as a new placement constraint or a move to shared storage. The
+// description refers to services, nodes and volumes, and not to files. draft.hpp turns it into edits of the user's
+// files.
 #include <cstddef>
 #include <map>
 #include <optional>
@@ -11,29 +13,41 @@
 
 namespace planner::edits {
 
-/// Data that moves to storage which all nodes share. Every service that mounts it follows.
+/// Lists the data that moves to storage which all nodes share. Every service that mounts the data gets the new
+/// location.
 struct Sharing {
+  /// The shared storage is mounted at this path on every node, such as "/mnt/shared".
   std::string root = {};
-  std::map<std::string, std::string> volumes = {};  // the new folder of each
-  std::map<std::string, std::string> paths = {};    // the same by ServiceMount::path; none lies inside another
+  /// Maps the name of each volume to its new folder below `root`.
+  std::map<std::string, std::string> volumes = {};
+  /// Maps the host path of each bind mount to its new folder. None of the paths lies inside another.
+  std::map<std::string, std::string> paths = {};
 };
 
-/// A tested stack in place of a service.
+/// Replaces a service with a recipe, which is a tested stack file for a replicated version of that service.
 struct RecipeUse {
+  /// The replacement names the service and the recipe.
   fixes::Replacement replacement;
-  std::string folder;  // as the input has to name it
+  /// The recipe is written to this folder. The path is relative to the TOML spec if that lists the compose files, and
+  /// otherwise to the working directory.
+  std::string folder;
 };
 
+/// A change can combine any of these fields. An empty field changes nothing.
 struct Change {
+  /// This edit changes nodes, node labels, and the deploy settings of services.
   fixes::Edit placement = {};
   Sharing sharing = {};
   std::vector<RecipeUse> recipes = {};
-  std::optional<fixes::Replacement> managed = {};  // a database outside the Swarm in place of a service
-  std::optional<std::size_t> swarm_provider = {};  // a Traefik 3 that has the flags of version 2 for a Swarm
-  std::optional<double> heartbeat = {};            // seconds
+  /// A managed database outside the Swarm replaces the service that is named here.
+  std::optional<fixes::Replacement> managed = {};
+  /// The Traefik 3 with this index in Cluster::services has the Swarm flags of version 2, and gets --providers.swarm.
+  std::optional<std::size_t> swarm_provider = {};
+  /// Swarm's dispatcher heartbeat is set to this many seconds.
+  std::optional<double> heartbeat = {};
 };
 
-/// Adds what `more` changes to `change`. A label that both have is set once.
+/// Adds the contents of `more` to `change`. A node label that both have is set once.
 void merge(Change& change, const Change& more);
 
 }  // namespace planner::edits

@@ -14,10 +14,10 @@
 namespace planner::edits {
 namespace {
 
-// The first formats with a key: 4 stands for "3.4".
+// These versions of the Compose file format are the first with the needed keys: 4 stands for "3.4".
 constexpr int kFormatOfVolumeName = 4, kFormatOfRecipes = 6, kFormatOfPlacement = 8;
 
-/// By stack, the format that its new keys need.
+/// Returns, for each stack, the version of the file format that its new keys need.
 std::map<std::string_view, int> needed_formats(const WrittenInput& input, const Change& change) {
   std::map<std::string_view, int> formats;
   const auto need = [&](std::size_t service, int format) {

@@ -1,5 +1,7 @@
 #pragma once
-// A change as a list of edits of the user's files. `report --details` prints this list, and `report --fix` applies it.
+// Turns an advised change into a draft: the list of edits of the user's files that would make the change. The files are
+// the stack files and the spec, which is the TOML file that describes the nodes. `report --details` prints a draft, and
+// `report --fix` applies it.
 #include <map>
 #include <set>
 #include <string>
@@ -13,49 +15,60 @@
 
 namespace planner::edits {
 
+/// Describes the edit of one key of the spec.
 struct SpecKey {
   toml_text::KeyChange change;
-  std::vector<std::string> kept = {};  // the items of a list to which it appends, for who prints the whole list
+  /// If the edit appends to a list, these existing items let the report print the whole list.
+  std::vector<std::string> kept = {};
 };
 
-/// A machine for the list `nodes` of a place.
+/// Describes a new machine for the spec.
 struct SpecMachine {
-  std::string place;
-  std::string table;  // as TOML
+  std::string place;  // The machine goes into the list `nodes` of this place, such as the zone "fra.a".
+  std::string table;  // An inline TOML table describes the machine.
 };
 
-/// What the owner has to copy.
+/// Describes a volume or a host folder that the user has to copy to shared storage before the next deploy.
 struct DataMove {
-  std::string volume;  // its name on the node; empty for a folder
-  std::string path;    // of that folder
-  std::string to;
-  std::vector<std::string> services = {};  // that mount it, as in Cluster::services
+  std::string volume;                      // The name is as in `docker volume ls`, or empty for a folder.
+  std::string path;                        // The data is in this host folder if `volume` is empty.
+  std::string to;                          // The data must be copied to this folder.
+  std::vector<std::string> services = {};  // The services with these names mount the data.
 };
 
 struct Draft {
   std::vector<SpecKey> spec = {};
   std::vector<SpecMachine> machines = {};
-  std::vector<std::string> links = {};                      // the value of `between` of each new one, as TOML
-  std::map<int, std::vector<yaml::KeyChange>> stacks = {};  // by index in ComposeSource::files
-  std::set<std::string> new_versions = {};                  // the stacks whose files get version_change
-  std::vector<std::string> commands = {};                   // for a manager, where no file has the setting
-  bool updates_services = false;                            // some of the commands do
+  /// Each item is a new network link for the spec, given as a TOML list of the two places that it connects.
+  std::vector<std::string> links = {};
+  /// Maps the index of a stack file in ComposeSource::files to the edits of that file.
+  std::map<int, std::vector<yaml::KeyChange>> stacks = {};
+  /// The files of these stacks get a higher `version` (see version_change).
+  std::set<std::string> new_versions = {};
+  /// The user must run these shell commands on a manager, because no file has the setting.
+  std::vector<std::string> commands = {};
+  /// If true, `commands` includes a `docker service update`.
+  bool updates_services = false;
 
   std::vector<DataMove> moves = {};
-  std::vector<Phrase> left_behind = {};             // sentences on mounts that no longer show the data
-  std::map<int, std::vector<Phrase>> summary = {};  // by file, clauses such as "removed db"
-  std::string obstacle = {};                        // a clause on an edit that is missing from the list; may be empty
+  /// These sentences warn of mounts that will still point to the old location of moved data.
+  std::vector<Phrase> left_behind = {};
+  /// Maps the index of a file, where 0 is the spec, to short descriptions of its edits, such as "removed db".
+  std::map<int, std::vector<Phrase>> summary = {};
+  /// The text says why a needed edit could not be drafted. It is empty if the draft is complete.
+  std::string obstacle = {};
 };
 
+/// Works out the edits of the files in `input` that make `change`. It modifies no file.
 Draft draft_of(const WrittenInput& input, const Change& change);
 
-/// Raises the version of a stack file, so that it may have all keys that an edit adds.
+/// Returns the edit that sets the `version` of a stack file to 3.8, which allows all keys that a draft may add.
 yaml::KeyChange version_change();
 
-/// The folder of the recipe, from the working folder.
+/// Returns the output folder of a recipe (a tested stack that replaces a service), relative to the working directory.
 std::string path_of_folder(const WrittenInput& input, const RecipeUse& recipe);
 
-/// "docker node update --label-add db=true NODE"
+/// Returns a shell command such as "docker node update --label-add db=true NODE".
 std::string label_command(const std::string& key, const std::string& value, const std::string& node);
 
 }  // namespace planner::edits

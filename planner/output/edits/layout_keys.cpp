@@ -1,4 +1,4 @@
-// The edits of the layout: keys of a spec, or commands for a Swarm that has none.
+// Drafts the edits of the layout: keys of the spec, or commands for a Swarm that has no spec.
 #include <fmt/format.h>
 
 #include <algorithm>

@@ -23,7 +23,7 @@ std::string written_source(const WrittenInput& input, const model::Service& serv
   return "";
 }
 
-/// Docker begins the relative paths of all files of a stack in the folder of the first one.
+/// Docker resolves the relative paths in all files of a stack against the folder of the first file.
 std::string path_on_node(const WrittenInput& input, const model::Service& service, const ServiceMount& mount) {
   std::string path = mount.written;
   for (const std::string_view start : {"${PWD}", "$PWD"})
@@ -38,7 +38,7 @@ std::string path_on_node(const WrittenInput& input, const model::Service& servic
   return path.starts_with('/') || path.starts_with("..") ? path : "./" + path;
 }
 
-/// By the key under which the cluster has each volume.
+/// Maps the key of each volume that is external or has a `name` to its name in Docker.
 std::map<std::string, std::string> stated_names(const model::Cluster& cluster) {
   std::map<std::string, std::string> names;
   for (const yaml::YamlField& field : cluster.objects.volumes)

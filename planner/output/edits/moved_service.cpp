@@ -13,7 +13,8 @@ constexpr std::string_view kBeforeFile = " is now in ", kAfterFile = ", which is
 
 std::string folder_around(const std::string& file) { return file.substr(0, file.rfind('/') + 1); }
 
-/// Empty if the way back is not known, as from a folder above the working folder.
+/// Returns `path` relative to `folder`. The result is empty if it cannot be known, as for a folder above the working
+/// directory.
 std::string relative_to(std::string folder, std::string_view path) {
   if (folder.starts_with('/') != path.starts_with('/')) return "";
   std::string up;
@@ -27,12 +28,12 @@ std::string relative_to(std::string folder, std::string_view path) {
 
 }  // namespace
 
-std::string comment_on_moved(const MovedService& moved, const std::string& holder) {
-  const std::string file = relative_to(folder_around(holder), moved.file);
+std::string comment_on_moved(const MovedService& moved, const std::string& stack_path) {
+  const std::string file = relative_to(folder_around(stack_path), moved.file);
   return file.empty() ? "" : fmt::format("{}{}{}{}", moved.service, kBeforeFile, file, kAfterFile);
 }
 
-std::vector<MovedService> moved_services(std::string_view stack, const std::string& holder) {
+std::vector<MovedService> moved_services(std::string_view stack, const std::string& stack_path) {
   std::vector<MovedService> found;
   for (std::size_t end = stack.find(kAfterFile); end != std::string_view::npos; end = stack.find(kAfterFile, end + 1)) {
     const std::size_t begin = stack.rfind('\n', end) + 1;
@@ -40,7 +41,7 @@ std::vector<MovedService> moved_services(std::string_view stack, const std::stri
     const std::size_t mark = line.find("# "), middle = line.find(kBeforeFile);
     if (mark == std::string_view::npos || middle == std::string_view::npos || middle < mark + 2) continue;
     found.push_back({std::string(line.substr(mark + 2, middle - mark - 2)),
-                     text::path_from(folder_around(holder), line.substr(middle + kBeforeFile.size()))});
+                     text::path_from(folder_around(stack_path), line.substr(middle + kBeforeFile.size()))});
   }
   return found;
 }

@@ -1,6 +1,7 @@
 #pragma once
-// The comment that stays where a recipe has replaced a service. Without it, nothing in a stack file shows that it has
-// become one of several.
+// Writes and reads the YAML comment that `report --fix` leaves in a stack file when it replaces a service with one in a
+// new file: "db is now in db/stack.yml, which is deployed with this file." Without the comment, nothing in the old file
+// shows that it must be deployed together with another one.
 #include <string>
 #include <string_view>
 #include <vector>
@@ -9,13 +10,14 @@ namespace planner::edits {
 
 struct MovedService {
   std::string service;
-  std::string file;  // that has it now, from the working folder
+  std::string file;  // This file now defines the service. The path is relative to the working directory.
 };
 
-/// For the file `holder`, without the "# ". Empty if no path from there is certain.
-std::string comment_on_moved(const MovedService& moved, const std::string& holder);
+/// Returns the comment for the stack file at `stack_path`, without the leading "# ". Returns an empty string if the
+/// relative path from that file to the new one cannot be determined.
+std::string comment_on_moved(const MovedService& moved, const std::string& stack_path);
 
-/// Reads these comments in the text of the file `holder`.
-std::vector<MovedService> moved_services(std::string_view stack, const std::string& holder);
+/// Finds all such comments in `stack`, which is the text of the file at `stack_path`.
+std::vector<MovedService> moved_services(std::string_view stack, const std::string& stack_path);
 
 }  // namespace planner::edits

@@ -1,4 +1,4 @@
-// The edits that take a service out of the user's files, and name what takes its place.
+// Drafts the edits that remove a service from the user's files, and that name its replacement.
 #include <fmt/format.h>
 
 #include "planner/base/model/service_origin.hpp"
@@ -10,7 +10,7 @@
 namespace planner::edits {
 namespace {
 
-/// The first and the last zone share the least.
+/// Returns the first and the last zone, which share the fewest failure domains.
 std::vector<std::string> outer_zones(const model::Topology& topology) {
   std::vector<std::string> zones;
   for (const model::Place& place : topology.places)
@@ -34,7 +34,7 @@ void take_out(const WrittenInput& input, const model::Service& service, const st
   draft.summary[0].push_back({"removed ", origin.key});
 }
 
-/// A job that saves the files of the old service would go on saving them.
+/// Warns of other services that mount the data of the replaced service. A backup job would go on saving the old files.
 void note_other_mounts(const WrittenInput& input, std::size_t replaced, Draft& draft) {
   const model::Service& service = input.cluster.services[replaced];
   const MountIndex& mounts = input.mounts();

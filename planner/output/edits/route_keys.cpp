@@ -1,4 +1,5 @@
-// The edits that let Traefik read the services of the Swarm: its flags, and the labels of the services behind it.
+// Drafts the edits that let Traefik read the services of the Swarm. They change its flags, and the labels of the
+// services behind it.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -17,14 +18,14 @@ namespace {
 
 struct WrittenLabel {
   std::string name;
-  yaml::YamlValue value;  // null for a name alone
+  yaml::YamlValue value;  // The value is null for a label that has only a name.
 
   bool is_for_traefik() const { return name.starts_with("traefik."); }
 };
 
 using WrittenLabels = std::vector<WrittenLabel>;
 
-/// Of a list or a mapping.
+/// Reads labels that are written as a list or as a mapping.
 WrittenLabels labels_in(const yaml::YamlValue* written) {
   WrittenLabels labels;
   if (written == nullptr) return labels;
@@ -47,7 +48,7 @@ yaml::YamlValue in_form_of(const yaml::YamlValue& like, const WrittenLabels& lab
   return written;
 }
 
-/// Returns true if a label has named the provider docker.
+/// Changes references to the provider `docker` into references to `swarm`. Returns true if a label had one.
 bool rename_provider(WrittenLabels& labels) {
   bool renamed = false;
   for (WrittenLabel& label : labels) {
@@ -77,9 +78,9 @@ bool move_to_service(WrittenLabels& of_containers, WrittenLabels& of_service) {
   return std::erase_if(of_containers, [](const WrittenLabel& label) { return label.is_for_traefik(); }) > 0;
 }
 
-/// What the labels need beyond the new name of the provider.
+/// Describes the replaced Traefik, which decides what the labels need besides the new name of the provider.
 struct OldProxy {
-  bool read_containers = false;  // and no plan moves their labels
+  bool read_containers = false;  // The proxy read container labels, and no generated stack moves them to the service.
   bool was_version_2 = false;
 };
 
@@ -120,7 +121,7 @@ bool lacks_port(const std::vector<std::string>& labels) {
   return std::ranges::any_of(labels, is_router) && std::ranges::none_of(labels, is_port);
 }
 
-/// As Traefik 3 has them. Returns false if the command is not a list in one file.
+/// Rewrites the provider flags for Traefik 3. Returns false if the command is not a list in one file.
 bool change_flags(const WrittenInput& input, const model::Service& proxy, Draft& draft) {
   constexpr std::string_view kOld = "--providers.docker", kNew = "--providers.swarm";
   const int file = proxy.command.front().where.file;

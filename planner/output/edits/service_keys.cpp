@@ -1,5 +1,5 @@
-// The edits that change how Swarm runs a service. Each goes into the file that sets the key today, because a later
-// file wins. Lists of constraints add up, so each file keeps its own.
+// Drafts the edits that change how Swarm runs a service. Each goes into the file that sets the key today, because a
+// later file wins. Lists of constraints add up, so each file keeps its own.
 #include <fmt/format.h>
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// The `docker service update` that changes a running service of which the input has no file.
+// Builds the `docker service update` command that changes a running service for which the input has no file.
 #include <algorithm>
 
 #include "planner/base/text/shell_word.hpp"

@@ -12,7 +12,7 @@
 namespace planner::edits {
 namespace {
 
-/// A clause; empty if nothing is lost when the definition gives way to one that binds a folder.
+/// Returns why the volume's definition cannot be replaced with one that binds a folder, or an empty string if it can.
 std::string why_definition_stays(const yaml::YamlValue& definition, const std::string& volume, bool binds_folder) {
   const auto has_variable = [](const yaml::YamlValue* value) {
     return value != nullptr && value->text.find('$') != std::string::npos;
@@ -28,7 +28,7 @@ std::string why_definition_stays(const yaml::YamlValue& definition, const std::s
   return "";
 }
 
-/// With the value of its variable in front, the new source could lead out of the root.
+/// Returns true if the new source could lead out of the shared root, also once its variables are expanded.
 bool leads_upwards(const ServiceMount& bind) {
   const bool has_variable = below_root(bind.written).find('$') != std::string::npos;
   const std::string value = has_variable ? *bind.mount->source : below_root(bind.written);
@@ -37,7 +37,7 @@ bool leads_upwards(const ServiceMount& bind) {
 
 }  // namespace
 
-std::string why_it_stays(const WrittenInput& input, std::size_t index) {
+std::string why_data_must_stay_local(const WrittenInput& input, std::size_t index) {
   const model::Service& service = input.cluster.services[index];
   const model::ServiceRole& role = input.cluster.roles[index];
   const application::Part* part = input.part_of(service);
@@ -59,7 +59,7 @@ SharedMount SharedMounts::with_writers(SharedMount shared, const ServiceMounts& 
         stackfile::Reach::none)
       writers.insert(user->service);
   for (const std::size_t writer : writers) {
-    if (std::string why = why_it_stays(input_, writer); !why.empty()) return {std::move(why)};
+    if (std::string why = why_data_must_stay_local(input_, writer); !why.empty()) return {std::move(why)};
     if (!systems::must_write_alone(input_.cluster.services[writer])) continue;
     if (shared.owner) return {fmt::format("several servers write to {}", shared.source)};
     shared.owner = writer;

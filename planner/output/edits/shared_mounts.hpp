@@ -1,5 +1,7 @@
 #pragma once
-// Whether a mount can move to storage that all nodes share, together with all other mounts of the same data.
+// Decides whether a volume or a bind mount can move from the disk of one node to storage that all nodes share, and
+// chooses its new folder. All other mounts of the same data must be able to move with it. The report and `report --fix`
+// use this to let a service with data run on any node.
 #include <cstddef>
 #include <map>
 #include <optional>
@@ -9,33 +11,43 @@
 
 namespace planner::edits {
 
+/// Holds the decision on one mount.
 struct SharedMount {
-  std::string obstacle = {};  // a clause on why it cannot move; the rest is empty then
-  std::string source = {};    // the volume, or the outermost folder around it that a service mounts
+  /// The text says why the data cannot move. If it is not empty, all other fields are.
+  std::string obstacle = {};
+  /// The data comes from this volume, or from this host folder, which is the outermost mounted one around the bind
+  /// mount.
+  std::string source = {};
+  /// The data moves to this folder on the shared storage.
   std::string folder = {};
-  std::optional<std::size_t> owner = {};  // the service that must write alone; only its own way moves the mount
+  /// The service with this index in Cluster::services, such as a database, must be the only writer of the data. Only
+  /// the fix for that service may move the mount.
+  std::optional<std::size_t> owner = {};
 };
 
 class SharedMounts {
  public:
-  /// Keeps the reference.
+  /// `root` is the path at which every node mounts the shared storage. `input` must outlive this object.
   SharedMounts(const WrittenInput& input, const std::string& root) : input_(input), root_(root), paths_(input, root) {}
 
-  /// For a mount whose data may stay behind.
+  /// Decides on a mount whose data not all nodes reach. All mounts of the same data get the same folder.
   SharedMount of(const ServiceMount& mount);
 
  private:
   SharedMount of_volume(const std::string& volume);
   SharedMount of_folder(const std::string& path);
+  /// Checks the services that write through the mounts in `users`. Returns `shared` with its `owner` set, or an
+  /// obstacle.
   SharedMount with_writers(SharedMount shared, const ServiceMounts& users) const;
 
   const WrittenInput& input_;
   std::string root_;
   SharedPaths paths_;
-  std::map<std::string, SharedMount> known_;  // by source, which many services may have
+  std::map<std::string, SharedMount> known_;  // Decisions are cached by source, which many services may share.
 };
 
-/// Why the program of a service must not write to network storage, as a clause; empty if it may.
-std::string why_it_stays(const WrittenInput& input, std::size_t index);
+/// Returns why the service with this index in Cluster::services must not write to network storage, or an empty string
+/// if it may.
+std::string why_data_must_stay_local(const WrittenInput& input, std::size_t index);
 
 }  // namespace planner::edits

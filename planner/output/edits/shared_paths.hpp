@@ -1,6 +1,7 @@
 #pragma once
-// Where data goes below a folder that all nodes share. A bound folder keeps its whole path there, and a volume gets a
-// folder of its name.
+// Chooses the new folders for data that moves to shared storage. They lie below the root, which is the path at which
+// every node mounts that storage, such as /mnt/shared. A bind mount keeps its whole path below the root, and a volume
+// gets a folder of its name.
 #include <set>
 #include <string>
 #include <string_view>
@@ -9,27 +10,29 @@
 
 namespace planner::edits {
 
-/// The source of a bind mount as a relative path: "srv/db" for "/srv/db", "data" for "./data". Variables stay. Empty
-/// for the folder of the project itself.
+/// Returns the path below the root for the source of a bind mount: "srv/db" for "/srv/db", "data" for "./data".
+/// Variables stay unexpanded. The result is empty for the project folder itself (".").
 std::string below_root(std::string_view source);
 
-/// The same with the values of its variables.
+/// Returns the path below the root for a bind mount, with its variables expanded.
 std::string below_root(const ServiceMount& bind);
 
-/// Docker does not apply new options to a volume that a node has already, so a service would go on with its local data.
-/// With a name that follows from its folder, the volume is a new one, and the old one stays as the way back.
+/// Returns a new name, derived from `folder`, for the volume that binds it. Docker does not apply new options to a
+/// volume that a node already has, so under the old name a service would keep using its local data. The old volume
+/// remains for a rollback.
 std::string volume_name_for(const std::string& folder);
 
-/// Chooses the folders below one root, so that none lies in or around the data of another mount.
+/// Reserves folders below one root, so that none contains, or lies inside, the data of another mount.
 class SharedPaths {
  public:
-  /// Keeps the reference.
+  /// `input` must outlive this object.
   SharedPaths(const WrittenInput& input, std::string root) : input_(input), root_(std::move(root)) {}
 
-  /// Returns false if it is not free.
+  /// Reserves `folder`, whose path includes the root. Returns false if it overlaps a mounted or reserved folder.
   bool take(const std::string& folder);
 
-  /// A free folder that no bind mount would need if it moved.
+  /// Reserves and returns a folder for the volume. It appends a number if the name is taken, or if a bind mount would
+  /// need that folder when it moves.
   std::string take_for_volume(const std::string& volume);
 
  private:

@@ -21,21 +21,21 @@ void free_from_node(const WrittenInput& input, std::size_t index, fixes::Edit& e
   fixes::ServiceEdit own;
   own.stop_first = systems::must_write_alone(service) && service.update_order() == "start-first";
   const auto is_socket = [](const model::Mount& mount) { return mount.source->ends_with("docker.sock"); };
-  // Whether a service with Docker's socket needs a manager is for the search of fixes to say, in the next report.
+  // The search for fixes in the next report decides whether a service with Docker's socket needs a manager.
   if (input.part_of(service)->service.held && !service.is_global() && std::ranges::none_of(service.volumes, is_socket))
     std::ranges::copy_if(service.constraints, std::back_inserter(own.dropped), keeps_it_with_data);
   if (own.stop_first || !own.dropped.empty()) edit.services.emplace(index, std::move(own));
 }
 
-void add_risk(const model::Service& service, SharedWay& way) {
+void add_risk(const model::Service& service, StorageMove& storage_move) {
   if (!systems::must_write_alone(service)) return;
   const catalogue::StoreOnNetwork* terms = fixes::makers_terms(service);
-  way.may_corrupt = terms == nullptr || !terms->locks;
-  way.risk = fmt::format(
+  storage_move.may_corrupt = terms == nullptr || !terms->locks;
+  storage_move.risk = fmt::format(
       "{}If the node of {} is cut off from the managers, Swarm starts a second task while the first still runs. {}",
       terms == nullptr ? "" : std::string(terms->terms) + " ", service.name,
-      way.may_corrupt ? "Both then write the same files, which can corrupt them."
-                      : "Only the file locks of your storage keep it out of the same files.");
+      storage_move.may_corrupt ? "Both then write the same files, which can corrupt them."
+                               : "Only the file locks of your storage keep it out of the same files.");
 }
 
 }  // namespace
@@ -52,17 +52,17 @@ std::string root_for_data(const WrittenInput& input) {
   return "";
 }
 
-SharedWay SharedStorage::way_for(std::size_t index) {
+StorageMove SharedStorage::plan_move(std::size_t index) {
   const model::Service& service = input_.cluster.services[index];
   const stackfile::KeptData& data = input_.part_of(service)->service.data;
-  if (std::string why = why_it_stays(input_, index); !why.empty()) return {.obstacle = std::move(why)};
+  if (std::string why = why_data_must_stay_local(input_, index); !why.empty()) return {.obstacle = std::move(why)};
   if (data.unmounted || data.staying.empty())
     return {.obstacle = fmt::format("the data of {} is not in a named volume or a bound folder", service.name)};
   if (stackfile::stated_reach(service))
     return {.obstacle = fmt::format("{} is declared to keep its data where it is", service.name)};
 
-  SharedWay way;
-  way.change.sharing.root = root_;
+  StorageMove storage_move;
+  storage_move.change.sharing.root = root_;
   for (const ServiceMount& mount : input_.mounts().of_service(index)) {
     if (input_.index.data_places().of(service, *mount.mount).reach <= stackfile::Reach::all) continue;
     SharedMount shared = mounts_.of(mount);
@@ -70,11 +70,12 @@ SharedWay SharedStorage::way_for(std::size_t index) {
     if (shared.owner && *shared.owner != index)
       return {.obstacle = fmt::format("{} shares a mount with {}, whose data has to move first", service.name,
                                       input_.cluster.services[*shared.owner].name)};
-    (mount.is_bind ? way.change.sharing.paths : way.change.sharing.volumes).emplace(shared.source, shared.folder);
+    (mount.is_bind ? storage_move.change.sharing.paths : storage_move.change.sharing.volumes)
+        .emplace(shared.source, shared.folder);
   }
-  free_from_node(input_, index, way.change.placement);
-  add_risk(service, way);
-  return way;
+  free_from_node(input_, index, storage_move.change.placement);
+  add_risk(service, storage_move);
+  return storage_move;
 }
 
 }  // namespace planner::edits

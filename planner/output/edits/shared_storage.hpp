@@ -1,5 +1,7 @@
 #pragma once
-// Whether the data of a service can move to storage that all nodes share, and what that takes.
+// Plans the move of a service's data from the disk of its node to storage that all nodes share, such as NFS, so that
+// Swarm can restart the service on any node. The report prints the plan, and `report --fix` makes its edits. The root
+// is the path at which every node mounts the shared storage.
 #include <cstddef>
 #include <string>
 
@@ -8,29 +10,36 @@
 
 namespace planner::edits {
 
-/// For the examples of a report on an input that names no such storage.
+/// The report uses this root in its examples if the user has declared no shared storage.
 inline constexpr std::string_view kUsualRoot = "/mnt/shared";
 
-/// The first shared path that may get new folders. Empty if there is none.
+/// Returns the first path that the user has declared as shared and that can serve as the root, or an empty string.
 std::string root_for_data(const WrittenInput& input);
 
-struct SharedWay {
-  Change change = {};         // it also frees the service from its node
-  std::string obstacle = {};  // a clause on why the data cannot move; `change` is empty then
-  std::string risk = {};      // sentences for a program that must write alone; may be empty
-  bool may_corrupt = false;   // nothing keeps a second task of that program out of its files
+/// Holds the plan for one service, or the reason why there is none.
+struct StorageMove {
+  /// The change redirects the mounts, and drops the constraints that pin the service to the node with its data.
+  Change change = {};
+  /// The text says why the data cannot move. If it is not empty, `change` is empty.
+  std::string obstacle = {};
+  /// If the program must be the only writer of its files, this warning says that a network partition can start a second
+  /// task. Otherwise it is empty.
+  std::string risk = {};
+  /// If true, no file lock is known to keep such a second task out of the files.
+  bool may_corrupt = false;
 };
 
+/// Plans the moves of several services to one root, so that their new folders do not collide.
 class SharedStorage {
  public:
-  /// Keeps the reference.
+  /// `input` must outlive this object.
   SharedStorage(const WrittenInput& input, const std::string& root)
       : input_(input), root_(root), mounts_(input, root) {}
 
   const std::string& root() const { return root_; }
 
-  /// For a service whose data may stay behind, by its index in Cluster::services.
-  SharedWay way_for(std::size_t index);
+  /// Plans the move for a service whose data not all nodes reach. `index` refers to Cluster::services.
+  StorageMove plan_move(std::size_t index);
 
  private:
   const WrittenInput& input_;

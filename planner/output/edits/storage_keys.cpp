@@ -1,4 +1,4 @@
-// The edits that move volumes and bound folders to storage that all nodes share.
+// Drafts the edits that move volumes and bind mounts to storage that all nodes share.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -75,7 +75,7 @@ class StorageKeys {
   }
 
  private:
-  using NewSources = std::map<text::SourceRange, std::string>;  // by the position of the mount
+  using NewSources = std::map<text::SourceRange, std::string>;  // The key is the position of a mount in its file.
 
   void redefine(int file, const std::string& key, const yaml::YamlValue& definition, const std::string& folder) {
     std::vector<yaml::KeyChange>& keys = draft_.stacks[file];
@@ -128,12 +128,12 @@ class StorageKeys {
   const model::Cluster& cluster_;
   const std::string& root_;
   Draft& draft_;
-  std::set<std::size_t> replaced_;  // the services that go
+  std::set<std::size_t> replaced_;  // Recipes replace these services.
 
-  std::map<std::pair<int, std::size_t>, NewSources> new_sources_;  // by file and service
+  std::map<std::pair<int, std::size_t>, NewSources> new_sources_;  // The key is a file and a service.
 };
 
-/// A plan leaves such a service out, so the cluster does not have its mounts.
+/// Warns of services with mounts that a Compose profile leaves out of the plan. The Cluster lacks their mounts.
 void note_profiles(const WrittenInput& input, Draft& draft) {
   for (const model::LeftOutService& service : input.cluster.compose_source.left_out)
     for (const int file : input.files_of_stack(""))

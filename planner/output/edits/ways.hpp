@@ -1,6 +1,7 @@
 #pragma once
-// The changes of the advice that `report --fix` may make by itself. It leaves machines, links and all declarations to
-// the owner.
+// Finds the automatic fixes: the changes that the report advises and that `report --fix` may make in the user's files.
+// Each fix helps one part of the application, such as a service, a replicated cluster or the managers. New machines,
+// new network links, and declarations about what a service is are left to the user.
 #include <string>
 #include <vector>
 
@@ -10,42 +11,47 @@
 
 namespace planner::edits {
 
-struct Way {
+struct AutoFix {
   enum class Kind {
-    recipe,
-    shared_storage,
-    settings,
-    pin,  // it survives no more losses, but never starts without its data
+    recipe,          // A recipe, which is a tested stack that runs the service replicated, replaces the service.
+    shared_storage,  // The data of the service moves to storage that all nodes share.
+    settings,        // Settings change, such as replicas, constraints or the heartbeat.
+    pin,             // The service is pinned to its node. It survives no more failures, but never starts empty.
   };
 
-  std::string part;  // its id
+  std::string part;  // The fix is for the part with this id.
   Kind kind = Kind::settings;
   Change change = {};
-  std::string obstacle = {};            // a clause on why --fix does not take this way; may be empty
-  bool is_unsafe = false;               // after a network cut, two tasks could corrupt the files
-  std::vector<Phrase> data_risks = {};  // sentences on how the next deploy may lose data
-  std::vector<Phrase> checks = {};      // sentences on what else the owner has to know
+  std::string obstacle = {};            // If not empty, the text says why --fix cannot apply this fix.
+  bool is_unsafe = false;               // After a network partition, two tasks could corrupt the files.
+  std::vector<Phrase> data_risks = {};  // These sentences warn how the next deploy may lose data.
+  std::vector<Phrase> checks = {};      // These sentences say what else the user has to check or do.
 };
 
-/// The weakest first, then those that only a goal names or that do not run, then those that only recover.
+/// Returns the parts that need advice, by urgency. Those that a single failure stops come first, then those that miss a
+/// goal of the user or do not run at all, then those that a failure only interrupts.
 std::vector<const application::Part*> parts_with_advice(const rules::Facts& facts);
 
-/// The service whose data may be on a node that is down; null if there is none. Any advice could start it empty.
+/// Returns a service whose data may be on a node that is down now, or null if there is none. Following any advice could
+/// start such a service without its data.
 const rules::ServiceNow* stranded_service(const rules::Facts& facts);
 
-/// With the labels for its members, or the managers that it runs on. The replacement must have a recipe.
-Way recipe_way(const WrittenInput& input, const fixes::Replacement& replacement);
+/// Returns the fix that replaces a service with its recipe. The fix also labels the nodes that the recipe needs, or
+/// lets the managers run tasks. `replacement.recipe` must not be null.
+AutoFix recipe_fix(const WrittenInput& input, const fixes::Replacement& replacement);
 
-/// What makes an error go away by itself; empty for most errors.
+/// Returns the change that fixes a lint error. Only start-first-deadlock has one; for other errors it is empty.
 Change change_for_error(const WrittenInput& input, const text::Finding& error);
 
-/// The same for a service that a finding keeps from working.
+/// Returns the change that fixes a hazard, which is a lint finding that can keep a service from working. Only a Traefik
+/// 3 with the Swarm flags of version 2 has one; for other hazards it is empty.
 Change change_for_hazard(const WrittenInput& input, const model::Hazard& hazard);
 
-/// The ways of a part follow each other, the best one first.
-std::vector<Way> automatic_ways(const WrittenInput& input, const std::vector<text::Finding>& findings);
+/// Returns all automatic fixes, including those with an obstacle. The best fix of a part precedes its alternatives.
+std::vector<AutoFix> find_auto_fixes(const WrittenInput& input, const std::vector<text::Finding>& findings);
 
-/// True if one of these is safe and has no obstacle. Only `--fix` finds out whether a recipe takes over all settings.
-bool has_automatic_way(const WrittenInput& input, const std::vector<text::Finding>& findings);
+/// Returns true if some automatic fix is safe and has no obstacle. `--fix` may still decline it, because only `--fix`
+/// checks whether a recipe takes over all settings of the service.
+bool has_auto_fix(const WrittenInput& input, const std::vector<text::Finding>& findings);
 
 }  // namespace planner::edits

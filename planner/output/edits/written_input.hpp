@@ -1,5 +1,7 @@
 #pragma once
-// The input as the user has written it, and the look-ups that edits need. Each is made when it is first needed.
+// Gives the code that edits the user's files access to those files as they are written, before merging and variable
+// expansion, and to the results of the analysis. The files are the stack files and the spec, which is the TOML file
+// that describes the nodes. Stack files are parsed and indexed on first use.
 #include <map>
 #include <memory>
 #include <set>
@@ -14,45 +16,49 @@ namespace planner::edits {
 
 class MountIndex;
 
-/// A file is given by its index in ComposeSource::files. Its values have their variables, so an edit that repeats them
-/// shows nothing of an env file.
+/// In all methods, `file` is the index of a stack file in ComposeSource::files. Variables stay unexpanded, so an edit
+/// that copies a value reveals nothing from an env file.
 class WrittenInput {
  public:
-  /// Keeps the reference.
+  /// `all` holds the input and the results of its analysis, and must outlive this object.
   explicit WrittenInput(const rules::Facts& all) : facts(all), cluster(all.cluster), index(all.judged()) {}
 
   const rules::Facts& facts;
   const model::Cluster& cluster;
-  const fixes::ClusterIndex index;
+  const fixes::ClusterIndex index;  // The index looks up services, nodes and labels in `cluster`.
 
-  /// True if the layout comes from a spec, which then has the labels of the nodes.
+  /// Returns true if a spec, and not a running Swarm, describes the nodes and their labels.
   bool has_spec() const { return cluster.has_layout() && !cluster.live; }
 
-  /// True if the spec has a table for the service.
+  /// Returns true if the spec has a table for the service.
   bool is_in_spec(const model::Service& service) const;
 
-  /// The files that are deployed together; `stack` is a NAME of --stack, or empty.
+  /// Returns the files that are deployed together. `stack` is a name from `--stack NAME=FILE`, or empty without that
+  /// option.
   std::vector<int> files_of_stack(std::string_view stack) const;
 
-  /// A null value if the file cannot be read.
+  /// Returns the YAML tree of the file, or a YAML null if the file cannot be parsed.
   const yaml::YamlValue& root(int file) const;
 
-  /// The value of a key of `services` or `volumes`; null if the file lacks it.
+  /// Returns the entry `key` in the `section` "services" or "volumes" of the file, or null if there is none.
   const yaml::YamlValue* definition(int file, std::string_view section, std::string_view key) const;
 
-  /// True if several services have this value of a file, by an alias or a merge.
+  /// Returns true if several services share this value of `deploy` or `volumes` through a YAML alias or merge key.
   bool is_repeated(const yaml::YamlValue& value) const;
 
+  /// Returns the index of the mounts of all services.
   const MountIndex& mounts() const;
 
-  /// The part that the judge has made of the service; null if there is none.
+  /// Returns the record with which the failure analysis describes the service, or null if it has none.
   const application::Part* part_of(const model::Service& service) const;
 
  private:
   struct File {
     yaml::YamlValue root = {};
+    /// The key is a section and a name in it.
     std::map<std::pair<std::string_view, std::string_view>, const yaml::YamlValue*> definitions = {};
-    std::map<text::SourceRange, std::set<std::string_view>> users = {};  // the services, by the position of a value
+    /// Maps the position of a value in the file to the services that use the value.
+    std::map<text::SourceRange, std::set<std::string_view>> users = {};
   };
 
   const File& file_at(int file) const;
