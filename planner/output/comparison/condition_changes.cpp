@@ -1,5 +1,5 @@
-// A condition demands something of each of its subjects. It asks more if no earlier condition, of whichever part, made
-// that demand: a second service on the same file server asks nothing new.
+// Compares the conditions of two reports. A condition demands something of each of its subjects. It is new only if no
+// earlier condition, of any part, made that demand: a second service on the same file server demands nothing new.
 #include <algorithm>
 
 #include "planner/base/text/wording.hpp"
@@ -9,10 +9,10 @@
 namespace planner::comparison {
 namespace {
 
-/// The conditions of one report. Its parts have their names of the earlier report.
+/// Indexes the conditions of one report. Renamed parts are indexed under their names in the earlier report.
 class KnownConditions {
  public:
-  /// Keeps the references.
+  /// `reports` and `conditions` must outlive this object.
   KnownConditions(const ReportPair& reports, const std::vector<ConditionSummary>& conditions, bool only_texts)
       : reports_(reports), only_texts_(only_texts) {
     for (const ConditionSummary& condition : conditions) {
@@ -23,7 +23,7 @@ class KnownConditions {
     }
   }
 
-  /// True if they demand all that a condition of the other report does.
+  /// Returns true if the indexed conditions demand everything that `condition`, from the other report, demands.
   bool imply(const ConditionSummary& condition) const {
     if (only_texts_) return imply_by_text(condition);
     return std::ranges::all_of(demands_of(condition), [&](const Demand& demand) {
@@ -32,7 +32,7 @@ class KnownConditions {
     });
   }
 
-  /// True if they demand anything of one of its subjects.
+  /// Returns true if the indexed conditions make the same kind of demand on at least one subject of `condition`.
   bool overlap(const ConditionSummary& condition) const {
     if (only_texts_) return imply_by_text(condition);
     return std::ranges::any_of(demands_of(condition), [&](const Demand& demand) { return amounts_.contains(demand); });
@@ -41,7 +41,7 @@ class KnownConditions {
   bool has_text(const std::string& text) const { return texts_.contains(text); }
 
  private:
-  using Demand = std::pair<std::string, std::string>;  // the kind, and one subject
+  using Demand = std::pair<std::string, std::string>;  // A demand is a kind of condition and one subject.
 
   std::vector<Demand> demands_of(const ConditionSummary& condition) const {
     std::vector<Demand> demands;
@@ -63,7 +63,7 @@ class KnownConditions {
   }
 
   const ReportPair& reports_;
-  bool only_texts_;  // the earlier report has no kinds
+  bool only_texts_;  // The earlier report has no kinds of conditions, so texts are compared.
   std::map<Demand, double> amounts_;
   std::set<std::string_view> texts_;
   std::map<std::string, std::vector<const ConditionSummary*>> by_part_;
@@ -78,12 +78,13 @@ bool managers_survive_more(const ReportPair& reports) {
 
 bool comes_with_repair(const ReportPair& reports, const ConditionSummary& condition) {
   if (condition.kind == model::kHeartbeatCondition && managers_survive_more(reports)) return true;
-  // This one belongs to no part, and a recipe brings it for its password.
+  // This condition belongs to no part, and a recipe adds it for its password.
   if (condition.kind == model::kVariablesCondition) return reports.has_better_part();
   return reports.is_better(condition.part);
 }
 
-/// A condition is the price of a better state. That includes the other parts that make the same demand.
+/// Returns the conditions that are the price of an improvement. They do not count as worse, and neither does the same
+/// demand by another part.
 std::vector<ConditionSummary> conditions_of_better_parts(const ReportPair& reports) {
   std::vector<ConditionSummary> found;
   for (const ConditionSummary& condition : *reports.after.conditions)
@@ -105,7 +106,7 @@ std::vector<ReportChange> condition_changes(const ReportPair& reports) {
   std::vector<ReportChange> changes;
   for (const ConditionSummary& condition : *reports.after.conditions) {
     if (earlier.imply(condition)) continue;
-    // The text names volumes, and the subject their servers.
+    // The text of a storage condition names the volumes, but its subject names their servers.
     const bool hides_subject = condition.kind == model::kStorageCondition;
     changes.push_back(
         {.aspect = Aspect::condition,
@@ -114,7 +115,7 @@ std::vector<ReportChange> condition_changes(const ReportPair& reports) {
          .worse = !harmless.imply(condition) && (reports.before.shows_data || was_looked_for(condition.kind)),
          .why = hides_subject ? "it uses " + text::enumerate(condition.subject) : ""});
   }
-  std::set<std::string> stopped;  // their conditions are gone, and still matter
+  std::set<std::string> stopped;  // The report omits the conditions of stopped parts, but they still matter.
   for (const PartSummary& part : reports.after.parts)
     if (part.runs == false) stopped.insert(part.id);
   for (const ConditionSummary& condition : *reports.before.conditions)

@@ -1,5 +1,6 @@
-// A repair has a price that is not worse: a part that no longer stops may run in more places, a manager that now runs
-// tasks may be lost with them, and the heartbeat that the earlier report demanded slows every restart.
+// Compares restart times and yearly downtime. The side effects of a fix do not count as worse: a part that no longer
+// stops may run in more places, a manager that now runs tasks may be lost with them, and the heartbeat that the earlier
+// report demanded slows every restart.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -12,10 +13,10 @@
 namespace planner::comparison {
 namespace {
 
-constexpr double kWorseRestart = 1.5;  // times the earlier bound
-constexpr double kWorseShare = 0.01;   // of the earlier downtime
-constexpr double kWorseMinutes = 1;    // a year
-constexpr double kUsualWaits = 65;     // seconds: Docker's restart delay, and a health check each minute
+constexpr double kWorseRestart = 1.5;  // A restart is worse if its bound grows by more than this factor.
+constexpr double kWorseShare = 0.01;   // Downtime must change by more than this share to be reported.
+constexpr double kWorseMinutes = 1;    // Downtime must also change by more than this many minutes a year.
+constexpr double kUsualWaits = 65;     // These seconds cover Docker's restart delay and a health check each minute.
 
 double demanded_heartbeat(const ReportSummary& before, const ReportSummary& after) {
   if (!before.conditions) return after.heartbeat_s;
@@ -27,7 +28,7 @@ double demanded_heartbeat(const ReportSummary& before, const ReportSummary& afte
   return before.heartbeat_s;
 }
 
-/// What its own settings add to a restart. Returns nullopt if the report shows no restart.
+/// Returns the seconds that the part's own settings add to a restart, or nullopt if the report shows no restart.
 std::optional<double> own_waits_of(const PartSummary& part) {
   if (part.restarts.empty()) return std::nullopt;
   return part.restarts.begin()->second.delay_s + part.restarts.begin()->second.health_check_s;
@@ -38,7 +39,7 @@ class Repairs {
   explicit Repairs(const ReportPair& reports)
       : reports_(reports), too_slow_(reports.after.heartbeat_s > demanded_heartbeat(reports.before, reports.after)) {}
 
-  /// True if the part may take longer because of a repair, and not because of a setting that nothing demanded.
+  /// Returns true if the part may take longer because of a fix, and not because of a setting that nothing demanded.
   bool explain(const PartSummary& part) const {
     const std::optional<double> waits = own_waits_of(part);
     if (!waits) return reports_.is_better(part.id);
@@ -49,7 +50,7 @@ class Repairs {
 
  private:
   const ReportPair& reports_;
-  bool too_slow_;  // the heartbeat
+  bool too_slow_;  // The heartbeat period is longer than the earlier report demanded.
 };
 
 std::string why_restart_is_slower(const ReportPair& reports, const RestartBound& earlier, const RestartBound& now) {
@@ -90,7 +91,7 @@ double minutes_in(const DowntimeSummary& downtime, const PartKey& part) {
   return found == downtime.by_part.end() ? 0 : found->second;
 }
 
-/// The minutes a year by which the downtime has grown, apart from the price of repairs.
+/// Returns the minutes a year by which the downtime has grown, apart from the side effects of fixes.
 double unexplained_growth(const ReportPair& reports, const Repairs& repairs, const DowntimeSummary& before,
                           const DowntimeSummary& after) {
   std::set<PartKey> explained;

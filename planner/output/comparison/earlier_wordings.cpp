@@ -64,19 +64,20 @@ constexpr Rewording kRewordings[] = {
     {"Traefik happens to choose a network on which it reaches #", "Traefik picks a network that reaches #"},
 };
 
+/// Release 0.5.0 did not check for these kinds of conditions.
 constexpr std::string_view kLaterKinds[] = {
     "data-folder-not-mounted", "database-without-password",
-    "dollar-unescaped",  // in only one of the services that share an anchor
+    "dollar-unescaped",  // Release 0.5.0 found it in only one of the services that share an anchor.
     "empty-primary",           "host-network-combined",     "local-image",           "major-version",
     "member-founds-cluster",   "no-common-network",         "node-labels",           "own-node-used",
     "proxy-flag-refused",      "proxy-name-unresolved",     "proxy-network-missing", "proxy-router-defined-twice",
     "proxy-rule-refused",      "replicas-not-supported",    "required-variables",    "sentinel-wait",
     "settings-left-over",      "sqlite-on-network-storage", "store-turned-off",      "volume-never-written"};
 
-/// The texts for which the # of the pattern stand, sorted. Nullopt if the text has another form.
+/// Returns the sorted substrings that match the # wildcards of the pattern, or nullopt if the text does not match.
 std::optional<std::vector<std::string_view>> subjects_of(std::string_view text, std::string_view pattern) {
   std::vector<std::string_view> subjects;
-  char gap = 0;  // the sign before the next fixed words
+  char gap = 0;  // This wildcard precedes the next fixed words.
   while (true) {
     const std::size_t next = pattern.find_first_of("#*");
     const std::string_view fixed = pattern.substr(0, next);

@@ -10,19 +10,19 @@
 namespace planner::comparison {
 namespace {
 
-/// The part of a path of the container that lies inside the mount. Returns nullopt if the mount does not cover it.
+/// Returns the rest of a container path below the mount's target, or nullopt if the mount does not cover the path.
 std::optional<std::string> path_inside(const StoredMount& mount, const std::string& path) {
   if (!catalogue::lies_under(path, mount.target) || path.size() < mount.target.size()) return std::nullopt;
   return path.substr(mount.target.size());
 }
 
-/// True if `outer` mounts a folder above that of `inner`, and so shows the same files at the same path.
+/// Returns true if `outer` mounts a folder above that of `inner`, and so shows the same files at the same path.
 bool includes_mount(const StoredMount& outer, const StoredMount& inner) {
   const std::optional<std::string> inside = path_inside(outer, inner.target);
   return inside && !outer.source.location.empty() && outer.source.location + *inside == inner.source.location;
 }
 
-/// The mount that provides a path of the container; null if there is none.
+/// Returns the innermost mount that covers a path in the container, or null if there is none.
 const StoredMount* mount_with(const StoredData& data, const std::string& path) {
   const StoredMount* innermost = nullptr;
   for (const StoredMount& mount : data.mounts)
@@ -64,7 +64,7 @@ class MountComparer {
   }
 
  private:
-  /// The mount that has taken the place of an earlier one; null if there is none.
+  /// Returns the mount that has taken the place of an earlier one, or null if there is none.
   const StoredMount* successor_of(const StoredMount& earlier, const StoredData& before, const StoredData& now) const {
     if (mount_with(before, before.data_folder) == &earlier)
       if (const StoredMount* of_folder = mount_with(now, now.data_folder)) return of_folder;
@@ -99,7 +99,7 @@ class MountComparer {
     }
   }
 
-  /// A new mount hides what an earlier one has at that path.
+  /// Reports a new mount that hides the files which an earlier mount has at that path.
   void add_if_it_hides(const std::string& name, const StoredMount& mount, const StoredData& before,
                        const StoredData& now) {
     const StoredMount* hidden = mount_with(before, mount.target);
@@ -124,11 +124,11 @@ class MountComparer {
                     name, from));
   }
 
-  /// New options for the same volume are a repair if they make its files safer. A store must never start empty.
+  /// New options for the same volume count as a fix if they make its files safer. A data store must never start empty.
   void add_replaced(const std::string& name, const StoredMount& earlier, const StoredMount& now, bool of_store) {
     const std::string from = identity_.words_of(earlier.source, reports_.before);
     const std::string to = identity_.words_of(now.source, reports_.after);
-    if (const std::string stack = identity_.stack_that_joins(earlier.source, now.source);
+    if (const std::string stack = identity_.stack_name_making_equal(earlier.source, now.source);
         !stack.empty() && earlier.source.location == now.source.location)
       return add(name, from, to, true,
                  fmt::format("The deploy may leave the data of {0} behind, because {1} is {2} only if the stack is "
@@ -160,7 +160,7 @@ class MountComparer {
   const ReportPair& reports_;
   MountIdentity identity_;
   std::set<std::string> still_written_;
-  std::set<std::string> loses_less_;  // ids of parts
+  std::set<std::string> loses_less_;  // The parts with these ids can lose less data than before.
   std::vector<ReportChange> changes_;
 };
 

@@ -19,8 +19,8 @@ bool MountIdentity::is_same_volume(const stackfile::MountSource& earlier, const 
   return name_in_docker(earlier, before_) == name_in_docker(now, after_);
 }
 
-std::string MountIdentity::stack_that_joins(const stackfile::MountSource& earlier,
-                                            const stackfile::MountSource& now) const {
+std::string MountIdentity::stack_name_making_equal(const stackfile::MountSource& earlier,
+                                                   const stackfile::MountSource& now) const {
   if (knows_stacks() || earlier.of_stack == now.of_stack) return "";
   const std::string& whole = earlier.of_stack ? now.volume : earlier.volume;
   const std::string end = "_" + (earlier.of_stack ? earlier.volume : now.volume);

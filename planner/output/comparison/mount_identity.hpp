@@ -1,5 +1,7 @@
 #pragma once
-// Says whether a mount of the earlier report and one of the present report have the same data.
+// Decides whether a mount in an earlier report and a mount in the present report refer to the same data. `report
+// --against` uses this to warn that a deploy would start a service on another volume or folder. The comparison allows
+// for the prefix "STACK_" that `docker stack deploy` adds to the names of volumes.
 #include <string>
 #include <vector>
 
@@ -9,30 +11,32 @@ namespace planner::comparison {
 
 class MountIdentity {
  public:
-  /// Keeps the references.
+  /// Both reports must outlive this object.
   MountIdentity(const ReportSummary& before, const ReportSummary& after) : before_(before), after_(after) {}
 
-  /// True if Docker gives both volumes the same name.
+  /// Returns true if Docker gives both volumes the same name.
   bool is_same_volume(const stackfile::MountSource& earlier, const stackfile::MountSource& now) const;
 
-  /// The name that the stack must have for that, if the reports do not show it: "shop" for db and shop_db. May be
-  /// empty.
-  std::string stack_that_joins(const stackfile::MountSource& earlier, const stackfile::MountSource& now) const;
+  /// Returns the stack name under which both volumes would be the same: "shop" for db and shop_db. Returns an empty
+  /// string if there is no such name, or if a report states the name of the stack.
+  std::string stack_name_making_equal(const stackfile::MountSource& earlier, const stackfile::MountSource& now) const;
 
-  /// Also true for different names of one folder or export, and false for one name with other options.
+  /// Returns true if both mounts show the same files. That includes two volume names for one folder or NFS export, and
+  /// excludes a volume that keeps its name but gets another location or driver.
   bool has_same_data(const stackfile::MountSource& earlier, const stackfile::MountSource& now) const;
 
-  /// "the volume db", "the folder /srv/db". `report` is the one that has the mount.
+  /// Describes the source for a message: "the volume db", "the folder /srv/db". `report` must contain the mount.
   std::string words_of(const stackfile::MountSource& source, const ReportSummary& report) const;
 
  private:
+  /// Returns true if at least one of the reports states the name of its stack.
   bool knows_stacks() const { return before_.names_stack || after_.names_stack; }
 
   const ReportSummary& before_;
   const ReportSummary& after_;
 };
 
-/// A text that is equal for mounts that are written alike, to look one up among many.
+/// Returns a map key for the source. The key is made from its path or export, or else from its volume name.
 std::string key_of(const stackfile::MountSource& source);
 
 }  // namespace planner::comparison

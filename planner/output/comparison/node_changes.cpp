@@ -18,10 +18,10 @@ enum class Leaves : std::uint8_t { if_pin_is_wrong, maybe, certainly };
 
 struct NodeMove {
   Leaves leaves = Leaves::certainly;
-  std::string from, to;  // "on w1", "in fra.a"
+  std::string from, to;  // The texts read like "on w1" or "in fra.a".
 };
 
-/// A constraint in one spelling. It may have variables, which Docker's grammar refuses.
+/// Holds a placement constraint in a normalized spelling. It may have variables, which Docker's grammar refuses.
 struct NodeDemand {
   std::string key;
   bool equal = true;
@@ -51,7 +51,7 @@ bool exclude_each_other(const NodeDemand& first, const NodeDemand& second) {
   return first.equal == second.equal ? first.value != second.value : first.value == second.value;
 }
 
-/// The constraints that choose nodes by name or label, and that `other` lacks.
+/// Returns the constraints that choose nodes by name or label, and that `other` lacks.
 std::vector<std::string> pins_only_in(const std::set<NodeDemand>& demands, const std::set<NodeDemand>& other) {
   std::vector<std::string> pins;
   for (const NodeDemand& demand : demands)
@@ -84,7 +84,7 @@ std::string few_names(const Names& names, std::string_view last) {
   return fmt::format("{}, {}{}{} others", all[0], all[1], last, all.size() - 2);
 }
 
-/// `places`: the data stays in its zone or region, and not on its node.
+/// Compares the eligible nodes. If `places` is true, the data stays in a zone or region, so those are compared.
 std::optional<NodeMove> move_by_nodes(const StoredData& before, const StoredData& after, bool places) {
   const std::set<std::string>& earlier = places ? before.places : before.nodes;
   const std::set<std::string>& now = places ? after.places : after.nodes;
@@ -168,7 +168,7 @@ std::vector<ReportChange> node_changes(const ReportPair& reports) {
   for (const auto& [name, now] : reports.after.stored_data) {
     const auto earlier = reports.before.stored_data.find(reports.earlier_name(name));
     if (earlier == reports.before.stored_data.end()) continue;
-    // What an agent on each node keeps is about that node, and may go with it.
+    // The data of an agent that runs on each node concerns only that node, so it may be lost with the node.
     if (tools.contains(name) && earlier->second.on_each_node && earlier->second.nodes.size() > 1) continue;
     if (const std::optional<NodeMove> move = move_of(earlier->second, now)) changes.push_back(change_of(name, *move));
   }

@@ -69,7 +69,7 @@ class ReportComparer {
   }
 
  private:
-  /// On the scale of State, where a part that does not run comes last.
+  /// Returns a rank on the scale of State. A part that does not run at all ranks above all states.
   static int gravity_of(State state) { return static_cast<int>(state); }
   static int gravity_of(DataLost lost) { return gravity_of(lost == DataLost::all ? State::stops : State::unknown); }
 
@@ -92,7 +92,7 @@ class ReportComparer {
                         worse && part.required, exact, gravity_of(state), worse ? reason_of(part, level) : ""});
   }
 
-  /// Returns whether there was a level on which it is not promised.
+  /// Adds a change for each level whose loss the part is not guaranteed to survive. Returns true if there is one.
   bool add_weak_levels(const PartSummary& part) {
     const std::size_t known = changes_.size();
     const PartSummary* replaced = reports_.replaced_by(part);
@@ -142,10 +142,10 @@ class ReportComparer {
       if (earlier == before.states.end()) continue;
       const auto [best, worst] = earlier->second;
       const State state = after.states.at(level).worst;
-      // The same loss could stop it before. With the pin that the report advises, it is known which one does.
-      const bool only_held = worst == State::may_stop && reports_.is_better(after.id);
-      if (state > worst) add_state(after, level, named(worst), !only_held, best == worst);
-      if (state > worst && only_held) changes_.back().why = "it is now known where it runs";
+      // The same kind of loss could stop the part before. The advised pin only makes it known which loss does.
+      const bool only_pinned = worst == State::may_stop && reports_.is_better(after.id);
+      if (state > worst) add_state(after, level, named(worst), !only_pinned, best == worst);
+      if (state > worst && only_pinned) changes_.back().why = "it is now known where it runs";
       if (state < best) add_state(after, level, named(best), false, best == worst);
       if (before_.complete) compare_data(before, after, level);
     }
@@ -172,11 +172,12 @@ class ReportComparer {
                         now > earlier ? after.data_lost_because : ""});
   }
 
-  /// The entry has the state of its proxy, whose change is told already.
+  /// Drops the changes of the entry that only repeat a change of its proxy, whose state it shares.
   void drop_those_through_the_entry() {
     const auto entry = std::ranges::find(after_.parts, "entry", &PartSummary::kind);
     if (entry == after_.parts.end()) return;
-    std::set<std::pair<std::string, bool>> explained;  // the level or "" for all, and whether it is worse
+    // Each pair has the level, or "" for all levels, and whether the change is worse.
+    std::set<std::pair<std::string, bool>> explained;
     const std::set<std::string_view> used(entry->uses.begin(), entry->uses.end());
     for (const ReportChange& change : changes_) {
       if (change.aspect > Aspect::state || !used.contains(change.part)) continue;

@@ -1,5 +1,8 @@
 #pragma once
-// What differs between two reports, and whether it is worse.
+// Compares an earlier report with the present one for `report --against`, and prints what changed and what got worse. A
+// part is one thing that the application needs, such as a service, a replicated cluster or the managers. A level is a
+// kind of failure domain, such as "node" or "zone". A state says what the loss of one such domain does to a part:
+// "works", "recovers", "unknown", "may_stop" or "stops".
 #include <cstdint>
 #include <string>
 #include <variant>
@@ -9,53 +12,82 @@
 
 namespace planner::comparison {
 
-/// In the order in which changes are told.
+/// An aspect says what has changed, and what the values ReportChange::before and ReportChange::after mean. Equally
+/// severe changes are printed in this order.
 enum class Aspect : std::uint8_t {
-  data_left,     // where the service had its data, and where it now looks for it
-  runs,          // the states without a loss: "works" and "stops"
-  one_domain,    // all nodes are now in one domain of the level; states
-  state,         // `before` is null for a new part
-  data_lost,     // names of DataLost; null on a side where the part has no data
-  volume,        // names of DataPlace
-  restart,       // its bound in seconds
-  managers,      // how many losses they survive
-  availability,  // minutes a year
-  condition,     // its text, on the side that has it
-  part,          // "required", "optional", or null on the side that lacks it
-  name,          // of a part that is renamed
+  /// A deploy may leave data behind. The values say where the service had its data, and where it now looks for it.
+  data_left,
+  /// The part has begun or ceased to work while nothing is lost. The values are "works" and "stops".
+  runs,
+  /// All nodes are now, or are no longer, in one domain of the level. The values are states.
+  one_domain,
+  /// A loss has another effect on the part. The values are states, and a new part has no `before`.
+  state,
+  /// A permanent loss destroys more or less data: "none", "recent", "unknown" or "all". A part without data has no
+  /// value.
+  data_lost,
+  /// The data is stored differently: in a "volume", in a volume that may be "left_behind", or only in the "task".
+  volume,
+  /// The longest restart time has changed. The values are seconds.
+  restart,
+  /// The managers survive the loss of more or fewer domains. The values are those counts.
+  managers,
+  /// The expected downtime has changed. The values are minutes a year.
+  availability,
+  /// A condition of the verdict ("holds only if ...") is new or gone. The one value is its text.
+  condition,
+  /// A part is new, is gone, or has another role. The values are "required" or "optional" where the part exists.
+  part,
+  /// A part was renamed. The values are its names.
+  name,
 };
 
+/// The value is std::monostate if the report has nothing to compare.
 using ChangedValue = std::variant<std::monostate, std::string, double>;
 
 struct ReportChange {
   Aspect aspect = Aspect::state;
-  std::string part = {};  // empty: the whole application
+  /// The id of the part is empty if the change concerns the whole application.
+  std::string part = {};
+  /// The kind of the part is named as in the JSON report, for example "service".
   std::string kind = {};
-  std::string loss = {};  // the level; empty: it belongs to none
+  /// The change applies to losses of this level, such as "zone". The string is empty if it applies to no specific
+  /// level.
+  std::string loss = {};
   ChangedValue before = {}, after = {};
   bool worse = false;
-  bool exact = true;     // false: the earlier report shows only that the state was no worse, or no better
-  int gravity = 0;       // the higher, the worse it is now
-  std::string why = {};  // the reason, as a clause; of Aspect::data_left, the whole change in sentences
+  /// If false, the earlier report shows only a range of states, and `before` is the nearest end of that range.
+  bool exact = true;
+  /// Changes are sorted by this rank. A higher one means a worse present state.
+  int gravity = 0;
+  /// The reason is worded to follow "because". For Aspect::data_left, it describes the whole change in sentences.
+  std::string why = {};
 };
 
 struct ReportChanges {
+  /// The name of the cluster comes from the present report.
   std::string name;
-  bool complete = true;               // false: the earlier report lacks some of what is compared
-  bool services_compared = true;      // false: the earlier report could not read them
-  bool data_compared = true;          // false: the earlier report lacks the volumes, the folders and the restarts
-  std::vector<ReportChange> changes;  // the worst first
+  /// If false, the earlier report is from release 0.4.0, and lacks exact states, lost data and availability.
+  bool complete = true;
+  /// If false, the earlier report has no services, because its compose files had errors.
+  bool services_compared = true;
+  /// If false, the earlier report lacks the volumes, the folders and the restart times.
+  bool data_compared = true;
+  /// The worst change comes first.
+  std::vector<ReportChange> changes;
 
+  /// Returns true if anything got worse.
   bool worse() const { return !changes.empty() && changes.front().worse; }
 };
 
-/// `after` must be complete.
+/// Lists the differences between two reports. `after` must have exact states (ReportSummary::complete).
 ReportChanges compare_reports(const ReportSummary& before, const ReportSummary& after);
 
-/// "web", "the entry", "the Swarm".
+/// Returns the name of a part for use in a sentence, such as "web", "the database" or "the Swarm".
 std::string part_words(const std::string& kind, const std::string& id);
 
-/// `format`: text, markdown or json. `file` has the earlier report. `columns`: of the text.
+/// Returns the changes in the `format` "text", "markdown" or "json". `file` is the path of the earlier report, for the
+/// title. Plain text is wrapped at `columns`.
 std::string print_changes(const ReportChanges& changes, const std::string& file, std::string_view format, int columns);
 
 }  // namespace planner::comparison

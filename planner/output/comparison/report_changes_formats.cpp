@@ -1,4 +1,4 @@
-// Prints what changed between two reports. The text tells a change that is the same on several levels once.
+// Prints what changed between two reports. A change that is the same on several levels appears once in the text.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -21,7 +21,7 @@ using report::plain;
 using report::Section;
 using report::Story;
 
-/// What a value of the JSON report means, in the present and in the past.
+/// Gives the wording for a value of the JSON report, in the present tense and in the past tense.
 struct Tenses {
   std::string_view value, now, earlier;
 };
@@ -117,7 +117,7 @@ std::string part_change_words(const ReportChange& change) {
              : fmt::format("The report now has {}, which the application does not need.", subject_of(change));
 }
 
-/// `losses`: "one node or one zone".
+/// Describes a change in sentences. `losses` reads like "one node or one zone".
 std::string change_words(const ReportChange& change, const std::string& losses) {
   switch (change.aspect) {
     case Aspect::data_left: return change.why;
@@ -148,7 +148,7 @@ std::string change_words(const ReportChange& change, const std::string& losses) 
   return "";
 }
 
-/// One sentence for all changes that differ only in their level.
+/// Builds a section in which changes that differ only in their level share one item.
 Section section_of(std::string title, const std::vector<ReportChange>& changes, bool worse) {
   using Key = std::tuple<Aspect, std::string, std::string, ChangedValue, ChangedValue>;
   std::map<Key, std::size_t> known;

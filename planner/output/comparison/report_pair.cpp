@@ -8,7 +8,7 @@
 namespace planner::comparison {
 namespace {
 
-bool is_promised(const PartSummary& part) {
+bool survives_each_loss(const PartSummary& part) {
   return std::ranges::all_of(part.states,
                              [](const auto& each) { return each.second.worst <= application::State::recovers; });
 }
@@ -24,12 +24,12 @@ bool has_better_state(const PartSummary& before, const PartSummary& after) {
   });
 }
 
-/// The services without data that survive each loss, and that the other report lacks.
+/// Returns the services without data that survive each loss, and that the other report lacks.
 std::vector<const PartSummary*> plain_services_only_in(const ReportSummary& report, const ReportSummary& other) {
   std::vector<const PartSummary*> found;
   for (const PartSummary& part : report.parts)
     if (part.kind == "service" && !other.services.contains(part.id) && !other.without_replicas.contains(part.id) &&
-        part.data_lost.empty() && is_promised(part))
+        part.data_lost.empty() && survives_each_loss(part))
       found.push_back(&part);
   return found;
 }
@@ -49,7 +49,7 @@ std::vector<std::string> sources_on_nodes(const StoredData& data) {
   return sources;
 }
 
-/// A store that goes is taken to be replaced by a new one of the same product.
+/// A removed data store is assumed to be replaced by a new one of the same product, which has the same data folder.
 std::vector<std::string> data_folder_of(const StoredData& data) {
   if (data.data_folder.empty()) return {};
   return {data.data_folder};
@@ -60,25 +60,25 @@ std::vector<std::string> data_folder_of(const StoredData& data) {
 ReportPair::ReportPair(const ReportSummary& earlier, const ReportSummary& present) : before(earlier), after(present) {
   for (const PartSummary& part : before.parts) earlier_parts_[{part.kind, part.id}] = &part;
   for (const PartSummary& part : after.parts) present_parts_[{part.kind, part.id}] = &part;
-  for (const MarksOfData marks_of : {sources_on_nodes, sources_of, data_folder_of}) match_services(marks_of);
+  for (const DataKeysOf keys_of : {sources_on_nodes, sources_of, data_folder_of}) match_services(keys_of);
   match_quorums_by_members();
   match_last_service();
   find_replacements();
   find_better_parts();
 }
 
-void ReportPair::match_services(MarksOfData marks_of) {
+void ReportPair::match_services(DataKeysOf keys_of) {
   std::set<std::string> taken;
   for (const auto& [present, earlier] : earlier_names_) taken.insert(earlier);
   std::multimap<std::string, std::string> gone;
   for (const auto& [name, data] : before.stored_data) {
     if (after.services.contains(name) || after.without_replicas.contains(name) || taken.contains(name)) continue;
-    for (std::string& mark : marks_of(data)) gone.emplace(std::move(mark), name);
+    for (std::string& key : keys_of(data)) gone.emplace(std::move(key), name);
   }
   for (const auto& [name, data] : after.stored_data)
-    for (const std::string& mark : marks_of(data)) {
+    for (const std::string& key : keys_of(data)) {
       if (before.services.contains(name) || earlier_names_.contains(name)) break;
-      const auto found = gone.extract(mark);
+      const auto found = gone.extract(key);
       if (found && taken.insert(found.mapped()).second) earlier_names_[name] = found.mapped();
     }
 }
@@ -107,7 +107,7 @@ void ReportPair::match_last_service() {
 void ReportPair::find_replacements() {
   for (const PartSummary& proxy : after.parts) {
     const PartSummary* store = earlier_part(proxy);
-    if (store == nullptr || is_promised(*store) || !proxy.data_lost.empty()) continue;
+    if (store == nullptr || survives_each_loss(*store) || !proxy.data_lost.empty()) continue;
     if (before.complete && store->data_lost.empty()) continue;
     std::vector<std::string> used = proxy.uses;
     while (!used.empty()) {

@@ -19,7 +19,7 @@ Enum value_named(const Json& name, Enum last) {
   throw std::invalid_argument("an unknown value");
 }
 
-/// Null if the object lacks the key.
+/// Returns the value of the key, or a JSON null if the object lacks the key.
 const Json& optional_at(const Json& object, const char* key) {
   static const Json kNull;
   return object.is_object() && object.contains(key) ? object.at(key) : kNull;
@@ -158,7 +158,7 @@ class SummaryReader {
     return range;
   }
 
-  /// A required part that is not checked keeps every verdict from being a promise.
+  /// A required part that is not checked keeps the verdict of every level from being a guarantee.
   bool is_required(const Json& part, bool checked) const {
     if (summary_.complete) return part.value("required", false);
     if (checked) return !part.value("optional", false) && !part.contains("member_of");
@@ -200,8 +200,8 @@ class SummaryReader {
   const Json& report_;
   const Json& application_;
   ReportSummary summary_;
-  std::map<std::string, std::string> level_of_;  // by the id of a domain
-  std::set<std::string> without_volume_;         // quorums with a member that has none
+  std::map<std::string, std::string> level_of_;  // The keys are the ids of failure domains.
+  std::set<std::string> without_volume_;         // These quorums have a member without a volume.
 };
 
 }  // namespace
@@ -215,7 +215,7 @@ SummaryReading read_report(std::string_view json) {
     return {std::nullopt, "it has no verdict on the application, as reports have since release 0.4.0"};
   try {
     return {SummaryReader(report).read(), ""};
-  } catch (const std::exception&) {  // a key is missing, or has a value of another type
+  } catch (const std::exception&) {  // A key is missing, or has a value of another type.
     return {std::nullopt, "some of its keys are missing or have other values than swarmplan writes"};
   }
 }

@@ -1,5 +1,8 @@
 #pragma once
-// What a JSON report promises, in a form that can be compared. It reads the reports of all releases since 0.4.0.
+// Parses a JSON report of any swarmplan release since 0.4.0 into the values that `report --against` compares. A part is
+// one thing that the application needs, such as a service or a quorum (a group of services, its members, that replicate
+// each other). A level is a kind of failure domain, such as "node" or "zone". A state says what the loss of one such
+// domain does to a part, from "works" to "stops".
 #include <map>
 #include <optional>
 #include <set>
@@ -12,7 +15,8 @@
 
 namespace planner::comparison {
 
-/// A report of 0.4.0 says only which losses stop a part, and what the worst state of any part is.
+/// The state of a part lies between these bounds. They differ only for a report of 0.4.0, which says just which losses
+/// stop a part, and what the worst state of any part is.
 struct StateRange {
   application::State best = application::State::works;
   application::State worst = application::State::works;
@@ -20,96 +24,136 @@ struct StateRange {
   friend bool operator==(const StateRange&, const StateRange&) = default;
 };
 
-/// Where a part with data keeps it, from the best to the worst.
+/// Says where a part keeps its data. The values go from the safest to the least safe.
 enum class DataPlace {
-  volume,       // a new task has the data, or waits for it
-  left_behind,  // a volume on one node, and Swarm may start the task on another
-  task,         // it has no volume
+  volume,       // A new task has the data, or waits for it.
+  left_behind,  // The volume is on one node, and Swarm may start the task on another.
+  task,         // The part has no volume, so the data ends with the task.
 };
 
 struct RestartBound {
+  /// The part is down for at most this long while Swarm restarts it.
   double seconds = 0;
-  double delay_s = 0, health_check_s = 0;  // the settings of the service that it includes
+  /// `seconds` includes the restart delay of the service, and the wait for its first health check.
+  double delay_s = 0, health_check_s = 0;
 };
 
 struct PartSummary {
+  /// The id is the name of the part. The kind is, for example, "service" or "quorum".
   std::string id, kind;
+  /// If true, the application cannot work without the part.
   bool required = true;
-  std::optional<bool> runs = true;  // nullopt: the report does not say
-  std::string why_not;              // if it does not run, or is not checked
+  /// If true, the part works while nothing is lost. The value is nullopt if the report does not say.
+  std::optional<bool> runs = true;
+  /// The text says why the part does not run, or why it was not checked. Otherwise it is empty.
+  std::string why_not;
+  /// The part depends on, or routes requests to, the parts with these ids.
   std::vector<std::string> uses;
-  DataPlace data_place = DataPlace::volume;                // of a quorum: `task` if that holds for one member
-  std::map<std::string, StateRange> states;                // by level
-  std::map<std::string, application::DataLost> data_lost;  // by level; empty: it has no data
-  std::map<std::string, std::string> reasons;              // by level; clauses
-  std::map<std::string, RestartBound> restarts;            // by level
+  /// A quorum has the value `task` if any of its members has.
+  DataPlace data_place = DataPlace::volume;
+  /// Maps each level to the state of the part after the worst loss of one domain.
+  std::map<std::string, StateRange> states;
+  /// Maps each level to the amount of data that is gone if a domain never returns. It is empty for a part without data.
+  std::map<std::string, application::DataLost> data_lost;
+  /// Maps a level to the explanation of the state, such as "it has only one task".
+  std::map<std::string, std::string> reasons;
+  /// Maps a level to the restart time, if the part recovers from such a loss by a restart.
+  std::map<std::string, RestartBound> restarts;
+  /// The text explains `data_lost`.
   std::string data_lost_because;
-  std::string only_fatal_node;  // empty if it has none, or several
+  /// The loss of this node stops the part. The name is empty if there is no such node, or if there are several.
+  std::string only_fatal_node;
 };
 
-/// As in `only_if`. Up to 0.5.0 a condition has only its part and its text.
+/// A condition is something that must be true for the verdict to hold; the JSON lists them under `only_if`. Up to
+/// release 0.5.0, a condition has only its part and its text.
 struct ConditionSummary {
-  std::string part;  // empty: the whole application
-  std::string text, kind;
-  std::vector<std::string> subject;
-  double amount = 0;
+  std::string part;                  // The id is empty for the whole application.
+  std::string text, kind;            // The text is for people. The kind is a stable id, such as "heartbeat".
+  std::vector<std::string> subject;  // The condition is about these things, such as services or file servers.
+  double amount = 0;                 // A larger amount demands more, such as more nodes with a label.
 };
 
 struct StoredMount {
+  /// The source is mounted at this path in the container.
   std::string target;
-  std::string reach;  // "none" if the service keeps no data there
+  /// Says from where the data is accessible: "all" nodes, one "region", "zone" or "node", or "unknown". The value is
+  /// "none" if the service keeps no data in the mount.
+  std::string reach;
   stackfile::MountSource source;
 };
 
-/// An entry of `stored_data`.
+/// Describes where one service keeps its data, as an entry of `stored_data` in the JSON does.
 struct StoredData {
   std::vector<StoredMount> mounts;
   std::vector<std::string> constraints;
-  std::string data_folder;       // in the container; empty if it is not known
-  std::set<std::string> nodes;   // that may run it; empty if they are not known
-  std::set<std::string> places;  // of those nodes, if its data stays in its zone or region
-  bool on_each_node = false;
-  bool disposable = false;
+  std::string data_folder;       // The program writes to this container path, which is empty if it is unknown.
+  std::set<std::string> nodes;   // These nodes may run the service. The set is empty if they are unknown.
+  std::set<std::string> places;  // If the data is tied to a zone or region, the set has those of `nodes`.
+  bool on_each_node = false;     // The service runs on each of `nodes`, so Swarm has no choice.
+  bool disposable = false;       // The user has declared that the data may be lost.
 };
 
-using PartKey = std::pair<std::string, std::string>;  // the kind and the id
+/// A part is identified by its kind and its id, in that order.
+using PartKey = std::pair<std::string, std::string>;
 
 struct DowntimeSummary {
+  /// The application as a whole is expected to be down for this long.
   double minutes_per_year = 0;
+  /// Maps each part to its own minutes of downtime a year.
   std::map<PartKey, double> by_part;
-  std::map<std::string, double> rates;  // by level or place; empty up to 0.5.0
+  /// Maps a level or a place to the probability that it is down, as the user gave it. It is empty up to release 0.5.0.
+  std::map<std::string, double> rates;
 };
 
 struct ManagersSummary {
+  /// The Swarm has `count` managers, and needs `majority` of them.
   int count = 0, majority = 0;
-  std::map<std::string, int> survive;                            // by level
-  std::map<std::string, std::vector<std::string>> fatal_losses;  // by level, one of the smallest
+  /// Maps each level to the number of its domains that can be lost at once while the managers keep their majority.
+  std::map<std::string, int> survive;
+  /// Maps a level to one of the smallest sets of domains whose loss leaves no majority.
+  std::map<std::string, std::vector<std::string>> fatal_losses;
 };
 
 struct ReportSummary {
+  /// The report is about the cluster of this name.
   std::string name;
-  bool complete = true;             // false: it lacks the states of the parts, the lost data and the availability
-  bool shows_data = true;           // false: it lacks the stored data, the restarts and the kinds of its conditions
-  std::vector<std::string> levels;  // of which it has several domains, from small to large
-  std::set<std::string> single;     // levels of which it has only one
+  /// If false, the report is from 0.4.0, and lacks the exact states of the parts, the lost data and the availability.
+  bool complete = true;
+  /// If false, the report is from 0.5.0 or older, and lacks the stored data, the restarts and the kinds of conditions.
+  bool shows_data = true;
+  /// The cluster has several domains on each of these levels, which go from small to large.
+  std::vector<std::string> levels;
+  /// The cluster has only one domain on each of these levels.
+  std::set<std::string> single;
+  /// Maps each level to the state of the whole application.
   std::map<std::string, application::State> verdict;
-  std::vector<PartSummary> parts;               // without the members of quorums, and without those that are absent
-  std::map<std::string, std::string> services;  // all, each with the id of its quorum or ""
+  /// The list omits the members of quorums and the unchecked parts, unless they are required themselves.
+  std::vector<PartSummary> parts;
+  /// Maps every service to the id of its quorum, or to an empty string if it is not a member of one.
+  std::map<std::string, std::string> services;
   ManagersSummary managers;
-  std::set<std::string> without_replicas;  // jobs, and services that are turned off
+  /// These jobs and services are scaled to 0 replicas.
+  std::set<std::string> without_replicas;
+  /// If true, the report has no services, because the compose files had errors.
   bool services_unread = false;
-  double heartbeat_s = 0;  // 0: the report does not say
+  /// Swarm's dispatcher heartbeat has this period in seconds. The value is 0 if the report does not say.
+  double heartbeat_s = 0;
+  /// The downtime and the conditions are each nullopt if the report lacks them.
   std::optional<DowntimeSummary> downtime;
   std::optional<std::vector<ConditionSummary>> conditions;
-  bool names_stack = false;                       // `name` is known to be that of the stack
-  std::map<std::string, StoredData> stored_data;  // by service
+  /// If true, `name` is known to be the name of the Docker stack.
+  bool names_stack = false;
+  /// The keys are the names of services.
+  std::map<std::string, StoredData> stored_data;
 };
 
 struct SummaryReading {
   std::optional<ReportSummary> summary;
-  std::string error;  // why there is none, a clause: "it is not JSON"
+  std::string error;  // If there is no summary, the text says why: "it is not JSON".
 };
 
+/// Parses the text of a JSON report. Invalid input gives an error, not an exception.
 SummaryReading read_report(std::string_view json);
 
 }  // namespace planner::comparison
