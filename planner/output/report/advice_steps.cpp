@@ -27,10 +27,10 @@ constexpr std::size_t kFixesAtMost = 8;
 constexpr std::size_t kErrorsAtMost = 3;
 constexpr std::size_t kSettledAtMost = 8;
 
-/// A step that the short report tells in the same words.
+/// Returns a step that has the same words in the short report and in the full one.
 AdviceStep short_step(const std::string& words) { return {.words = words, .in_short = {words}}; }
 
-/// Its words are empty if nothing about the managers is wrong, or only that one place holds every node.
+/// Returns the advice on the managers. Its words are empty if nothing is wrong, or only that one place has every node.
 AdviceStep fix_of_managers(const rules::Facts& facts) {
   if (!facts.quorum || !distribution::needs_advice(facts.cluster, *facts.quorum, facts.limits)) return {};
   const std::string words = as_sentence(rules::managers_fix(facts));
@@ -43,8 +43,8 @@ AdviceStep fix_of_managers(const rules::Facts& facts) {
   return {.words = words + gain + more, .in_short = {first_sentences(words, 1) + more}};
 }
 
-/// One step for all services that would start empty. Its words are empty if there is none. The short report says it
-/// within the steps of these services.
+/// Returns one step that pins all services that would start empty. Its words are empty if there are none. The short
+/// report gives this advice within the steps of those services.
 AdviceStep pinning_advice(const rules::Facts& facts, const std::vector<const application::Part*>& parts) {
   AdviceStep advice;
   std::vector<std::string> names;
@@ -59,7 +59,7 @@ AdviceStep pinning_advice(const rules::Facts& facts, const std::vector<const app
   return advice;
 }
 
-/// The advice for one part. It leaves out an edit that only pins it to its data, which another step has.
+/// Returns the advice for one part. It omits an edit that only pins the part, because pinning_advice covers that.
 AdviceStep advice_of(const rules::Facts& facts, const application::Part& part, const fixes::Fix& fix,
                      const std::string& finding) {
   const bool tried = !fix.only_holds;
@@ -73,7 +73,7 @@ AdviceStep advice_of(const rules::Facts& facts, const application::Part& part, c
           .starts_part = std::ranges::count(facts.verdict.stopped, &part) > 0};
 }
 
-/// For the services whose one copy of their data is on a node.
+/// Returns the step for the services that have the only copy of their data on one node.
 AdviceStep shared_storage_advice(const rules::Facts& facts, const std::vector<const application::Part*>& parts) {
   const std::vector<std::string> names = part_names(parts);
   return {.words = as_sentence(fixes::shared_storage_words(facts.cluster, names)) +
@@ -82,7 +82,7 @@ AdviceStep shared_storage_advice(const rules::Facts& facts, const std::vector<co
           .in_short = short_words_on_storage(facts, parts)};
 }
 
-/// The recipe for Traefik, which stands in place of the fixes of the findings that it removes.
+/// Advises the recipe for Traefik, in place of the separate fixes for the findings that the recipe removes.
 class ProxyAdvice {
  public:
   explicit ProxyAdvice(const rules::Facts& facts)
@@ -115,10 +115,10 @@ class ProxyAdvice {
   std::optional<fixes::Replacement> replacement_;
 };
 
-/// By each fix, the services that need it.
+/// Maps the text of each fix to the services that need it.
 using ServicesByFix = std::map<std::string, std::vector<std::string>>;
 
-/// `gain` is a sentence after a space, or empty.
+/// `gain` is a sentence with a leading space, or empty.
 void add_hazard_fixes(const ServicesByFix& by_fix, std::string_view gain, std::vector<AdviceStep>& advice) {
   std::size_t told = 0;
   for (const auto& [fix, names] : by_fix) {
@@ -128,7 +128,7 @@ void add_hazard_fixes(const ServicesByFix& by_fix, std::string_view gain, std::v
   }
 }
 
-/// The parts that a finding keeps from working. Those that it leaves weak or in doubt have advice of their own.
+/// Returns the services that a finding keeps from working. Those that it leaves weak or uncertain get their own advice.
 ServicesByFix hindered_services(const application::Application& all, const ProxyAdvice& proxy) {
   const std::set<std::size_t> quorums = application::required_quorums(all);
   ServicesByFix by_fix;
@@ -150,7 +150,7 @@ void add_lines_of_hazards(const rules::Facts& facts, std::vector<AdviceStep>& ad
 }
 
 ServicesByFix services_with_conditions(const rules::Facts& facts, const ProxyAdvice& proxy) {
-  std::set<std::pair<std::string, std::string>> told;  // the part, and the clause
+  std::set<std::pair<std::string, std::string>> told;  // Each pair has a part and the clause of a condition.
   for (const auto& [part, condition] : application::conditions_of(facts.cluster, facts.application))
     if (!part.empty()) told.emplace(part, condition.clause);
   ServicesByFix by_fix;
@@ -236,7 +236,7 @@ void add_heartbeat_fix(const rules::Facts& facts, std::vector<AdviceStep>& advic
                                                         application::heartbeat_harm(facts.cluster, *risk)))));
 }
 
-/// What would settle each part whose state is not known, the first few.
+/// Adds steps that say how to remove the uncertainty about the first few parts whose state is not known.
 void add_settling(const Survey& survey, const ProxyAdvice& proxy, std::vector<AdviceStep>& advice) {
   const model::Cluster& cluster = survey.facts.cluster;
   std::set<std::string> said;
@@ -264,7 +264,7 @@ void add_settling(const Survey& survey, const ProxyAdvice& proxy, std::vector<Ad
     if (!part->stands_for_all || part->is_hosts()) add(*part, application::Cause::not_checked);
 }
 
-/// The services without a node, to which a fix above gives one.
+/// Returns the services that no node may run now, and that the fix of their part lets run.
 std::set<std::string> services_given_nodes(const rules::Facts& facts) {
   std::set<std::string> services;
   for (const application::Part* part : facts.verdict.stopped) {
@@ -278,7 +278,7 @@ std::set<std::string> services_given_nodes(const rules::Facts& facts) {
   return services;
 }
 
-/// One step has the commands that give the nodes their zones.
+/// Keeps the zone labels of the nodes only in the first step that sets them.
 void label_zones_once(std::vector<AdviceStep>& advice) {
   bool labelled = false;
   for (AdviceStep& step : advice) {
@@ -308,7 +308,7 @@ AdviceStep error_step(const rules::Facts& facts, const rules::JoinedFinding& err
           .before_deploy = true};
 }
 
-/// True if neither the verdict nor another step covers the finding.
+/// This predicate selects the errors that neither the verdict nor another step covers.
 class OpenErrors {
  public:
   explicit OpenErrors(const rules::Facts& facts) : facts_(facts), given_nodes_(services_given_nodes(facts)) {
@@ -327,10 +327,10 @@ class OpenErrors {
  private:
   const rules::Facts& facts_;
   std::set<std::string> given_nodes_;
-  std::set<std::pair<std::string, std::string>> fixed_;  // rule and service
+  std::set<std::pair<std::string, std::string>> fixed_;  // Each pair has a rule and a service.
 };
 
-/// One error of each rule, but each reason for which services run nowhere.
+/// Adds a step for one error of each rule. Services that no node can run get a step for each distinct reason.
 void add_errors(const Survey& survey, const std::vector<text::Finding>& findings, std::vector<AdviceStep>& advice) {
   std::vector<text::Finding> errors;
   std::ranges::copy_if(findings, std::back_inserter(errors), OpenErrors(survey.facts));
@@ -339,7 +339,7 @@ void add_errors(const Survey& survey, const std::vector<text::Finding>& findings
   for (const rules::JoinedFinding& error : rules::join_findings(errors)) {
     const text::Finding& finding = error.first();
     const rules::Rule* rule = rules::find_rule(finding.rule);
-    // What keeps a service from starting comes before what would make it survive.
+    // An error that keeps a service from starting comes before the advice that would make it survive.
     const bool first =
         rule != nullptr && rule->harm == model::Harm::start && !survey.verdict.stopped.empty() && !survey.facts.now;
     if (shown.size() < kErrorsAtMost &&

@@ -1,6 +1,7 @@
 #pragma once
-// The steps of "What to change": a fix for each weak part, the weakest first, and then the errors that the verdict does
-// not cover.
+// Builds the numbered steps of the report's section "What to change". Each part of the application (a service, a
+// replicated cluster, the managers) that a failure can stop gets a fix, the most fragile part first. Further steps
+// cover the remaining lint errors. Each step has a full wording, and a short one for the default one-screen report.
 #include <optional>
 #include <string>
 #include <vector>
@@ -10,29 +11,44 @@
 
 namespace planner::report {
 
-/// A step as the short report tells it, in one or two sentences.
+/// Holds the wording of a step for the one-screen report, in one or two sentences.
 struct ShortWords {
-  std::string alone = {};                // empty: it is left out
-  std::string together = {};             // with {} for the names; steps that have the same are one
-  std::vector<std::string> names = {};   // the parts that it is about
-  std::vector<std::string> pinned = {};  // the services to pin to their nodes until the step is done
+  /// This text is used if the step is not merged with others. If it is empty, the short report omits the step.
+  std::string alone = {};
+  /// Steps with the same non-empty template are merged into one, with all their `names` in place of its {}.
+  std::string together = {};
+  /// The step is about the parts with these names.
+  std::vector<std::string> names = {};
+  /// The user should pin these services to their nodes until the step is done.
+  std::vector<std::string> pinned = {};
 };
 
+/// The full report prints the fields from `words` to `after` in this order.
 struct AdviceStep {
+  /// These sentences give the advice.
   std::string words = {};
-  std::vector<std::string> lines = {};  // that the user adapts
+  /// The user has to adapt these example lines.
+  std::vector<std::string> lines = {};
+  /// The change is printed as lines to paste into the user's files.
   edits::Change change = {};
-  std::optional<fixes::Replacement> replacement = {};  // its ways follow the lines of the edit
-  std::vector<std::string> sharing = {};               // the services whose data moves to shared storage
+  /// If set, the report lists the options for replacing this service, such as a managed database.
+  std::optional<fixes::Replacement> replacement = {};
+  /// The report shows how to move the data of these services to shared storage.
+  std::vector<std::string> sharing = {};
+  /// These remarks and commands end the step.
   std::vector<FixLines> after = {};
   ShortWords in_short = {};
-  bool before_deploy = false;  // it is needed even if the application survives
-  bool starts_part = false;    // its part does not work even before a loss
+  /// If true, a deploy needs the step even if the application survives every single failure.
+  bool before_deploy = false;
+  /// If true, the step fixes a part that does not work even without a failure.
+  bool starts_part = false;
 };
 
+/// Returns the steps in the order of printing. If the data of a service may be on a node that is down now, the only
+/// step is to start that node.
 std::vector<AdviceStep> advice_steps(const Survey& survey, const std::vector<text::Finding>& findings);
 
-/// With a capital letter and a full stop; empty for empty words.
+/// Returns `words` with a capital letter and a full stop. An empty string stays empty.
 std::string as_sentence(const std::string& words);
 
 }  // namespace planner::report

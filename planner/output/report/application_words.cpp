@@ -17,7 +17,7 @@ using application::Application;
 using application::Kind;
 using application::Part;
 
-constexpr std::size_t kUsesTold = 4;  // sentences
+constexpr std::size_t kUsesTold = 4;  // At most this many sentences describe dependencies.
 
 std::vector<std::string> required_names(const std::vector<const Part*>& parts) {
   std::vector<std::string> names;
@@ -31,7 +31,8 @@ std::vector<std::string> required_names(const Application& application, const In
   std::vector<std::string> names;
   for (const std::size_t index : indices)
     if (const Part& part = application.parts[index]; part.required)
-      names.push_back(part.is_member() ? "the member " + part.id : part_name(part));  // its cluster may have its name
+      // The cluster of a member may have the same name as the member.
+      names.push_back(part.is_member() ? "the member " + part.id : part_name(part));
   return names;
 }
 
@@ -39,7 +40,7 @@ std::string all_of_names(std::vector<std::string> names) {
   return application::any_of_names(std::move(names), " and ");
 }
 
-/// Such as the voters of a cluster and the members that hold its data.
+/// Returns true for two quorums that use each other, such as the voters of a cluster and the members with its data.
 bool are_one_cluster(const Application& application, const Part& one, const Part& other) {
   const auto uses = [&](const Part& user, const Part& used) {
     return user.kind == Kind::quorum &&
@@ -118,9 +119,10 @@ std::vector<std::string> condition_clauses(const model::Cluster& cluster, const 
 }
 
 std::string flow_words(const Application& application) {
-  std::vector<std::pair<std::vector<std::string>, const Part*>> groups;  // the users, and the first of them
+  // Each pair has the names of the parts with the same dependencies, and the first of those parts.
+  std::vector<std::pair<std::vector<std::string>, const Part*>> groups;
   std::map<std::vector<std::size_t>, std::size_t> known;
-  for (const bool services : {true, false})  // from the front to the back
+  for (const bool services : {true, false})  // Services come before the quorums behind them.
     for (const Part& part : application.parts) {
       const auto is_required = [&](std::size_t used) {
         return application.parts[used].required && !are_one_cluster(application, part, application.parts[used]);

@@ -1,5 +1,7 @@
 #pragma once
-// Sentences on the application as a whole: who uses whom, and what fails with a part.
+// Words the sentences of a report that describe the application as a whole: how its parts depend on each other, and on
+// which conditions it survives. A part is one component, such as a service, a replicated cluster, the managers, or an
+// external database.
 #include <string>
 #include <vector>
 
@@ -8,31 +10,35 @@
 
 namespace planner::report {
 
-/// True if the input has services of its own that run in a Swarm.
+/// Returns true if the input describes a Swarm, and has real services and not only placeholders.
 bool has_application(const model::Cluster& cluster);
 
+/// Returns the name of each part, as a sentence would use it.
 std::vector<std::string> part_names(const std::vector<const application::Part*>& parts);
 
-/// The name of a part that the input does not describe. A stack may have a database of its own.
+/// Returns the name for a part that the input does not describe. If there are services, the database and the storage
+/// are called "external", because the stack may also contain its own.
 std::string outside_name(const model::Cluster& cluster, const application::Part& part);
 
-/// Why the application needs the part, as a clause: "web and worker use it, and front needs it through them". Empty if
-/// no required part uses it, and no request comes in through it.
+/// Returns why the application needs the part: "web and worker use it, and front needs it through them". The result is
+/// empty if no required part uses it, and no request comes in through it.
 std::string why_it_matters(const application::Application& application, const application::Part& part);
 
-/// The conditions of a promise: one sentence, or a list. `lead` is "This holds only if". Empty without a clause.
+/// Formats conditions after a `lead` such as "This holds only if". One clause gives a sentence, several give a list,
+/// and none gives no block.
 std::vector<Block> condition_blocks(const std::string& lead, const std::vector<std::string>& clauses);
 
-/// The clauses of the conditions of this application.
+/// Returns the conditions on which the report's verdict depends, such as "every node has the image of web".
 std::vector<std::string> condition_clauses(const model::Cluster& cluster, const application::Application& application);
 
-/// "Requests go to traefik, then to web. web and worker use db and redis." May be empty.
+/// Describes the dependencies: "Requests go to traefik, then to web. web and worker use db and redis." The result is
+/// empty if none are known.
 std::string flow_words(const application::Application& application);
 
-/// The services without which the application works: "portainer", "the job migrate".
+/// Returns the names of the services without which the application works: "portainer", "the job migrate".
 std::vector<std::string> unneeded_names(const model::Cluster& cluster, const application::Application& application);
 
-/// "The application does not need portainer and the job migrate." May be empty.
+/// Returns a sentence such as "The application does not need portainer and the job migrate.", or an empty string.
 std::string unneeded_words(const model::Cluster& cluster, const application::Application& application);
 
 }  // namespace planner::report

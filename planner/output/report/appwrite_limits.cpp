@@ -1,4 +1,4 @@
-// What Appwrite itself cannot do on several machines. The verdict counts running tasks, and would hide it.
+// Lists what Appwrite itself cannot do on several machines. The verdict counts running tasks, and misses these limits.
 #include <algorithm>
 #include <string>
 #include <utility>
@@ -22,13 +22,13 @@ bool has_schedulers_by_hand(const model::Cluster& cluster) {
          });
 }
 
-/// True for the worker of certificates, unless all machines share its folder.
+/// Returns true for the worker of certificates, unless all machines share its folder.
 bool keeps_certificates_to_itself(const stackfile::Stack& stack, const model::Service& service) {
   if (service.entrypoint.empty() || service.entrypoint.front() != "worker-certificates") return false;
   return stackfile::DataPlaces(stack).of(service).reach != stackfile::Reach::all;
 }
 
-/// Whether Appwrite's address of Redis is a service that is a Redis server itself.
+/// Returns true if Appwrite's Redis address names a service that is itself a Redis server.
 bool has_redis_server(const model::Cluster& cluster, const model::Service& appwrite) {
   const model::Text* given = stackfile::variable_of(appwrite, "_APP_REDIS_HOST");
   const auto server = std::ranges::find(cluster.services, given == nullptr ? "redis" : **given, &model::Service::name);
@@ -45,7 +45,7 @@ Section appwrite_limits_section(const rules::Facts& facts) {
   if (appwrite == cluster.services.end() || rules::task_nodes(cluster).count < 2) return {};
   Section section{"Limits of Appwrite", {}};
   const auto add = [&](std::string words) { section.blocks.emplace_back(Paragraph{std::move(words), "", "-", 0}); };
-  if (const std::string doubt = stackfile::appwrite_database_doubt(cluster); !doubt.empty()) add(doubt + ".");
+  if (const std::string caveat = stackfile::appwrite_database_doubt(cluster); !caveat.empty()) add(caveat + ".");
   if (has_schedulers_by_hand(cluster))
     add("Its schedulers run on one host and stop with it, until you start them on another. The table leaves them out.");
   if (std::ranges::any_of(cluster.services,

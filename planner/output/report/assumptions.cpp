@@ -1,4 +1,4 @@
-// What a verdict takes for granted.
+// Words the assumptions on which a verdict rests.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -48,7 +48,8 @@ std::vector<std::string> declared_data_clauses(const model::Cluster& cluster) {
   return clauses;
 }
 
-/// "redis has no volume, so it comes back empty"; empty if there is no such service.
+/// Returns a clause such as "redis has no volume, so it comes back empty", or an empty string if no service is like
+/// that.
 std::string in_memory_clause(const application::Application& application) {
   std::vector<std::string> names;
   for (const application::Part& part : application.parts)
@@ -60,7 +61,7 @@ std::string in_memory_clause(const application::Application& application) {
          (names.size() == 1 ? " has no volume, so it comes back empty" : " have no volume, so they come back empty");
 }
 
-/// What it takes that a recognised cluster works with the members that it is said to need, as clauses.
+/// Returns, as clauses, what must be true for a recognised cluster to work with the stated number of members.
 std::vector<std::string> cluster_assumptions(const model::DataQuorum& quorum) {
   std::vector<std::string> assumed{quorum.assumption};
   const systems::System* system = systems::find_system(quorum.system);
@@ -70,7 +71,7 @@ std::vector<std::string> cluster_assumptions(const model::DataQuorum& quorum) {
   return assumed;
 }
 
-/// ", if failover is automatic …". What is a condition of the verdict is not repeated.
+/// Returns a suffix such as ", if failover is automatic …". It does not repeat a condition of the verdict.
 std::string reservations_on(const model::DataQuorum& quorum, const application::Part& part) {
   if (!part.basis.assumed) return ", as declared";
   std::vector<std::string> assumed = cluster_assumptions(quorum);
@@ -79,7 +80,7 @@ std::string reservations_on(const model::DataQuorum& quorum, const application::
          (quorum.doubt.empty() ? "" : fmt::format(", although {}", quorum.doubt));
 }
 
-/// "etcd and db each work with 2 of their 3 members"
+/// Returns clauses such as "etcd and db each work with 2 of their 3 members".
 std::vector<std::string> cluster_clauses(const model::Cluster& cluster, const application::Application& application) {
   std::map<std::tuple<std::string, int, int>, std::vector<std::string>> alike;
   for (const application::Part& part : application.parts)
@@ -96,7 +97,7 @@ std::vector<std::string> cluster_clauses(const model::Cluster& cluster, const ap
   return clauses;
 }
 
-/// What the user says of services and paths. Empty if there is nothing.
+/// Returns a sentence on what the user has declared about services and paths, or an empty string.
 std::string declared_words(const model::Cluster& cluster) {
   std::vector<std::string> optional, users, clauses;
   for (std::size_t i = 0; i < cluster.roles.size(); ++i) {

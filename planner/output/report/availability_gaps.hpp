@@ -1,5 +1,6 @@
 #pragma once
-// What the availability leaves out, because the spec has no failure rate for it.
+// Lists the kinds of failure that the report's availability figure leaves out, so that the report can name them. The
+// figure counts only failures that have a rate in the spec, the user's TOML description of the cluster.
 #include <string>
 #include <vector>
 
@@ -7,14 +8,20 @@
 
 namespace planner::report {
 
+/// A gap is one kind of failure that is not counted.
 struct AvailabilityGap {
-  std::string kind;                  // a level, "shared_storage", "links" or "outside_services"
-  std::vector<std::string> subject;  // the domains or hosts, as far as the input names them
-  std::string words;                 // it follows "failures of": "the region fra"
-  bool takes_rate = true;            // `kind` is a key of [availability]
+  /// The kind is a type of failure domain, such as "node" or "zone", or "shared_storage", "links" or
+  /// "outside_services".
+  std::string kind;
+  /// These failure domains or hosts are left out. The list is empty if the gap names none in particular.
+  std::vector<std::string> subject;
+  /// The text completes "failures of", as in "the region fra".
+  std::string words;
+  /// If true, the user can close the gap with a rate for the key `kind` in the spec's table [availability].
+  bool takes_rate = true;
 };
 
-/// `facts` must have an availability.
+/// Returns the gaps of the figure in `facts.availability`, which must be set.
 std::vector<AvailabilityGap> availability_gaps(const rules::Facts& facts);
 
 }  // namespace planner::report

@@ -28,7 +28,7 @@ bool has_frequencies(const model::Cluster& cluster) {
   return cluster.node_failures_per_year > 0 || std::ranges::any_of(cluster.topology.domains, has_own);
 }
 
-/// True if the figures of the first two parts add up to clearly more than the whole.
+/// Returns true if the figures of the first two parts add up to clearly more than the whole.
 bool causes_overlap(const availability::Availability& found) {
   constexpr double kClearlyMore = 1.05;
   return found.by_part.size() > 1 &&
@@ -40,7 +40,7 @@ bool has_unknown_state(const application::Verdict& verdict) {
                              [](const auto& each) { return each.second == application::State::unknown; });
 }
 
-/// The end of the sentence that gives the figure.
+/// Returns the end of the sentence with the figure, which names the failures that are not counted.
 std::string left_out_words(const rules::Facts& facts) {
   std::vector<std::string> failures;
   for (AvailabilityGap& gap : availability_gaps(facts)) failures.push_back(std::move(gap.words));
@@ -78,7 +78,7 @@ std::string failover_words(const rules::Facts& facts) {
   return words;
 }
 
-/// The lines for the failure rates that a spec with some still lacks.
+/// Returns example lines for the missing failure rates of a spec that already has some.
 Section more_rates_section(const rules::Facts& facts) {
   Listing rates{"toml", {}};
   for (const AvailabilityGap& gap : availability_gaps(facts)) {
@@ -138,7 +138,7 @@ std::string downtime_gain_words(const rules::Facts& facts, application::Kind kin
   }
   const std::string name = ids.size() > 1 ? "each" : rules::name_in_downtime(kind, ids.front());
   const std::string now = text::downtime(minutes_now), then = text::downtime(minutes_then);
-  if (minutes_now == 0) return "";  // it does not run yet, or no failure that has a rate stops it
+  if (minutes_now == 0) return "";  // The part does not run yet, or no failure that has a rate stops it.
   if (now == then) return fmt::format(" With your failure rates, the downtime of {} stays at {} a year.", name, now);
   if (minutes_then > minutes_now)
     return fmt::format(
@@ -155,7 +155,8 @@ std::string downtime_gain_words(const rules::Facts& facts, application::Kind kin
 std::string availability_after_words(const rules::Facts& facts) {
   if (!facts.after_fixes || !facts.after_fixes->availability.never_promised.empty()) return "";
   const availability::Availability& after = facts.after_fixes->availability;
-  if (after.minutes_per_year > facts.availability->promised_minutes()) return "";  // a part is then not known to work
+  // The downtime grows if some part is not known to work after the fixes.
+  if (after.minutes_per_year > facts.availability->promised_minutes()) return "";
   if (text::downtime(after.minutes_per_year) == text::downtime(facts.availability->promised_minutes())) return "";
   const bool adds_storage =
       !facts.cluster.shared_storage_p && after.shared_storage != facts.availability->shared_storage;

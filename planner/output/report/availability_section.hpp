@@ -1,22 +1,25 @@
 #pragma once
-// What a report says on the availability of the application.
+// Words what a report says about the availability of the application, as a percentage and as downtime a year. The
+// figure is computed elsewhere, from the failure rates in the spec, the user's TOML description of the cluster.
 #include <string>
 
 #include "planner/output/report/story.hpp"
 
 namespace planner::report {
 
-/// The figure, its main causes, and what it leaves out. Empty without failure rates.
+/// Returns a paragraph with the figure, the main causes of downtime, and the failures that are not counted. Longer
+/// reports also get the assumptions. The result is empty if the spec has no failure rates.
 std::vector<Block> availability_blocks(const rules::Facts& facts, Length length);
 
-/// The lines that give a spec the failure rates that it lacks. Empty if the input is not a spec. A spec that has some
-/// rates, or no application, gets them only with `details`.
+/// Returns example TOML lines for the failure rates that the spec lacks. The section is empty if the input is not a
+/// spec. A spec that already has some rates, or has no application, gets the lines only if `details` is true.
 Section missing_rates_section(const rules::Facts& facts, bool details);
 
-/// A sentence on what the advice for these parts does to their downtime, after a space. Empty without a figure.
+/// Returns a sentence, with a leading space, on how the advised fixes change the downtime of the services or other
+/// components with this `kind` and these `ids`. The result is empty if there is no figure for them.
 std::string downtime_gain_words(const rules::Facts& facts, application::Kind kind, const std::vector<std::string>& ids);
 
-/// A sentence on the availability once all advice is followed. Empty without a figure.
+/// Returns a sentence on the availability after all advised fixes, or an empty string if it is unknown or no better.
 std::string availability_after_words(const rules::Facts& facts);
 
 }  // namespace planner::report

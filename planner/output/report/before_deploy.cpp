@@ -14,7 +14,7 @@
 namespace planner::report {
 namespace {
 
-/// By stack, in the order of the command line, because a stack may need the networks of an earlier one.
+/// Returns a deploy command for each stack, in command-line order, because a stack may need an earlier one's networks.
 std::vector<std::string> deploy_commands(const model::AsWritten& written) {
   std::vector<std::string> stacks, commands;
   for (const std::string& stack : written.stacks)
@@ -60,7 +60,7 @@ class DeploySteps {
     if (!commands.empty()) section_.blocks.emplace_back(Listing{"sh", std::move(commands), 1});
   }
 
-  /// More of the last step.
+  /// Adds a paragraph to the last step.
   void go_on(std::string words, std::vector<std::string> commands = {}) {
     section_.blocks.emplace_back(Paragraph{std::move(words), "", "", 1});
     if (!commands.empty()) section_.blocks.emplace_back(Listing{"sh", std::move(commands), 1});
@@ -129,7 +129,8 @@ class DeploySteps {
         label_commands(facts_, keys));
   }
 
-  /// Of the services that use a new store or a new folder. Swarm cannot scale a global one.
+  /// Returns the commands that stop the users of a new data store or folder. Swarm cannot scale a global service, so
+  /// such a service is removed.
   std::vector<std::string> stop_commands() const {
     const std::set<std::string> stores(stores_.begin(), stores_.end());
     std::vector<std::string> scale{"docker", "service", "scale"}, remove{"docker", "service", "rm"};
@@ -216,8 +217,8 @@ class DeploySteps {
   const rules::Facts& facts_;
   const model::Cluster& cluster_;
   const FixRecord& record_;
-  std::vector<std::string> stores_;  // that a recipe has replaced
-  std::set<std::string> movers_;     // the services that mount a new folder
+  std::vector<std::string> stores_;  // Recipes have replaced these data stores.
+  std::set<std::string> movers_;     // These services mount a new folder.
   Section section_{"Before you deploy", {}};
   int number_ = 0;
 };

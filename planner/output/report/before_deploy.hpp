@@ -1,11 +1,13 @@
 #pragma once
-// "Before you deploy": what the owner has to do after `report --fix`. What can lose data comes first.
+// Builds the section "Before you deploy", which `report --fix` prints after it has edited the user's files. Its
+// numbered steps say what the user still has to do, such as labelling nodes, copying data and deploying. Warnings about
+// data loss come first.
 #include "planner/output/report/fix_record.hpp"
 #include "planner/output/report/story.hpp"
 
 namespace planner::report {
 
-/// `facts` are those of the changed files.
+/// Returns the section. `facts` is the analysis of the edited files, and `record` lists what `--fix` has changed.
 Section before_deploy_section(const rules::Facts& facts, const FixRecord& record);
 
 }  // namespace planner::report

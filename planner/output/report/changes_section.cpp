@@ -1,4 +1,4 @@
-// "What to change" in full: every step, with the lines to paste.
+// Builds the full section "What to change", which has every step and the lines to paste.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -45,7 +45,7 @@ class StepPrinter {
   bool has_labels_table_ = false;
 };
 
-/// True if requests are known to go to a service of the application, so that the others are not its main one.
+/// Returns true if requests are known to go to a service of the application, so that the others are not its main one.
 bool knows_main_service(const rules::Facts& facts) {
   const application::Application& all = facts.application;
   std::set<std::string_view> proxies;
@@ -61,7 +61,8 @@ bool knows_main_service(const rules::Facts& facts) {
       });
 }
 
-/// Only the user knows which services matter. One that may get requests, also from another stack, is not offered.
+/// Suggests declaring a weak service optional, because only the user knows which services matter. It never suggests a
+/// service that may get requests, even from another stack.
 std::string optional_hint(const Survey& survey) {
   const model::Cluster& cluster = survey.facts.cluster;
   const auto weak = std::ranges::find_if(survey.verdict.weaknesses, [&](const Weakness& each) {

@@ -82,7 +82,7 @@ std::vector<std::string> stack_lines(const std::vector<yaml::KeyChange>& changes
   return docker::split_template(text, '\n');
 }
 
-/// The services in whose mappings the changes go, and that other services repeat.
+/// Returns the services whose changed settings are shared with other services through a YAML anchor.
 std::vector<std::string> anchored_services(const edits::WrittenInput& input, int file,
                                            const std::vector<yaml::KeyChange>& changes) {
   constexpr std::size_t kDepthOfService = 2;
@@ -108,7 +108,7 @@ std::string anchor_words(const std::vector<std::string>& names) {
       text::enumerate(names), names.size() == 1 ? "it" : "each");
 }
 
-/// A path of a stack file for the shell, which fills in the same variables and the same home folder.
+/// Quotes a path from a stack file so that the shell still expands its variables and the home folder.
 std::string shell_path(const std::string& path) {
   const auto is_plain = [](char letter) {
     return text::is_ascii_alnum(letter) || std::string_view("_-./:${}").find(letter) != std::string_view::npos;
@@ -157,7 +157,7 @@ std::vector<FixLines> lines_of(const edits::WrittenInput& input, const edits::Ch
 }
 
 std::vector<std::string> clauses_of(const edits::WrittenInput& input, const edits::Draft& draft) {
-  std::map<std::string, std::vector<std::string>> removed;  // by what goes, the files
+  std::map<std::string, std::vector<std::string>> removed;  // Maps each removed item to its files.
   for (const auto& [file, changes] : draft.stacks)
     for (const yaml::KeyChange& change : changes) {
       const std::string& key = change.path[std::min<std::size_t>(1, change.path.size() - 1)];

@@ -1,5 +1,7 @@
 #pragma once
-// Prints the edits of a fix, in the notation of the user's own files.
+// Formats an advised change as snippets that the user can paste: YAML for stack files, shell commands, and TOML for the
+// spec, the file that describes the nodes. An edits::Change says what should change, and its edits::Draft lists the
+// file edits that do so.
 #include <string>
 #include <string_view>
 #include <vector>
@@ -8,24 +10,27 @@
 
 namespace planner::report {
 
+/// This table of the spec assigns labels to nodes.
 inline constexpr std::string_view kLabelsTable = "[cluster.labels]";
 
+/// Holds one snippet and the sentence that introduces it.
 struct FixLines {
-  std::string lead;           // "In stack.yml, add or change these keys:"
-  std::string file = {};      // empty for commands
-  std::string language = {};  // toml, yaml or sh
+  std::string lead;           // The sentence reads like "In stack.yml, add or change these keys:".
+  std::string file = {};      // The lines belong in this file. The name is empty for commands.
+  std::string language = {};  // The language is "toml", "yaml" or "sh".
   std::vector<std::string> lines = {};
 };
 
-/// In the order in which to apply them. A key replaces the value that the file has.
+/// Returns the snippets for `change`, in the order in which to apply them. A key in a snippet replaces the value that
+/// the file has. The second overload takes a draft that the caller has already made.
 std::vector<FixLines> lines_of(const edits::WrittenInput& input, const edits::Change& change);
 std::vector<FixLines> lines_of(const edits::WrittenInput& input, const edits::Change& change,
                                const edits::Draft& draft);
 
-/// The edits that those lines cannot show: "take the service db out of stack.yml".
+/// Describes in words the edits that a snippet cannot show, such as "take the service db out of stack.yml".
 std::vector<std::string> clauses_of(const edits::WrittenInput& input, const edits::Draft& draft);
 
-/// The commands that copy the data into folders that do not exist yet.
+/// Returns the shell commands that copy volumes and folders into new folders on the shared storage mounted at `root`.
 std::vector<std::string> copy_commands(const std::vector<edits::DataMove>& moves, const std::string& root);
 
 }  // namespace planner::report

@@ -1,5 +1,6 @@
 #pragma once
-// What `report --fix` has done in all its rounds, and what it has left alone.
+// Records which fixes `report --fix` has applied to the user's files, and which it has declined. The command's summary
+// and its steps "Before you deploy" are printed from this record.
 #include <map>
 #include <string>
 #include <vector>
@@ -9,31 +10,40 @@
 
 namespace planner::report {
 
+/// Describes a recipe that was added. A recipe is a tested stack that replaces a service with a replicated version.
 struct NewRecipe {
-  std::string service;  // as the report calls it
+  std::string service;  // The recipe replaces the service that has this name in the report.
   const stackfile::TestedRecipe* recipe = nullptr;
-  std::string folder;
-  bool has_certificates = false;
-  std::vector<std::string> notes;        // sentences on what differs from the old service
-  std::vector<std::string> check_query;  // as in recipes::WrittenRecipe
+  std::string folder;                    // The files of the recipe go into this folder.
+  bool has_certificates = false;         // The new service requests TLS certificates through ACME.
+  std::vector<std::string> notes;        // These sentences say what differs from the old service.
+  std::vector<std::string> check_query;  // These lines of SQL find what the new database cluster does not support.
 };
 
-/// A way that was not taken.
-struct DeclinedWay {
+/// Describes an automatic fix that was not applied.
+struct DeclinedFix {
+  /// The fix was meant for the service or other component with this id.
   std::string part;
-  edits::Way::Kind kind = edits::Way::Kind::settings;
-  std::string why;                   // a clause
-  std::vector<FixLines> lines = {};  // if the edits are right, and only the user can make them
+  edits::AutoFix::Kind kind = edits::AutoFix::Kind::settings;
+  /// The reason is worded to follow "because".
+  std::string why;
+  /// If the fix is right but swarmplan cannot edit the file, these instructions let the user do so.
+  std::vector<FixLines> lines = {};
 };
 
 struct FixRecord {
-  std::map<std::string, std::vector<edits::Phrase>> files;  // by name, what was done to each
+  /// Maps the path of each changed or new file to descriptions of its edits, such as "removed db".
+  std::map<std::string, std::vector<edits::Phrase>> files;
   std::vector<NewRecipe> recipes;
+  /// The user has to copy this data to shared storage.
   std::vector<edits::DataMove> moves;
+  /// Every node must mount the shared storage at this path. It is empty if no data moves.
   std::string shared_root;
+  /// The edited files rely on these node labels.
   std::vector<fixes::NodeLabel> labels;
+  /// These sentences say how the next deploy may lose data, and what else the user has to check.
   std::vector<edits::Phrase> data_risks, checks;
-  std::vector<DeclinedWay> declined;
+  std::vector<DeclinedFix> declined;
 };
 
 }  // namespace planner::report

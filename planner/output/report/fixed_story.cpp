@@ -35,32 +35,33 @@ Section changed_files_section(const FixRecord& record, bool written) {
   return section;
 }
 
-edits::Phrase declined_phrase(const DeclinedWay& way) {
-  const std::string why = fmt::format(", because {}.", way.why);
-  switch (way.kind) {
-    case edits::Way::Kind::recipe: return {"The recipe did not replace ", way.part, why};
-    case edits::Way::Kind::shared_storage: return {"The data of ", way.part, " did not move to shared storage" + why};
-    case edits::Way::Kind::pin: return {"", way.part, " was not pinned" + why, " were not pinned" + why};
-    case edits::Way::Kind::settings: break;
+edits::Phrase declined_phrase(const DeclinedFix& declined_fix) {
+  const std::string why = fmt::format(", because {}.", declined_fix.why);
+  switch (declined_fix.kind) {
+    case edits::AutoFix::Kind::recipe: return {"The recipe did not replace ", declined_fix.part, why};
+    case edits::AutoFix::Kind::shared_storage:
+      return {"The data of ", declined_fix.part, " did not move to shared storage" + why};
+    case edits::AutoFix::Kind::pin: return {"", declined_fix.part, " was not pinned" + why, " were not pinned" + why};
+    case edits::AutoFix::Kind::settings: break;
   }
-  return {"The settings of ", way.part, " were not changed" + why};
+  return {"The settings of ", declined_fix.part, " were not changed" + why};
 }
 
 Section left_alone_section(const rules::Facts& facts, const FixRecord& record) {
   Section section{"Left alone", {}};
   std::vector<edits::Phrase> without_lines;
-  for (const DeclinedWay& way : record.declined)
-    if (way.lines.empty()) without_lines.push_back(declined_phrase(way));
+  for (const DeclinedFix& declined_fix : record.declined)
+    if (declined_fix.lines.empty()) without_lines.push_back(declined_phrase(declined_fix));
   for (const application::Part& part : facts.application.parts)
     if (!part.required && !part.is_member() && part.service.restarts_empty)
       without_lines.push_back({"The application does not need ", part.id, ", which may start empty on another node."});
   for (std::string& sentence : edits::joined_phrases(without_lines))
     section.blocks.emplace_back(Paragraph{std::move(sentence), "", "-", 0});
-  std::set<std::string_view> told;  // the later ways of a part stand in place of its first one
-  for (const DeclinedWay& way : record.declined) {
-    if (way.lines.empty() || !told.insert(way.part).second) continue;
-    section.blocks.emplace_back(Paragraph{edits::joined_phrases({declined_phrase(way)}).front(), "", "-", 0});
-    add_lines(way.lines, 1, section);
+  std::set<std::string_view> told;  // The fixes of a part are alternatives, so only the first is printed.
+  for (const DeclinedFix& declined_fix : record.declined) {
+    if (declined_fix.lines.empty() || !told.insert(declined_fix.part).second) continue;
+    section.blocks.emplace_back(Paragraph{edits::joined_phrases({declined_phrase(declined_fix)}).front(), "", "-", 0});
+    add_lines(declined_fix.lines, 1, section);
   }
   return section;
 }

@@ -1,12 +1,14 @@
 #pragma once
-// What `report --fix` prints: the changed files, what it has left alone, the steps before a deploy, and the new
-// verdict.
+// Builds the output of `report --fix` and `report --diff`: the changed files, the steps before a deploy, the fixes that
+// were declined, and the new verdict on which failures the application survives. The result is a Story, a document of
+// sections that can be printed as text or Markdown.
 #include "planner/output/report/fix_record.hpp"
 #include "planner/output/report/story.hpp"
 
 namespace planner::report {
 
-/// `report` is that of the changed files. Unless they are `written`, the story is about a patch.
+/// Returns that output. `report` describes the edited files, and `record` lists the applied and declined fixes. If
+/// `written` is false, the text says that no file was changed, and describes the patch.
 Story fixed_story(const Report& report, const FixRecord& record, bool written);
 
 }  // namespace planner::report

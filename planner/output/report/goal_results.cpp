@@ -1,4 +1,4 @@
-// The goals of the spec: which are missed and why, which are met, and which could not be decided.
+// Reports which goals of the spec are missed and why, which are met, and which could not be decided.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -11,11 +11,11 @@ namespace planner::report {
 namespace {
 
 struct GoalResult {
-  std::string goal;    // "survive zone = 1"
-  std::string missed;  // why, as a clause; empty if it is not
+  std::string goal;    // The text reads like "survive the loss of 1 zone".
+  std::string missed;  // The text says why the goal is missed. It is empty otherwise.
   bool proved = true;
-  std::string_view who = {};  // the subject of a goal that has none
-  bool in_headline = false;   // if it is missed, the verdict says why
+  std::string_view who = {};  // This subject is put before `goal` if that text has none.
+  bool in_headline = false;   // If the goal is missed, the verdict already says why.
 };
 
 bool is_single_loss(const model::SurvivalGoal& goal) {

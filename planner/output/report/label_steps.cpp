@@ -71,7 +71,7 @@ class LabelSetter {
 
   const model::Cluster& cluster_;
   stackfile::EligibleNodes eligible_;
-  std::map<std::string, std::set<std::string>> by_key_, by_quorum_;  // the nodes that have got a label
+  std::map<std::string, std::set<std::string>> by_key_, by_quorum_;  // The values are the nodes that got a label.
 };
 
 }  // namespace

@@ -1,5 +1,6 @@
 #pragma once
-// The commands that set the node labels which a verdict depends on, and which the input does not show.
+// Builds the `docker node update --label-add` commands that a report advises before a deploy. They set the node labels
+// that placement constraints in the stack files ask for, and that the input does not show on any node.
 #include <set>
 #include <string>
 #include <vector>
@@ -8,8 +9,9 @@
 
 namespace planner::report {
 
-/// Empty if no required service asks for such a label. Without a layout, the nodes are called NODE_1, NODE_2 and so on.
-/// If there are `keys`, the commands are for these labels alone.
+/// Returns the commands, or none if no service that the application needs asks for such a label. If the input does not
+/// describe the nodes, they are called NODE_1, NODE_2 and so on. A non-empty `keys` limits the commands to those label
+/// keys.
 std::vector<std::string> label_commands(const rules::Facts& facts, const std::set<std::string>& keys = {});
 
 }  // namespace planner::report

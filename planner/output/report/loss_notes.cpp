@@ -1,4 +1,4 @@
-// The sentences below the table of losses: how to read it, how little is spare, and what recovers by itself.
+// Words the notes below the table of losses: how to read it, how many managers are spare, and what recovers by itself.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -15,7 +15,7 @@ namespace {
 
 constexpr std::size_t kServicesNamed = 4;
 
-/// "After the loss of one zone, the quorum is lost if one more manager fails."
+/// Returns a sentence such as "After the loss of one zone, the quorum is lost if one more manager fails."
 std::string spare_note(const Outlook& outlook) {
   const quorum::Quorum& quorum = outlook.quorum;
   const auto is_manager = [&](model::NodeIndex node) {
@@ -38,7 +38,7 @@ std::string spare_note(const Outlook& outlook) {
   return "";
 }
 
-/// The longest that the settings of a part add to its restart after any single loss.
+/// Computes the longest time that the settings of a part add to its restart after any single loss.
 class LongestWait {
  public:
   explicit LongestWait(const Survey& survey) : survey_(survey) {}
@@ -70,24 +70,24 @@ std::string restart_note(const Survey& survey) {
     return "Nothing is restarted elsewhere: the remaining hosts carry the load.";
   std::vector<std::string> restarted, interrupted;
   const std::map<const application::Part*, double> recover = interrupted_parts(survey.verdict);
-  std::set<const application::Part*> in_doubt;  // even the loss of a node leaves them without a promise
+  std::set<const application::Part*> uncertain;  // These parts are not guaranteed to survive even the loss of a node.
   LongestWait waits(survey);
   double wait_s = 0;
   for (const PartOutcome& hit : survey.verdict.any_node)
-    if (!hit.outcome.promised()) in_doubt.insert(hit.part);
-  std::set<std::string> crowded;  // some of their tasks may stay pending
+    if (!hit.outcome.promised()) uncertain.insert(hit.part);
+  std::set<std::string> crowded;  // Some tasks of these services may stay pending.
   if (survey.facts.capacity)
     for (const capacity::LevelCapacity& level : survey.facts.capacity->levels)
       if (level.most_crowded)
         for (const capacity::Bottleneck& each : level.most_crowded->bottlenecks)
           crowded.insert(each.services.begin(), each.services.end());
   for (const application::Part* part : survey.verdict.parts) {
-    if (crowded.contains(part->id)) in_doubt.insert(part);
+    if (crowded.contains(part->id)) uncertain.insert(part);
     const auto restarts = [&](const application::Group& group) {
       return group.restarts_on && survey.facts.application.sets[*group.restarts_on].size() > 1;
     };
     if (recover.contains(part)) interrupted.push_back(part->id);
-    if (!recover.contains(part) && (in_doubt.contains(part) || part->doubts.if_restarted || part->doubts.if_lost ||
+    if (!recover.contains(part) && (uncertain.contains(part) || part->doubts.if_restarted || part->doubts.if_lost ||
                                     std::ranges::none_of(part->members.groups, restarts)))
       continue;
     restarted.push_back(part->id);
@@ -103,7 +103,8 @@ std::string restart_note(const Survey& survey) {
   return note;
 }
 
-/// For a loss that cuts nodes off, and for a service that is held to a region, whose link may fail while it is up.
+/// Returns a note on partitions if a loss cuts nodes off, or if a service is pinned to a region, whose link may fail
+/// while the region is up.
 std::string cut_off_note(const Survey& survey) {
   const auto is_parted = [](const PartOutcome& hit) { return hit.outcome.cause == application::Cause::partition; };
   bool applies = std::ranges::any_of(survey.verdict.any_node, is_parted);
@@ -126,7 +127,8 @@ std::vector<std::string> loss_notes(const Survey& survey, const Table& table) {
   const auto has_numbers = [](const application::Part* part) {
     return part->kind < application::Kind::service || part->is_hosts();
   };
-  const auto may_stop = [&](const std::vector<State>& row) {  // the cell of the managers counts the cases
+  // The cell of the managers is skipped, because it counts the cases.
+  const auto may_stop = [&](const std::vector<State>& row) {
     return std::count(row.begin() + (survey.managers && !row.empty() ? 1 : 0), row.end(), State::may_stop) > 0;
   };
   const bool by_node = has_application(facts.cluster) && survey.verdict.levels.empty();

@@ -1,5 +1,8 @@
 #pragma once
-// The sections of a report that are made from the verdict on the application.
+// Declares the report sections that present the verdict, which says what losses the application survives, and the
+// helpers that they share. A loss is the failure of one node or one failure domain, such as a zone. A part is one thing
+// that the application needs, such as a service or the managers. A Weakness is a part together with the smallest losses
+// that stop it, or whose effect on it is unknown.
 #include <map>
 #include <optional>
 #include <string>
@@ -22,11 +25,15 @@ using application::PartOutcomes;
 using application::State;
 using application::Weakness;
 
+/// Bundles the inputs of these sections. It refers to the results of the analysis (`facts`), which must outlive it.
 struct Survey {
   const rules::Facts& facts;
   const application::Verdict& verdict;
+  /// The length says how detailed the report is.
   Length length;
-  std::optional<Outlook> managers;  // of a running Swarm: from now on
+  /// Describes the losses that take the managers' quorum, or is nullopt without managers. For a running Swarm, it
+  /// allows for the managers that are down now.
+  std::optional<Outlook> managers;
 
   Survey(const rules::Facts& all, Length wanted) : facts(all), verdict(all.verdict), length(wanted) {
     if (all.quorum) managers.emplace(outlook_of(all.cluster, all.now ? *all.now : *all.quorum));
@@ -34,70 +41,75 @@ struct Survey {
 
   bool is_short() const { return length == Length::screen; }
 
-  /// No single loss stops a part or leaves it in doubt.
+  /// Returns true if all required parts were checked, and no single loss stops one or has an unknown effect on it.
   bool has_no_weak_part() const { return verdict.weaknesses.empty() && verdict.unchecked.empty(); }
 };
 
-/// True if a sentence can say which loss stops the part for certain.
+/// Returns true if the report can name the nodes or domains whose loss is certain to stop the part.
 bool names_the_loss(const Survey& survey, const Weakness& weak);
 
-/// True if labels pin the part to its node, and the input does not show how many nodes have them.
+/// Returns true if the part stops with a node that the report cannot name, and the input does not show the node labels.
+/// It is then unknown how many nodes meet the part's constraints.
 bool guesses_labels(const Survey& survey, const Weakness& weak);
 
-/// True if the loss of any one node stops some part, whichever node it is.
+/// Returns true if the loss of any one node stops some part, whichever node it is.
 bool every_node_is_fatal(const Survey& survey);
 
+/// Returns true if Swarm restarts the service after the loss, but without its data.
 bool comes_back_empty(const Weakness& weak);
 
-/// "on the same node", "in the same zone"
+/// Returns "on the same node", "in the same zone" or the like, according to the kind of loss.
 std::string same_place(const Weakness& weak);
 
-/// True for a service that stops with the one node that runs it, whichever that is.
+/// Returns true for a service that stops with the one node that runs it, whichever that is.
 bool stops_with_its_node(const Weakness& weak);
 
-/// False if the names of the lost nodes mean nothing to the reader: they are made up, or the machines have none.
+/// Returns false if the names of the lost nodes mean nothing to the user, because swarmplan made them up or the
+/// machines have none.
 bool has_node_names(const Survey& survey, const Weakness& weak);
 
-/// "one region or provider": the largest places, and each kind of declared domain.
+/// Names the largest kinds of loss that were checked, such as "one region or provider": the largest kind of place, and
+/// each kind of failure domain that the user has declared.
 std::string largest_losses(const Survey& survey);
 
-/// The headlines on the parts that a single loss stops.
+/// Appends the headlines on the parts that a single loss stops, such as "LOSING fra.a STOPS db".
 void add_weaknesses(const Survey& survey, Section& section);
 
-/// One paragraph for all parts of an application that a single loss stops, the weakest first.
+/// Returns one paragraph of the short report for all parts in `weak`, which must be sorted with the weakest first.
 Paragraph weak_parts_in_short(const Survey& survey, const std::vector<const Weakness*>& weak);
 
-/// True if the report says that every checked part survives every single loss.
+/// Returns true if the report says that every checked part survives every single loss.
 bool is_all_clear(const Survey& survey);
 
-/// The links whose loss alone takes the quorum of the managers: "fra - ams".
+/// Returns the network links, such as "fra - ams", whose failure alone takes the quorum of the managers.
 std::vector<std::string> fatal_links(const Survey& survey);
 
-/// The zone that has all nodes; null if there is none.
+/// Returns the zone that contains all nodes, or null if there is none.
 const model::FailureDomain* only_zone(const Survey& survey);
 
-/// The verdict as a clause of the last line: "may stop with one node".
+/// Returns the verdict in a few words for the last line of the report, such as "may stop if one node fails".
 std::string verdict_in_a_clause(const Survey& survey);
 
-/// What stops first, and what survives.
+/// Returns the opening section, which says what stops first and what survives.
 Section verdict_section(const Survey& survey);
 
-/// Sentences that explain the table of losses, and say what recovers by itself and after how long.
+/// Returns the sentences that explain the table of losses, and that say what recovers by itself and after how long.
 std::vector<std::string> loss_notes(const Survey& survey, const Table& table);
 
-/// "may stop"
+/// Returns the text of a table cell for the state, such as "may stop".
 std::string_view word_for(State state);
 
-/// In place of the table of parts, for an application on a layout without places.
+/// Returns the table of losses for a cluster without zones or regions. It says what the loss of each node does, and
+/// why.
 Table node_loss_table(const Survey& survey);
 
-/// The table of losses against parts, and what recovers by itself.
+/// Returns the section with the table of what each loss does to each part, and the notes on that table.
 Section losses_section(const Survey& survey);
 
-/// "What to change", with the lines to paste.
+/// Returns the section "What to change", with the lines to paste into the user's files.
 Section changes_section(const Survey& survey, const std::vector<text::Finding>& findings);
 
-/// Adds the lines for the user's files, each below its lead.
+/// Appends snippets to `section`, each below its introductory sentence. A `depth` of 1 indents them under a step.
 void add_lines(std::vector<FixLines> lines, int depth, Section& section);
 
 }  // namespace planner::report

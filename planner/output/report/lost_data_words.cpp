@@ -15,7 +15,7 @@ namespace {
 using application::DataLost;
 using application::Part;
 
-/// What is said of one part, and of several.
+/// Holds a verb phrase for one part and for several.
 struct Predicate {
   std::string_view singular, plural;
 };

@@ -1,5 +1,7 @@
 #pragma once
-// Sentences on the data that is gone if a node or a place never returns.
+// Words what a report says about the data that is gone if a failure domain, such as a node or a zone, never returns. A
+// part is one component of the application, such as a service or a replicated cluster. A level is a kind of failure
+// domain, such as "node" or "zone".
 #include <string>
 #include <vector>
 
@@ -8,28 +10,33 @@
 
 namespace planner::report {
 
+/// Pairs each part with how much of its data it can lose.
 using PartsLosing = std::vector<std::pair<const application::Part*, application::DataLost>>;
 
-/// "if one node never returns, db can lose all its data.", where `lost` is the clause after "if".
+/// Returns a text such as "if one node never returns, db can lose all its data.", where `lost` is the clause after
+/// "if".
 std::string lost_data_sentence(const std::string& lost, const PartsLosing& parts);
 
-/// The parts that may lose data if the worst domain of the level never returns.
+/// Returns the parts that may lose data if one domain of the level never returns, each with its worst case.
 PartsLosing parts_at_risk(const rules::Facts& facts, std::string_view level);
 
-/// The same for the worst of these domains, which are of one level.
+/// Returns the parts that may lose data if one of `domains` never returns. The list must have one or more domains, all
+/// of one level.
 PartsLosing parts_at_risk(const rules::Facts& facts, const std::vector<model::DomainIndex>& domains);
 
-/// For a column of a table: "all of db; the last writes of redis", or "none".
+/// Returns the text of a table cell, such as "all of db; the last writes of redis", or "none".
 std::string lost_data_cell(const PartsLosing& parts);
 
-/// The same for several domains of the level at once, which is known only if one of them can take all data.
+/// Returns the table cell for losing several domains of the level at once. It reads "not checked", unless the loss of
+/// one domain can already take all data of each part.
 std::string joint_data_cell(const rules::Facts& facts, std::string_view level);
 
-/// One paragraph, with a sentence for the levels that lose the same. Empty if no part has data.
+/// Returns the paragraph "Data:", in which levels with the same result share a sentence, or nothing if no part has
+/// data.
 std::vector<Block> lost_data_blocks(const rules::Facts& facts);
 
-/// A sentence on the backups of [database] and on the services that make backups, after a space. Empty if there are
-/// none.
+/// Returns a sentence, with a leading space, that says that the backups in the input are not counted: those of an
+/// external database, and those that services make. The result is empty if there are no backups.
 std::string backups_words(const model::Cluster& cluster);
 
 }  // namespace planner::report

@@ -1,4 +1,5 @@
-// The details on the managers: their numbers, the smallest fatal sets of places, and a partition between two sites.
+// Builds the section "Managers", which gives their numbers, the smallest sets of places whose loss takes the quorum,
+// and the effect of a partition between two sites.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -12,7 +13,7 @@ namespace {
 
 constexpr std::size_t kFatalSetsNamed = 4;
 
-/// Of the outermost level at which only some sets of the smallest fatal size are fatal.
+/// Names the smallest fatal sets of domains, for the outermost level at which only some sets of that size are fatal.
 std::string fatal_sets(const Outlook& outlook) {
   for (const quorum::LevelQuorum& level : outlook.quorum.levels) {
     if (level.level == "node" || level.losses.empty()) continue;
@@ -29,7 +30,7 @@ std::string fatal_sets(const Outlook& outlook) {
   return "";
 }
 
-/// If exactly two outermost places hold all managers.
+/// Says which side of a partition keeps the quorum, if exactly two outermost places hold all managers.
 std::string two_sides(const Outlook& outlook) {
   std::vector<const quorum::DomainQuorum*> sides;
   for (const quorum::DomainQuorum& entry : outlook.quorum.domains)

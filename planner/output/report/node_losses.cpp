@@ -1,4 +1,4 @@
-// The table of losses for a layout without places: what the loss of each node does to the application, and why.
+// Builds the table of losses for a layout without places. It says what the loss of each node does, and why.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -17,7 +17,7 @@ using application::Cause;
 
 constexpr std::size_t kNodesInARow = 6, kRowsOfNodes = 8;
 
-/// Losses that have the same name, with what each does to its part.
+/// Each row has the name of a loss, and the outcomes of the parts that the loss affects.
 using Rows = std::vector<std::pair<std::string, PartOutcomes>>;
 
 bool hits_only_managers(const model::Topology& topology, const application::Part& part) {
@@ -26,7 +26,7 @@ bool hits_only_managers(const model::Topology& topology, const application::Part
          std::ranges::all_of(part.fatal.nodes, is_manager);
 }
 
-/// The name of the loss that hits the part; empty if it is the node of that part.
+/// Returns the name of the loss that affects the part, or an empty string if the loss is that of the part's own node.
 std::string name_of_loss(const Survey& survey, const Weakness& weak) {
   const model::Topology& topology = survey.facts.cluster.topology;
   const application::Part& part = *weak.hit.part;
@@ -39,8 +39,9 @@ std::string name_of_loss(const Survey& survey, const Weakness& weak) {
   return certain && part.fatal.nodes.size() == topology.nodes.size() ? "any one node" : "a node of " + part_name(part);
 }
 
-/// "comes back empty", as said of one part and of several. Empty if the reason is one of its own.
-std::pair<std::string, std::string> common_fate(const PartOutcome& hit) {
+/// Returns a phrase such as "comes back empty", in the singular and the plural. Both are empty if the part needs an
+/// explanation of its own.
+std::pair<std::string, std::string> common_effect(const PartOutcome& hit) {
   const application::Part& part = *hit.part;
   if (hit.outcome.state == State::unknown) return {"may or may not survive", "may or may not survive"};
   if (part.is_member()) return {"is the only member that a client names", "are the only members that clients name"};
@@ -56,7 +57,8 @@ Rows weak_rows(const Survey& survey) {
   std::map<std::string, std::size_t> known;
   for (const Weakness& weak : survey.verdict.weaknesses) {
     std::string loss = name_of_loss(survey, weak);
-    const std::string key = loss.empty() ? " " + common_fate(weak.hit).first : loss;  // no name of a loss begins so
+    // The leading space keeps this key apart from all names of losses.
+    const std::string key = loss.empty() ? " " + common_effect(weak.hit).first : loss;
     const bool overflows =
         !loss.empty() && !loss.starts_with("any ") && rows.size() >= kRowsOfNodes && !known.contains(key);
     if (overflows) loss = "some other node";
@@ -73,21 +75,21 @@ std::vector<std::string> names_of_hit(const PartOutcomes& hits) {
   return names;
 }
 
-/// Parts with the same fate share a clause. In a row of own nodes, a loss hits only one of them.
+/// Parts with the same effect share a clause. With `own_nodes`, each part has its own node, so a loss affects only one.
 std::string reasons_of(const PartOutcomes& hits, bool own_nodes) {
   constexpr std::size_t kReasonsInARow = 2;
-  std::map<std::pair<std::string, std::string>, PartOutcomes> by_fate;
-  for (const PartOutcome& hit : hits) by_fate[common_fate(hit)].push_back(hit);
+  std::map<std::pair<std::string, std::string>, PartOutcomes> by_effect;
+  for (const PartOutcome& hit : hits) by_effect[common_effect(hit)].push_back(hit);
   std::vector<std::string> reasons;
-  for (const auto& [fate, alike] : by_fate) {
-    if (fate.first.empty())
+  for (const auto& [effect, alike] : by_effect) {
+    if (effect.first.empty())
       for (const PartOutcome& hit : std::span(alike).first(std::min(alike.size(), kReasonsInARow)))
         reasons.push_back(fmt::format("{}: {}", part_name(*hit.part), why_it_stops(hit)));
     else if (own_nodes && alike.size() > 1)
-      reasons.push_back("that service " + fate.first);
+      reasons.push_back("that service " + effect.first);
     else
       reasons.push_back(any_of_names(names_of_hit(alike), " and ") + " " +
-                        (alike.size() == 1 ? fate.first : fate.second));
+                        (alike.size() == 1 ? effect.first : effect.second));
   }
   return fmt::to_string(fmt::join(reasons, "; "));
 }
@@ -97,7 +99,7 @@ void add_row(std::string loss, State state, std::string word, std::string why, T
   table.fates.push_back({state});
 }
 
-/// What is left when no weak part is hit.
+/// Adds the row for the nodes whose loss affects no weak part.
 void add_other_nodes(const Survey& survey, Table& table) {
   const application::Application& all = survey.facts.application;
   std::set<model::NodeIndex> fatal;

@@ -1,4 +1,4 @@
-// What a report has not checked.
+// Lists what a report has not checked.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -15,7 +15,7 @@ namespace {
 constexpr std::size_t kPartsNamed = 4;
 constexpr std::string_view kWithoutLayout = "the managers, zones, and whatever runs outside the stack.";
 
-/// True if the input does not describe the part at all.
+/// Returns true if the input does not describe the part at all.
 bool is_absent(const model::Cluster& cluster, const application::Part& part) {
   return (part.kind == application::Kind::entry && part.basis.coverage == application::Coverage::absent) ||
          (part.kind == application::Kind::database && !cluster.database && !cluster.written.database) ||
@@ -23,8 +23,8 @@ bool is_absent(const model::Cluster& cluster, const application::Part& part) {
 }
 
 struct Unchecked {
-  std::vector<std::string> absent;                      // topics that the input does not describe
-  std::map<std::string, std::vector<std::string>> why;  // the others, by their reason
+  std::vector<std::string> absent;                      // The input does not describe these topics.
+  std::map<std::string, std::vector<std::string>> why;  // The other topics are grouped by their reason.
 };
 
 void add_unchecked_parts(const rules::Facts& facts, Unchecked& list) {

@@ -14,7 +14,7 @@ namespace {
 void add_down_nodes(Damage& damage) {
   const live::Dump& dump = *damage.facts.dump;
   const std::vector<std::string> names = live::node_names(dump);
-  const bool new_leader = live::leader_has_changed(dump);  // that has a paragraph of its own
+  const bool new_leader = live::leader_has_changed(dump);  // A change of the leader has a paragraph of its own.
   damage.nodes = damage.managers = rules::managers_to_start(damage.facts);
   for (std::size_t i = 0; i < names.size(); ++i) {
     const live::DumpedNode& node = dump.nodes[i];
@@ -72,7 +72,7 @@ std::vector<const live::DumpedNode*> nodes_allowed(const rules::Facts& facts, co
   return nodes;
 }
 
-/// Its constraints allow a node that is down, and none that is up.
+/// Returns true if the constraints of the service allow a node that is down, and none that is up.
 bool is_pinned_to_down_node(const rules::Facts& facts, const std::string& name) {
   const auto service = std::ranges::find(facts.cluster.services, name, &model::Service::name);
   if (service == facts.cluster.services.end() || (!service->is_global() && service->count() == 0)) return false;
@@ -99,7 +99,7 @@ void add_stopped_service(const std::string& name, Damage& damage) {
     damage.without_node.push_back(shown->name);
 }
 
-/// The parts that have stopped according to the verdict, if a node that is down explains it.
+/// Adds the parts that have stopped according to the verdict, if a node that is down explains it.
 void add_stopped_parts(Damage& damage) {
   const rules::Facts& facts = damage.facts;
   for (const application::Part* part : facts.verdict.stopped) {

@@ -1,4 +1,4 @@
-// The first lines of the report on an outage: what is down, and what Docker says about it.
+// Builds the first lines of the report on an outage, which say what is down and what Docker says about it.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -21,7 +21,7 @@ void continue_with(Paragraph& paragraph, const std::string& sentence) {
   if (!sentence.empty()) paragraph.text += paragraph.text.empty() ? sentence : " " + sentence;
 }
 
-/// Many names do not fit into the lead, and follow it.
+/// Says what is down. If the names are too many for the emphasized opening, they follow it.
 Paragraph down_paragraph(const std::vector<std::string>& nodes, const std::vector<std::string>& services) {
   const auto verb = [](const std::vector<std::string>& names) { return names.size() == 1 ? "IS" : "ARE"; };
   if (nodes.size() <= kNamesInLead && services.size() <= kNamesInLead) {
@@ -65,8 +65,8 @@ std::string managers_sentence(const quorum::Quorum& now) {
                      now.tolerated == 0 ? "no other manager" : fmt::format("{} more", now.tolerated));
 }
 
-/// Nodes of which the input does not show whether a machine is down.
-void add_doubtful_nodes(const Damage& damage, Section& section) {
+/// Adds the nodes for which the input does not show whether a machine is down.
+void add_uncertain_nodes(const Damage& damage, Section& section) {
   if (!damage.unknown.empty())
     section.blocks.emplace_back(
         Paragraph{"Swarm gives such a node no new task. The input does not show whether it is joining or has failed.",
@@ -107,10 +107,10 @@ void add_what_is_down(const Damage& damage, Section& section) {
     continue_with(paragraph,
                   fmt::format("The constraints of {} allow no node that is up.", few_names(damage.without_node)));
   const bool leads = !paragraph.lead.empty();
-  if (!leads) add_doubtful_nodes(damage, section);
+  if (!leads) add_uncertain_nodes(damage, section);
   if (now && !damage.lacks_quorum()) continue_with(paragraph, managers_sentence(*now));
   if (leads || !paragraph.text.empty()) section.blocks.emplace_back(std::move(paragraph));
-  if (leads) add_doubtful_nodes(damage, section);
+  if (leads) add_uncertain_nodes(damage, section);
 }
 
 void add_stopped_quorums(const Damage& damage, Section& section) {

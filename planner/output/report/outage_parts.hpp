@@ -1,5 +1,6 @@
 #pragma once
-// What the parts of the report on an outage share.
+// Declares the types and helpers that the outage_*.cpp files share. Those files build the report on a running Swarm in
+// which nodes or services are down now. That report has a headline on what is down, and the steps "What to do now".
 #include <optional>
 #include <string>
 #include <vector>
@@ -9,68 +10,86 @@
 
 namespace planner::report {
 
+/// Each item describes the current state of one service in the running Swarm.
 using ServicesNow = std::vector<const rules::ServiceNow*>;
 
-/// Points into the report.
+/// Groups the nodes and services by what is wrong with them. It points into the report, which must outlive it.
 struct Damage {
   const Report& report;
   const rules::Facts& facts;
-  std::vector<std::string> nodes = {};                    // all that are down, the managers first
-  std::vector<std::string> managers = {}, workers = {};   // those of them that have to be started
-  std::vector<const live::DumpedNode*> voters = {};       // those that are Down and Reachable
-  std::vector<std::string> unknown = {};                  // nodes with that status, which are not in `nodes`
-  std::vector<const live::DumpedNode*> old_entries = {};  // Down beside a Ready node of that host name; not in `nodes`
+  /// The list names all nodes that are down, the managers first.
+  std::vector<std::string> nodes = {};
+  /// The user has to start these nodes, which are also in `nodes`.
+  std::vector<std::string> managers = {}, workers = {};
+  /// These managers are Down but Reachable, so they run no tasks but still vote. They are also in `nodes`.
+  std::vector<const live::DumpedNode*> voters = {};
+  /// These nodes have the status Unknown. They are not in `nodes`.
+  std::vector<std::string> unknown = {};
+  /// These entries are Down while a Ready node has the same host name, as after a rejoin. They are not in `nodes`.
+  std::vector<const live::DumpedNode*> old_entries = {};
+  /// If all workers or all nodes are down at once, this value gives the likely common cause and its fix.
   std::optional<rules::DownTogether> together = {};
+  /// These services run no task, or fewer tasks than they should.
   ServicesNow down = {}, short_of_replicas = {};
-  ServicesNow restarted_empty = {};  // on another node than the one that is down and has their data
-  ServicesNow moved = {};            // the same, but they may have left that node before it went down
+  /// Swarm has restarted these services on another node, while their data is on a node that is down.
+  ServicesNow restarted_empty = {};
+  /// These services are like `restarted_empty`, but may have left the old node before it went down.
+  ServicesNow moved = {};
+  /// The first list has services whose update waits for a pending task, and the second those whose last task exited
+  /// with 0.
   ServicesNow updates_waiting = {}, completed = {};
-  std::vector<std::string> without_node = {};  // services that a stack file pins to nodes that are down
+  /// A stack file pins these services to nodes that are down.
+  std::vector<std::string> without_node = {};
+  /// These replicated clusters, such as etcd, have too few members left to work.
   std::vector<const application::Part*> stopped_quorums = {};
 
+  /// Returns true if fewer than a majority of the managers are up.
   bool lacks_quorum() const { return facts.now && facts.now->up < facts.now->majority; }
-  /// False for a list of services alone.
+  /// Returns false if the input lists only services, as `docker service ls` does.
   bool shows_nodes() const { return !facts.dump->nodes.empty(); }
-  /// Those that are down, then those that are short of replicas, then those whose update waits.
+  /// Returns the services of `down`, `short_of_replicas` and `updates_waiting`, in that order.
   ServicesNow troubled() const;
-  /// The names of `down`, and `without_node`.
+  /// Returns the names of the services in `down` and in `without_node`.
   std::vector<std::string> services_down() const;
+  /// Returns true if there is no outage to report.
   bool is_none() const;
 };
 
-/// `report` is on a running Swarm.
+/// Finds what is wrong now. `report` must describe a running Swarm.
 Damage damage_of(const Report& report);
 
-struct StepNow {
-  std::string words;
-  std::string command = {};  // follows the words
-  std::string after = {};    // sentences below the command
-  ServicesNow fixes = {};    // the services that it gets to start
+/// Holds one step of "What to do now".
+struct OutageStep {
+  std::string words;         // These sentences say what to do.
+  std::string command = {};  // This shell command is printed below `words`.
+  std::string after = {};    // These sentences are printed below the command.
+  ServicesNow fixes = {};    // The step gets these services running again.
 };
 
-using StepsNow = std::vector<StepNow>;
+using OutageSteps = std::vector<OutageStep>;
 
 std::vector<std::string> service_names(const ServicesNow& services);
 
-/// "a and b", "a, b, c and 47 more"
+/// Joins names and shortens a long list: "a and b", "a, b, c and 47 more".
 std::string few_names(const std::vector<std::string>& names);
 
-/// "a or b", "a, b, c or the 47 others"
+/// Joins names as alternatives: "a or b", "a, b, c or the 47 others".
 std::string few_names_with_or(const std::vector<std::string>& names);
 
-/// The services of one group have the same cause and fix, or the same error that is not known. In the order of
-/// `services`.
+/// Groups the services whose tasks fail with the same cause and fix, or with the same unrecognised error. The groups
+/// keep the order of `services`.
 std::vector<ServicesNow> by_cause(const ServicesNow& services);
 
+/// Returns the opening section, which says what is down and quotes Docker's errors.
 Section outage_headline(const Damage& damage);
 
-/// For Damage::restarted_empty, which is not empty.
-StepNow restarted_step(const ServicesNow& services);
+/// Returns the step for the services in Damage::restarted_empty. The list must not be empty.
+OutageStep restarted_step(const ServicesNow& services);
 
-/// The fixes that need not wait for a node, those of databases first.
-StepsNow service_steps(const Damage& damage);
+/// Returns the steps for the services that can be fixed without waiting for a node. Databases come first.
+OutageSteps service_steps(const Damage& damage);
 
-/// A few steps, and where to find the fixes that have no room.
+/// Returns the section "What to do now", with the three or four most urgent steps and a command that prints the others.
 Section outage_steps(const Damage& damage);
 
 }  // namespace planner::report

@@ -1,5 +1,7 @@
 #pragma once
-// The states of a running Swarm in which its list of managers is misleading.
+// Finds the problems of a running Swarm that make its list of managers misleading: a listed manager has no vote, a
+// promotion is stuck, or the leader has just changed. A report shows them early, because the user must deal with them
+// before promoting or demoting any node.
 #include <string>
 #include <vector>
 
@@ -7,13 +9,14 @@
 
 namespace planner::report {
 
+/// Describes one such problem and its fix.
 struct Repair {
-  Paragraph state;
-  std::string fix;      // starts in lower case, and has no full stop at its end
-  std::string command;  // may be empty
+  Paragraph state;      // The paragraph describes the problem.
+  std::string fix;      // The instruction starts in lower case, and has no full stop at its end.
+  std::string command;  // This shell command makes the fix. It is empty if there is none.
 };
 
-/// What has to be repaired before any role is changed.
+/// Returns a Repair for each such problem among the findings of the report.
 std::vector<Repair> repairs_of(const Report& report);
 
 }  // namespace planner::report

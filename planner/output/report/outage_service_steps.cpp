@@ -1,4 +1,4 @@
-// The steps of "What to do now" that are about single services.
+// Builds the steps of "What to do now" that are about single services.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -16,7 +16,7 @@ std::string replicas_restarted_sentence(const rules::ServiceNow& service) {
                      service.left->restarted_on, few_names(service.left->nodes));
 }
 
-StepNow scale_down_step(const ServicesNow& services) {
+OutageStep scale_down_step(const ServicesNow& services) {
   std::set<std::string> homes;
   std::string command = "docker service scale";
   for (const rules::ServiceNow* service : services) {
@@ -34,7 +34,7 @@ StepNow scale_down_step(const ServicesNow& services) {
           back + ", pin each service to the node with its data, and scale it up again."};
 }
 
-StepNow given_up_step(const rules::ServiceNow& service) {
+OutageStep given_up_step(const rules::ServiceNow& service) {
   const rules::TaskError* cause = rules::cause_of(service);
   const std::string words =
       cause == nullptr ? fmt::format("Start {} again:", service.name)
@@ -42,7 +42,7 @@ StepNow given_up_step(const rules::ServiceNow& service) {
   return {words, service.given_up->command, service.given_up->advice + ".", {&service}};
 }
 
-StepNow fix_step(const ServicesNow& group) {
+OutageStep fix_step(const ServicesNow& group) {
   const rules::ServiceNow& first = *group.front();
   if (first.starting) return {fmt::format("Wait for {}, which Swarm is starting, and ask again.", first.name)};
   const rules::StartFix fix = rules::start_fix(first);
@@ -54,7 +54,7 @@ StepNow fix_step(const ServicesNow& group) {
           fmt::to_string(fmt::join(after, " ")), group};
 }
 
-StepNow completed_step(const ServicesNow& services) {
+OutageStep completed_step(const ServicesNow& services) {
   const std::string& name = services.front()->name;
   return {fmt::format("If {} is meant to run once, do nothing. Otherwise read why it has exited:", name),
           "docker service logs --tail 50 " + text::shell_word(name),
@@ -65,19 +65,19 @@ StepNow completed_step(const ServicesNow& services) {
 
 }  // namespace
 
-StepNow restarted_step(const ServicesNow& services) {
+OutageStep restarted_step(const ServicesNow& services) {
   ServicesNow alone = services;
   std::erase_if(alone, [](const rules::ServiceNow* service) { return service->wanted > 1; });
   if (alone.empty()) return {replicas_restarted_sentence(*services.front())};
-  StepNow step = scale_down_step(alone);
+  OutageStep step = scale_down_step(alone);
   const auto replicated = std::ranges::find_if(services, [](const auto* service) { return service->wanted > 1; });
   if (replicated != services.end()) step.after += " " + replicas_restarted_sentence(**replicated);
   return step;
 }
 
-/// A node that is down is the likely cause for each service that has no other.
-StepsNow service_steps(const Damage& damage) {
-  StepsNow steps;
+/// If a service shows no other cause, a node that is down is the likely one, and the service gets no step here.
+OutageSteps service_steps(const Damage& damage) {
+  OutageSteps steps;
   ServicesNow failing;
   for (const rules::ServiceNow* service : damage.troubled()) {
     const bool waits_for_node =
@@ -91,7 +91,7 @@ StepsNow service_steps(const Damage& damage) {
   std::stable_partition(failing.begin(), failing.end(),
                         [](const auto* service) { return rules::cause_of(*service) != nullptr; });
   for (const ServicesNow& group : by_cause(failing)) steps.push_back(fix_step(group));
-  std::stable_partition(steps.begin(), steps.end(), [](const StepNow& step) {
+  std::stable_partition(steps.begin(), steps.end(), [](const OutageStep& step) {
     return std::ranges::any_of(step.fixes, &rules::ServiceNow::database);
   });
   if (!damage.completed.empty()) steps.push_back(completed_step(damage.completed));

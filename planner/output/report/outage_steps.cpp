@@ -1,5 +1,5 @@
-// "What to do now": bring the nodes back, leave alone what has data on them, and fix what keeps a service from
-// starting. The steps on managers are those of the runbook.
+// Builds the section "What to do now": bring the nodes back, leave alone the services that have data on them, and fix
+// what keeps a service from starting. The steps on managers are those of the runbook.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -21,7 +21,7 @@ namespace {
 /// Nodes that are down together need three steps before the one on what not to touch.
 std::size_t most_steps(const Damage& damage) { return damage.together ? 4 : 3; }
 
-StepNow repair_step(const Repair& repair) {
+OutageStep repair_step(const Repair& repair) {
   std::string words = as_sentence(repair.fix);
   if (!repair.command.empty()) words.back() = ':';
   return {words, repair.command};
@@ -29,7 +29,7 @@ StepNow repair_step(const Repair& repair) {
 
 /// A new cluster is forced only where the quorum is lost. No manager can take over an autolocked Swarm:
 /// https://github.com/moby/moby/issues/36852
-StepNow force_step(const model::Cluster& cluster, const std::string& condition) {
+OutageStep force_step(const model::Cluster& cluster, const std::string& condition) {
   if (cluster.autolock)
     return {fmt::format(
         "Only {}: make a new Swarm, unless you can restore a backup. This one is autolocked: each manager that starts "
@@ -43,7 +43,7 @@ StepNow force_step(const model::Cluster& cluster, const std::string& condition) 
       docker::force_command(survivor.address), "Never while the others may still run: there would be two Swarms."};
 }
 
-StepsNow quorum_steps(const Damage& damage) {
+OutageSteps quorum_steps(const Damage& damage) {
   const int need = damage.facts.now->majority - damage.facts.now->up;
   if (need > std::ssize(damage.managers))
     return {{"Too few managers can come back: see swarmplan explain quorum-lost."}};
@@ -51,7 +51,7 @@ StepsNow quorum_steps(const Damage& damage) {
           force_step(damage.facts.cluster, rules::never_return_words(need, damage.managers))};
 }
 
-/// Those that may have data on a node that is down, and that lack tasks or are known to keep data.
+/// Returns the services that may have data on a node that is down, and that lack tasks or are known to keep data.
 ServicesNow stranded_services(const Damage& damage) {
   ServicesNow services = damage.troubled();
   const std::set<const rules::ServiceNow*> troubled(services.begin(), services.end());
@@ -65,7 +65,7 @@ ServicesNow stranded_services(const Damage& damage) {
   return services;
 }
 
-/// Those of them that someone may be tempted to move.
+/// Returns the stranded services that the user may be tempted to move.
 ServicesNow waiting_services(ServicesNow stranded) {
   std::erase_if(stranded, [](const rules::ServiceNow* service) {
     const bool has_moved = !service->left->restarted_on.empty() && !service->is_short();
@@ -74,7 +74,7 @@ ServicesNow waiting_services(ServicesNow stranded) {
   return stranded;
 }
 
-/// `nodes`: the number of those that the step names.
+/// Says where the data of the waiting services may be. `nodes` is the number of nodes that the step names.
 std::string data_sentence(const ServicesNow& waiting, std::size_t nodes) {
   ServicesNow seen;
   std::ranges::copy_if(waiting, std::back_inserter(seen), [](const auto* service) { return service->left->seen; });
@@ -91,7 +91,7 @@ std::vector<std::string> nodes_to_start(const Damage& damage) {
   return nodes;
 }
 
-void add_start_steps(const Damage& damage, const ServicesNow& waiting, StepsNow& steps) {
+void add_start_steps(const Damage& damage, const ServicesNow& waiting, OutageSteps& steps) {
   if (damage.together) {
     for (const std::string& words : damage.together->steps) steps.push_back({as_sentence(words)});
     steps.back().words += " If that does not help, see `swarmplan explain all-nodes-down`.";
@@ -113,7 +113,7 @@ void add_start_steps(const Damage& damage, const ServicesNow& waiting, StepsNow&
                                  rules::restart_voter_words(*damage.facts.dump, *damage.voters.front()))});
 }
 
-/// The host name, unless another node that is up has it too.
+/// Returns the host name of the node, or `name` if another node that is up has the same host name.
 std::string running_host_name(const live::Dump& dump, const std::string& name) {
   const auto node = std::ranges::find(dump.nodes, name, &live::DumpedNode::id);
   if (node == dump.nodes.end()) return name;
@@ -152,8 +152,8 @@ std::string check_moved_sentences(const ServicesNow& moved) {
   return words;
 }
 
-/// Its words are empty if everything may be touched.
-StepNow hands_off_step(const Damage& damage, const ServicesNow& waiting) {
+/// Returns the step on what the user must not touch. Its words are empty if everything may be touched.
+OutageStep hands_off_step(const Damage& damage, const ServicesNow& waiting) {
   std::vector<std::string> sentences;
   if (!waiting.empty()) sentences.push_back(do_not_move_sentence(waiting, ""));
   if (!damage.moved.empty()) sentences.push_back(check_moved_sentences(damage.moved));
@@ -161,13 +161,13 @@ StepNow hands_off_step(const Damage& damage, const ServicesNow& waiting) {
   return {fmt::to_string(fmt::join(sentences, " "))};
 }
 
-StepNow unknown_step(const std::vector<std::string>& nodes) {
+OutageStep unknown_step(const std::vector<std::string>& nodes) {
   return {"List the nodes again in a minute:", "docker node ls",
           fmt::format("If {} is still Unknown, or Down, start Docker on it, or repair its network.",
                       few_names_with_or(nodes))};
 }
 
-StepNow old_entry_step(const std::vector<const live::DumpedNode*>& entries) {
+OutageStep old_entry_step(const std::vector<const live::DumpedNode*>& entries) {
   const live::DumpedNode& node = *entries.front();
   const std::string id = rules::id_word(node);
   return {fmt::format("If only one machine is called {}, remove its old entry:", node.hostname),
@@ -175,7 +175,7 @@ StepNow old_entry_step(const std::vector<const live::DumpedNode*>& entries) {
           entries.size() == 1 ? "" : "Do the same for the other old entries."};
 }
 
-/// Names the services that are known to have data, or else all that may have some. Empty if there are none.
+/// Names the services that are known to have data, or else all that may have some. The result is empty without any.
 std::string restore_words(const ServicesNow& stranded) {
   if (stranded.empty()) return "";
   ServicesNow with_data;
@@ -184,15 +184,16 @@ std::string restore_words(const ServicesNow& stranded) {
                      few_names(service_names(with_data.empty() ? stranded : with_data)));
 }
 
-StepNow remove_step(const Damage& damage, const ServicesNow& stranded) {
+OutageStep remove_step(const Damage& damage, const ServicesNow& stranded) {
   const std::vector<std::string> nodes = nodes_to_start(damage);
   const std::string node = text::shell_word(nodes.front());
   const bool one = nodes.size() == 1;
   std::string restore = restore_words(stranded);
   if (!restore.empty()) restore += one ? ". Then " : ", as far as it was on that node. Then ";
-  StepNow step{fmt::format("If {} is gone permanently, {}remove {} from the Swarm{}:", one ? nodes.front() : "a node",
-                           restore, one ? nodes.front() : "the node", one ? "" : ", for example"),
-               "docker node rm --force " + node};
+  OutageStep step{
+      fmt::format("If {} is gone permanently, {}remove {} from the Swarm{}:", one ? nodes.front() : "a node", restore,
+                  one ? nodes.front() : "the node", one ? "" : ", for example"),
+      "docker node rm --force " + node};
   if (damage.managers.empty()) return step;
   step.command = fmt::format("docker node demote {} && {}", node, step.command);
   const int managers = damage.facts.now->managers;
@@ -202,7 +203,7 @@ StepNow remove_step(const Damage& damage, const ServicesNow& stranded) {
 }
 
 /// A list of services shows neither the cause nor where their data is.
-StepsNow steps_without_nodes(const Damage& damage) {
+OutageSteps steps_without_nodes(const Damage& damage) {
   constexpr std::size_t kServicesAsked = 3;
   const ServicesNow troubled = damage.troubled();
   std::vector<std::string> names = service_names(troubled);
@@ -216,18 +217,18 @@ StepsNow steps_without_nodes(const Damage& damage) {
           {do_not_move_sentence(troubled, " until you know the cause")}};
 }
 
-/// The most urgent first. What not to touch is among those that are printed, however many other steps there are.
-StepsNow steps_now(const Damage& damage) {
+/// Returns the steps, the most urgent first. The step on what not to touch always comes early enough to be printed.
+OutageSteps steps_now(const Damage& damage) {
   if (!damage.shows_nodes()) return steps_without_nodes(damage);
   const ServicesNow stranded = stranded_services(damage);
   const ServicesNow waiting = waiting_services(stranded);
-  StepsNow steps = damage.lacks_quorum() ? quorum_steps(damage) : StepsNow();
+  OutageSteps steps = damage.lacks_quorum() ? quorum_steps(damage) : OutageSteps();
   if (!damage.lacks_quorum()) {
     for (const Repair& repair : repairs_of(damage.report)) steps.push_back(repair_step(repair));
     add_start_steps(damage, waiting, steps);
     if (!damage.restarted_empty.empty()) steps.push_back(restarted_step(damage.restarted_empty));
   }
-  if (StepNow hands_off = hands_off_step(damage, waiting); !hands_off.words.empty()) {
+  if (OutageStep hands_off = hands_off_step(damage, waiting); !hands_off.words.empty()) {
     steps.resize(std::min(steps.size(), most_steps(damage) - 1));
     steps.push_back(std::move(hands_off));
   }
@@ -240,8 +241,8 @@ StepsNow steps_now(const Damage& damage) {
   return steps;
 }
 
-/// The services whose steps come too late to be printed, and those that have to wait for a node before they are fixed.
-ServicesNow fixes_left_out(const Damage& damage, const StepsNow& steps) {
+/// Returns the services whose steps come too late to be printed, and those that must wait for a node before their fix.
+ServicesNow fixes_left_out(const Damage& damage, const OutageSteps& steps) {
   ServicesNow services;
   if (damage.lacks_quorum() || damage.together) return services;
   for (const rules::ServiceNow* service : damage.troubled())
@@ -257,12 +258,12 @@ ServicesNow fixes_left_out(const Damage& damage, const StepsNow& steps) {
 
 Section outage_steps(const Damage& damage) {
   Section section{"What to do now", {}, Purpose::changes};
-  StepsNow steps = steps_now(damage);
+  OutageSteps steps = steps_now(damage);
   const ServicesNow left_out = fixes_left_out(damage, steps);
   steps.resize(std::min(steps.size(), most_steps(damage)));
   const int depth = steps.size() == 1 ? 0 : 1;
   int number = 0;
-  for (const StepNow& step : steps) {
+  for (const OutageStep& step : steps) {
     section.blocks.emplace_back(Paragraph{step.words, "", depth == 0 ? "" : fmt::format("{}.", ++number), 0});
     if (!step.command.empty()) section.blocks.emplace_back(Command{step.command, depth});
     if (!step.after.empty()) section.blocks.emplace_back(Paragraph{step.after, "", "", depth});

@@ -18,7 +18,7 @@ std::string ask_for_tasks(const rules::ServiceNow& service) {
   return fmt::format("`docker service ps --no-trunc {}`", text::shell_word(service.name));
 }
 
-/// Of what the input lacks, that which matters most now.
+/// Names the most important thing that the input does not show about the outage.
 std::string unchecked_words(const Damage& damage) {
   const rules::SwarmNow& now = damage.facts.swarm_now;
   const auto first = [&](auto holds) { return std::ranges::find_if(now.services, holds); };
@@ -47,7 +47,7 @@ std::string unchecked_words(const Damage& damage) {
   return "whether the tasks that run also answer requests.";
 }
 
-/// "1 node is …", "2 nodes are …"
+/// Returns a clause such as "1 node is …" or "2 nodes are …".
 std::string counted_clause(std::size_t count, std::string_view noun, std::string_view one, std::string_view several) {
   return fmt::format("{} {}", text::counted(static_cast<int>(count), noun), count == 1 ? one : several);
 }
@@ -66,7 +66,7 @@ std::string down_clause(std::size_t nodes, std::size_t services) {
                      text::counted(static_cast<int>(services), "service"));
 }
 
-/// The most urgent first.
+/// Returns the clauses for the last line, the most urgent first.
 std::vector<std::string> result_clauses(const Damage& damage) {
   std::vector<std::string> clauses;
   const auto add = [&](const auto& all, std::string_view noun, std::string_view one, std::string_view several) {
@@ -89,15 +89,15 @@ std::vector<std::string> result_clauses(const Damage& damage) {
   return clauses;
 }
 
-/// As many clauses as fit into one line.
+/// Joins as many clauses as fit into one line.
 std::string result_of(const Damage& damage) {
-  constexpr int kRoomInLine = text::kPageWidth - static_cast<int>(std::string_view("Result: .").size());
+  constexpr int kColumnsForResult = text::kPageWidth - static_cast<int>(std::string_view("Result: .").size());
   std::vector<std::string> clauses = result_clauses(damage);
-  while (clauses.size() > 1 && text::width_of(text::join(clauses, ", and ")) > kRoomInLine) clauses.pop_back();
+  while (clauses.size() > 1 && text::width_of(text::join(clauses, ", and ")) > kColumnsForResult) clauses.pop_back();
   return text::join(clauses, ", and ");
 }
 
-/// These fixes name a node or an image, so they hold for one service only.
+/// Returns true if the fix names a node or an image, so that it holds for this service only.
 bool has_fix_of_its_own(const rules::ServiceNow& service, const rules::TaskError& cause) {
   return (cause.of_path && service.ran_on) || (cause.of_image && !service.earlier_image.empty());
 }

@@ -1,4 +1,4 @@
-// The order in which all nodes can be rebooted, with what each batch stops.
+// Prints the order in which all nodes can be rebooted, and says what each batch stops.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -45,7 +45,7 @@ void add_batches(const model::Topology& topology, const application::Application
   }
 }
 
-/// True if all tasks of the service are known to run on the nodes of the batch.
+/// Returns true if all tasks of the service are known to run on the nodes of the batch.
 bool is_all_in(const application::Application& application, const application::Part& part,
                const failure::RebootBatch& batch) {
   if (part.kind != application::Kind::service || !part.checked() || !application::is_determined(application, part))
@@ -56,7 +56,7 @@ bool is_all_in(const application::Application& application, const application::P
   });
 }
 
-/// The members of quorums that may run on the nodes of the batch, and that a finding keeps from joining again.
+/// Returns the members of quorums that may run on the nodes of the batch, and that a finding keeps from joining again.
 std::vector<std::string> members_that_stay_away(const application::Application& application,
                                                 const failure::RebootBatch& batch) {
   const auto is_in_batch = [&](const std::pair<application::HostIndex, int>& holder) {

@@ -23,7 +23,7 @@ bool has_two_zones(const model::Topology& topology) {
   return std::ranges::count_if(topology.places, is_zone) >= 2;
 }
 
-/// The first one takes the service out.
+/// Returns the edits that are described in words. The first clause removes the service.
 std::vector<std::string> removal_clauses(const edits::WrittenInput& input, const edits::Draft& draft,
                                          const fixes::Replacement& replacement) {
   std::vector<std::string> clauses = clauses_of(input, draft);
@@ -33,7 +33,7 @@ std::vector<std::string> removal_clauses(const edits::WrittenInput& input, const
   return clauses;
 }
 
-/// For an input whose files no spec lists.
+/// Says how to deploy the recipe if no spec lists the stack files.
 std::string deploy_clause(const model::Cluster& cluster, const edits::RecipeUse& recipe) {
   const std::string file = text::shell_word(fmt::format("{}/{}", recipe.folder, stackfile::kRecipeStackFile));
   if (!cluster.as_written) return fmt::format("deploy {} with it", file);
@@ -67,7 +67,7 @@ void ReplacementSteps::add_managed(const fixes::Replacement& replacement, std::v
 }
 
 std::vector<FixLines> ReplacementSteps::recipe_for(const fixes::Replacement& replacement) const {
-  const edits::Change change = edits::recipe_way(input_, replacement).change;
+  const edits::Change change = edits::recipe_fix(input_, replacement).change;
   const edits::Draft draft = edits::draft_of(input_, change);
   const bool has_file = model::origin_of(cluster_, cluster_.services[replacement.service]).file > 0;
   std::vector<FixLines> steps;
@@ -105,20 +105,21 @@ void ReplacementSteps::add_move(const std::string& lead, const edits::Change& ch
 void ReplacementSteps::add_single_task(const fixes::Replacement& replacement, std::vector<FixLines>& steps) {
   const model::Service& service = cluster_.services[replacement.service];
   const application::Part& part = *input_.part_of(service);
-  const bool is_last_way = !replacement.has_own_recipe();
-  if (!part.service.store || (!is_last_way && cluster_.shared.empty())) return;
-  if (is_last_way)
+  const bool is_last_option = !replacement.has_own_recipe();
+  if (!part.service.store || (!is_last_option && cluster_.shared.empty())) return;
+  if (is_last_option)
     steps.push_back(
         {fmt::format("As one pinned task, {0} {1} its data, but the application stops with its node. If "
                      "that node never returns, only a backup has the data.",
                      service.name, part.service.held ? "keeps" : "would keep")});
   if (cluster_.live && !cluster_.as_written) return;
-  const edits::SharedWay way = storage_.way_for(replacement.service);
-  if (!way.obstacle.empty() && is_last_way)
-    steps.push_back({fmt::format("Do not put {} on shared storage as it is, because {}.", service.name, way.obstacle)});
-  if (!way.obstacle.empty()) return;
-  add_move("For one task on storage that all nodes share", way.change, steps);
-  steps.push_back({way.risk});
+  const edits::StorageMove storage_move = storage_.plan_move(replacement.service);
+  if (!storage_move.obstacle.empty() && is_last_option)
+    steps.push_back(
+        {fmt::format("Do not put {} on shared storage as it is, because {}.", service.name, storage_move.obstacle)});
+  if (!storage_move.obstacle.empty()) return;
+  add_move("For one task on storage that all nodes share", storage_move.change, steps);
+  steps.push_back({storage_move.risk});
 }
 
 std::vector<FixLines> ReplacementSteps::instead_of(const fixes::Replacement& replacement) {
@@ -134,11 +135,11 @@ std::vector<FixLines> ReplacementSteps::sharing_data_of(const std::vector<std::s
   edits::Change change;
   std::vector<FixLines> remarks;
   for (const std::string& name : services) {
-    const edits::SharedWay way = storage_.way_for(*input_.index.service(name));
-    edits::merge(change, way.change);
-    if (!way.risk.empty()) remarks.push_back({way.risk});
-    if (!way.obstacle.empty())
-      remarks.push_back({fmt::format("There are no lines for {}, because {}.", name, way.obstacle)});
+    const edits::StorageMove storage_move = storage_.plan_move(*input_.index.service(name));
+    edits::merge(change, storage_move.change);
+    if (!storage_move.risk.empty()) remarks.push_back({storage_move.risk});
+    if (!storage_move.obstacle.empty())
+      remarks.push_back({fmt::format("There are no lines for {}, because {}.", name, storage_move.obstacle)});
   }
   std::vector<FixLines> steps;
   if (!change.sharing.root.empty()) add_move("For a file server", change, steps);

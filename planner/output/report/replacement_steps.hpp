@@ -1,5 +1,7 @@
 #pragma once
-// The ways for a service that no placement makes survive: another server, or other storage. Each has its lines.
+// Writes the instructions in "What to change" for a service that no change of placement can protect, such as a database
+// with one copy of its data. The options are a managed service, a recipe (a tested stack that runs the service
+// replicated), and storage that all nodes share.
 #include <string>
 #include <vector>
 
@@ -8,19 +10,20 @@
 
 namespace planner::report {
 
-/// A step may have a sentence and no lines.
+/// Each method returns a list of steps. A step is a sentence, which may be followed by lines to paste or to run.
 class ReplacementSteps {
  public:
-  /// Keeps the reference.
+  /// `input` holds the user's files, and must outlive this object.
   explicit ReplacementSteps(const edits::WrittenInput& input);
 
-  /// A managed service, the recipe, and for a store the ways to run one task of it.
+  /// Returns the steps of all options that apply to the service in `replacement`: a managed service, its recipe, and,
+  /// for a data store, one task that is pinned to its node or uses shared storage.
   std::vector<FixLines> instead_of(const fixes::Replacement& replacement);
 
-  /// The recipe alone.
+  /// Returns only the steps that replace the service with its recipe, which it must have.
   std::vector<FixLines> recipe_for(const fixes::Replacement& replacement) const;
 
-  /// The lines that put the data of these services on a shared file system.
+  /// Returns the steps that move the data of the named services to a shared file system.
   std::vector<FixLines> sharing_data_of(const std::vector<std::string>& services);
 
  private:

@@ -1,5 +1,7 @@
 #pragma once
-// Prints reports and simulations as text, Markdown and JSON.
+// Renders the results of `swarmplan report` (which failures a Swarm survives) and `swarmplan simulate` (what one given
+// failure does). The functions return the output and print nothing. Terminal, Markdown and JsonText are string types
+// whose content is escaped for that format.
 #include "planner/output/languages/languages.hpp"
 #include "planner/output/report/report.hpp"
 #include "planner/output/report/simulation_report.hpp"
@@ -7,20 +9,22 @@
 
 namespace planner::report {
 
+/// These three functions render the report as it is without --details.
 Terminal emit_report_text(const Report& report);
 JsonText emit_report_json(const Report& report);
 Markdown emit_report_markdown(const Report& report);
 
-/// The same with --details.
+/// These two functions render the full report, as --details asks for.
 Terminal emit_details_text(const Report& report);
 Markdown emit_details_markdown(const Report& report);
 
+/// Renders the result of `simulate` as JSON.
 JsonText emit_simulation_json(const Simulated& simulated);
 
-/// Prints a block, with a final line break.
+/// Renders one block of a document, such as a paragraph or a table, with a final line break.
 Markdown markdown_block(const Block& block);
 
-/// Prints a story as a Markdown page.
+/// Renders a Story, which is a format-independent document of sections and blocks, as a Markdown page.
 Markdown story_markdown(const Story& story);
 
 }  // namespace planner::report

@@ -1,5 +1,5 @@
-// `application` of the JSON report. A part that is not checked is not in `parts`, where an empty `fatal` would read as
-// survival.
+// Builds the object `application` of the JSON report. A part that is not checked is not in `parts`, where an empty
+// `fatal` would read as survival.
 #include <algorithm>
 #include <nlohmann/json.hpp>
 #include <set>
@@ -46,7 +46,7 @@ Json json_part(const model::Topology& topology, const application::Application& 
   return json;
 }
 
-/// What each level does to the part, so that a later report can be compared with this one.
+/// Adds the state of the part after a loss on each level, so that a later report can be compared with this one.
 void add_states(const rules::Facts& facts, const application::Part& part, Json& json) {
   const std::size_t number = at(&part - facts.application.parts.data());
   json["required"] = part.required;
@@ -87,7 +87,8 @@ Json json_backups(const model::Cluster& cluster) {
           {"services", std::move(services)}};
 }
 
-/// These are not parts, so a comparison could not tell them from deleted services.
+/// Returns the services of this kind with 0 replicas. They are not parts, so without this list a comparison could not
+/// tell them from deleted services.
 std::vector<std::string> scaled_to_zero(const model::Cluster& cluster, model::Optional kind) {
   std::vector<std::string> names;
   for (std::size_t i = 0; i < cluster.roles.size(); ++i)

@@ -1,4 +1,4 @@
-// Why each part has its states, so that `report --against` can give the reason of a change.
+// Writes into the JSON report why each part has its states, so that `report --against` can explain a change.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -13,7 +13,7 @@ namespace {
 
 struct WorstLoss {
   application::PartOutcome hit;
-  std::string domain;  // empty for a node
+  std::string domain;  // The id is empty if the loss is that of a node.
 };
 
 using WorstLosses = std::map<const application::Part*, WorstLoss>;

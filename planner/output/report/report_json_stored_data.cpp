@@ -1,4 +1,5 @@
-// Where each service has its data, so that `report --against` can see that a deploy leaves it behind.
+// Writes into the JSON report where each service has its data, so that `report --against` can see that a deploy leaves
+// it behind.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -14,7 +15,7 @@
 namespace planner::report {
 namespace {
 
-constexpr std::size_t kMostNodesOfData = 100;  // a service with more has its constraints compared
+constexpr std::size_t kMostNodesOfData = 100;  // For a service with more nodes, only constraints are compared.
 
 /// Writes "./db/", "./db" and "${PWD}/db" alike.
 std::string comparable_path(std::string path) {
@@ -53,7 +54,7 @@ class StoredDataWriter {
 
   Json services() const {
     Json all = Json::array();
-    std::set<std::string_view> written;  // a service that is split into zones is there several times
+    std::set<std::string_view> written;  // A service that is split into zones is in the stack several times.
     for (const model::Service& service : facts_.stack.services) {
       const auto part = parts_.find(service.declared_name());
       if (part == parts_.end() || !written.insert(service.declared_name()).second) continue;
@@ -90,7 +91,7 @@ class StoredDataWriter {
     return mounts;
   }
 
-  /// Adds nothing if the input does not show which nodes may run it.
+  /// Adds the nodes that may run the service, unless the input does not show them or they are too many.
   void add_nodes(const application::Part& part, Json& json) const {
     const model::Topology& topology = facts_.cluster.topology;
     if (!facts_.cluster.has_layout() || topology.labels_unknown || !part.checked()) return;
@@ -121,7 +122,7 @@ class StoredDataWriter {
 
 Json json_stored_data(const rules::Facts& facts) {
   const model::Cluster& cluster = facts.cluster;
-  // A name that only comes from the file's says nothing, because people compare copies of a spec under other names.
+  // A name that comes only from the file name says nothing, because people compare copies of a spec under other names.
   const bool is_stated = cluster.has_layout() && !cluster.live && cluster.name != layout::name_from_file(facts.file);
   return {{"stack", is_stated ? Json(cluster.name) : Json()}, {"services", StoredDataWriter(facts).services()}};
 }

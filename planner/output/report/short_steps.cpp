@@ -18,7 +18,7 @@ std::vector<std::string> pinned_by(const fixes::Fix& fix, const Part& part) {
   return fix.pins ? std::vector{part.id} : std::vector<std::string>();
 }
 
-/// What loses data even before the store is replaced, and pinning does not help against. Empty if there is nothing.
+/// Returns interim advice for a data store that loses data even if it is pinned, or an empty string.
 std::string first_aid(const Part& part) {
   if (part.members.total > 1) return " Until then, run one replica of it, because each task has different data.";
   if (!part.service.data.missing_mount.empty())
@@ -55,7 +55,7 @@ ShortWords on_replacing(const rules::Facts& facts, const Part& part, const fixes
   return {replace, together, {part.id}, pinned_by(fix, part)};
 }
 
-/// For an edit that changes nothing but one setting of the service.
+/// Words an edit that changes only one setting of the service. Returns nullopt for any other edit.
 std::optional<ShortWords> on_setting(const Part& part, const fixes::Edit& edit) {
   if (edit.services.size() != 1 || !edit.nodes.empty() || !edit.labels.empty()) return std::nullopt;
   const fixes::ServiceEdit& change = edit.services.begin()->second;
@@ -80,7 +80,7 @@ std::optional<ShortWords> on_setting(const Part& part, const fixes::Edit& edit) 
                "Remove the constraints that pin {}, if they can run on other nodes.");
 }
 
-/// True if the edit may move a task away from its data.
+/// Returns true if the edit may move a task away from its data.
 bool may_move_data(const Part& part, const fixes::Fix& fix) {
   return !fix.pins && !fix.edit.services.empty() &&
          (part.kind == application::Kind::quorum || part.service.data.may_stay_behind());

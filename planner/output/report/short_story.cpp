@@ -19,7 +19,7 @@ namespace {
 
 constexpr std::size_t kStepsOnScreen = 3;
 
-/// Steps that do the same for several parts.
+/// Merges the steps that do the same for several parts.
 struct JoinedStep {
   const AdviceStep* first = nullptr;
   std::vector<std::string> names = {}, pinned = {};
@@ -53,7 +53,7 @@ std::string words_of(const JoinedStep& step) {
   return fmt::format("{} Until then, pin {} to {}.", words, who, one ? "its node" : "their nodes");
 }
 
-/// Both answers to the question whether the folders are shared.
+/// Returns one step for the case that the mounted folders are network storage, and one for local disks.
 std::vector<std::string> answers_on_storage(const Survey& survey) {
   std::vector<std::string> option, names;
   for (const std::string& path : survey.facts.unless_shared.paths) option.insert(option.end(), {"--shared", path});
@@ -67,7 +67,8 @@ struct ChosenSteps {
   int others = 0;
 };
 
-/// If the application survives, these are the steps that a deploy needs, and the one change that helps most.
+/// Chooses the steps that fit on the screen. If the application survives, they are the steps that a deploy needs, and
+/// the one change that helps most.
 ChosenSteps choose_steps(const Survey& survey, const std::vector<text::Finding>& findings) {
   std::vector<AdviceStep> all = advice_steps(survey, findings);
   const bool asks = !survey.facts.unless_shared.paths.empty();
@@ -80,7 +81,8 @@ ChosenSteps choose_steps(const Survey& survey, const std::vector<text::Finding>&
   for (const JoinedStep& step : joined_steps(all)) {
     const bool optional = (survives || asks) && !step.first->before_deploy;
     if (chosen.shown.size() == kStepsOnScreen || (optional && has_change)) {
-      chosen.others += asks && optional ? 0 : 1;  // those for local disks stand in place of the second answer
+      // The second answer on storage already stands for the steps for local disks, so they are not counted.
+      chosen.others += asks && optional ? 0 : 1;
       continue;
     }
     chosen.shown.push_back(words_of(step));
@@ -97,7 +99,7 @@ Section steps_on_screen(const std::vector<std::string>& steps) {
   return section;
 }
 
-/// The table of an application has a column for its data.
+/// Returns the availability and the lost data. An application has its lost data in a column of its table instead.
 Section figures_on_screen(const rules::Facts& facts) {
   Section section{"", availability_blocks(facts, Length::screen), Purpose::figures};
   if (!has_application(facts.cluster)) std::ranges::move(lost_data_blocks(facts), std::back_inserter(section.blocks));
@@ -121,7 +123,7 @@ bool can_be_fixed(const Report& report) {
   const rules::Facts& facts = report.facts;
   const std::vector<std::string>& files = facts.cluster.compose_source.files;
   const bool is_piped = (facts.file == "<stdin>" && !facts.cluster.live) || std::ranges::count(files, "<stdin>") > 0;
-  return !is_piped && edits::has_automatic_way(edits::WrittenInput(facts), report.findings);
+  return !is_piped && edits::has_auto_fix(edits::WrittenInput(facts), report.findings);
 }
 
 }  // namespace

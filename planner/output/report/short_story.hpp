@@ -1,15 +1,18 @@
 #pragma once
-// The report on one screen: the verdict and its conditions, a table, at most three steps, and what was not checked.
+// Builds the default output of `swarmplan report`, which fits on one screen. It has the verdict on which failures the
+// application survives and on what conditions, a table of those failures, at most three advised changes, and a list of
+// what was not checked.
 #include <vector>
 
 #include "planner/output/report/loss_survey.hpp"
 
 namespace planner::report {
 
-/// All sections between the title and the last line, for a layout with managers in which nothing is down.
+/// Returns all sections between the title and the last line. The input must be a Swarm in which nothing is down now.
 std::vector<Section> short_sections(const Report& report, const Survey& survey);
 
-/// The ways to all that one screen leaves out. `more_steps`: those of "What to change".
+/// Returns the section that lists the commands for seeing more, such as `report --details` and `lint`. `more_steps` is
+/// the number of advised changes that did not fit on the screen.
 Section details_pointer(const Report& report, int more_steps = 0);
 
 }  // namespace planner::report

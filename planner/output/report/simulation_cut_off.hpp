@@ -1,5 +1,7 @@
 #pragma once
-// The sentences of a simulation on nodes that are up, but cut off from the managers.
+// Words what `swarmplan simulate` says about a network partition, in which some nodes are up but cut off from the
+// managers. A PartOutcome pairs one part of the application, such as a service, with what the simulated failure does to
+// it.
 #include <vector>
 
 #include "planner/output/report/loss_survey.hpp"
@@ -7,13 +9,15 @@
 
 namespace planner::report {
 
-/// The first sentence, if the part that matters most is only cut off.
+/// Returns the headline "THE APPLICATION IS SPLIT" (or "MAY BE"). It applies if the worst affected part, `hit`, still
+/// runs but is cut off.
 Paragraph split_headline(const PartOutcome& hit);
 
-/// The parts that have no task on the side of the managers.
+/// Appends paragraphs that name the parts in `hits` that have, or may have, no task on the managers' side.
 void add_cut_off_parts(const PartOutcomes& hits, std::vector<Block>& blocks);
 
-/// What happens on the sides without the leader, and when the link returns: tests/swarm/cut_off_on_engines.
+/// Appends what happens to the cut-off tasks during the partition and when the link returns, provided that the managers
+/// keep their quorum. tests/swarm/cut_off_on_engines checks this behaviour on real engines.
 void add_cut_off_tasks(const Simulated& simulated, std::vector<Block>& blocks);
 
 }  // namespace planner::report

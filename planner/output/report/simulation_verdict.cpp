@@ -1,4 +1,4 @@
-// The first lines of a simulation: the parts that stop, then those that keep working.
+// Builds the first lines of a simulation, which name the parts that stop, and then those that keep working.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -17,7 +17,7 @@
 namespace planner::report {
 namespace {
 
-constexpr std::size_t kOwnSentencesAtMost = 3;  // of services that stop
+constexpr std::size_t kOwnSentencesAtMost = 3;  // If more services stop, they share a sentence.
 
 void tell(std::vector<Block>& blocks, std::string lead, const std::string& clause) {
   blocks.emplace_back(Paragraph{clause + ".", std::move(lead), "", 0});
@@ -95,7 +95,7 @@ void add_quorum_kept(const Simulated& simulated, std::vector<Block>& blocks) {
   if (!after.by_leader.empty()) blocks.emplace_back(plain(who_is_marked_down(simulated.cluster.topology, after)));
 }
 
-/// The required parts other than the managers.
+/// Returns the outcomes of the required parts, except the managers and parts whose outcome comes from another part.
 PartOutcomes hits_after(const Simulated& simulated) {
   PartOutcomes hits;
   for (std::size_t i = 0; i < simulated.simulation.parts.size(); ++i) {
@@ -174,7 +174,8 @@ void add_failover(const PartOutcomes& hits, std::vector<Block>& blocks) {
            "if its primary is lost, a standby takes over by itself. It is not known how long that takes");
 }
 
-/// If the application is not promised, only those of the restarts that are.
+/// Adds the conditions of the verdict. If the application is not guaranteed to survive, it adds only those of the parts
+/// that recover by a restart.
 void add_conditions(const Simulated& simulated, const PartOutcomes& hits, std::vector<Block>& blocks) {
   std::vector<application::OnlyIf> conditions =
       conditions_of(simulated.cluster, simulated.application, simulated.simulation.heartbeat_risk);
@@ -189,7 +190,7 @@ void add_conditions(const Simulated& simulated, const PartOutcomes& hits, std::v
       std::back_inserter(blocks));
 }
 
-/// The first sentence: the stopped part that matters most.
+/// Inserts the headline, which names the stopped part that matters most.
 void add_application_stops(const Simulated& simulated, const PartOutcomes& hits, std::vector<Block>& blocks) {
   const std::vector<int> users = application::count_users(simulated.application);
   const auto weight = [&](const PartOutcome& hit) {
@@ -213,7 +214,7 @@ void add_application_stops(const Simulated& simulated, const PartOutcomes& hits,
                           worst.outcome.by_choice() ? "THE APPLICATION MAY STOP:" : "THE APPLICATION STOPS:", "", 0});
 }
 
-/// Parts that run, and use one that stops.
+/// Adds the parts that still run, but use a part that stops.
 void add_blocked(const Simulated& simulated, std::vector<Block>& blocks) {
   const failure::Simulation& simulation = simulated.simulation;
   const std::vector<application::Part>& parts = simulated.application.parts;
@@ -316,8 +317,8 @@ Section simulation_verdict(const Simulated& simulated) {
   const std::optional<failure::QuorumAfter>& managers = simulated.simulation.quorum;
   std::vector<Block> blocks = stopped_parts(simulated);
   const int unplaced = static_cast<int>(simulated.in_doubt.size());
-  const bool doubt = managers && managers->kept && unplaced > managers->spare.value_or(0);
-  if (doubt)
+  const bool quorum_uncertain = managers && managers->kept && unplaced > managers->spare.value_or(0);
+  if (quorum_uncertain)
     tell(blocks, "THE QUORUM MAY BE LOST:",
          fmt::format("{} and may fail too. {} of {} managers are left, and {} are needed",
                      unplaced_words(simulated.cluster.topology, simulated.in_doubt, "place"),
@@ -347,7 +348,8 @@ Section simulation_verdict(const Simulated& simulated) {
   add_unneeded(simulated, blocks);
   if (simulated.simulation.application.state < State::may_stop) add_blocked(simulated, blocks);
   if (managers && !managers->kept) add_quorum_lost(*managers, simulated.cluster.autolock, blocks);
-  if (managers && managers->kept && !doubt && simulated.cluster.has_layout()) add_quorum_kept(simulated, blocks);
+  if (managers && managers->kept && !quorum_uncertain && simulated.cluster.has_layout())
+    add_quorum_kept(simulated, blocks);
   add_working(simulated.cluster, hits, blocks);
   return {"", std::move(blocks), Purpose::verdict};
 }

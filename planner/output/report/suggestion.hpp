@@ -1,5 +1,7 @@
 #pragma once
-// What `suggest` prints: the advice on the managers and on each data quorum, as text and as JSON.
+// Formats the output of `swarmplan suggest`, as text and as JSON. That command advises how to distribute the managers,
+// and the members of replicated clusters such as etcd, over the zones. It can also write the suggested layout into the
+// spec, the user's TOML description of the nodes.
 #include <optional>
 #include <string>
 #include <vector>
@@ -11,25 +13,36 @@
 namespace planner::report {
 
 struct Suggestion {
-  const rules::Facts& facts;             // with the advice on the managers and on every data quorum
-  distribution::RoleChanges roles = {};  // for the layout that is written
-  std::string new_site = {};             // the zone that the user named for it; empty: the present sites are written
-  bool written = false;                  // the spec has been changed in place
-  std::string not_editable = {};         // why the spec cannot be changed, as a clause; empty if it can
-  std::vector<std::string> added = {};   // host names of the machines that the changed spec has, and this one has not
-  std::vector<std::string> worse = {};   // clauses on what the layout that is written survives less well
-  std::size_t harm = 0;                  // of `worse`, those on the application, and new findings
-  std::optional<double> heartbeat = {};  // seconds, if the layout that is written needs a longer one than it has
+  /// The analysis of the present input includes the advice on the managers and on every replicated cluster.
+  const rules::Facts& facts;
+  /// These promotions, demotions, additions and removals of managers lead to the suggested layout.
+  distribution::RoleChanges roles = {};
+  /// The user named this additional zone with --new-site. If it is empty, the layout uses only the present zones.
+  std::string new_site = {};
+  /// If true, the spec has been changed in place.
+  bool written = false;
+  /// The text says why swarmplan cannot edit the spec. It is empty if it can.
+  std::string not_editable = {};
+  /// The suggested spec adds machines with these host names.
+  std::vector<std::string> added = {};
+  /// Each text describes something that is worse in the suggested layout than in the present one.
+  std::vector<std::string> worse = {};
+  /// This many items of `worse` concern the application or are new lint findings. The others concern the managers.
+  std::size_t harm = 0;
+  /// If set, the suggested layout needs a longer dispatcher heartbeat, of this many seconds.
+  std::optional<double> heartbeat = {};
 };
 
-/// The sentence on Suggestion::heartbeat; empty without one.
+/// Explains why the heartbeat changes and how to set it. Returns an empty string if Suggestion::heartbeat is not set.
 std::string heartbeat_sentence(const Suggestion& suggestion);
 
-/// Sentences on the machines that must be added, and on those that can go.
+/// Returns sentences on the machines that must be added, and on those that can be removed.
 std::vector<std::string> machine_sentences(const Suggestion& suggestion);
 
+/// Returns the output for people, as a document of sections that the caller renders.
 Story suggestion_story(const Suggestion& suggestion);
 
+/// Returns the output of `--format json`.
 JsonText suggestion_json(const Suggestion& suggestion);
 
 }  // namespace planner::report

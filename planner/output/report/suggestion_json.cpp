@@ -1,4 +1,4 @@
-// suggest --format json; schemas/suggest.schema.json describes it.
+// Builds the output of `suggest --format json`, which schemas/suggest.schema.json describes.
 #include <algorithm>
 #include <nlohmann/json.hpp>
 

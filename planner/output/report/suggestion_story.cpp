@@ -1,4 +1,4 @@
-// suggest as text: one recommendation, the members of each zone now and after, and the commands that follow.
+// Builds the text of `suggest`: one recommendation, the members of each zone now and after, and the next commands.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -26,12 +26,13 @@ Paragraph advice_sentence(std::string words) {
 
 bool changes_something(const Arrangement& best) { return best.changes > 0 || best.seat_changes > 0; }
 
-/// "a new site"
+/// Returns "a new site", or "more machines" for a layout without places.
 std::string one_more(const model::Topology& topology) {
   return distribution::has_no_places(topology) ? "more machines" : "a new site";
 }
 
-/// A column for today, one for the best layout if it differs, and one for the layout with a new site.
+/// Builds a table with a column for today, one for the best layout if it differs, and one for the layout with a new
+/// site.
 Table arrangements_table(const Advised& advised) {
   const distribution::Advice& advice = advised.advice;
   const bool has_zones = !distribution::has_no_places(advised.topology);
@@ -95,7 +96,7 @@ std::string new_site_words(const model::Topology& topology, const Arrangement& w
       text::join(fatal, " or "));
 }
 
-/// The recommendation, its table, and what to know about it.
+/// Returns the recommendation, its table, and its caveats.
 std::vector<Section> managers_advice_sections(const Suggestion& suggestion) {
   const rules::Facts& facts = suggestion.facts;
   const model::Topology& topology = facts.cluster.topology;
@@ -176,7 +177,7 @@ Section quorum_advice_section(const rules::Facts& facts, const application::Part
   }
   const Advised advised{facts.cluster.topology, found->second, part.id};
   const fixes::Fix* fix = rules::fix_of(facts, part);
-  const bool said = facts.cluster.as_written && part.required;  // under "What to change"
+  const bool said = facts.cluster.as_written && part.required;  // "What to change" already has the fix.
   if (fix == nullptr)
     section.blocks.emplace_back(plain("Keep them where they are. No other placement on these sites survives more."));
   if (fix != nullptr && !said) {

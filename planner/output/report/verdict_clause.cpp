@@ -1,4 +1,4 @@
-// The verdict in a few words, for the last line of a report. It names the worst thing that the headlines say.
+// Words the verdict briefly for the last line of a report. The clause names the worst thing that the headlines say.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -9,9 +9,9 @@
 namespace planner::report {
 namespace {
 
-constexpr int kNamesInAClause = 24;  // columns of text
+constexpr int kNamesInAClause = 24;  // The names may take this many columns of text.
 
-/// The names, or `otherwise` if they would not leave room for the rest of the line.
+/// Returns the joined names, or `otherwise` if they would leave too little space for the rest of the line.
 std::string names_or(const std::vector<std::string>& names, std::string_view last, std::string otherwise) {
   std::string all = text::join(names, last);
   return text::width_of(all) <= kNamesInAClause ? all : otherwise;
@@ -38,7 +38,7 @@ std::string weakness_clause(const Survey& survey, const Weakness& weak) {
   return fmt::format("{}{} if {} fails", managers ? "the managers " : "", verb, lost);
 }
 
-std::string promise_clause(const Survey& survey) {
+std::string guarantee_clause(const Survey& survey) {
   const rules::Facts& facts = survey.facts;
   const bool only_managers = survey.verdict.parts.size() == 1 && survey.managers;
   const int conditions = static_cast<int>(condition_clauses(facts.cluster, facts.application).size());
@@ -61,7 +61,7 @@ std::string verdict_in_a_clause(const Survey& survey) {
   if (!verdict.weaknesses.empty()) return weakness_clause(survey, verdict.weaknesses.front());
   if (verdict.parts.empty() && verdict.unchecked.empty()) return "no service was checked";
   if (!is_all_clear(survey)) return "it is not known what it survives";
-  return promise_clause(survey) + (only_zone(survey) == nullptr ? "" : ", but not of its only zone");
+  return guarantee_clause(survey) + (only_zone(survey) == nullptr ? "" : ", but not of its only zone");
 }
 
 }  // namespace planner::report

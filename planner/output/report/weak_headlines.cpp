@@ -1,4 +1,4 @@
-// The headlines on the parts that a single loss stops: which loss, and what then happens to the part.
+// Builds the headlines on the parts that a single loss stops. Each names the loss, and what then happens to the part.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -12,7 +12,7 @@
 namespace planner::report {
 namespace {
 
-constexpr std::size_t kWeakHeadlines = 3;  // the Swarm has one in any case
+constexpr std::size_t kWeakHeadlines = 3;  // The managers get a headline even beyond this limit.
 constexpr std::size_t kLostNodesNamed = 3;
 
 void add_weak_line(Section& section, std::string lead, const std::string& clause) {
@@ -71,7 +71,7 @@ std::string how_it_comes_back(const application::Part& part) {
                      part.service.data.path);
 }
 
-/// What the loss does to the weakest part, as a clause.
+/// Returns a clause on what the loss does to the weakest part.
 std::string what_happens_to(const Survey& survey, const Weakness& weak) {
   const application::Part& part = *weak.hit.part;
   const bool certain = names_the_loss(survey, weak) || is_node_of_part(survey, weak);
@@ -98,7 +98,7 @@ std::string what_happens_to(const Survey& survey, const Weakness& weak) {
                      why_it_stops(weak.hit, same_place(weak)), and_matters);
 }
 
-/// The weakest part of the application, with the chain that makes it matter.
+/// Adds the headline on the weakest part of the application, with the dependencies that make it matter.
 void add_first_headline(const Survey& survey, const Weakness& weak, Section& section) {
   const std::string& id = weak.hit.part->id;
   const std::string loss = names_the_loss(survey, weak)    ? any_of_names(weak.lost, " OR ") + " STOPS"
@@ -108,7 +108,7 @@ void add_first_headline(const Survey& survey, const Weakness& weak, Section& sec
   add_weak_line(section, fmt::format("LOSING {} THE APPLICATION{}:", loss, empty), what_happens_to(survey, weak));
 }
 
-/// True for the replicas of one service that a deploy puts on a node each, and of which one may be lost.
+/// Returns true for the replicas of one service that a deploy puts on a node each, and of which one may be lost.
 bool is_apart_as_deployed(const Survey& survey, const Weakness& weak) {
   const application::Part& part = *weak.hit.part;
   if (part.kind != application::Kind::quorum || part.members.groups.size() != 1 ||
@@ -124,7 +124,7 @@ bool is_apart_as_deployed(const Survey& survey, const Weakness& weak) {
          std::ranges::none_of(survey.facts.stack.services, has_spread);
 }
 
-/// Returns false if that is not all that is weak.
+/// Adds a headline and returns true if the only weakness is that the members of quorums may later end up on one node.
 bool add_as_deployed(const Survey& survey, Section& section) {
   const application::Verdict& verdict = survey.verdict;
   const auto is_apart = [&](const Weakness& weak) { return is_apart_as_deployed(survey, weak); };
@@ -142,7 +142,7 @@ bool add_as_deployed(const Survey& survey, Section& section) {
   return true;
 }
 
-/// The one question, with both answers.
+/// Adds a headline that gives the verdict both for shared folders and for local ones.
 void add_shared_question(const Survey& survey, Section& section) {
   const fixes::SharedFolders& shared = survey.facts.unless_shared;
   std::vector<std::string> names, option;
@@ -160,7 +160,7 @@ void add_shared_question(const Survey& survey, Section& section) {
           largest_losses(survey), back, any_of_names(names, " and "), one ? "comes" : "come"));
   std::ranges::move(condition_blocks("With shared storage, it survives only if", shared.conditions),
                     std::back_inserter(section.blocks));
-  if (survey.is_short()) return;  // its steps have both answers
+  if (survey.is_short()) return;  // The steps of the short report cover both cases.
   section.blocks.emplace_back(plain("The rest of this report is for local disks. If it is network storage, run:"));
   section.blocks.emplace_back(
       Command{fmt::format("swarmplan report {} {}", input_words(survey.facts), text::shell_command(option))});

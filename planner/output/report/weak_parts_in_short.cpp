@@ -1,5 +1,5 @@
-// The first paragraph of the short report on an application that a single loss stops. Parts with the same fate share a
-// sentence.
+// Builds the first paragraph of the short report on an application that a single loss stops. Parts that stop for the
+// same reason share a sentence.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -15,22 +15,32 @@ namespace {
 using application::Cause;
 using WeakParts = std::vector<const Weakness*>;
 
-constexpr std::size_t kFatesTold = 3;
+constexpr std::size_t kStopReasonsShown = 3;
 
-enum class Fate : std::uint8_t { empty, no_volume, waits, own_data, no_other_node, no_known_node, only_named, other };
+enum class StopReason : std::uint8_t {
+  empty,
+  no_volume,
+  waits,
+  own_data,
+  no_other_node,
+  no_known_node,
+  only_named,
+  other
+};
 
-Fate fate_of(const Survey& survey, const Weakness& weak) {
+StopReason stop_reason_of(const Survey& survey, const Weakness& weak) {
   const application::Part& part = *weak.hit.part;
   const Cause cause = weak.hit.outcome.cause;
-  if (part.kind != application::Kind::service) return Fate::other;
-  if (part.is_member()) return Fate::only_named;
+  if (part.kind != application::Kind::service) return StopReason::other;
+  if (part.is_member()) return StopReason::only_named;
   const stackfile::KeptData& data = part.service.data;
-  if (comes_back_empty(weak)) return data.unmounted || !data.missing_mount.empty() ? Fate::no_volume : Fate::empty;
-  if (cause == Cause::data && part.service.separate_data) return Fate::own_data;
+  if (comes_back_empty(weak))
+    return data.unmounted || !data.missing_mount.empty() ? StopReason::no_volume : StopReason::empty;
+  if (cause == Cause::data && part.service.separate_data) return StopReason::own_data;
   if (cause == Cause::data && part.service.held && part.service.data.reach == stackfile::Reach::node)
-    return Fate::waits;
-  if (cause != Cause::pinned || part.service.data.held) return Fate::other;
-  return guesses_labels(survey, weak) ? Fate::no_known_node : Fate::no_other_node;
+    return StopReason::waits;
+  if (cause != Cause::pinned || part.service.data.held) return StopReason::other;
+  return guesses_labels(survey, weak) ? StopReason::no_known_node : StopReason::no_other_node;
 }
 
 std::string names_of_weak(const WeakParts& parts, std::string_view last) {
@@ -46,50 +56,52 @@ std::string at_start(const application::Part& part) {
   return name == part.id ? name : "T" + name.substr(1);
 }
 
-std::string fate_sentence(Fate fate, const WeakParts& parts) {
+std::string stop_reason_sentence(StopReason reason, const WeakParts& parts) {
   const bool one = parts.size() == 1;
   const std::string names = names_of_weak(parts, " and ");
   const Weakness& first = *parts.front();
-  switch (fate) {
-    case Fate::empty: return fmt::format("Swarm then restarts {} without {} data.", names, one ? "its" : "their");
-    case Fate::no_volume:
+  switch (reason) {
+    case StopReason::empty: return fmt::format("Swarm then restarts {} without {} data.", names, one ? "its" : "their");
+    case StopReason::no_volume:
       return names + (one ? " has no volume for its data, and loses it at every restart."
                           : " have no volumes for their data, and lose it at every restart.");
-    case Fate::waits:
+    case StopReason::waits:
       return names + (one ? " is pinned to the node that has its data, and stops with that node."
                           : " are pinned to the nodes that have their data, and stop with those nodes.");
-    case Fate::own_data: return fmt::format("Each task of {} has data that the other tasks lack.", names);
-    case Fate::no_other_node: return fmt::format("No node that is left meets the constraints of {}.", names);
-    case Fate::no_known_node:
+    case StopReason::own_data: return fmt::format("Each task of {} has data that the other tasks lack.", names);
+    case StopReason::no_other_node: return fmt::format("No node that is left meets the constraints of {}.", names);
+    case StopReason::no_known_node:
       return names + (one ? " stops if no other node meets its constraints."
                           : " stop if no other node meets their constraints.");
-    case Fate::only_named:
+    case StopReason::only_named:
       return fmt::format("Clients connect only to {}, and not to the other members of {}.", names,
                          one ? "its cluster" : "their clusters");
-    case Fate::other: break;
+    case StopReason::other: break;
   }
   const std::string why = why_it_stops(first.hit, same_place(first));
   return one ? fmt::format("{} can stop, because {}.", at_start(*first.hit.part), why)
              : fmt::format("Each of {} can stop, because {}.", names, why);
 }
 
-/// Parts of Fate::other share a sentence if they have the same reason. The weakest part comes first, unless another
-/// comes back empty.
-std::vector<std::pair<Fate, WeakParts>> by_fate(const Survey& survey, const WeakParts& parts) {
-  std::vector<std::pair<Fate, WeakParts>> groups;
-  std::map<std::pair<Fate, std::string>, std::size_t> known;
+/// Parts of StopReason::other share a sentence if they have the same reason. The weakest part comes first, unless
+/// another comes back empty.
+std::vector<std::pair<StopReason, WeakParts>> by_stop_reason(const Survey& survey, const WeakParts& parts) {
+  std::vector<std::pair<StopReason, WeakParts>> groups;
+  std::map<std::pair<StopReason, std::string>, std::size_t> known;
   for (const Weakness* each : parts) {
-    const Fate fate = fate_of(survey, *each);
-    const std::string why = fate == Fate::other ? why_it_stops(each->hit, same_place(*each)) : "";
-    const auto [found, fresh] = known.try_emplace({fate, why}, groups.size());
-    if (fresh) groups.emplace_back(fate, WeakParts());
+    const StopReason reason = stop_reason_of(survey, *each);
+    const std::string why = reason == StopReason::other ? why_it_stops(each->hit, same_place(*each)) : "";
+    const auto [found, fresh] = known.try_emplace({reason, why}, groups.size());
+    if (fresh) groups.emplace_back(reason, WeakParts());
     groups[found->second].second.push_back(each);
   }
-  std::stable_partition(groups.begin(), groups.end(), [](const auto& group) { return group.first <= Fate::no_volume; });
+  std::stable_partition(groups.begin(), groups.end(),
+                        [](const auto& group) { return group.first <= StopReason::no_volume; });
   return groups;
 }
 
-/// "us OR eu STOPS" if the same named losses stop all these parts, else "ONE ZONE CAN STOP".
+/// Returns a text like "us OR eu STOPS" if the same named losses stop all these parts, and else like "ONE ZONE CAN
+/// STOP".
 std::string loud_loss(const Survey& survey, const WeakParts& parts) {
   const Weakness& first = *parts.front();
   const auto is_named = [&](const Weakness* each) { return names_the_loss(survey, *each) && each->lost == first.lost; };
@@ -105,9 +117,9 @@ Paragraph weak_parts_in_short(const Survey& survey, const WeakParts& weak) {
   for (const Weakness* each : weak)
     (each->level == weak.front()->level ? of_smallest_loss : of_larger_losses).push_back(each);
   std::vector<std::string> sentences;
-  for (const auto& [fate, parts] : by_fate(survey, of_smallest_loss)) {
-    if (sentences.size() < kFatesTold)
-      sentences.push_back(fate_sentence(fate, parts));
+  for (const auto& [reason, parts] : by_stop_reason(survey, of_smallest_loss)) {
+    if (sentences.size() < kStopReasonsShown)
+      sentences.push_back(stop_reason_sentence(reason, parts));
     else
       untold.insert(untold.end(), parts.begin(), parts.end());
   }
