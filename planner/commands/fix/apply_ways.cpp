@@ -14,9 +14,9 @@
 namespace planner::fix {
 namespace {
 
-edits::Change change_of(std::span<const edits::Way* const> ways) {
+edits::Change change_of(std::span<const edits::AutoFix* const> auto_fixes) {
   edits::Change change;
-  for (const edits::Way* way : ways) edits::merge(change, way->change);
+  for (const edits::AutoFix* auto_fix : auto_fixes) edits::merge(change, auto_fix->change);
   return change;
 }
 
@@ -31,14 +31,16 @@ std::string not_faithful(const std::string& path) {
 
 }  // namespace
 
-Batch::Batch(const edits::WrittenInput& input, const FittedRecipes& recipes, std::span<const edits::Way* const> ways)
+Batch::Batch(const edits::WrittenInput& input, const FittedRecipes& recipes,
+             std::span<const edits::AutoFix* const> auto_fixes)
     : input_(input),
       recipes_(recipes),
-      ways_(ways),
-      change_(change_of(ways)),
+      auto_fixes_(auto_fixes),
+      change_(change_of(auto_fixes)),
       draft_(edits::draft_of(input, change_)) {}
 
-/// As it was read: after a symbolic link, ".." leads elsewhere than its text says.
+/// Returns the path by which the file was read. It is not normalized, because after a symbolic link ".." leads
+/// elsewhere than the text of the path says.
 std::string Batch::name_of_file(int file) const {
   const model::Cluster& cluster = input_.cluster;
   if (file == 0) return input_.facts.file;
@@ -92,7 +94,7 @@ std::string Batch::apply_to(Project& project, const WhyNotWritable& why_not_writ
 
 std::vector<report::FixLines> Batch::lines() const {
   if (!change_.recipes.empty()) return report::ReplacementSteps(input_).recipe_for(change_.recipes.front().replacement);
-  if (!draft_.moves.empty()) return report::ReplacementSteps(input_).sharing_data_of({ways_.front()->part});
+  if (!draft_.moves.empty()) return report::ReplacementSteps(input_).sharing_data_of({auto_fixes_.front()->part});
   return report::lines_of(input_, change_, draft_);
 }
 
@@ -118,9 +120,9 @@ void Batch::add_to(report::FixRecord& record) const {
   if (!draft_.moves.empty()) record.shared_root = change_.sharing.root;
   append(record.labels, change_.placement.labels);
   append(record.data_risks, draft_.left_behind);
-  for (const edits::Way* way : ways_) {
-    append(record.data_risks, way->data_risks);
-    append(record.checks, way->checks);
+  for (const edits::AutoFix* auto_fix : auto_fixes_) {
+    append(record.data_risks, auto_fix->data_risks);
+    append(record.checks, auto_fix->checks);
   }
 }
 

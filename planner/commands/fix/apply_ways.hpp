@@ -1,5 +1,7 @@
 #pragma once
-// Makes the edits of some ways in the texts of a project.
+// Applies a batch of automatic fixes to the in-memory copy of the user's files (a Project), for `report --fix`. An
+// automatic fix is a change that the report advises and that swarmplan can make by itself. Some fixes replace a service
+// with a recipe, which is a tested stack file for a replicated version of that service.
 #include <functional>
 #include <span>
 #include <string>
@@ -10,24 +12,27 @@
 
 namespace planner::fix {
 
-/// By the path of a file, a clause on why it must not be written; empty if it may.
+/// This callback returns the reason why the file at `path` must not be written, or an empty string if it may be.
 using WhyNotWritable = std::function<std::string(const std::string& path)>;
 
-/// The edits of several ways as one list.
+/// A batch merges the file edits of several fixes, so that they can be applied and evaluated together.
 class Batch {
  public:
-  /// Keeps the references.
-  Batch(const edits::WrittenInput& input, const FittedRecipes& recipes, std::span<const edits::Way* const> ways);
+  /// Works out the edits without applying them. All arguments must outlive the batch.
+  Batch(const edits::WrittenInput& input, const FittedRecipes& recipes,
+        std::span<const edits::AutoFix* const> auto_fixes);
 
-  /// A clause on an edit that the list lacks; may be empty.
+  /// Returns the reason why one of the needed edits could not be worked out, or an empty string if all could.
   const std::string& obstacle() const { return draft_.obstacle; }
 
-  /// Returns a clause if a file cannot be edited faithfully. `project` must not be used then.
+  /// Edits the files of `project`, adds the files of the recipes, and returns an empty string. If a file is not
+  /// writable, or cannot be edited without side effects, it returns the reason, and `project` must be discarded.
   std::string apply_to(Project& project, const WhyNotWritable& why_not_writable) const;
 
-  /// For a user who has to make the edits.
+  /// Returns the instructions and the lines to paste for a user who has to make the edits by hand.
   std::vector<report::FixLines> lines() const;
 
+  /// Adds the changed files and the user's follow-up tasks to `record`, from which the final summary is printed.
   void add_to(report::FixRecord& record) const;
 
  private:
@@ -37,9 +42,9 @@ class Batch {
 
   const edits::WrittenInput& input_;
   const FittedRecipes& recipes_;
-  std::span<const edits::Way* const> ways_;
-  edits::Change change_;
-  edits::Draft draft_;
+  std::span<const edits::AutoFix* const> auto_fixes_;
+  edits::Change change_;  // The changes of all fixes are merged here.
+  edits::Draft draft_;    // The draft lists the file edits that make `change_`.
 };
 
 }  // namespace planner::fix

@@ -18,7 +18,7 @@ namespace {
 
 using NamedTexts = std::vector<std::pair<std::string, std::string>>;
 
-/// By service, the keys of its table in the spec that are about more than its placement.
+/// Returns, for each service, the keys of its table in the spec that set more than its placement.
 std::map<std::string, std::set<std::string>> settings_in_spec(const Project& project,
                                                               const edits::WrittenInput& input) {
   constexpr std::string_view kOfPlacement = " on where replicas spread max_per_node restart update data ";
@@ -30,7 +30,8 @@ std::map<std::string, std::set<std::string>> settings_in_spec(const Project& pro
   return settings;
 }
 
-/// A run that was interrupted, or `init`, may have written the same files there.
+/// Returns true if the recipe would overwrite no different file in `folder`. An interrupted run, or `init`, may have
+/// written the same files there.
 bool is_free_for(const model::InputFiles& files, const std::string& folder, const recipes::WrittenRecipe& recipe) {
   return std::ranges::all_of(recipe.files, [&](const auto& file) {
     const std::optional<std::string> text = files.read(folder + "/" + file.first).text;
@@ -56,7 +57,7 @@ std::string why_not_fitting(const pipeline::OrderedRecipe& ordered, const std::s
   return ordered.written.has_env_values ? "its stack file would have values of an env file" : "";
 }
 
-/// A variable without which Docker refuses the recipe, and which the user's files do not name; may be empty.
+/// Returns a variable that the recipe requires, and that the user neither sets nor uses, or an empty string.
 std::string new_variable(const model::InputFiles& files, const edits::WrittenInput& input, std::string_view recipe) {
   for (const docker::TemplatePart& part : docker::parse_template(recipe).value_or(docker::Template())) {
     if (!part.operation.ends_with('?') || (files.variables && files.variables->contains(part.name))) continue;
@@ -68,14 +69,15 @@ std::string new_variable(const model::InputFiles& files, const edits::WrittenInp
   return "";
 }
 
-/// `ways` are those for the services of one stack.
+/// Generates the recipes for `auto_fixes`, which must all replace services of `stack`.
 std::vector<pipeline::OrderedRecipe> order_for_stack(const model::InputFiles& files, const edits::WrittenInput& input,
-                                                     std::string_view stack, const std::vector<edits::Way*>& ways) {
+                                                     std::string_view stack,
+                                                     const std::vector<edits::AutoFix*>& auto_fixes) {
   NamedTexts texts, orders;
   for (const int file : input.files_of_stack(stack))
     texts.emplace_back(input.cluster.compose_source.files[at(file)], input.facts.stack_texts[at(file)]);
-  for (const edits::Way* way : ways) {
-    const fixes::Replacement& replacement = way->change.recipes.front().replacement;
+  for (const edits::AutoFix* auto_fix : auto_fixes) {
+    const fixes::Replacement& replacement = auto_fix->change.recipes.front().replacement;
     orders.emplace_back(model::origin_of(input.cluster, input.cluster.services[replacement.service]).key,
                         replacement.recipe->name);
   }
@@ -84,11 +86,13 @@ std::vector<pipeline::OrderedRecipe> order_for_stack(const model::InputFiles& fi
 
 }  // namespace
 
-FittedRecipes fit_recipes(const Project& project, const edits::WrittenInput& input, std::span<edits::Way> ways) {
-  std::map<std::string_view, std::vector<edits::Way*>> by_stack;
-  for (edits::Way& way : ways)
-    if (way.kind == edits::Way::Kind::recipe && way.obstacle.empty())
-      by_stack[input.cluster.services[way.change.recipes.front().replacement.service].stack()].push_back(&way);
+FittedRecipes fit_recipes(const Project& project, const edits::WrittenInput& input,
+                          std::span<edits::AutoFix> auto_fixes) {
+  std::map<std::string_view, std::vector<edits::AutoFix*>> by_stack;
+  for (edits::AutoFix& auto_fix : auto_fixes)
+    if (auto_fix.kind == edits::AutoFix::Kind::recipe && auto_fix.obstacle.empty())
+      by_stack[input.cluster.services[auto_fix.change.recipes.front().replacement.service].stack()].push_back(
+          &auto_fix);
   if (by_stack.empty()) return {};
 
   const model::InputFiles files = project.files();
@@ -98,23 +102,23 @@ FittedRecipes fit_recipes(const Project& project, const edits::WrittenInput& inp
   for (const auto& [stack, of_stack] : by_stack) {
     std::vector<pipeline::OrderedRecipe> ordered = order_for_stack(files, input, stack, of_stack);
     for (std::size_t i = 0; i < of_stack.size(); ++i) {
-      edits::Way& way = *of_stack[i];
+      edits::AutoFix& auto_fix = *of_stack[i];
       // If the service moves to shared storage instead, no later report names this command.
       const std::string by_hand =
           fmt::format(". To add it yourself, run `{}`",
-                      fixes::command_for(input.cluster, way.change.recipes.front().replacement).line);
-      way.obstacle = why_not_fitting(ordered[i], by_hand);
-      if (const auto keys = in_spec.find(way.part); keys != in_spec.end())
-        way.obstacle = fmt::format("it does not take over these keys of {}: {}", project.layout_name,
-                                   text::enumerate({keys->second.begin(), keys->second.end()}));
-      if (!way.obstacle.empty()) continue;
+                      fixes::command_for(input.cluster, auto_fix.change.recipes.front().replacement).line);
+      auto_fix.obstacle = why_not_fitting(ordered[i], by_hand);
+      if (const auto keys = in_spec.find(auto_fix.part); keys != in_spec.end())
+        auto_fix.obstacle = fmt::format("it does not take over these keys of {}: {}", project.layout_name,
+                                        text::enumerate({keys->second.begin(), keys->second.end()}));
+      if (!auto_fix.obstacle.empty()) continue;
       if (const std::string name = new_variable(files, input, ordered[i].written.files.front().second); !name.empty()) {
-        way.obstacle = fmt::format("it needs the variable {}. Set that in the file of --env-file, and for the deploy{}",
-                                   name, by_hand);
+        auto_fix.obstacle = fmt::format(
+            "it needs the variable {}. Set that in the file of --env-file, and for the deploy{}", name, by_hand);
         continue;
       }
-      choose_folder(files, input, ordered[i].written, folders, way.change.recipes.front());
-      fitted.emplace(way.part, std::move(ordered[i].written));
+      choose_folder(files, input, ordered[i].written, folders, auto_fix.change.recipes.front());
+      fitted.emplace(auto_fix.part, std::move(ordered[i].written));
     }
   }
   return fitted;

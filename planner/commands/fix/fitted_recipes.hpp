@@ -1,5 +1,7 @@
 #pragma once
-// The files of the recipes that may replace the user's services.
+// Generates, in memory, the recipes with which `report --fix` may replace the user's services. A recipe is a tested
+// stack file for a replicated version of a service, such as a PostgreSQL cluster. To fit a recipe is to carry the
+// settings of the user's service over into it.
 #include <map>
 #include <span>
 #include <string>
@@ -10,11 +12,13 @@
 
 namespace planner::fix {
 
-/// By the part that each replaces.
+/// Maps the name of a service to the files of the recipe that replaces it.
 using FittedRecipes = std::map<std::string, recipes::WrittenRecipe>;
 
-/// Writes the recipes of those ways that have no obstacle. A way gets one if its recipe does not take over all that the
-/// service has. It gets another folder if its own has other files.
-FittedRecipes fit_recipes(const Project& project, const edits::WrittenInput& input, std::span<edits::Way> ways);
+/// Generates the recipe of each fix that uses one and is not yet ruled out by an AutoFix::obstacle. It also updates
+/// `auto_fixes`: a fix gets an obstacle if its recipe cannot take over all settings of the service, and it gets a
+/// numbered output folder if the usual one is taken or contains conflicting files.
+FittedRecipes fit_recipes(const Project& project, const edits::WrittenInput& input,
+                          std::span<edits::AutoFix> auto_fixes);
 
 }  // namespace planner::fix

@@ -1,13 +1,13 @@
-// Question: which edits of the advice can be made without the owner, so that nothing gets worse?
-// Idea: each round takes the best open way of every weak part, edits the texts, and judges them as `report` would. If
-// the edits fail or do harm, the ways are halved until the one to blame is found, and its part gets its next way. Pins
-// wait until nothing else is left, because shared storage makes them needless. The last round tries again what an
-// earlier one has declined, so a second run finds the same ways and declines them too.
+// Question: which edits of the advice can be made without the user, so that nothing gets worse?
+// Idea: each round takes the best remaining fix of every weak part, edits the texts, and evaluates them as `report`
+// would. If the edits fail or do harm, the list of fixes is bisected until the one to blame is found, and its part gets
+// its next fix. Pins wait until nothing else is left, because shared storage makes them needless. The last round
+// retries the fixes that earlier rounds declined, so a second run finds the same fixes and declines them too.
 //
 // Example: db gets a recipe and web gets shared storage in the first round. Only then does the application survive, so
 // the second round gives web two replicas. The third finds nothing.
 //
-// Cost: one report for each round, and one for each halving. Large inputs get fewer halvings. Source: own.
+// Cost: each round and each bisection computes one report. Large inputs get fewer bisections. Source: own.
 #include "planner/commands/fix/fix_project.hpp"
 
 #include <fmt/format.h>
@@ -24,12 +24,12 @@
 namespace planner::fix {
 namespace {
 
-using edits::Way;
-using WayId = std::pair<std::string, Way::Kind>;
-using Ways = std::span<const Way* const>;
+using edits::AutoFix;
+using AutoFixId = std::pair<std::string, AutoFix::Kind>;
+using AutoFixes = std::span<const AutoFix* const>;
 
-constexpr int kMostRounds = 1000;  // each round shrinks a finite set, so this only ends a mistake of ours
-constexpr std::size_t kServicesOfAllFailures = 20'000, kFewestFailures = 16;
+constexpr int kMostRounds = 1000;  // Each round shrinks a finite set, so only a bug can reach this limit.
+constexpr std::size_t kServicesOfAllBisections = 20'000, kFewestBisections = 16;
 
 bool has_same_texts(const Project& one, const Project& other) {
   const auto is_same = [](const auto& a, const auto& b) {
@@ -41,19 +41,19 @@ bool has_same_texts(const Project& one, const Project& other) {
 
 class FixLoop {
  public:
-  FixLoop(Project project, report::Report report, const FixOrder& order)
-      : order_(order), project_(std::move(project)), report_(std::move(report)) {
+  FixLoop(Project project, report::Report report, const FixOptions& options)
+      : options_(options), project_(std::move(project)), report_(std::move(report)) {
     for (const application::Part& part : report_.facts.application.parts)
-      if (!order.only.empty() && std::ranges::count(order.only, part.id) == 0) unwanted_.insert(part.id);
+      if (!options.only.empty() && std::ranges::count(options.only, part.id) == 0) unwanted_.insert(part.id);
     for (const application::Part& part : report_.facts.application.parts)
-      if (part.is_member() && std::ranges::count(order.only, part.id) > 0)
+      if (part.is_member() && std::ranges::count(options.only, part.id) > 0)
         unwanted_.erase(report_.facts.cluster.quorums[*part.quorum].id);
   }
 
   Fixed run() {
     for (int round = 0; round < kMostRounds && make_progress(); ++round) {
     }
-    for (auto& [id, way] : declined_) record_.declined.push_back(std::move(way));
+    for (auto& [id, auto_fix] : declined_) record_.declined.push_back(std::move(auto_fix));
     return {.project = std::move(project_), .report = std::move(report_), .record = std::move(record_)};
   }
 
@@ -63,7 +63,7 @@ class FixLoop {
     report::Report report;
   };
 
-  /// Returns false if no way is left.
+  /// Runs one round. Returns false if no fix could be applied.
   bool make_progress() {
     std::optional<Outcome> outcome = try_round();
     if (!outcome) return false;
@@ -74,92 +74,99 @@ class FixLoop {
 
   std::optional<Outcome> try_round() {
     const edits::WrittenInput input(report_.facts);
-    std::vector<Way> ways = edits::automatic_ways(input, report_.findings);
-    std::erase_if(ways, [&](const Way& way) { return unwanted_.contains(way.part); });
-    for (Way& way : ways)
-      if (way.is_unsafe && !order_.unsafe)
-        way.obstacle = "two tasks could corrupt it there after a network cut. If you accept that risk, add --unsafe";
-    const FittedRecipes recipes = fit_recipes(project_, input, ways);
-    failures_ = std::max(kFewestFailures, kServicesOfAllFailures / (input.cluster.services.size() + 1));
+    std::vector<AutoFix> auto_fixes = edits::find_auto_fixes(input, report_.findings);
+    std::erase_if(auto_fixes, [&](const AutoFix& auto_fix) { return unwanted_.contains(auto_fix.part); });
+    for (AutoFix& auto_fix : auto_fixes)
+      if (auto_fix.is_unsafe && !options_.unsafe)
+        auto_fix.obstacle =
+            "two tasks could corrupt it there after a network cut. If you accept that risk, add --unsafe";
+    const FittedRecipes recipes = fit_recipes(project_, input, auto_fixes);
+    bisections_left_ = std::max(kFewestBisections, kServicesOfAllBisections / (input.cluster.services.size() + 1));
 
-    // The owner still wants to know why a part has got shared storage, and not its recipe.
-    std::erase_if(declined_, [](const auto& each) { return each.first.second != Way::Kind::recipe; });
-    std::set<WayId> closed;
-    for (const Way& way : ways)
-      if (!way.obstacle.empty()) decline(way, way.obstacle, {}, closed);
+    // Declined recipes stay listed, because the user wants to know why a part got shared storage instead.
+    std::erase_if(declined_, [](const auto& each) { return each.first.second != AutoFix::Kind::recipe; });
+    std::set<AutoFixId> closed;
+    for (const AutoFix& auto_fix : auto_fixes)
+      if (!auto_fix.obstacle.empty()) decline(auto_fix, auto_fix.obstacle, {}, closed);
 
     for (const bool tries_again : {false, true})
-      for (std::vector<const Way*> best = best_ways(ways, closed, tries_again); !best.empty();
-           best = best_ways(ways, closed, tries_again))
-        if (std::optional<Outcome> outcome = try_ways(input, recipes, best, closed)) return outcome;
+      for (std::vector<const AutoFix*> best = best_fixes(auto_fixes, closed, tries_again); !best.empty();
+           best = best_fixes(auto_fixes, closed, tries_again))
+        if (std::optional<Outcome> outcome = try_fixes(input, recipes, best, closed)) return outcome;
     return std::nullopt;
   }
 
-  /// The first open way of each part.
-  std::vector<const Way*> best_ways(const std::vector<Way>& ways, const std::set<WayId>& closed,
-                                    bool tries_again) const {
-    std::vector<const Way*> best;
+  /// Returns the first fix of each part that is not `closed`. Pins are returned only if no other fix is left.
+  std::vector<const AutoFix*> best_fixes(const std::vector<AutoFix>& auto_fixes, const std::set<AutoFixId>& closed,
+                                         bool tries_again) const {
+    std::vector<const AutoFix*> best;
     std::set<std::string_view> parts;
-    for (const Way& way : ways) {
-      const WayId id{way.part, way.kind};
-      if (!closed.contains(id) && (tries_again || !failed_.contains(id)) && parts.insert(way.part).second)
-        best.push_back(&way);
+    for (const AutoFix& auto_fix : auto_fixes) {
+      const AutoFixId id{auto_fix.part, auto_fix.kind};
+      if (!closed.contains(id) && (tries_again || !failed_.contains(id)) && parts.insert(auto_fix.part).second)
+        best.push_back(&auto_fix);
     }
-    const auto is_pin = [](const Way* way) { return way->kind == Way::Kind::pin; };
+    const auto is_pin = [](const AutoFix* auto_fix) { return auto_fix->kind == AutoFix::Kind::pin; };
     if (!std::ranges::all_of(best, is_pin)) std::erase_if(best, is_pin);
     return best;
   }
 
-  void decline(const Way& way, std::string why, std::vector<report::FixLines> lines, std::set<WayId>& closed) {
-    closed.emplace(way.part, way.kind);
-    declined_[{way.part, way.kind}] = {way.part, way.kind, std::move(why), std::move(lines)};
+  void decline(const AutoFix& auto_fix, std::string why, std::vector<report::FixLines> lines,
+               std::set<AutoFixId>& closed) {
+    closed.emplace(auto_fix.part, auto_fix.kind);
+    declined_[{auto_fix.part, auto_fix.kind}] = {auto_fix.part, auto_fix.kind, std::move(why), std::move(lines)};
   }
 
-  /// Returns the first half, or half of a half, that does no harm. Closes the ways before it.
-  std::optional<Outcome> try_ways(const edits::WrittenInput& input, const FittedRecipes& recipes, Ways ways,
-                                  std::set<WayId>& closed) {
-    const Batch batch(input, recipes, ways);
+  /// Tries the fixes together, and bisects them if that fails. Returns the result of the first subset that does no
+  /// harm, and adds the fixes before that subset to `closed`.
+  std::optional<Outcome> try_fixes(const edits::WrittenInput& input, const FittedRecipes& recipes, AutoFixes auto_fixes,
+                                   std::set<AutoFixId>& closed) {
+    const Batch batch(input, recipes, auto_fixes);
     Project next = project_;
     std::string why = batch.obstacle();
     bool needs_hand = false;
     if (why.empty()) {
-      why = batch.apply_to(next, order_.why_not_writable);
+      why = batch.apply_to(next, options_.why_not_writable);
       if (why.empty() && has_same_texts(next, project_)) why = "they are in no file that swarmplan can edit";
       needs_hand = !why.empty();
     }
     if (why.empty()) {
-      pipeline::Assessed after = judge(next, order_.linter);
-      why = harm_of(report_, after, ways);
-      if (why.empty()) return keep(batch, ways, {std::move(next), std::move(*after.report)});
+      pipeline::Assessed after = evaluate(next, options_.linter);
+      why = harm_of(report_, after, auto_fixes);
+      if (why.empty()) return accept(batch, auto_fixes, {std::move(next), std::move(*after.report)});
     }
 
-    if (ways.size() > 1 && failures_ > 0) {
-      --failures_;
-      std::optional<Outcome> outcome = try_ways(input, recipes, ways.first(ways.size() / 2), closed);
-      return outcome ? std::move(outcome) : try_ways(input, recipes, ways.subspan(ways.size() / 2), closed);
+    if (auto_fixes.size() > 1 && bisections_left_ > 0) {
+      --bisections_left_;
+      std::optional<Outcome> outcome = try_fixes(input, recipes, auto_fixes.first(auto_fixes.size() / 2), closed);
+      return outcome ? std::move(outcome)
+                     : try_fixes(input, recipes, auto_fixes.subspan(auto_fixes.size() / 2), closed);
     }
-    if (ways.size() > 1) why = "some of these edits fail, and the input is too large to try each. Try --only PART";
-    for (const Way* way : ways) {
-      failed_.emplace(way->part, way->kind);
-      decline(*way, why, needs_hand && ways.size() == 1 ? batch.lines() : std::vector<report::FixLines>(), closed);
+    if (auto_fixes.size() > 1)
+      why = "some of these edits fail, and the input is too large to try each. Try --only PART";
+    for (const AutoFix* auto_fix : auto_fixes) {
+      failed_.emplace(auto_fix->part, auto_fix->kind);
+      decline(*auto_fix, why, needs_hand && auto_fixes.size() == 1 ? batch.lines() : std::vector<report::FixLines>(),
+              closed);
     }
     return std::nullopt;
   }
 
-  Outcome keep(const Batch& batch, Ways ways, Outcome outcome) {
+  Outcome accept(const Batch& batch, AutoFixes auto_fixes, Outcome outcome) {
     batch.add_to(record_);
-    for (const Way* way : ways) declined_.erase({way->part, way->kind});
+    for (const AutoFix* auto_fix : auto_fixes) declined_.erase({auto_fix->part, auto_fix->kind});
     return outcome;
   }
 
-  const FixOrder& order_;
+  const FixOptions& options_;
   Project project_;
   report::Report report_;
   report::FixRecord record_;
-  std::set<std::string> unwanted_;  // the parts that --only leaves out; those of a new recipe are never among them
-  std::set<WayId> failed_;          // in some round
-  std::map<WayId, report::DeclinedWay> declined_;
-  std::size_t failures_ = 0;  // that this round may still halve
+  /// The option --only excludes these parts. The parts of a new recipe are never among them.
+  std::set<std::string> unwanted_;
+  std::set<AutoFixId> failed_;  // These fixes failed in this round or an earlier one.
+  std::map<AutoFixId, report::DeclinedFix> declined_;
+  std::size_t bisections_left_ = 0;  // The count is reset in each round.
 };
 
 std::string unknown_part(const rules::Facts& facts, const std::vector<std::string>& only) {
@@ -174,7 +181,7 @@ std::string unknown_part(const rules::Facts& facts, const std::vector<std::strin
   return "";
 }
 
-std::string refusal_of(const report::Report& report, const FixOrder& order) {
+std::string refusal_of(const report::Report& report, const FixOptions& options) {
   const model::Cluster& cluster = report.facts.cluster;
   if (cluster.live && !cluster.as_written)
     return fmt::format(
@@ -186,16 +193,16 @@ std::string refusal_of(const report::Report& report, const FixOrder& order) {
         "nodes or services are down now, and an edit could start a service without its data. First follow "
         "`swarmplan report {}`",
         report::input_words(report.facts));
-  return cluster.services_unread ? "" : unknown_part(report.facts, order.only);
+  return cluster.services_unread ? "" : unknown_part(report.facts, options.only);
 }
 
 }  // namespace
 
-Fixed fix_project(Project project, const FixOrder& order) {
-  pipeline::Assessed first = judge(project, order.linter);
+Fixed fix_project(Project project, const FixOptions& options) {
+  pipeline::Assessed first = evaluate(project, options.linter);
   if (!first.report) return {.errors = std::move(first.errors)};
-  if (std::string why = refusal_of(*first.report, order); !why.empty()) return {.refusal = std::move(why)};
-  return FixLoop(std::move(project), std::move(*first.report), order).run();
+  if (std::string why = refusal_of(*first.report, options); !why.empty()) return {.refusal = std::move(why)};
+  return FixLoop(std::move(project), std::move(*first.report), options).run();
 }
 
 }  // namespace planner::fix

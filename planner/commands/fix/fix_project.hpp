@@ -1,5 +1,7 @@
 #pragma once
-// `report --fix` and `report --diff`: makes the edits of the advice in memory, until none is left.
+// Implements `report --fix` and `report --diff`. It applies the changes that the report advises to an in-memory copy of
+// the user's files, and evaluates the files again, until no automatic fix is left. The caller then writes the files or
+// prints a patch.
 #include <optional>
 #include <string>
 #include <vector>
@@ -8,21 +10,32 @@
 
 namespace planner::fix {
 
-struct FixOrder {
-  std::vector<std::string> only;  // ids of parts; empty: all
-  bool unsafe = false;            // take the ways too that are Way::is_unsafe
+struct FixOptions {
+  /// If the list is not empty, only the services and replicated clusters with these names are fixed (--only).
+  std::vector<std::string> only;
+  /// If true, data moves to shared storage even if two tasks could corrupt it after a network partition (--unsafe).
+  bool unsafe = false;
+  /// This callback lints the stack files whenever the project is evaluated.
   ProjectLinter linter;
+  /// This callback says why a file must not be written. Fixes that edit such a file are declined.
   WhyNotWritable why_not_writable;
 };
 
+/// A result has either `errors`, or a `refusal`, or the other three fields.
 struct Fixed {
-  std::vector<text::Finding> errors = {};     // why the input is invalid
-  std::string refusal = {};                   // why it cannot be edited, and what it takes
-  Project project = {};                       // with the edits
-  std::optional<report::Report> report = {};  // on that project; nullopt after errors or a refusal
+  /// These errors make the input invalid.
+  std::vector<text::Finding> errors = {};
+  /// The message says why a valid input cannot be edited, and what the user has to do first.
+  std::string refusal = {};
+  /// The project contains the edited files.
+  Project project = {};
+  /// The report describes the edited files. It is nullopt after errors or a refusal.
+  std::optional<report::Report> report = {};
+  /// The record lists the fixes that were applied and those that were declined.
   report::FixRecord record = {};
 };
 
-Fixed fix_project(Project project, const FixOrder& order);
+/// Applies every automatic fix that makes nothing worse. It writes nothing to the disk.
+Fixed fix_project(Project project, const FixOptions& options);
 
 }  // namespace planner::fix

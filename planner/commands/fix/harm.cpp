@@ -62,11 +62,12 @@ std::string new_error(const std::vector<text::Finding>& before, const std::vecto
   return "";
 }
 
-/// Nobody should have to copy data for a service that stays on its node even so.
-std::string data_left_behind(const rules::Facts& after, std::span<const edits::Way* const> ways) {
+/// Describes a service that still has local data after its move to shared storage, or returns an empty string. Nobody
+/// should have to copy data for a service that stays on its node anyway.
+std::string data_left_behind(const rules::Facts& after, std::span<const edits::AutoFix* const> auto_fixes) {
   std::set<std::string_view> moved;
-  for (const edits::Way* way : ways)
-    if (way->kind == edits::Way::Kind::shared_storage) moved.insert(way->part);
+  for (const edits::AutoFix* auto_fix : auto_fixes)
+    if (auto_fix->kind == edits::AutoFix::Kind::shared_storage) moved.insert(auto_fix->part);
   for (const application::Part& part : after.application.parts)
     if (moved.contains(part.id) && part.service.data.may_stay_behind())
       return fmt::format("{} still has data on its node", part.id);
@@ -76,14 +77,14 @@ std::string data_left_behind(const rules::Facts& after, std::span<const edits::W
 }  // namespace
 
 std::string harm_of(const report::Report& before, const pipeline::Assessed& after,
-                    std::span<const edits::Way* const> ways) {
+                    std::span<const edits::AutoFix* const> auto_fixes) {
   const std::vector<text::Finding>& errors = after.report ? after.compose : after.errors;
   if (!after.report || after.report->facts.cluster.services_unread)
     return fmt::format("after that, the files have an error: {}", errors.front().message);
   std::string harm = new_error(before.findings, after.report->findings);
   if (harm.empty()) harm = new_hindrance(before.facts, after.report->facts);
   if (harm.empty()) harm = harm_to_parts(before.facts, after.report->facts);
-  if (harm.empty()) harm = data_left_behind(after.report->facts, ways);
+  if (harm.empty()) harm = data_left_behind(after.report->facts, auto_fixes);
   return harm.empty() ? "" : "after that, " + harm;
 }
 

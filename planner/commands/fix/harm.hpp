@@ -1,5 +1,7 @@
 #pragma once
-// Whether edits have made anything worse.
+// Checks whether the edits of `report --fix` have made anything worse, so that harmful edits can be discarded. Examples
+// of harm are a new lint error, a service that no longer works or survives fewer failures, tasks that no longer fit on
+// the nodes, and a move to shared storage that leaves some data on the node.
 #include <span>
 #include <string>
 
@@ -8,9 +10,9 @@
 
 namespace planner::fix {
 
-/// A clause such as "after that, the loss of one zone can stop web". Empty if the ways have done only what they
-/// promise.
+/// Compares the report from before `auto_fixes` were applied with the evaluation of the edited files. Returns the first
+/// harm found, such as "after that, the loss of one zone can stop web", or an empty string if there is none.
 std::string harm_of(const report::Report& before, const pipeline::Assessed& after,
-                    std::span<const edits::Way* const> ways);
+                    std::span<const edits::AutoFix* const> auto_fixes);
 
 }  // namespace planner::fix

@@ -26,7 +26,7 @@ model::InputFiles Project::files() const {
   return files;
 }
 
-pipeline::Assessed judge(const Project& project, const ProjectLinter& linter) {
+pipeline::Assessed evaluate(const Project& project, const ProjectLinter& linter) {
   const model::InputFiles files = project.files();
   pipeline::Opened opened = pipeline::open_layout(project.layout_text, project.layout_name, files);
   pipeline::Ask ask{.within = {}, .scope = fixes::Scope::all};

@@ -1,5 +1,6 @@
 #pragma once
-// The user's files in memory, with the edits so far, and the report on them.
+// Holds the user's input files in memory, together with the edits that `report --fix` has made so far. This lets the
+// command evaluate its edits before anything is written to the disk.
 #include <functional>
 #include <map>
 #include <optional>
@@ -12,27 +13,32 @@
 namespace planner::fix {
 
 struct EditedFile {
-  std::optional<std::string> before;  // nullopt: it is new
-  std::string text;
-  bool secret = false;  // only its owner may read a new file
+  std::optional<std::string> before;  // The original text is nullopt if the file is new.
+  std::string text;                   // The text includes all edits so far.
+  bool secret = false;                // The new file contains a password, so only its owner may read it.
 };
 
 struct Project {
-  std::string layout_name, layout_text;           // with stack files alone: the name of the first one, and no text
-  model::InputFiles inputs;                       // `read` gives the files as they are on the disk
-  std::map<std::string, EditedFile> edited = {};  // by path from the working folder
+  /// The layout file describes the nodes, as a TOML spec or as a dump of a running Swarm. If the input has only stack
+  /// files, the name is that of the first stack file, and the text is empty.
+  std::string layout_name, layout_text;
+  /// The other inputs include the stack files. `inputs.read` returns files as they are on the disk, without edits.
+  model::InputFiles inputs;
+  /// The keys are paths, relative to the working directory.
+  std::map<std::string, EditedFile> edited = {};
 
-  /// Gives a file a new text, wherever the project has it. `old` is its present text.
+  /// Records `text` as the new content of the file, and updates the copy in `inputs` or `layout_text`. `old` is the
+  /// current content.
   void replace_text(const std::string& path, const std::string& old, std::string text);
 
-  /// `inputs` with the edited files in place of those on the disk. It refers to this project.
+  /// Returns a copy of `inputs` that reads the edited files in place of those on the disk. The project must outlive it.
   model::InputFiles files() const;
 };
 
-/// Gives Ask::linted.
+/// This callback runs the lint rules on the stack files of a project, and returns the findings.
 using ProjectLinter = std::function<std::vector<text::Finding>(const Project&)>;
 
-/// As `report` judges it. The errors of compose files are among the findings.
-pipeline::Assessed judge(const Project& project, const ProjectLinter& linter);
+/// Computes the report on the edited files, as `swarmplan report` would. Errors in compose files become findings.
+pipeline::Assessed evaluate(const Project& project, const ProjectLinter& linter);
 
 }  // namespace planner::fix
