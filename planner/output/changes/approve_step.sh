@@ -1,5 +1,5 @@
-## Finds what a step would take from a Swarm: data, a last replica or a quorum. Follows compare_swarm.sh.
-## The script defines `cannot_move`. move_tasks.sh says which tasks move before a drain.
+## Finds out whether a step would lose data, a last replica or a quorum. This file is inserted after compare_swarm.sh.
+## The enclosing script defines `cannot_move`. move_tasks.sh says which tasks move before a drain.
 # shellcheck shell=bash
 # shellcheck disable=SC2034,SC2154  # the script has the other half of some variables
 ## [functions]

@@ -1,8 +1,8 @@
-## Keeps the state for which swarmplan approved the steps, and compares a Swarm with it. Follows watch_swarm.sh.
-## The script sets `voters` to the managers that it expects.
+## Keeps the state for which swarmplan approved the steps, and compares a Swarm with it.
+## This file is inserted after watch_swarm.sh. The enclosing script sets `voters` to the managers that it expects.
 # shellcheck shell=bash
 # shellcheck disable=SC2034,SC2154  # the script has the other half of some variables
-## [key] stands above the data.
+## [key] explains the generated data, and precedes it.
 
 # The state for which the steps are approved. A node that is active or ready must still be so.
 #   machine NAME active|ready|any ADDRESS WAY-IN

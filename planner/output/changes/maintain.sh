@@ -1,4 +1,4 @@
-## The fixed text of maintain.sh, which reboots or upgrades all nodes. maintenance_script.cpp adds the data.
+## This template becomes maintain.sh, which reboots or upgrades all nodes. maintenance_script.cpp adds the data.
 # shellcheck shell=bash
 # shellcheck disable=SC2034,SC2154  # the data and the shared functions have the other half of some variables
 ## [head]

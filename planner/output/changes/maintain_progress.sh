@@ -1,5 +1,6 @@
-## The progress file of maintain.sh, from which a later run goes on. Follows move_tasks.sh.
-## Version 1 had a checksum as its task, and lacked seen/. Version 2 lacked spread/. Lines of other kinds are ignored.
+## Reads and writes the progress file from which maintain.sh resumes. This file is inserted after move_tasks.sh.
+## Version 1 of the format has a checksum as its task, and no seen/ lines. Version 2 has no spread/ lines.
+## Lines of other kinds are ignored.
 # shellcheck shell=bash
 # shellcheck disable=SC2004,SC2034,SC2154  # the script has the other half of some variables
 ## [functions]

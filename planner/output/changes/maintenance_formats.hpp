@@ -1,5 +1,6 @@
 #pragma once
-// Prints the order in which to reboot or upgrade all nodes, as text, as JSON and as a script.
+// Prints the result of `swarmplan maintain`, the order in which to reboot or upgrade all nodes of a Swarm, as text, as
+// JSON and as a shell script. The order is a list of batches, and the nodes of one batch may be down at the same time.
 #include <optional>
 #include <string>
 #include <vector>
@@ -14,36 +15,49 @@
 
 namespace planner::changes {
 
+/// Bundles the computed order with the inputs that are needed to print it.
 struct Maintained {
+  /// The layout consists of the cluster, its stack and the name of the input file.
   const migration::Side& layout;
-  failure::RebootOrder order;  // of an upgrade: without the nodes that run the release already
+  /// In an upgrade, the batches omit the nodes that already run the target release.
+  failure::RebootOrder order;
+  /// The application lists the parts that must keep working, such as each service and the managers.
   application::Application application;
+  /// The order is safe for these services and quorums. The script checks that the running Swarm still matches them.
   failure::ApprovedState approved = {};
+  /// An upgrade has a target release of Docker Engine and known risks. The value is nullopt for a plain reboot.
   std::optional<migration::Upgrade> upgrade = {};
-  std::string command = {};  // that printed this, without --format
+  /// The text repeats this swarmplan command line, which has no --format, to tell the user how to get the script.
+  std::string command = {};
 
+  /// Returns true if the input describes the services, and not only the nodes.
   bool knows_services() const { return !approved.services.empty(); }
 };
 
-/// With `only_warnings` it leaves out what the script does by itself.
+/// Returns the plan as a Story, a document of sections and paragraphs that is wrapped at `columns`. With
+/// `only_warnings`, the document omits the steps that the script performs by itself.
 report::Story maintenance_story(const Maintained& maintained, int columns, bool only_warnings);
 
 Terminal emit_maintenance_text(const Maintained& maintained, int columns);
 JsonText emit_maintenance_json(const Maintained& maintained);
+/// Returns maintain.sh, which works through the batches and checks the Swarm before each one.
 Shell emit_maintenance_script(const Maintained& maintained);
 
-/// The node of a service with one replica; empty if the input does not show it.
+/// Returns the name of the node that runs `part`, a service with one replica. The result is empty if the input does not
+/// determine the node.
 std::string only_node_of(const Maintained& maintained, const application::Part& part);
 
-/// How to take the nodes of services that have one replica and data on their node, by hand.
+/// Returns manual steps to reboot or upgrade each node on which a service with one replica keeps its data.
 report::Section single_copy_section(const Maintained& maintained);
 
-/// What the user must know beside the order, in whole sentences.
+/// Returns the cautions and advice that accompany the order, as whole sentences.
 std::vector<std::string> maintenance_notes(const Maintained& maintained);
 
-/// The ids of those for which the script needs --check.
+/// Returns the ids of the data quorums (replicated stores such as etcd) for which Swarm does not show when a member
+/// works again after a reboot. For those quorums, the user must give the script a test command with --check.
 std::vector<std::string> unwatched_quorums(const Maintained& maintained);
 
+/// Returns the names of the nodes in the batch.
 std::vector<std::string> names_in(const Maintained& maintained, const failure::RebootBatch& batch);
 
 }  // namespace planner::changes

@@ -1,4 +1,4 @@
-// Prints an order of reboots or upgrades for programs: schemas/maintain.schema.json.
+// Prints an order of reboots or upgrades as JSON, in the format of schemas/maintain.schema.json.
 #include <nlohmann/json.hpp>
 
 #include "planner/output/changes/maintenance_formats.hpp"

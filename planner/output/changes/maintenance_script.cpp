@@ -1,4 +1,4 @@
-// maintain.sh: reboots or upgrades all nodes, one batch at a time.
+// Generates maintain.sh, which reboots or upgrades all nodes, one batch at a time.
 #include <algorithm>
 
 #include "embedded/maintain.sh.hpp"
@@ -14,7 +14,8 @@ bool breaks_any(const std::vector<text::Finding>& findings) {
   return std::ranges::count(findings, text::Severity::error, &text::Finding::severity) > 0;
 }
 
-/// What the judge holds against a batch, and the script cannot see in the tasks. Such a batch has one node.
+/// Returns a `risk` line for each outage that the evaluator predicts for the batch and that the script cannot detect
+/// from the running tasks. A batch with such a risk has only one node.
 Shell risk_lines(const Maintained& maintained, const failure::RebootBatch& batch) {
   const std::string node = names_in(maintained, batch).front();
   Shell lines;
@@ -61,7 +62,8 @@ Shell maintained_machines(const model::Cluster& cluster) {
   return lines;
 }
 
-/// `written`: the services by which the script finds the stack, if it has to.
+/// Returns the shell function `approved_services`. If the stack's name is unknown, `written` lists the services by
+/// which the script finds the stack.
 Shell services_function(const Maintained& maintained, const std::vector<std::string>& written) {
   Shell lines = "approved_services() {\n";
   if (!written.empty()) lines += Shell("  find_stack {}\n", Shell::join(written, " "));

@@ -25,7 +25,7 @@ std::string sentence(std::string clause) {
   return clause + ".";
 }
 
-/// `mixed`: the fact speaks of "such an engine", so the releases are named.
+/// Describes a known engine fault. With `mixed`, the text names the releases, because the fact says "such an engine".
 Paragraph risk_item(const migration::EngineRisk& risk, bool mixed) {
   const docker::EngineFact& fact = *risk.fact;
   const std::string what = mixed || !risk.certain
@@ -68,7 +68,8 @@ Section upgrade_verdict(const Maintained& maintained) {
   return section;
 }
 
-/// The deployed names of the services that may have all their replicas on the batch, and that an update can move.
+/// Returns the deployed names of the services that may have all their replicas on the nodes of the batch, and that a
+/// forced update can move.
 std::vector<std::string> gathered_on(const Maintained& maintained, const failure::RebootBatch& batch) {
   std::vector<std::string> names;
   if (batch.needs.interrupted.empty()) return names;
@@ -108,7 +109,7 @@ Section batches_section(const Maintained& maintained, bool only_warnings) {
   return section;
 }
 
-/// The deployed names of the services for which `is` holds.
+/// Returns the deployed names of the services that satisfy the predicate `is`.
 std::vector<std::string> services_where(const Maintained& maintained, bool (*is)(const failure::ApprovedService&)) {
   std::vector<std::string> names;
   for (const failure::ApprovedService& service : maintained.approved.services)
@@ -174,7 +175,7 @@ bool is_interrupted(const failure::ApprovedService& service) {
          !service.starts_first;
 }
 
-/// Each with its node, if that is known: "shop_db (on wrk-1)".
+/// Lists the services that a drain interrupts, each with its node if that is known: "shop_db (on wrk-1)".
 std::vector<std::string> interrupted_services(const Maintained& maintained) {
   std::map<std::string_view, const application::Part*> parts;
   for (const application::Part& part : maintained.application.parts)
@@ -190,7 +191,7 @@ std::vector<std::string> interrupted_services(const Maintained& maintained) {
   return names;
 }
 
-/// Those that `docker service ls` lists, and of which the plan knows nothing else.
+/// Returns the services that are known only from their replica counts in `docker service ls`.
 std::vector<std::string> only_counted(const Maintained& maintained) {
   std::vector<std::string> names;
   const stackfile::Stack& stack = maintained.layout.stack;

@@ -1,4 +1,5 @@
-## The fixed text of migrate.sh, which changes a Swarm from one layout to another. migration_script.cpp adds the data.
+## This template becomes migrate.sh, which changes a Swarm from one layout to another. migration_script.cpp adds the
+## data.
 # shellcheck shell=bash
 # shellcheck disable=SC2034,SC2154  # the data and the shared functions have the other half of some variables
 ## [head]

@@ -1,4 +1,4 @@
-// Prints a migration for programs: schemas/migrate.schema.json.
+// Prints a migration as JSON, in the format of schemas/migrate.schema.json.
 #include <nlohmann/json.hpp>
 
 #include "planner/output/changes/migration_formats.hpp"
@@ -38,9 +38,10 @@ JsonText emit_migration_json(const Migrated& migrated) {
   const migration::Migration& plan = migrated.plan;
   Json steps = Json::array(), held_back = Json::array();
   for (const migration::MigrationStep& step : plan.steps) steps.push_back(step_json(plan, step));
-  for (const migration::HeldBack& held : plan.held_back)
-    held_back.push_back(
-        {{"action", name_of(held.action)}, {"node", plan.all.hosts[held.host].name}, {"why", reason_of(plan, held)}});
+  for (const migration::HeldBack& skipped : plan.held_back)
+    held_back.push_back({{"action", name_of(skipped.action)},
+                         {"node", plan.all.hosts[skipped.host].name},
+                         {"why", reason_of(plan, skipped)}});
   return json_text({{"exposed_states", plan.exposed_states()},
                     {"optimal", plan.proved == roles::Proved::fewest_changes},
                     {"now", stage_json(plan, plan.now)},

@@ -1,4 +1,4 @@
-// migrate.sh: runs the steps of a migration, and checks the Swarm before each of them.
+// Generates migrate.sh, which runs the steps of a migration and checks the Swarm before each step.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -12,8 +12,8 @@
 namespace planner::changes {
 namespace {
 
-/// Those that are managers now and stay longest come first. New nodes join through the first that answers, and older
-/// engines cannot promote a node once that manager is demoted.
+/// Returns the managers that the script may query. The current managers that stay longest come first: new nodes join
+/// through the first one that answers, and older engines cannot promote a node once that manager is demoted.
 std::vector<std::size_t> managers_to_ask(const migration::Migration& plan) {
   std::vector<std::size_t> hosts;
   std::set<std::size_t> known;
@@ -53,7 +53,7 @@ Shell stages_of(const migration::Migration& plan) {
   return lines;
 }
 
-/// The words after the title: a function of migrate.sh, the node, and what that function takes.
+/// Returns the arguments that follow a step's title: a function of migrate.sh, the node and the function's parameters.
 std::vector<std::string> step_words(const migration::Migration& plan, const migration::MigrationStep& step) {
   std::vector<std::string> words{std::string(name_of(step.action)), plan.all.hosts[step.host].known_as};
   if (step.action == migration::Action::label) {
@@ -72,11 +72,13 @@ Shell script_steps(const migration::Migration& plan) {
     const migration::Stage& stage = plan.stages[step.stage];
     lines += Shell("  afterwards {}\n", (stage.is_exposed() ? "EXPOSED: " : "") + tolerance_of(plan, stage));
   }
-  for (const migration::HeldBack& held : plan.held_back) lines += Shell("  held_back {}\n", reason_of(plan, held));
+  for (const migration::HeldBack& skipped : plan.held_back)
+    lines += Shell("  held_back {}\n", reason_of(plan, skipped));
   return lines + "}\n";
 }
 
-/// What the judge does not know of a step, and the script cannot see in the tasks.
+/// Returns a `risk` line for each service whose new task may stay sealed. The evaluator cannot predict that, and the
+/// script cannot detect it from the running tasks.
 Shell risks_of(const migration::Migration& plan) {
   Shell lines;
   for (const migration::MigrationStep& step : plan.steps)
@@ -86,8 +88,8 @@ Shell risks_of(const migration::Migration& plan) {
   return lines;
 }
 
-/// If the start does not show the services, no step may stop a member of a quorum that the target has: where they run
-/// is not known.
+/// Returns the lines for the approved services. If the initial layout lists no services, their nodes are unknown, so no
+/// step may stop a member of any quorum of the target layout.
 Shell services_of(const Migrated& migrated) {
   if (!migrated.plan.approved.services.empty()) return service_lines(migrated.from, migrated.plan.approved);
   const migration::Side& to = migrated.to;

@@ -20,7 +20,8 @@ using report::Paragraph;
 using report::plain;
 using report::Section;
 
-/// The outermost level of places, and each declared kind, of which no domain is fatal.
+/// Returns the levels at which the quorum survives the loss of any one domain: the outermost such level of places, and
+/// each such kind of declared domain.
 std::vector<std::string> safe_levels(const Migration& plan, const Stage& stage) {
   const auto unplaced = [&](std::size_t host) { return plan.all.hosts[host].place.empty(); };
   if (std::ranges::any_of(stage.members.up, unplaced)) return {};
@@ -48,7 +49,7 @@ std::string label_title(const MigrationStep& step, const migration::Host& host, 
                      step.availability ? ", and set its availability to " + availability : "");
 }
 
-/// The deployed names of the services that the script moves before a drain, without being asked.
+/// Returns the deployed names of the services that the script moves before a drain without being asked.
 std::set<std::string> moved_first(const Migrated& migrated) {
   std::set<std::string> names;
   for (const failure::ApprovedService& service : migrated.plan.approved.services)
@@ -144,20 +145,21 @@ Section steps_of(const Migrated& migrated, bool only_warnings) {
 Section held_back_of(const Migrated& migrated) {
   const Migration& plan = migrated.plan;
   Section section{"Not in the steps", {}};
-  for (const migration::HeldBack& held : plan.held_back) section.blocks.emplace_back(plain(reason_of(plan, held)));
-  if (std::ranges::any_of(plan.held_back, [](const migration::HeldBack& held) {
-        return held.action == Action::promote || held.action == Action::demote;
+  for (const migration::HeldBack& skipped : plan.held_back)
+    section.blocks.emplace_back(plain(reason_of(plan, skipped)));
+  if (std::ranges::any_of(plan.held_back, [](const migration::HeldBack& skipped) {
+        return skipped.action == Action::promote || skipped.action == Action::demote;
       }))
     section.blocks.emplace_back(plain("So no worker is promoted, and no manager that is up is demoted or removed."));
   section.blocks.emplace_back(
       plain("After the steps, move these services and their data to nodes that stay, or remove them. Then plan the "
             "rest from a new snapshot."));
-  if (std::ranges::any_of(plan.held_back, [](const auto& held) { return !held.effect.quorums.empty(); }))
+  if (std::ranges::any_of(plan.held_back, [](const auto& skipped) { return !skipped.effect.quorums.empty(); }))
     section.blocks.emplace_back(
         plain(fmt::format("Replace the members of a quorum one at a time, with the commands of its system. Then "
                           "correct its `members` in {}.",
                           migrated.from.file)));
-  const auto may_be_spared = [](const migration::HeldBack& held) { return held.effect.may_be_spared; };
+  const auto may_be_spared = [](const migration::HeldBack& skipped) { return skipped.effect.may_be_spared; };
   const bool seen = migrated.from.cluster.live && migrated.from.cluster.live->shows_tasks;
   if (!seen && std::ranges::any_of(plan.held_back, may_be_spared)) {
     section.blocks.emplace_back(
@@ -214,26 +216,26 @@ std::string tolerance_of(const Migration& plan, const Stage& stage) {
   return fmt::format("{}. Losing {} stops it.", words, text::join(fatal, " or "));
 }
 
-std::string reason_of(const Migration& plan, const migration::HeldBack& held) {
-  std::vector<std::string> reasons = held.effect.stops;
-  if (!held.effect.stranded.empty())
-    reasons.push_back("no other node may run " + text::enumerate(held.effect.stranded));
-  if (!held.effect.unpinned.empty())
+std::string reason_of(const Migration& plan, const migration::HeldBack& skipped) {
+  std::vector<std::string> reasons = skipped.effect.stops;
+  if (!skipped.effect.stranded.empty())
+    reasons.push_back("no other node may run " + text::enumerate(skipped.effect.stranded));
+  if (!skipped.effect.unpinned.empty())
     reasons.push_back(fmt::format("{} could then start there without its data, instead of waiting for its own node",
-                                  text::join(held.effect.unpinned, " or ")));
-  for (const std::string& quorum : held.effect.quorums)
+                                  text::join(skipped.effect.unpinned, " or ")));
+  for (const std::string& quorum : skipped.effect.quorums)
     reasons.push_back(fmt::format("it runs a member of the quorum {}", quorum));
   constexpr std::size_t kReasonsShown = 5;
   if (const std::size_t all = reasons.size(); all > kReasonsShown + 1) {
     reasons.resize(kReasonsShown);
     reasons.push_back(fmt::format("and for {} more reasons", all - kReasonsShown));
   }
-  const char* done = held.action == Action::drain     ? "drained"
-                     : held.action == Action::promote ? "promoted"
-                     : held.action == Action::demote  ? "demoted"
-                     : held.action == Action::leave   ? "removed"
-                                                      : "relabelled";
-  return fmt::format("{} is not {}, because {}.", plan.all.hosts[held.host].name, done, fmt::join(reasons, "; "));
+  const char* done = skipped.action == Action::drain     ? "drained"
+                     : skipped.action == Action::promote ? "promoted"
+                     : skipped.action == Action::demote  ? "demoted"
+                     : skipped.action == Action::leave   ? "removed"
+                                                         : "relabelled";
+  return fmt::format("{} is not {}, because {}.", plan.all.hosts[skipped.host].name, done, fmt::join(reasons, "; "));
 }
 
 report::Story migration_story(const Migrated& migrated, int columns, bool only_warnings) {

@@ -1,4 +1,4 @@
-## Moves tasks by forced updates, and drains nodes. Follows approve_step.sh.
+## Moves tasks by forced updates, and drains nodes. This file is inserted after approve_step.sh.
 # shellcheck shell=bash
 # shellcheck disable=SC2034,SC2154  # the script has the other half of some variables
 ## [functions]

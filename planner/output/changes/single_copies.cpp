@@ -1,4 +1,4 @@
-// The short way to reboot the node of a service that has one replica and its data on that node.
+// Prints the manual steps to reboot the node of a service that has one replica and keeps its data on that node.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -23,24 +23,24 @@ constexpr const char* kSomeNode = "NODE";
 
 struct SingleCopy {
   const Part* part = nullptr;
-  std::string name;     // as deployed
-  bool pinned = false;  // it is certain to wait for its node
-  bool listed = false;  // only its image says that it has data
+  std::string name;     // The name includes the prefix of the stack.
+  bool pinned = false;  // The task is certain to wait for its own node.
+  bool listed = false;  // Only the image suggests that the service has data.
   bool restarts = true;
 };
 
 struct OnNode {
-  std::string node;  // kSomeNode if the input does not show it
+  std::string node;  // The name is kSomeNode if the input does not show the node.
   std::vector<SingleCopy> copies;
 };
 
-/// Other nodes may have a label that the input does not show.
+/// A label constraint does not count if the input does not show the labels, because other nodes may match it too.
 bool is_pinned(const failure::ApprovedService& service, const model::Topology& topology) {
   const auto is_label = [](const std::string& setting) { return setting.starts_with("node.labels."); };
   return service.pinning && !(topology.labels_unknown && std::ranges::any_of(service.pinning->settings, is_label));
 }
 
-/// Databases first.
+/// Returns the required services that have one replica and local data. Databases come first.
 std::vector<SingleCopy> single_copies(const Maintained& maintained) {
   std::map<std::string_view, const Part*> parts;
   for (const Part& part : maintained.application.parts)
@@ -82,7 +82,7 @@ std::vector<std::string> names_of(const OnNode& here) {
   return names;
 }
 
-/// What stops, and for how long.
+/// Says which services stop, and for how long.
 std::string outage_words(const Maintained& maintained, const application::Users& all, const OnNode& here) {
   const bool one = here.copies.size() == 1;
   std::string words = fmt::format("{} {} one replica{}. {} down from the drain until the node is active again.",
@@ -126,7 +126,8 @@ void add_pins(const OnNode& here, Steps& steps) {
       steps.add_command({"docker", "service", "update", "--constraint-add", "node.hostname==" + here.node, copy.name});
 }
 
-void add_way(const Maintained& maintained, const application::Users& users, const OnNode& here, Section& section) {
+void add_reboot_steps(const Maintained& maintained, const application::Users& users, const OnNode& here,
+                      Section& section) {
   const std::vector<std::string> names = names_of(here);
   const bool known = here.node != kSomeNode;
   section.blocks.emplace_back(Paragraph{outage_words(maintained, users, here),
@@ -171,7 +172,7 @@ Section single_copy_section(const Maintained& maintained) {
   std::vector<std::string> others;
   for (std::size_t i = 0; i < nodes.size(); ++i) {
     if (i < kNodesShown)
-      add_way(maintained, users, nodes[i], section);
+      add_reboot_steps(maintained, users, nodes[i], section);
     else
       for (const SingleCopy& copy : nodes[i].copies) others.push_back(copy.name);
   }

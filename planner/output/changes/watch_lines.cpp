@@ -17,7 +17,7 @@ Shell line_of(const Shell& start, const std::vector<std::string>& words) {
   return "  " + start + (words.empty() ? "" : " " + Shell::join(words, " ")) + "\n";
 }
 
-/// The words that compare_swarm.sh explains.
+/// Returns keywords for the occasions on which the script may force an update. compare_swarm.sh explains them.
 std::vector<std::string> occasions_of(const failure::ApprovedService& service, bool spread) {
   std::vector<std::string> words;
   if (service.starts_first) words.emplace_back("start-first");
@@ -62,8 +62,8 @@ Shell nodes_function(const Shell& lines) {
 }
 
 Shell machine_line(const std::string& name, std::string_view state, const std::string& address,
-                   const std::string& way_in) {
-  return Shell("  machine {} {} {} {}\n", name, state, address, way_in);
+                   const std::string& ssh_address) {
+  return Shell("  machine {} {} {} {}\n", name, state, address, ssh_address);
 }
 
 Shell name_in_swarm(const migration::Side& layout, const std::string& service) {

@@ -1,5 +1,5 @@
-## The functions with which migrate.sh and maintain.sh read a Swarm and wait for it. They follow remote.sh.
-## The script defines `own_flag`, `own_option` and `step_stops`, and puts the ids of the nodes of a step into `away`.
+## migrate.sh and maintain.sh read a Swarm and wait for it with these functions, which are inserted after remote.sh.
+## The enclosing script defines `own_flag`, `own_option` and `step_stops`, and puts a step's node ids into `away`.
 ##
 ## Read arrays whose keys come from the Swarm only by plain expansion. Inside (( )) and [[ -v ]] bash evaluates a
 ## subscript a second time, and a remote engine can report any text as a name.
