@@ -1,5 +1,6 @@
 #pragma once
-// The formats of a diagram, each in its own file.
+// Renders a Diagram, the format-independent description of a cluster's picture, as SVG, Mermaid or Graphviz DOT. Each
+// format is implemented in its own file. Xml, Mermaid and Dot are strings that are escaped for their language.
 #include <string>
 #include <string_view>
 
@@ -12,7 +13,7 @@ Xml draw_svg(const Diagram& diagram);
 Mermaid draw_mermaid(const Diagram& diagram);
 Dot draw_dot(const Diagram& diagram);
 
-/// `format`: svg, mermaid, dot.
+/// Renders the diagram in `format`, which must be "svg", "mermaid" or "dot".
 inline std::string draw(const Diagram& diagram, std::string_view format) {
   if (format == "svg") return draw_svg(diagram);
   return format == "dot" ? draw_dot(diagram).text() : draw_mermaid(diagram).text();

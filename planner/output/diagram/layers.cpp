@@ -18,11 +18,11 @@ namespace planner::diagram {
 namespace {
 
 constexpr double kSlotGap = 14, kRowGap = 40;
-constexpr double kApartGap = 12;  // more, above the boxes that stand apart
-constexpr double kPortStep = 22;  // between the ends of different kinds of arrows on one box
+constexpr double kApartGap = 12;  // This extra gap lies above the boxes of optional parts.
+constexpr double kPortStep = 22;  // Different kinds of arrows end this far apart on one box.
 constexpr int kSweeps = 5;
 
-/// By box. Only the arrows between boxes of the same band count.
+/// Returns the level of each box. Arrows between a required and an optional part are ignored.
 std::vector<int> levels_of(const PartGraph& graph) {
   graph::Graph inner{static_cast<int>(graph.boxes.size()), {}};
   for (const PartArrow& arrow : graph.arrows)
@@ -34,7 +34,7 @@ std::vector<int> levels_of(const PartGraph& graph) {
     for (const auto& [from, to] : inner.edges)
       if (from == box && !done[at(to)]) levels[at(to)] = std::max(levels[at(to)], levels[at(box)] + 1);
   }
-  // What nobody points to stands just above what it uses, or else in the last level.
+  // A box without incoming arrows goes just above the boxes that it uses, or else into the last level.
   std::vector<int> lowered = levels;
   for (int box = 0; box < inner.vertices; ++box) {
     if (levels[at(box)] > 0 || graph.boxes[at(box)].entry) continue;
@@ -46,11 +46,11 @@ std::vector<int> levels_of(const PartGraph& graph) {
   return lowered;
 }
 
-/// A box or a lane.
+/// A slot is the space of a box or of a lane in a row.
 struct Slot {
   std::size_t row = 0;
   double width = 0;
-  double x = 0;  // of its middle
+  double x = 0;  // The coordinate refers to the middle of the slot.
   std::vector<std::size_t> neighbours = {};
 };
 
@@ -60,21 +60,21 @@ class Layering {
     for (const double width : widths) slots_.push_back({0, width});
   }
 
-  Layers arrange(double most);
+  Layers arrange(double max_width);
 
  private:
-  void fill_rows(double most);
+  void fill_rows(double max_width);
   void add_lanes();
   double packed_width(std::size_t row) const;
   void settle(std::size_t row, std::size_t beside);
-  std::vector<Passage> passages(std::size_t arrow) const;
+  std::vector<Passage> crossings(std::size_t arrow) const;
 
   const PartGraph& graph_;
   double height_, width_ = 0;
-  std::vector<Slot> slots_;                     // the boxes come first
-  std::vector<std::vector<std::size_t>> rows_;  // slots, from left to right
-  std::vector<double> tops_;                    // by row
-  std::vector<std::vector<std::size_t>> ways_;  // by arrow, its slots
+  std::vector<Slot> slots_;                       // The boxes precede the lanes.
+  std::vector<std::vector<std::size_t>> rows_;    // Each row lists its slots from left to right.
+  std::vector<double> tops_;                      // Each row begins at this y coordinate.
+  std::vector<std::vector<std::size_t>> routes_;  // Each arrow lists the slots that it passes.
 };
 
 double Layering::packed_width(std::size_t row) const {
@@ -84,13 +84,13 @@ double Layering::packed_width(std::size_t row) const {
 }
 
 /// A level that is too wide takes several rows.
-void Layering::fill_rows(double most) {
+void Layering::fill_rows(double max_width) {
   const std::vector<int> levels = levels_of(graph_);
   std::map<std::pair<bool, int>, std::vector<std::size_t>> by_level;
   for (std::size_t box = 0; box < levels.size(); ++box) by_level[{graph_.boxes[box].apart, levels[box]}].push_back(box);
   for (const auto& [level, boxes] : by_level)
     for (const std::size_t box : boxes) {
-      if (box == boxes.front() || packed_width(rows_.size() - 1) + kSlotGap + slots_[box].width > most) {
+      if (box == boxes.front() || packed_width(rows_.size() - 1) + kSlotGap + slots_[box].width > max_width) {
         tops_.push_back(static_cast<double>(rows_.size()) * (height_ + kRowGap) + (level.first ? kApartGap : 0));
         rows_.emplace_back();
       }
@@ -102,7 +102,7 @@ void Layering::fill_rows(double most) {
 void Layering::add_lanes() {
   std::map<std::tuple<std::size_t, std::size_t, Dependency>, std::size_t> lanes;
   for (const PartArrow& arrow : graph_.arrows) {
-    std::vector<std::size_t>& way = ways_.emplace_back(1, arrow.from);
+    std::vector<std::size_t>& route = routes_.emplace_back(1, arrow.from);
     const std::size_t last = slots_[arrow.to].row;
     for (std::size_t row = slots_[arrow.from].row; row != last;) {
       row = row < last ? row + 1 : row - 1;
@@ -112,14 +112,15 @@ void Layering::add_lanes() {
         slots_.push_back({row});
         rows_[row].push_back(next);
       }
-      slots_[next].neighbours.push_back(way.back());
-      slots_[way.back()].neighbours.push_back(next);
-      way.push_back(next);
+      slots_[next].neighbours.push_back(route.back());
+      slots_[route.back()].neighbours.push_back(next);
+      route.push_back(next);
     }
   }
 }
 
-/// Slots that want the same place give way to the right and to the left; the mean of both has no overlap either.
+/// Moves each slot of `row` towards its neighbours in the row `beside`. Overlaps are resolved once to the right and
+/// once to the left; the mean of both results has no overlap either.
 void Layering::settle(std::size_t row, std::size_t beside) {
   std::vector<std::size_t>& order = rows_[row];
   for (const std::size_t slot : order) {
@@ -147,11 +148,11 @@ void Layering::settle(std::size_t row, std::size_t beside) {
   }
 }
 
-std::vector<Passage> Layering::passages(std::size_t arrow) const {
-  const std::vector<std::size_t>& way = ways_[arrow];
-  const bool down = slots_[way.front()].row < slots_[way.back()].row;
+std::vector<Passage> Layering::crossings(std::size_t arrow) const {
+  const std::vector<std::size_t>& route = routes_[arrow];
+  const bool down = slots_[route.front()].row < slots_[route.back()].row;
   std::vector<Passage> all;
-  for (const std::size_t slot : way) {
+  for (const std::size_t slot : route) {
     const double top = tops_[slots_[slot].row];
     all.push_back({slots_[slot].x, down ? top : top + height_, down ? top + height_ : top});
   }
@@ -164,8 +165,8 @@ std::vector<Passage> Layering::passages(std::size_t arrow) const {
   return all;
 }
 
-Layers Layering::arrange(double most) {
-  fill_rows(most);
+Layers Layering::arrange(double max_width) {
+  fill_rows(max_width);
   add_lanes();
   for (std::size_t row = 0; row < rows_.size(); ++row) width_ = std::max(width_, packed_width(row));
   for (Slot& slot : slots_) slot.x = width_ / 2;
@@ -178,14 +179,14 @@ Layers Layering::arrange(double most) {
   Layers layers{{}, {}, width_, tops_.back() + height_};
   for (const Slot& slot : std::span(slots_).first(graph_.boxes.size()))
     layers.boxes.push_back({slot.x - slot.width / 2, tops_[slot.row], slot.width, height_});
-  for (std::size_t arrow = 0; arrow < ways_.size(); ++arrow) layers.arrows.push_back(passages(arrow));
+  for (std::size_t arrow = 0; arrow < routes_.size(); ++arrow) layers.arrows.push_back(crossings(arrow));
   return layers;
 }
 
 }  // namespace
 
-Layers arrange_layers(const PartGraph& graph, const std::vector<double>& widths, double height, double most) {
-  return graph.boxes.empty() ? Layers() : Layering(graph, widths, height).arrange(most);
+Layers arrange_layers(const PartGraph& graph, const std::vector<double>& widths, double height, double max_width) {
+  return graph.boxes.empty() ? Layers() : Layering(graph, widths, height).arrange(max_width);
 }
 
 }  // namespace planner::diagram

@@ -1,5 +1,6 @@
 #pragma once
-// Arranges the boxes of a part graph in rows, so that most arrows point down and none crosses a box.
+// Computes the geometry of a PartGraph, the dependency graph whose boxes are services and other parts of an
+// application. The boxes are arranged in rows, so that most arrows point down and no arrow crosses a box.
 #include <compare>
 #include <vector>
 
@@ -8,21 +9,26 @@
 
 namespace planner::diagram {
 
-/// Where an arrow passes a row: at `x`, from `in` to `out`. In the rows of its two ends these are equal.
+/// An arrow crosses a row vertically at `x`: it enters at the y coordinate `in` and leaves at `out`. In the rows where
+/// the arrow starts and ends, `in` equals `out`.
 struct Passage {
   double x = 0, in = 0, out = 0;
 
   friend auto operator<=>(const Passage&, const Passage&) = default;
 };
 
+/// Holds the finished layout and its total size.
 struct Layers {
+  /// The rectangles are in the order of PartGraph::boxes.
   std::vector<Box> boxes;
-  std::vector<std::vector<Passage>> arrows;  // each from its start to its head
+  /// Each arrow of PartGraph::arrows has its crossings here, from its tail to its head.
+  std::vector<std::vector<Passage>> arrows;
   double width = 0, height = 0;
 };
 
-/// `widths` are by box. The boxes of one row are together at most `most` wide; arrows that pass it add to that. The
-/// boxes that stand apart have the last rows. The top left corner is at 0, 0.
-Layers arrange_layers(const PartGraph& graph, const std::vector<double>& widths, double height, double most);
+/// Lays out the graph with its top left corner at (0, 0). Box i is `widths[i]` wide, and every box is `height` high.
+/// The boxes of one row are together at most `max_width` wide, but arrows that cross the row add to that. Optional
+/// parts (PartBox::apart) get the last rows.
+Layers arrange_layers(const PartGraph& graph, const std::vector<double>& widths, double height, double max_width);
 
 }  // namespace planner::diagram

@@ -1,5 +1,5 @@
 // Chooses the boxes and arrows. A small graph has a box for each part. In a larger one, services with the same
-// neighbours and the same fate share a box. If that is not enough, the boxes that matter least become one.
+// neighbours and the same state share a box. If that is not enough, the least important boxes are merged.
 #include "planner/output/diagram/part_graph.hpp"
 
 #include <fmt/format.h>
@@ -25,11 +25,11 @@ constexpr std::size_t kFoldedAtLeast = 3;
 constexpr std::size_t kOwnBoxesAtMost = 30;
 constexpr std::size_t kArrowsAtMost = 80;
 
-struct FateWords {
+struct StateCaption {
   std::string_view name, one, many;
 };
 
-constexpr auto kFateWords = std::to_array<FateWords>({
+constexpr auto kStateCaptions = std::to_array<StateCaption>({
     {"works", "works", "work"},
     {"recovers", "recovers", "recover"},
     {"unknown", "not known", "not known"},
@@ -39,20 +39,20 @@ constexpr auto kFateWords = std::to_array<FateWords>({
     {"stops", "stops", "stop"},
 });
 
-std::vector<Fate> fates_of(const application::Application& application,
-                           std::span<const application::Outcome> outcomes) {
+std::vector<Fate> part_states_of(const application::Application& application,
+                                 std::span<const application::Outcome> outcomes) {
   constexpr std::array kOwn{Fate::works, Fate::recovers, Fate::unknown, Fate::may_stop, Fate::stops};
   const std::vector<std::vector<const Part*>> blocked = application::Users(application).blocked_by(outcomes);
   const auto is_certain = [&](const Part* part) {
     return !outcomes[static_cast<std::size_t>(part - application.parts.data())].by_choice();
   };
-  std::vector<Fate> fates;
+  std::vector<Fate> states;
   for (std::size_t i = 0; i < outcomes.size(); ++i)
     if (outcomes[i].stops() || blocked[i].empty())
-      fates.push_back(kOwn[static_cast<std::size_t>(outcomes[i].state)]);
+      states.push_back(kOwn[static_cast<std::size_t>(outcomes[i].state)]);
     else
-      fates.push_back(std::ranges::any_of(blocked[i], is_certain) ? Fate::blocked : Fate::may_be_blocked);
-  return fates;
+      states.push_back(std::ranges::any_of(blocked[i], is_certain) ? Fate::blocked : Fate::may_be_blocked);
+  return states;
 }
 
 std::string part_title(const Part& part) {
@@ -76,7 +76,7 @@ std::string part_detail(const Part& part) {
 class PartGrapher {
  public:
   PartGrapher(const application::Application& application, std::span<const application::Outcome> outcomes)
-      : parts_(application.parts), fates_(fates_of(application, outcomes)), before_(parts_.size()) {
+      : parts_(application.parts), states_(part_states_of(application, outcomes)), before_(parts_.size()) {
     for (std::size_t i = 0; i < parts_.size(); ++i)
       for (const PartSet* after : {&parts_[i].dependencies.uses, &parts_[i].dependencies.routes})
         for (const std::size_t each : *after)
@@ -106,8 +106,8 @@ class PartGrapher {
   void add_the_rest(const PartSet& rest);
 
   const std::vector<Part>& parts_;
-  std::vector<Fate> fates_;
-  std::vector<PartSet> before_;  // by part: those with an arrow to it
+  std::vector<Fate> states_;
+  std::vector<PartSet> before_;  // Element i lists the parts with an arrow to part i.
   PartGraph graph_;
 };
 
@@ -124,7 +124,7 @@ void PartGrapher::fold_alike(std::vector<PartSet>& sets) const {
   std::map<std::tuple<PartSet, PartSet, PartSet, model::Optional, Fate>, PartSet> alike;
   for (const PartSet& set : std::exchange(sets, {}))
     if (const std::size_t i = set.front(); parts_[i].kind == Kind::service)
-      alike[{parts_[i].dependencies.uses, parts_[i].dependencies.routes, before_[i], parts_[i].optional, fates_[i]}]
+      alike[{parts_[i].dependencies.uses, parts_[i].dependencies.routes, before_[i], parts_[i].optional, states_[i]}]
           .push_back(i);
     else
       sets.push_back(set);
@@ -135,13 +135,14 @@ void PartGrapher::fold_alike(std::vector<PartSet>& sets) const {
       for (const std::size_t each : set) sets.push_back({each});
 }
 
-/// Leaves the way in, then what stops, then what is used most.
+/// Removes the least important sets and returns their parts. The entry is kept first, then the parts that stop, and
+/// then the parts that are used most.
 PartSet PartGrapher::take_the_rest(std::vector<PartSet>& sets) const {
   const auto weight = [&](const PartSet& set) {
     const std::size_t i = set.front();
     const bool included = !before_[i].empty() && parts_[before_[i].front()].kind == Kind::entry;
     return std::tuple(parts_[i].kind == Kind::entry, included, !is_apart(i),
-                      fates_[i] == Fate::stops || fates_[i] == Fate::may_stop, before_[i].size(), parts_.size() - i);
+                      states_[i] == Fate::stops || states_[i] == Fate::may_stop, before_[i].size(), parts_.size() - i);
   };
   std::ranges::sort(sets, std::greater(), weight);
   PartSet rest;
@@ -158,9 +159,9 @@ PartBox& PartGrapher::add_box(const PartSet& set) {
     box.name = fmt::format("{} services", set.size());
     box.detail = "such as " + first.id;
   }
-  const auto fate_of = [&](std::size_t part) { return fates_[part]; };
-  box.fate = fate_of(std::ranges::max(set, {}, fate_of));
-  box.with_fate = static_cast<int>(std::ranges::count(set, box.fate, fate_of));
+  const auto state_of_part = [&](std::size_t part) { return states_[part]; };
+  box.fate = state_of_part(std::ranges::max(set, {}, state_of_part));
+  box.parts_in_state = static_cast<int>(std::ranges::count(set, box.fate, state_of_part));
   return graph_.boxes.emplace_back(std::move(box));
 }
 
@@ -203,12 +204,12 @@ void PartGrapher::add_the_rest(const PartSet& rest) {
 
 }  // namespace
 
-std::string_view name_of(Fate fate) { return kFateWords[static_cast<std::size_t>(fate)].name; }
+std::string_view name_of(Fate fate) { return kStateCaptions[static_cast<std::size_t>(fate)].name; }
 
 std::string fate_words(const PartBox& box) {
-  const FateWords& words = kFateWords[static_cast<std::size_t>(box.fate)];
+  const StateCaption& words = kStateCaptions[static_cast<std::size_t>(box.fate)];
   if (box.parts.size() == 1) return std::string(words.one);
-  return fmt::format("{} {}", box.with_fate, box.with_fate == 1 ? words.one : words.many);
+  return fmt::format("{} {}", box.parts_in_state, box.parts_in_state == 1 ? words.one : words.many);
 }
 
 PartGraph part_graph(const application::Application& application, std::span<const application::Outcome> outcomes) {

@@ -1,5 +1,7 @@
 #pragma once
-// Who needs whom, as a picture shows it in any format: boxes for the parts of the application, and arrows between them.
+// Builds the dependency graph of an application for diagrams, independent of the output format. A box shows a part,
+// which is one component of the application, such as a service or a database cluster. An arrow leads from a part to a
+// part that it uses or routes requests to.
 #include <cstddef>
 #include <span>
 #include <string>
@@ -10,48 +12,60 @@
 
 namespace planner::diagram {
 
-/// The state of a part, together with what it uses. From the best to the worst; page/word_parts.js has the same list.
+/// Says how a part fares after a failure. A part `recovers` if it works again by itself after an interruption. It is
+/// `blocked` if it runs but depends on a part that stops. The `may_` values depend on where Swarm has placed the tasks.
+/// The order is from best to worst, and page/word_parts.js has the same list.
 enum class Fate { works, recovers, unknown, may_be_blocked, may_stop, blocked, stops };
 
-/// As in the style sheet: "may-stop".
+/// Returns the name that the style sheet uses for the state, such as "may-stop".
 std::string_view name_of(Fate fate);
 
 struct PartBox {
-  std::vector<std::size_t> parts;  // indices in Application::parts; several if the graph is large
-  std::string name;                // "db", "20 services"
-  std::string detail;              // "3 members, 2 needed"; may be empty
+  /// The indices refer to Application::parts. In a large graph, several parts share a box.
+  std::vector<std::size_t> parts;
+  /// The title reads "db" or "20 services", for example.
+  std::string name;
+  /// The second line, such as "3 members, 2 needed", may be empty.
+  std::string detail;
+  /// The box shows where requests come in: the load balancers or the published ports.
   bool entry = false;
-  bool apart = false;       // the application does not need it
-  Fate fate = Fate::works;  // the worst of its parts
-  int with_fate = 1;        // so many of them have it
+  /// The application works without these parts, so the box is drawn apart from the required ones.
+  bool apart = false;
+  /// The box shows the worst state among its parts.
+  Fate fate = Fate::works;
+  /// This many of the box's parts are in `state`.
+  int parts_in_state = 1;
 };
 
-/// "runs, but cannot work"; of a box with several parts, "3 stop".
+/// Returns the caption for the box's state, such as "runs, but cannot work", or "3 stop" for several parts.
 std::string fate_words(const PartBox& box);
 
 enum class Dependency {
-  uses,      // it cannot work without the other
-  routes,    // it passes requests to the other
-  optional,  // it uses the other, which is declared optional
+  uses,      // The source of the arrow cannot work without the target.
+  routes,    // The source passes requests to the target.
+  optional,  // The source uses the target, which is declared optional.
 };
 
 struct PartArrow {
-  std::size_t from = 0, to = 0;  // boxes
+  std::size_t from = 0, to = 0;  // The indices refer to PartGraph::boxes.
   Dependency dependency = Dependency::uses;
 
   friend auto operator<=>(const PartArrow&, const PartArrow&) = default;
 };
 
 struct PartGraph {
-  std::vector<PartBox> boxes;  // in the order of the parts; empty if the input has no services
+  /// The boxes follow the order of the parts. The list is empty if the input has no services.
+  std::vector<PartBox> boxes;
   std::vector<PartArrow> arrows;
-  std::vector<std::string> notes;  // sentences on what is folded or left out
+  /// These sentences tell the reader which boxes were merged and which arrows were omitted.
+  std::vector<std::string> notes;
 };
 
 inline constexpr std::string_view kGraphTitle = "Who needs whom";
 inline constexpr std::string_view kApartTitle = "The application does not need these";
 
-/// `outcomes` are those of all parts. The result has at most 32 boxes and 80 arrows.
+/// Builds a graph of at most 32 boxes and 80 arrows. `outcomes[i]` says what the depicted failure, if any, does to
+/// `application.parts[i]`.
 PartGraph part_graph(const application::Application& application, std::span<const application::Outcome> outcomes);
 
 }  // namespace planner::diagram

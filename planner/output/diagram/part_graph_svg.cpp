@@ -12,15 +12,15 @@ namespace planner::diagram {
 namespace {
 
 constexpr double kPartHeight = 58, kPartPadding = 10, kPartWordsAtMost = 230;
-constexpr double kBandMargin = 10;  // around the boxes
-constexpr Look kFateLook{"p fate", 12, false};
+constexpr double kBandMargin = 10;  // The margin surrounds the boxes.
+constexpr Look kStateLook{"p fate", 12, false};
 
-/// It has room for the longest words that the script may put into it.
+/// Returns a width that fits the longest caption that the page's script may put into the box.
 double part_width(PartBox box) {
   box.fate = Fate::may_be_blocked;
-  box.with_fate = static_cast<int>(box.parts.size());
+  box.parts_in_state = static_cast<int>(box.parts.size());
   const double words = std::max(
-      {text_width(box.name, kHeadLook), text_width(box.detail, kSmallLook), text_width(fate_words(box), kFateLook)});
+      {text_width(box.name, kHeadLook), text_width(box.detail, kSmallLook), text_width(fate_words(box), kStateLook)});
   return std::min(words + 1, kPartWordsAtMost) + 2 * kPartPadding;
 }
 
@@ -29,15 +29,15 @@ void draw_arrows_to(Sheet& sheet, const PartGraph& graph, const Layers& layers, 
   std::set<std::string> pieces, heads;
   for (std::size_t i = 0; i < graph.arrows.size(); ++i) {
     if (graph.arrows[i].to != box || (graph.arrows[i].dependency == Dependency::uses) != solid) continue;
-    const std::vector<Passage>& way = layers.arrows[i];
-    const int forward = way.back().in > way.front().out ? 1 : -1;
-    for (std::size_t step = 1; step < way.size(); ++step) {
-      const Passage &from = way[step - 1], &to = way[step];
-      const double end = to.in - 8 * forward;  // the head needs a straight piece
+    const std::vector<Passage>& route = layers.arrows[i];
+    const int forward = route.back().in > route.front().out ? 1 : -1;
+    for (std::size_t step = 1; step < route.size(); ++step) {
+      const Passage &from = route[step - 1], &to = route[step];
+      const double end = to.in - 8 * forward;  // The arrowhead needs a straight piece.
       pieces.insert(fmt::format("M{0:.0f} {1:.0f}C{0:.0f} {2:.0f} {3:.0f} {2:.0f} {3:.0f} {4:.0f}V{5:.0f}", from.x,
                                 from.out, (from.out + end) / 2, to.x, end, to.out));
     }
-    heads.insert(fmt::format("M{:.0f} {:.0f}l-4 {}h8z", way.back().x, way.back().in, -8 * forward));
+    heads.insert(fmt::format("M{:.0f} {:.0f}l-4 {}h8z", route.back().x, route.back().in, -8 * forward));
   }
   if (pieces.empty()) return;
   sheet.path(fmt::to_string(fmt::join(pieces, "")), solid ? "uses" : "routes");
@@ -45,14 +45,15 @@ void draw_arrows_to(Sheet& sheet, const PartGraph& graph, const Layers& layers, 
 }
 
 void draw_part(Sheet& sheet, const PartBox& part, const Box& box) {
-  const double x = box.x + kPartPadding, room = box.width - 2 * kPartPadding;
+  const double x = box.x + kPartPadding, inner_width = box.width - 2 * kPartPadding;
   sheet.box(box, "part");
-  sheet.words(x, box.y + 13, fitted(part.name, room, kHeadLook), kHeadLook);
-  if (!part.detail.empty()) sheet.words(x, box.y + 29, fitted(part.detail, room, kSmallLook), kSmallLook);
-  sheet.words(x, box.y + 45, fate_words(part), kFateLook);
+  sheet.words(x, box.y + 13, fitted(part.name, inner_width, kHeadLook), kHeadLook);
+  if (!part.detail.empty()) sheet.words(x, box.y + 29, fitted(part.detail, inner_width, kSmallLook), kSmallLook);
+  sheet.words(x, box.y + 45, fate_words(part), kStateLook);
 }
 
-/// Its title is at the bottom, where no arrow passes. Returns the box around the graph with it.
+/// Draws the frame around the optional parts, with its title at the bottom, where no arrow passes. Returns the bounding
+/// box of the graph including the frame.
 Box draw_apart_band(Sheet& sheet, const PartGraph& graph, const Layers& layers, Box all) {
   double top = all.bottom();
   for (std::size_t i = 0; i < graph.boxes.size(); ++i)
@@ -67,8 +68,8 @@ Box draw_apart_band(Sheet& sheet, const PartGraph& graph, const Layers& layers, 
 
 void shift_layers(Layers& layers, double right, double down) {
   for (Box& box : layers.boxes) box = {box.x + right, box.y + down, box.width, box.height};
-  for (std::vector<Passage>& way : layers.arrows)
-    for (Passage& each : way) each = {each.x + right, each.in + down, each.out + down};
+  for (std::vector<Passage>& route : layers.arrows)
+    for (Passage& each : route) each = {each.x + right, each.in + down, each.out + down};
 }
 
 }  // namespace

@@ -1,5 +1,6 @@
 #pragma once
-// Draws who needs whom, for the SVG file and for the page.
+// Draws the dependency graph of an application as SVG, for the diagram file and for the HTML report. Each box of the
+// graph shows one or more parts (services, databases and so on) and whether they still work after a failure.
 #include <string>
 #include <vector>
 
@@ -8,14 +9,16 @@
 
 namespace planner::diagram {
 
-/// Returns the box around it, which is about `width` wide at most. Each box is a group with the attributes data-parts
-/// and data-fate, and the arrows to it. The script of the page changes data-fate, and the text of the class "fate".
+/// Draws the graph on `sheet` with its top left corner at (x, y), and returns its bounding box, which is at most about
+/// `width` wide. Each box and its incoming arrows form an SVG group with the attributes data-parts (the indices of its
+/// parts) and data-fate (their state, such as "stops"). The script of the HTML report updates data-fate and the text
+/// element of the class "fate".
 Box draw_part_graph(Sheet& sheet, const PartGraph& graph, double x, double y, double width);
 
-/// Sentences on what the arrows mean, then the notes of the graph.
+/// Returns sentences that explain the arrows, followed by `graph.notes`.
 std::vector<std::string> part_graph_legend(const PartGraph& graph);
 
-/// In addition to drawing_style().
+/// Returns the CSS that the graph needs in addition to drawing_style(), the common style sheet of all diagrams.
 Xml part_graph_style();
 
 }  // namespace planner::diagram

@@ -1,4 +1,4 @@
-// Finds the nodes, or else the smallest places, to which members of quorums and services are bound.
+// Finds the nodes, or else the smallest places, to which members of quorums and services are pinned.
 #include "planner/output/diagram/residents.hpp"
 
 #include <fmt/format.h>
@@ -14,15 +14,15 @@ namespace {
 
 using Hosts = std::vector<application::HostIndex>;
 
-constexpr std::size_t kFewHosts = 9;  // a mark on more nodes than these says nothing
+constexpr std::size_t kFewHosts = 9;  // A mark on more nodes than this tells the reader nothing.
 
 struct ResidentFinder {
   const model::Topology& topology;
   const application::Application& application;
   std::vector<Resident> found = {};
 
-  /// True if no worker of the Swarm is outside the place, as where only edges or a witness are. Without workers, all
-  /// nodes of the Swarm count.
+  /// Returns true if no worker of the Swarm is outside the place, for example if only edges or a witness are. If the
+  /// Swarm has no workers, all its nodes count.
   bool has_all_workers(model::PlaceIndex place) const {
     const auto is_worker = [](const model::Pool& pool) { return pool.role == model::Role::worker; };
     const bool workers = std::ranges::any_of(topology.pools, is_worker);
@@ -31,7 +31,7 @@ struct ResidentFinder {
     });
   }
 
-  /// The smallest place around the hosts, unless it has all workers.
+  /// Returns the smallest place that contains the hosts, or nullopt if there is none or it contains all workers.
   std::optional<model::PlaceIndex> place_around(const Hosts& hosts) const {
     std::optional<model::PlaceIndex> around = application.hosts[hosts.front()].place;
     for (const application::HostIndex host : hosts)
@@ -50,7 +50,7 @@ struct ResidentFinder {
   }
 
   /// A task that Swarm has put on a node is pinned only if it cannot leave that node or place.
-  bool is_bound(const application::Part& part, const application::Group& group) const {
+  bool is_pinned(const application::Part& part, const application::Group& group) const {
     if (part.kind == application::Kind::quorum || part.service.restart_blocker == application::RestartBlocker::data)
       return true;
     const Hosts& allowed = group.restarts_on ? application.sets[*group.restarts_on] : group.fixed;
@@ -60,7 +60,7 @@ struct ResidentFinder {
 
   void add(const application::Part& part, const application::Group& group) {
     if (group.branches.empty()) {
-      if (is_bound(part, group)) add_on(part, group.fixed, 1);
+      if (is_pinned(part, group)) add_on(part, group.fixed, 1);
       return;
     }
     const bool member = part.kind == application::Kind::quorum;
@@ -84,7 +84,8 @@ struct ResidentFinder {
 
 std::vector<Resident> residents_of(const model::Topology& topology, const application::Application& application) {
   ResidentFinder finder{topology, application};
-  std::map<std::size_t, std::size_t> quorums;  // their parts, which come before the services
+  // Maps each quorum to its part, which precedes the parts of the services.
+  std::map<std::size_t, std::size_t> quorums;
   for (const application::Part& part : application.parts) {
     const bool votes = part.is_member() && application.parts[quorums.at(*part.quorum)].members.needs != 1;
     const bool service = part.kind == application::Kind::service && !votes &&

@@ -1,5 +1,6 @@
 #pragma once
-// Where the members of data quorums and the pinned services are, as far as a picture can show it.
+// Finds the "residents" that a diagram marks on a node or on a place (a region, zone or rack). A resident is either a
+// service that is pinned there or a member of a data quorum, which is a replicated store such as etcd.
 #include <optional>
 #include <string>
 #include <vector>
@@ -9,17 +10,21 @@
 namespace planner::diagram {
 
 struct Resident {
-  std::string name;     // of the quorum or the service
-  bool member = false;  // of a data quorum
+  /// The mark shows this name of the quorum or the service.
+  std::string name;
+  /// The flag is true for members of a data quorum, and false for a pinned service.
+  bool member = false;
   model::PlaceIndex place{};
-  std::optional<model::NodeIndex> node;  // nullopt: somewhere in `place`, or outside the Swarm
-  int count = 1;                         // 0: Swarm may put one here
+  /// The node is nullopt if the resident may be anywhere in `place`, or runs outside the Swarm.
+  std::optional<model::NodeIndex> node;
+  /// This many members or tasks run here. The value 0 means that Swarm may put one here.
+  int count = 1;
 };
 
-/// Sorted by place. A service that may run anywhere is left out.
+/// Returns all residents, sorted by place. A service that may run anywhere is left out.
 std::vector<Resident> residents_of(const model::Topology& topology, const application::Application& application);
 
-/// "etcd", "etcd ×2", "etcd (maybe)"
+/// Returns the text of the mark: "etcd", "etcd ×2" or "etcd (maybe)" for a count of 1, 2 or 0.
 std::string resident_words(const Resident& resident);
 
 }  // namespace planner::diagram
