@@ -15,7 +15,7 @@
 namespace planner::emit {
 namespace {
 
-/// Each of these has the services that need a thing, by the name of that thing.
+/// Each map leads from the name of a prerequisite to the services that need it.
 struct MountNeeds {
   using ServicesByThing = std::map<std::string, std::set<std::string>>;
   ServicesByThing shared_roots, network_paths, paths, servers, drivers, external_volumes;

@@ -1,11 +1,13 @@
 #pragma once
-// The step of NEXT.md on what the stack needs of the nodes, and that no script of the plan makes.
+// Writes one step of NEXT.md, the setup guide that `swarmplan plan` generates. The step lists the prerequisites of the
+// stack that no generated script creates, such as bind mount paths, volume drivers and external networks.
 #include "planner/output/languages/languages.hpp"
 #include "planner/rules/facts.hpp"
 
 namespace planner::emit {
 
-/// Empty if the stack needs nothing, and its verdict has no condition.
+/// Returns the step as item `number` of the guide, for the analysed cluster and stack in `facts`. The step also lists
+/// the conditions under which the report's conclusions hold. The result is empty if there is nothing to list.
 Markdown preparation_step(const rules::Facts& facts, int number);
 
 }  // namespace planner::emit

@@ -1,4 +1,5 @@
-// RUNBOOK.md: what to do in an outage, with the hosts of this layout. It has only the sections that apply to the spec.
+// Generates RUNBOOK.md, which says what to do in an outage and names the hosts of this layout. The runbook has only the
+// sections that apply to the spec.
 #include <fmt/format.h>
 
 #include "planner/output/emit/emitter.hpp"
