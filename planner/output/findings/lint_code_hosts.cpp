@@ -1,4 +1,4 @@
-// Findings for code hosts: GitHub's annotations, GitLab's code quality report, and a comment on a merge request.
+// Prints findings as GitHub annotations, as a GitLab code quality report, and as a comment on a merge request.
 #include <fmt/format.h>
 
 #include <nlohmann/json.hpp>
@@ -14,7 +14,8 @@
 namespace planner::findings {
 namespace {
 
-/// `property`: between the commas before the text, where : and , have a meaning too.
+/// Escapes text for a GitHub workflow command. In a `property`, which precedes the message, ":" and "," are special
+/// too.
 std::string command_text(std::string_view text, bool property) {
   std::string escaped;
   for (const char c : terminal_lines(text).text()) {
@@ -51,12 +52,12 @@ Markdown finding_row(const rules::JoinedFinding& joined) {
 }  // namespace
 
 struct WorkflowLanguage {
-  /// The value of a property.
+  /// Escapes the value of a property.
   static std::string quote(std::string_view text) { return command_text(text, true); }
   static Workflow message(std::string_view text) { return Workflow::unchecked(command_text(text, false)); }
 };
 
-/// Commands that GitHub's runner reads from the log, and shows next to the lines of a change. Their escapes:
+/// Prints commands that GitHub's runner reads from the log and shows next to the changed lines. The escapes follow
 /// https://github.com/actions/toolkit/blob/main/packages/core/src/command.ts
 Workflow emit_lint_github(const LintOutput& output) {
   Workflow text;
@@ -67,7 +68,7 @@ Workflow emit_lint_github(const LintOutput& output) {
   return text;
 }
 
-/// GitLab's code quality report: https://docs.gitlab.com/ci/testing/code_quality/#code-quality-report-format
+/// Prints GitLab's code quality report: https://docs.gitlab.com/ci/testing/code_quality/#code-quality-report-format
 JsonText emit_lint_gitlab(const LintOutput& output) {
   Json list = Json::array();
   for (std::size_t i = 0; i < output.findings.size(); ++i) {
@@ -82,7 +83,7 @@ JsonText emit_lint_gitlab(const LintOutput& output) {
   return json_text(list) + "\n";
 }
 
-/// Findings as a table, for a comment on a merge request.
+/// Prints the findings as a table, for a comment on a merge request.
 Markdown emit_lint_markdown(const LintOutput& output) {
   const std::vector<rules::JoinedFinding> joined = rules::join_findings(output.findings);
   const int count = static_cast<int>(joined.size());
