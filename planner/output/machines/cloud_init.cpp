@@ -1,4 +1,4 @@
-// cloud-init.yaml: the same user data for every machine. What differs between machines is chosen by the host name.
+// Generates cloud-init.yaml. All machines get the same user data, which selects their differences by host name.
 #include <algorithm>
 #include <map>
 
@@ -10,19 +10,19 @@
 namespace planner::machines {
 namespace {
 
-/// "case "$(uname -n)" in a | b) SETTING ;; esac"
+/// Returns shell code that applies `setting` only on the named hosts: `case $(uname -n) in a | b) SETTING ;; esac`.
 Shell on_hosts(const std::vector<std::string_view>& names, const Shell& setting) {
   constexpr std::size_t kNamesInLine = 4;
   Shell lines = "case $(uname -n) in\n  ";
   for (std::size_t at = 0; at < names.size(); ++at) {
     if (at > 0) lines += at % kNamesInLine == 0 ? Shell(" | \\\n  ") : Shell(" | ");
-    lines += Shell("'{}'", shell_comment(names[at]));  // a host name has no quote, and may be the word esac
+    lines += Shell("'{}'", shell_comment(names[at]));  // A host name contains no quote, but it may be the word esac.
   }
   return lines + ") " + setting + " ;;\nesac\n";
 }
 
-/// The release of a machine that the user data does not know by name: that of most pools that scale, else of most
-/// nodes.
+/// Returns the engine release for machines that the user data does not know by name. That is the release of most
+/// autoscaled pools, or else of most nodes.
 std::string_view usual_release(const model::Topology& topology) {
   std::map<std::string_view, std::int64_t> uses;
   for (const model::Pool& pool : topology.pools) uses[pool.engine] += pool.scaling ? 1 << 20 : pool.count;
@@ -30,7 +30,7 @@ std::string_view usual_release(const model::Topology& topology) {
   return usual == uses.end() ? "" : usual->first;
 }
 
-/// Tells the pools that scale how to get their own release.
+/// Returns comments that tell the user how to give an autoscaled pool its own release.
 Yaml pool_comments(const model::Topology& topology) {
   std::vector<std::string> lines;
   for (const ScalingPool& each : pools_with_other_release(topology)) {

@@ -1,5 +1,7 @@
 #pragma once
-// What to order from a provider, for people and for OpenTofu or Terraform, and how each machine prepares itself.
+// Generates the files for provisioning a cluster: the list of machines to order (as text, as CSV and as variables for
+// OpenTofu or Terraform) and their cloud-init user data. The spec, the user's TOML description of the cluster, groups
+// the nodes into pools. A pool is a set of identical nodes with one role in one place, such as a zone.
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -10,33 +12,37 @@
 
 namespace planner::machines {
 
-/// A node with a name. The texts are views into the topology, and empty where the spec says nothing.
+/// A machine is a node with a fixed name. The pointers and views refer to the topology.
 struct Machine {
   const model::Node* node = nullptr;
   const model::Pool* pool = nullptr;
-  std::vector<std::string_view> domains{};  // the declared ones
+  /// The machine belongs to these failure domains that the spec declares, such as a provider or a power feed.
+  std::vector<std::string_view> domains{};
 };
 
-/// In the order of the spec. Pools that scale have no named machines.
+/// Returns the machines in the order of the spec. Autoscaled pools have no named machines and are left out.
 std::vector<Machine> machines_of(const model::Topology& topology);
 
-/// A pool that scales by itself.
+/// Identifies an autoscaled pool, which has no name in the spec.
 struct ScalingPool {
   const model::Pool* pool = nullptr;
-  std::string key;  // "eu.a-worker-2": the second such pool of that place and role
-  std::string id;   // "eu.a-worker-pool=large": the same in any order of the spec
+  /// The key depends on the spec's order: "eu.a-worker-2" is the second autoscaled pool of workers in eu.a.
+  std::string key;
+  /// The id, such as "eu.a-worker-pool=large", stays the same if the spec is reordered.
+  std::string id;
 };
 
-/// In the order of the spec.
+/// Returns the autoscaled pools in the order of the spec.
 std::vector<ScalingPool> scaling_pools(const model::Topology& topology);
 
-/// Those to which cloud-init.yaml, as it is, gives another release of Docker Engine than the spec.
+/// Returns the autoscaled pools on which an unedited cloud-init.yaml would install a different release of Docker Engine
+/// than the spec asks for.
 std::vector<ScalingPool> pools_with_other_release(const model::Topology& topology);
 
-/// The id of the place of that level around the pool; empty if there is none.
+/// Returns the id of the place at `level` (such as the region) that contains the pool, or "" if there is none.
 std::string_view place_at(const model::Topology& topology, const model::Pool& pool, model::Level level);
 
-/// Rounded up.
+/// Converts bytes to MiB, rounding up.
 std::int64_t mebibytes(std::int64_t bytes);
 
 Terminal emit_machines_text(const report::Report& report);

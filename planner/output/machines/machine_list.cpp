@@ -1,4 +1,4 @@
-// The machines of a plan as a table for people, and as CSV.
+// Prints the machines of a plan as a table for people, and as CSV.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -13,7 +13,7 @@
 namespace planner::machines {
 namespace {
 
-/// "4 CPUs, 8 GiB, arm64"
+/// Describes the size of the pool's machines, as in "4 CPUs, 8 GiB, arm64".
 std::string size_words(const model::Pool& pool) {
   std::vector<std::string> words;
   if (pool.cpus) words.push_back(fmt::format("{} {}", *pool.cpus, *pool.cpus == 1 ? "CPU" : "CPUs"));
@@ -36,7 +36,7 @@ std::string count_words(const std::vector<Machine>& machines) {
                      text::counted(static_cast<int>(machines.size()), "machine"), text::enumerate(words));
 }
 
-/// Never wrapped, so that each line is one machine.
+/// The table is never wrapped, so that each line is one machine.
 std::string table_lines(const model::Topology& topology, const std::vector<Machine>& machines) {
   using Row = std::array<std::string, 5>;
   const bool has_domains = std::ranges::any_of(machines, [](const Machine& each) { return !each.domains.empty(); });

@@ -1,6 +1,6 @@
-// machines.auto.tfvars.json: maps for `for_each`, an entry a line, so that a diff shows the machines that change. A key
-// that changes replaces what was made of it. So the keys of `pools` stay numbered as the spec lists them, which modules
-// rely on, and each pool also has an `id` that does not depend on that order.
+// Generates machines.auto.tfvars.json, which has maps for `for_each`. Each entry is one line, so that a diff shows the
+// machines that change. Terraform replaces a resource whose key changes. So the keys of `pools` stay numbered in the
+// spec's order, which modules rely on, and each pool also has an `id` that does not depend on that order.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -19,7 +19,7 @@ namespace {
 
 JsonText or_null(std::string_view text) { return text.empty() ? JsonText("null") : JsonText::of(text); }
 
-/// Keys that most layouts do not need. Every machine has them, or none.
+/// Selects the keys that most layouts do not need. Either every machine has such a key, or none has it.
 struct FurtherKeys {
   bool rack = false, os = false, in_swarm = false;
 };
@@ -61,7 +61,7 @@ JsonText machine_entries(const model::Topology& topology, const FurtherKeys& fur
   return map;
 }
 
-/// Those that scale by themselves.
+/// Returns an entry for each autoscaled pool.
 JsonText pool_entries(const model::Topology& topology, const FurtherKeys& further) {
   JsonText map;
   for (const ScalingPool& each : scaling_pools(topology)) {
@@ -75,7 +75,7 @@ JsonText pool_entries(const model::Topology& topology, const FurtherKeys& furthe
   return map;
 }
 
-/// Of the pools that exist and pass the test.
+/// Returns the roles of the pools that can have nodes and pass the test.
 template <class Test>
 std::set<std::string_view> roles_where(const model::Topology& topology, Test passes) {
   std::set<std::string_view> roles;
@@ -110,14 +110,14 @@ Source source_of(const model::Cluster& cluster, scripts::Origin origin) {
     return {"swarm", {}, roles_where(topology, [](const model::Pool& pool) { return pool.in_swarm; })};
   if (origin == scripts::Origin::loadbalancers)
     return {"loadbalancers", {}, {model::name_of(model::Role::loadbalancer)}};
-  Source ends{"tunnel_ends"};  // tunnels run between public addresses, which no security group stands for
+  Source ends{"tunnel_ends"};  // Tunnels run between public addresses, which no security group covers.
   const scripts::OriginAddresses addresses = scripts::addresses_of(cluster, origin);
   for (const std::string& address : addresses.v4) ends.cidrs.push_back(address + "/32");
   for (const std::string& address : addresses.v6) ends.cidrs.push_back(address + "/128");
   return ends;
 }
 
-/// One entry for each run of ports.
+/// Returns the permitted network flows, with one entry for each range of consecutive ports.
 JsonText flow_entries(const model::Cluster& cluster, const stackfile::Stack& stack) {
   const model::Topology& topology = cluster.topology;
   std::map<std::string, Json> flows;

@@ -1,6 +1,6 @@
-## The fixed text of the script in cloud-init.yaml. cloud_init.cpp adds `release`, `user` and `packages`.
-## It has no dollar sign before a brace, so that it passes through Terraform's templatefile unchanged.
-## Names and versions of packages: https://docs.docker.com/engine/install/debian/ and .../ubuntu/
+## This template becomes the script in cloud-init.yaml. cloud_init.cpp adds `release`, `user` and `packages`.
+## The text has no dollar sign before a brace, so that it passes through Terraform's templatefile unchanged.
+## Package names and versions follow https://docs.docker.com/engine/install/debian/ and .../ubuntu/
 # shellcheck shell=sh
 # shellcheck disable=SC2154  # the data sets them
 ## [head]

@@ -8,7 +8,7 @@
 namespace planner::machines {
 namespace {
 
-/// Null if `object` lacks the key, or is not an object.
+/// Returns a JSON null if `object` lacks the key or is not an object.
 const nlohmann::json& member_of(const nlohmann::json& object, const std::string& key) {
   static const nlohmann::json kNull;
   const auto found = object.find(key);

@@ -1,4 +1,4 @@
-// The names of pools that scale by themselves. A spec gives them none.
+// Derives names for autoscaled pools, because a spec gives them none.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -10,7 +10,7 @@
 namespace planner::machines {
 namespace {
 
-/// "-pool=large" or "-10.0.16.0/20"; empty without `match`.
+/// Returns a suffix such as "-pool=large" or "-10.0.16.0/20", or "" if `match` is empty.
 std::string match_suffix(std::string_view match) {
   constexpr std::string_view kLabel = "engine.labels.";
   if (match.starts_with(kLabel)) match.remove_prefix(kLabel.size());
