@@ -1,4 +1,4 @@
-// Prints the findings folded away, and those of one rule together.
+// Prints the findings as collapsed HTML sections, grouped by rule.
 #include <algorithm>
 #include <map>
 
@@ -16,7 +16,7 @@ std::string_view severity_word(text::Severity severity) {
   return severity == text::Severity::info ? "hint" : name_of(severity);
 }
 
-/// By severity and rule; errors first, and otherwise in the order of the findings.
+/// Groups the findings by severity and rule. Errors come first, and otherwise the findings keep their order.
 std::vector<FindingGroup> grouped(const std::vector<text::Finding>& findings) {
   std::vector<FindingGroup> groups;
   for (const text::Severity severity : {text::Severity::error, text::Severity::warning, text::Severity::info}) {

@@ -1,4 +1,4 @@
-// How good the first lines of the report are, for their colour and their sign.
+// Rates the summary at the top of the report, to choose its colour and its icon.
 #include <algorithm>
 
 #include "planner/analysis/quorum/unplaced_managers.hpp"

@@ -1,4 +1,4 @@
-// Judges a failure: the managers, each part of the application, the edges and the users. It follows
+// Evaluates a failure for the managers, each part of the application, the edges and the users. It follows
 // failure/application_after.cpp, and tests/page compares the results with those of `simulate`.
 /* global partitionAfter, edgesAfter, sharesAfter, lossOf, withUnplaced, mostReached, placesLeft, sidesOf, outcomeOf,
    stops, blockersOf */
@@ -40,7 +40,7 @@ function judgeFailure(facts, hosts, targets) {
 }
 
 /**
- * An additional manager fails with its place. The links of a new site are not known: `doubt` says that they decide.
+ * An additional manager fails with its place. The links of a new site are unknown; `doubt` is set if they matter.
  * @type {(suggestion: Suggestion, judged: Judged) => Managers}
  */
 function judgeSuggestion({ managers, needs }, { loss, partition }) {

@@ -1,4 +1,4 @@
-// Finds the places and the hosts that a failure takes, and counts them. It follows application/losses.cpp.
+// Finds and counts the places and the hosts that a failure takes down. It follows application/losses.cpp.
 /* exported hostsOf, hostsIn, lossOf, withDown, withUnplaced, countIn */
 
 /** @type {(facts: Facts) => MemberHost[]} */
@@ -31,7 +31,7 @@ function lossOf(facts, hosts, targets) {
   return withDown({ places, hosts: down, before: [], domains, named }, () => false);
 }
 
-/** @type {(loss: Loss, isDown: (host: number) => boolean) => Loss} The loss with more hosts. */
+/** @type {(loss: Loss, isDown: (host: number) => boolean) => Loss} Adds hosts to a copy of the loss. */
 function withDown(loss, isDown) {
   const hosts = loss.hosts.map((already, host) => already || isDown(host));
   const before = [0];
@@ -39,7 +39,7 @@ function withDown(loss, isDown) {
   return { ...loss, hosts, before };
 }
 
-/** @type {(facts: Facts, loss: Loss) => Loss} With the nodes that may be in a failed place, as no label says. */
+/** @type {(facts: Facts, loss: Loss) => Loss} Adds the unlabelled nodes that may be in a failed place. */
 function withUnplaced(facts, loss) {
   const unplaced = new Set(loss.named.flatMap((place) => hostsIn(facts.unplaced[facts.levels[place]] || [])));
   return withDown(loss, (host) => unplaced.has(host));

@@ -1,5 +1,5 @@
-// Looks up who still reaches whom after a loss, which home serves each edge, and where DNS sends the users.
-// It follows failure/reach.cpp, edges/outage.cpp and geodns/region_load.cpp; tests/page compares the results.
+// Finds which regions still reach each other after a loss, which home region serves each edge, and where DNS sends the
+// users. It follows failure/reach.cpp, edges/outage.cpp and geodns/region_load.cpp; tests/page compares the results.
 /* exported partitionAfter, edgesAfter, sharesAfter, neighbours, flood */
 "use strict";
 
@@ -13,7 +13,7 @@ const regionIsUp = (loss, region) => region.zones.some((zone) => !loss.places[zo
 const relayIsUp = (loss, region) => region.relay >= 0 && !loss.hosts[region.relay];
 
 /**
- * The regions at the other end of the links that have lost none of their zones.
+ * Returns the regions at the other end of the links that have lost none of their zones.
  * @type {(loss: Loss, region: Region) => number[]}
  */
 function neighbours(loss, region) {
@@ -31,7 +31,7 @@ function flood(start, next) {
 }
 
 /**
- * Tunnels know one way between two regions. It holds while its links and relays are up.
+ * Tunnels have one route between two regions. It works while its links and relays are up.
  * @type {(facts: Facts, loss: Loss) => Partition["reaches"]}
  */
 function reachByTunnels(facts, loss) {
@@ -58,7 +58,7 @@ function reachByLinks(facts, loss) {
 }
 
 /**
- * Null if all places that are left reach each other.
+ * Returns null if all remaining places reach each other.
  * @type {(facts: Facts, hosts: MemberHost[], loss: Loss) => Partition | null}
  */
 function partitionAfter(facts, hosts, loss) {

@@ -2,7 +2,7 @@
 /* global countIn, withDown, mostReached, placesLeft, largestSide */
 /* exported outcomeOf, stops, gravityOf */
 
-/** From the best to the worst. The first two are promises. */
+/** The states go from best to worst. The first two are guarantees. */
 const STATES = ["works", "recovers", "unknown", "may_stop", "stops"];
 const OBSTACLES = ["", "server", "room", "attempts", "volume"];
 
@@ -16,7 +16,7 @@ const promised = (outcome) => gravityOf(outcome) <= STATES.indexOf("recovers");
 const stops = (outcome) => gravityOf(outcome) >= STATES.indexOf("may_stop");
 
 /**
- * The most members of a group that Swarm may have put on so many hosts of each branch.
+ * Returns the most members of a group that Swarm may have put on so many hosts of each branch.
  * @type {(group: Group, hosts: number[]) => number}
  */
 function mostOn(group, hosts) {
@@ -30,7 +30,7 @@ function mostOn(group, hosts) {
   return owed + Math.min(free, more);
 }
 
-/** @type {(facts: Facts, group: Group, loss: Loss) => number[]} The lost members, at worst and at best. */
+/** @type {(facts: Facts, group: Group, loss: Loss) => number[]} Counts the lost members, at worst and at best. */
 function takenFrom(facts, group, loss) {
   if (group.branches.length === 0) return Array(2).fill(countIn(loss, group.fixed).lost);
   const counts = group.branches.map(([set]) => countIn(loss, facts.sets[set]));
@@ -99,7 +99,7 @@ function doubtOf(facts, part, loss, count, running, back) {
 }
 
 /**
- * `restart`: the seconds until Swarm has replaced lost tasks, or 0 if it cannot.
+ * `restart` gives the seconds until Swarm has replaced lost tasks, or 0 if it cannot.
  * @type {(facts: Facts, part: Part, loss: Loss, restart: number) => Outcome}
  */
 function outcomeWithout(facts, part, loss, restart) {
@@ -132,7 +132,7 @@ function amongThemselves(after, part, loss, partition) {
   return { ...outcome, left, best, cause, state: best >= part.needs ? "may_stop" : "stops" };
 }
 
-/** @type {(after: After, loss: Loss) => number} The seconds until lost tasks are replaced; 0 without a quorum. */
+/** @type {(after: After, loss: Loss) => number} Returns the seconds to replace tasks, or 0 without a quorum. */
 function restartAfter({ facts, hosts, swarm, partition }, loss) {
   const reached = swarm ? mostReached(partition, placesLeft(hosts, swarm, loss)) : 0;
   if (!swarm || reached < swarm.needs) return 0;

@@ -6,7 +6,7 @@
 const SIDE_STEPS = 200000;
 
 /**
- * The most members that one of them reaches, itself included. `places` has the place of each member that is up.
+ * Returns the most members that one member reaches, itself included. `places` has the place of each live member.
  * @type {(partition: Partition | null, places: number[]) => number}
  */
 function mostReached(partition, places) {
@@ -25,7 +25,7 @@ function placesLeft(hosts, part, loss) {
 }
 
 /**
- * The regions with nodes that are up, by the side of the partition that they are on.
+ * Groups the regions with nodes that are up, by the side of the partition that they are on.
  * @type {(hosts: MemberHost[], loss: Loss, partition: Partition) => Set<number>[]}
  */
 function sidesOf(hosts, loss, { regionOf, reaches }) {
@@ -54,7 +54,7 @@ function undecidedOf({ facts, hosts }, group, loss, { regionOf }) {
 }
 
 /**
- * The most members that one member reaches, with the worst and with the best placement.
+ * Returns the most members that one member reaches, with the worst and with the best placement.
  * @type {(after: After, part: Part, loss: Loss, partition: Partition) => number[]}
  */
 function largestSide(after, part, loss, partition) {

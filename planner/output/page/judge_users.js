@@ -2,7 +2,7 @@
 /* global stops */
 /* exported usedBy, usersOf, blockersOf */
 
-/** @type {(parts: Part[]) => number[][]} By part, those that use it, unless it is declared optional. */
+/** @type {(parts: Part[]) => number[][]} Lists the users of each part that is not declared optional. */
 function usedBy(parts) {
   /** @type {number[][]} */
   const users = parts.map(() => []);
@@ -12,14 +12,14 @@ function usedBy(parts) {
   return users;
 }
 
-/** @type {(users: number[][], part: number) => number[]} Those that use it, also through others; the nearest first. */
+/** @type {(users: number[][], part: number) => number[]} Lists direct and indirect users, the nearest first. */
 function usersOf(users, part) {
   const found = new Set([part]);
   for (const used of found) for (const user of users[used]) found.add(user);
   return [...found].slice(1);
 }
 
-/** @type {(parts: Part[], outcomes: Outcome[]) => Outcome[][]} By part, the stopped ones that it needs. */
+/** @type {(parts: Part[], outcomes: Outcome[]) => Outcome[][]} Lists the stopped parts that each part needs. */
 function blockersOf(parts, outcomes) {
   const users = usedBy(parts);
   /** @type {Outcome[][]} */

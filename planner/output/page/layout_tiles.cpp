@@ -1,4 +1,4 @@
-// Prints the layout as nested tiles. Whatever can be failed is a button; the script finds it by its number.
+// Prints the layout as nested tiles. Each place or node that can fail is a button, which the script finds by its index.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -13,8 +13,8 @@
 namespace planner::page {
 namespace {
 
-constexpr std::size_t kButtonsAtMost = 5000;  // in a larger layout, workers and service hosts are only counted
-constexpr std::size_t kNamedAtMost = 16;      // in a smaller layout, every node shows its host name
+constexpr std::size_t kButtonsAtMost = 5000;  // With more nodes than this, workers and service hosts are only counted.
+constexpr std::size_t kNamedAtMost = 16;      // Up to this number of nodes, every node shows its host name.
 constexpr std::size_t kPlacesOfDomain = 4;
 
 std::string_view noun_of(model::Role role) {
@@ -26,7 +26,7 @@ Xml role_icon(model::Role role) {
   return {"<svg class=\"icon\" aria-hidden=\"true\"><use href=\"#{}\"/></svg>", model::name_of(role)};
 }
 
-/// "manager-1" for eu-a-manager-1 in eu.a. The button has the whole name as its title.
+/// Shortens eu-a-manager-1 in eu.a to "manager-1". The button has the whole name as its title.
 std::string_view short_host(std::string_view host, const model::Place& place) {
   std::string start = place.id + "-";
   std::ranges::replace(start, '.', '-');
@@ -179,7 +179,7 @@ Xml TilePrinter::declared() const {
                       : Xml("<h3>What fails together, across places</h3>\n<div class=\"tiles\">\n{}</div>\n", html);
 }
 
-/// Also defines the shapes that the tiles use.
+/// Returns the legend, and defines the SVG shapes that the tiles use.
 Xml legend_html(const diagram::Diagram& diagram) {
   const model::RoleCounts counts = model::count_roles(diagram.cluster.topology);
   Xml shapes, legend;

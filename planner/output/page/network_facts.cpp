@@ -1,4 +1,4 @@
-// The links, the edges and the answers of DNS as JSON, for the script of the page. See page_types.js.
+// Writes the links, the edges and the DNS answers as JSON for the page's script. See page_types.js.
 #include <algorithm>
 #include <map>
 #include <nlohmann/json.hpp>
@@ -11,7 +11,7 @@
 namespace planner::page {
 namespace {
 
-/// Numbers what a load balancer fails with: a host by its own number, a place p as -1 - p.
+/// Encodes the host or place whose loss takes a load balancer down: a host as its index, and a place p as -1 - p.
 struct Holders {
   std::map<model::PoolIndex, int> of_pool;
 
@@ -36,11 +36,11 @@ Json arc_facts(const edges::Network& network, const std::vector<edges::Arc>& arc
   return json;
 }
 
-/// By region and destination, the region to which the tunnels lead first; -1: there is no way.
+/// Returns the next hop through the tunnels for each region and destination, or -1 if there is no route.
 std::vector<std::vector<int>> next_regions(const model::Cluster& cluster, std::size_t regions) {
   std::vector<std::vector<int>> next(regions, std::vector<int>(regions, -1));
-  for (const links::TunnelWay& way : links::tunnel_ways(cluster).ways)
-    for (const int to : way.to) next[at(way.from)][at(to)] = way.through;
+  for (const links::TunnelWay& route : links::tunnel_ways(cluster).ways)
+    for (const int to : route.to) next[at(route.from)][at(to)] = route.through;
   return next;
 }
 

@@ -1,4 +1,4 @@
-// Puts the page together: the fixed text of page.html, the story, the layout, and the script with its facts.
+// Assembles the page from the fixed text of page.html, the report's text, the layout, and the script with its data.
 #include "planner/output/page/page.hpp"
 
 #include <algorithm>
@@ -25,7 +25,7 @@ namespace {
 namespace fixed = embedded::page_html;
 
 constexpr double kMapWidth = 860;
-constexpr int kRegionsAboveMap = 4;  // the tiles of more would push the map out of sight
+constexpr int kRegionsAboveMap = 4;  // The tiles of more regions would push the map out of sight.
 
 Xml page_script() {
   return Xml(embedded::judge_network_js) + embedded::judge_loss_js + embedded::judge_sides_js +
@@ -79,7 +79,7 @@ Xml switch_html(const std::vector<Suggestion>& suggestions) {
   return html + "</fieldset>\n" + words;
 }
 
-/// The verdict is that of no failure, until the script has run.
+/// Returns the interactive area. Until the script has run, its verdict shows the state without any failure.
 Xml board_html(const rules::Facts& facts, const std::vector<Suggestion>& suggestions) {
   const quorum::Quorum* quorum = facts.now ? &*facts.now : facts.quorum ? &*facts.quorum : nullptr;
   const diagram::Diagram diagram = diagram::make_diagram(facts.cluster, quorum, facts.application);

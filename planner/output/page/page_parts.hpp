@@ -1,5 +1,8 @@
 #pragma once
-// The parts of the page: the story, the layout to click on, and the facts from which the script counts.
+// Declares the building blocks of the HTML report: its text, a clickable picture of the cluster, and the data from
+// which the page's script simulates failures. rules::Facts holds the cluster and the results of its analysis. A place
+// is a region, zone or rack, and a declared domain is a user-defined set of nodes that fail together, such as a
+// provider.
 #include <optional>
 #include <string>
 #include <vector>
@@ -11,43 +14,51 @@
 
 namespace planner::page {
 
-/// A manager of a suggested layout: one of today's, or an additional one.
+/// A suggested manager is either an existing manager that stays, or one to add.
 struct SuggestedManager {
-  std::optional<model::NodeIndex> node;    // nullopt: additional
-  std::optional<model::PlaceIndex> place;  // nullopt: on the new site
-  std::vector<int> declared;               // the declared domains that an additional one is in
+  /// The node is nullopt for a manager to add.
+  std::optional<model::NodeIndex> node;
+  /// The place is nullopt if the manager belongs on a site that the cluster does not have yet.
+  std::optional<model::PlaceIndex> place;
+  /// A manager to add would be in these declared domains. The indices refer to Topology::domains.
+  std::vector<int> declared;
 };
 
-/// A layout of the managers that `suggest` gives.
+/// Describes a placement of the managers that `swarmplan suggest` recommends.
 struct Suggestion {
-  std::string title;  // "Suggested"
-  std::string words;  // the change and its gain, as a sentence
+  /// The title, such as "Suggested", labels a radio button.
+  std::string title;
+  /// This sentence describes the change and its benefit.
+  std::string words;
+  /// The quorum needs this many of the managers.
   int needs = 0;
   std::vector<SuggestedManager> managers;
 };
 
-/// On the present sites, then with a new one. Empty if there is nothing to change.
+/// Returns the best placement on the existing sites, followed by the best one with a new site. The list is empty if
+/// there is nothing to change.
 std::vector<Suggestion> suggestions_of(const rules::Facts& facts);
 
-/// The worst that the first lines of the report say. Only State::works and State::recovers are good.
+/// Returns the worst state that the summary at the top of the report mentions, which sets the summary's colour. Only
+/// State::works and State::recovers count as good.
 application::State first_verdict(const rules::Facts& facts);
 
-/// Text between two backticks is code.
+/// Escapes the text for HTML, and wraps each span between backticks in a <code> element.
 Xml sentence_html(std::string_view text);
 
-/// `verdict` marks the section if it has the first lines.
+/// Renders one section of the report's text. If the section is the summary, `verdict` sets its colour.
 Xml section_html(const report::Section& section, std::optional<application::State> verdict = {});
 
-/// Every rule with its findings and their fixes. Empty if there is none.
+/// Renders the lint findings and their fixes, grouped by rule. The result is empty if there are no findings.
 Xml findings_html(const std::vector<text::Finding>& findings);
 
-/// The places as nested tiles with their nodes, then the declared domains, and a legend.
+/// Renders the places as nested tiles with their nodes, followed by the declared domains and a legend.
 Xml tiles_html(const diagram::Diagram& diagram, const std::vector<Suggestion>& suggestions);
 
-/// page_types.js describes the result.
+/// Returns the data for the page's script. page_types.js documents the format.
 JsonText script_facts(const rules::Facts& facts, const std::vector<Suggestion>& suggestions);
 
-/// The keys on links, edges and DNS of the above.
+/// Adds the keys about network links, edge locations and DNS to the `json` that script_facts builds.
 void add_network_facts(const rules::Facts& facts, Json& json);
 
 }  // namespace planner::page

@@ -1,4 +1,4 @@
-// The hosts and the parts of the application as JSON, from which the script of the page counts. See page_types.js.
+// Writes the hosts and the parts of the application as JSON for the page's script. See page_types.js.
 #include <algorithm>
 #include <array>
 #include <nlohmann/json.hpp>
@@ -16,7 +16,7 @@ int number_or_none(const std::optional<Number>& index) {
   return index ? index->value() : -1;
 }
 
-/// First and end of each run of consecutive hosts, in one list. A host that is repeated begins a new run.
+/// Encodes consecutive hosts as half-open ranges in one flat list. A repeated host begins a new range.
 std::vector<int> runs_of(const std::vector<application::HostIndex>& hosts) {
   std::vector<int> runs;
   for (const application::HostIndex host : hosts) {
@@ -43,7 +43,7 @@ Json group_facts(const application::Group& group) {
           {"servers", runs_of(group.servers)}};
 }
 
-/// The report's reason for the one cause that depends on the part. The script has the words for the others.
+/// Returns the report's explanation of the one cause that depends on the part. The script explains the other causes.
 std::string why_it_stays_down(const application::Part& part) {
   if (!part.checked()) return part.basis.not_checked;
   if (part.members.failover == model::Failover::manual) return "no standby takes over from its primary by itself";
@@ -61,7 +61,9 @@ std::string why_it_stays_down(const application::Part& part) {
 Json part_facts(const application::Part& part) {
   constexpr const char* kWhyUnchecked[] = {"", "absent", "idle", "unknown"};
   constexpr const char* kOptional[] = {"", "tool", "job", "off", "declared"};
-  const auto why = [](const std::optional<application::Doubt>& doubt) { return doubt ? doubt->why : ""; };
+  const auto why = [](const std::optional<application::Doubt>& uncertainty) {
+    return uncertainty ? uncertainty->why : "";
+  };
   Json groups = Json::array();
   for (const application::Group& group : part.members.groups) groups.push_back(group_facts(group));
   return {{"id", part.id},
@@ -92,7 +94,7 @@ Json part_facts(const application::Part& part) {
           {"groups", std::move(groups)}};
 }
 
-/// Consecutive hosts that differ in nothing: place, role, the nodes that each host counts for, down now, their number.
+/// Encodes each run of identical hosts as [place, role, nodes that each host counts for, 1 if down, length of the run].
 Json host_facts(const rules::Facts& facts) {
   const model::Topology& topology = facts.cluster.topology;
   std::vector<std::vector<int>> runs;
@@ -133,17 +135,17 @@ Json suggestion_facts(const Suggestion& suggestion) {
   return {{"title", suggestion.title}, {"needs", suggestion.needs}, {"managers", std::move(managers)}};
 }
 
-/// In a running Swarm a node without a label may be in a place that fails. By the level of that place.
-Json doubt_facts(const rules::Facts& facts) {
-  Json doubts = Json::object();
+/// Lists, for each level of places, the nodes of a running Swarm that lack a label and so may be in a failed place.
+Json unplaced_facts(const rules::Facts& facts) {
+  Json by_level = Json::object();
   for (const model::PlaceIndex place : facts.application.maybe_in.indices()) {
-    Json& hosts = doubts[std::to_string(static_cast<int>(facts.cluster.topology.places[place].level))];
+    Json& hosts = by_level[std::to_string(static_cast<int>(facts.cluster.topology.places[place].level))];
     if (!hosts.is_null()) continue;
     hosts = Json::array();
     for (const application::HostRun& run : *facts.application.maybe_in[place])
       for (const application::HostIndex host : {run.first, run.end}) hosts.push_back(host.value());
   }
-  return doubts;
+  return by_level;
 }
 
 }  // namespace
@@ -160,7 +162,7 @@ JsonText script_facts(const rules::Facts& facts, const std::vector<Suggestion>& 
                {"hasApplication", report::has_application(facts.cluster)},
                {"hosts", host_facts(facts)},
                {"domains", domain_facts(facts)},
-               {"unplaced", doubt_facts(facts)}};
+               {"unplaced", unplaced_facts(facts)}};
   for (const char* list : {"parents", "levels", "sets", "parts", "suggestions"}) json[list] = Json::array();
   for (const model::Place& place : facts.cluster.topology.places) {
     json["parents"].push_back(number_or_none(place.parent));

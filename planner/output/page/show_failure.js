@@ -1,4 +1,4 @@
-// Keeps what is down in the address of the page, and shows its result. Names enter the page only as text.
+// Stores the chosen failure in the page's URL, and shows its result. Names enter the page only as text.
 /* global hostsOf, judgeFailure, judgeSuggestion, neighbours, managersRow, rowsOf, headlineOf, shareWords, listed,
    countWords, simulateCommand, boxOf, unneededWords */
 
@@ -15,10 +15,10 @@ const PROMISING_SUMMARY = '.summary[data-worst="works"], .summary[data-worst="re
 
 /** @type {Map<string, Target>} */
 const targets = new Map();
-/** @type {string[]} By place. */
+/** @type {string[]} The index is the place. */
 const placeNames = [];
 
-/** As in `simulate`, a name that several have is that of the place, else of the node. */
+/** As in `simulate`, an ambiguous name refers to the place, or else to the node. */
 function findTargets() {
   for (const button of [...all("[data-domain]>button"), ...all("[data-host]"), ...all(".tile[data-place]>button")]) {
     const { place, domain } = (button.parentElement || button).dataset;
@@ -37,7 +37,7 @@ function fullName(name) {
   return ends.length === 1 ? ends[0][0] : name;
 }
 
-/** @type {(name: string) => Target | undefined} Also PLACE:ROLE. */
+/** @type {(name: string) => Target | undefined} Also accepts PLACE:ROLE. */
 function targetOf(name) {
   const colon = name.lastIndexOf(":");
   const [place, role] = [placeNames.indexOf(name.slice(0, colon)), ROLES.indexOf(name.slice(colon + 1))];
@@ -124,7 +124,7 @@ function usersElements({ shares, edges }) {
 }
 
 /**
- * By place, the nodes of each role, and those that are up.
+ * Counts all nodes and the live nodes for each place and role.
  * @type {(loss: Loss) => {nodes: number[], up: number[]}[]}
  */
 function countPlaces(loss) {
@@ -146,7 +146,8 @@ function markPlaces({ loss, shares }) {
     const { nodes, up } = counts[place];
     const hit = nodes.some((count, role) => up[role] < count);
     shape.dataset.state = loss.places[place] || (hit && !up.some(Boolean)) ? "down" : hit ? "hit" : "up";
-    const counted = countWords(shape.dataset.state === 'down' ? nodes : up, nodes);  // crossed out if down
+    // The counts of a place that is down are crossed out.
+    const counted = countWords(shape.dataset.state === 'down' ? nodes : up, nodes);
     for (const words of shape.querySelectorAll(':scope>.counts')) words.textContent = counted;
     const share = shares && shares.users.get(place);
     for (const words of shape.querySelectorAll(":scope>.users")) {
@@ -181,7 +182,7 @@ function markGraph(judged) {
   }
 }
 
-/** @type {(rows: Row[], suggested: HTMLElement[]) => void} The suggested managers follow today's. */
+/** @type {(rows: Row[], suggested: HTMLElement[]) => void} The suggested managers follow the current ones. */
 function showRows(rows, suggested) {
   const [required, optional] = [rows.filter((row) => !row.optional), rows.filter((row) => row.optional)];
   all("#parts")[0].replaceChildren(...rowLists(required.slice(0, 1)), ...suggested, ...rowLists(required.slice(1)));
@@ -244,7 +245,7 @@ function show() {
   }
   showRows(rows, showSuggestion(judged, layout));
   all("#clients")[0].replaceChildren(...usersElements(judged));
-  const words = simulateCommand(embedded, failed).split(/( )/); // a line must not end inside "--fail"
+  const words = simulateCommand(embedded, failed).split(/( )/); // A line must not break inside "--fail".
   all("#command")[0].replaceChildren(...words.map((word) => (word === " " ? word : element("span", {}, word))));
   all('#restore')[0].toggleAttribute('disabled', failed.length === 0);
   all("#layout")[0].classList.toggle("suggesting", layout !== "");

@@ -10,7 +10,7 @@
 namespace planner::page {
 namespace {
 
-constexpr std::array<std::string_view, 5> kFates{"works", "recovers", "unknown", "may-stop", "stops"};
+constexpr std::array<std::string_view, 5> kStateNames{"works", "recovers", "unknown", "may-stop", "stops"};
 
 Xml indent_class(int depth) { return depth > 0 ? Xml(" class=\"inner\"") : Xml(); }
 
@@ -44,13 +44,13 @@ Xml as_html(const report::Table& table) {
       html += table.fates.empty() || i > table.fates[row].size()
                   ? Xml("<td data-column=\"{}\">{}</td>", table.head[i], cells[i])
                   : Xml("<td data-column=\"{}\"><span data-fate=\"{}\">{}</span></td>", table.head[i],
-                        kFates[static_cast<std::size_t>(table.fates[row][i - 1])], cells[i]);
+                        kStateNames[static_cast<std::size_t>(table.fates[row][i - 1])], cells[i]);
     html += "</tr>\n";
   }
   return html + "</table></div>\n";
 }
 
-/// What follows a comma is not part of the command.
+/// Text from the last ", or " onwards is not part of the command.
 Xml as_html(const report::Pointers& pointers) {
   Xml html;
   for (const auto& [topic, line] : pointers.lines) {
@@ -65,7 +65,7 @@ Xml block_html(const report::Block& block) {
   return std::visit([](const auto& each) { return as_html(each); }, block);
 }
 
-/// The words of a step and those that close the section stay in sight. The lines to paste are folded away.
+/// Keeps the description of each step and the closing paragraphs visible, and collapses the lines to paste.
 Xml steps_html(const std::vector<report::Block>& blocks) {
   const auto is_words = [](const report::Block& block) { return std::holds_alternative<report::Paragraph>(block); };
   const auto is_step = [&](const report::Block& block) {
@@ -104,7 +104,7 @@ Xml section_html(const report::Section& section, std::optional<application::Stat
   constexpr std::array<std::string_view, 7> kPurposes{"other",   "summary",  "figures", "losses",
                                                       "changes", "pointers", "other"};
   const Xml mark = verdict && section.purpose == report::Purpose::verdict
-                       ? Xml(" data-worst=\"{}\"", kFates[static_cast<std::size_t>(*verdict)])
+                       ? Xml(" data-worst=\"{}\"", kStateNames[static_cast<std::size_t>(*verdict)])
                        : Xml();
   Xml html("<section class=\"{}\"{}>\n", kPurposes[static_cast<std::size_t>(section.purpose)], mark);
   if (!section.title.empty())

@@ -1,4 +1,4 @@
-// Turns the advice on the managers into layouts that the page can show and judge beside today's.
+// Turns the advice on the managers into layouts that the page can show and evaluate beside the current one.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -11,7 +11,7 @@
 namespace planner::page {
 namespace {
 
-/// Where a seat gives up managers, the first ones stay.
+/// Lists the managers for `counts`. If a location has more managers than it should, the first ones stay.
 std::vector<SuggestedManager> managers_in(const model::Topology& topology, const distribution::Seating& seating,
                                           const distribution::Counts& counts) {
   std::vector<SuggestedManager> managers;

@@ -1,8 +1,8 @@
-// Words the result of a failure: a row for each part of the application, and a headline for all.
+// Describes the result of a failure with a row for each part of the application and one headline.
 /* global fateOf, fateWords, partName, applicationWords */
 /* exported managersRow, rowsOf, headlineOf, shareWords, listed, countWords, simulateCommand */
 
-/** From the worst to the best. */
+/** The states go from worst to best. */
 const FATES = ["stops", "may-stop", "unknown", "recovers", "works"];
 
 /** @type {(count: number) => string} */
@@ -20,7 +20,7 @@ function listed(names) {
   return shown.length === 1 ? shown[0] : `${shown.slice(0, -1).join(", ")} and ${shown[shown.length - 1]}`;
 }
 
-/** @type {(up: number[], all: number[]) => string} By role. */
+/** @type {(up: number[], all: number[]) => string} Both arrays are indexed by role. */
 function countWords(up, all) {
   const words = ["manager", "load balancer", "worker", "service host"].flatMap((noun, role) => {
     const counted = `${all[role]} ${noun}${all[role] === 1 ? "" : "s"}`;
@@ -51,7 +51,7 @@ function managersRow({ kept, left, up, members, needs, doubt }, doubtWords) {
   return { ...row, fate: "works", words: "quorum kept", detail: `${row.detail} ${spare} may fail.` };
 }
 
-/** @type {Record<string, string>} As application/part_words.cpp. */
+/** @type {Record<string, string>} The texts match application/part_words.cpp. */
 const CAUSES = {
   "no managers": "without a quorum of managers Swarm restarts no task",
   server: "the server of the network storage is lost",
@@ -95,7 +95,7 @@ function detailOf(facts, { part, state, cause, left, best, seconds, through }) {
   return `${count}${side}, and ${part.needs} ${isOrAre(part.needs)} needed.`;
 }
 
-/** @type {(facts: Facts, judged: Judged) => Row[]} The required parts and the optional ones. */
+/** @type {(facts: Facts, judged: Judged) => Row[]} Returns rows for the required and the optional parts. */
 function partRows(facts, judged) {
   return judged.outcomes.flatMap((outcome, number) => {
     const { part, state, cutOff } = outcome;
@@ -132,7 +132,7 @@ function rowsOf(facts, judged) {
 }
 
 /**
- * What happens to the required parts that fare worst.
+ * Says what happens to the required parts that fare worst.
  * @type {(facts: Facts, all: Row[], judged: Judged) => {fate: string, words: string}}
  */
 function headlineOf(facts, all, judged) {

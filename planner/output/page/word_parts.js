@@ -1,8 +1,8 @@
-// Words who needs whom: the boxes of the graph, and the sentence on the application as a whole.
+// Writes the captions of the dependency graph, and the sentence on the application as a whole.
 /* global stops, gravityOf, usedBy, usersOf, listed */
 /* exported fateOf, fateWords, boxOf, partName, applicationWords, unneededWords */
 
-/** @type {Record<string, string[]>} From the best to the worst, for one part and several. As diagram/part_graph.cpp. */
+/** @type {Record<string, string[]>} Lists singular and plural from best to worst, as in diagram/part_graph.cpp. */
 const FATE_WORDS = {
   works: ["works", "work"],
   recovers: ["recovers", "recover"],
@@ -44,7 +44,7 @@ function requiredNames(parts, numbers) {
   return required.filter((part) => part.required && part.kind !== "entry").map(partName);
 }
 
-/** @type {(parts: Part[], part: number) => string} Why the application needs it, as report/application_words.cpp. */
+/** @type {(parts: Part[], part: number) => string} Says why the part is needed; see report/application_words.cpp. */
 function chainWords(parts, part) {
   if (parts.some((each) => each.includes.includes(part))) {
     const routed = requiredNames(parts, parts[part].routes);
@@ -60,7 +60,7 @@ function chainWords(parts, part) {
   return `${words}, and ${listed(further)} ${further.length === 1 ? "needs" : "need"} it through ${through}`;
 }
 
-/** @type {(recovering: Outcome[]) => string} As report/verdict.cpp. */
+/** @type {(recovering: Outcome[]) => string} The wording follows report/verdict.cpp. */
 function downWords(recovering) {
   const restarted = recovering.filter((outcome) => !outcome.part.failsOver);
   const clauses = [];
@@ -105,7 +105,7 @@ function applicationWords({ parts }, { outcomes, managers }) {
   return `The application may be down ${downWords(same.map((part) => outcomes[part]))}${chain}.`;
 }
 
-/** @type {(judged: Judged) => string} Empty if no optional part stops. */
+/** @type {(judged: Judged) => string} Returns "" if no optional part stops. */
 function unneededWords({ outcomes }) {
   const stopped = outcomes.filter(
     (outcome) => stops(outcome) && !outcome.part.member && ["tool", "declared"].includes(outcome.part.optional),
