@@ -30,7 +30,8 @@ void fit_version(Fitting& fitting) {
         *version));
 }
 
-/// Compose lets clients use these names too. A template gives each task another name, so it cannot be an alias.
+/// Takes `container_name` and `hostname`, which Compose lets clients use too. A template gives each task a different
+/// name, so it cannot be an alias.
 std::vector<std::string> take_other_names(OldService& old) {
   const auto is_name = [](const OldSetting& each) {
     return each.kind == Kind::key && (each.name == "container_name" || each.name == "hostname") &&
@@ -64,13 +65,13 @@ void fit_networks(Fitting& fitting) {
     yaml::add_if_any(yaml::add(networks, network.name, yaml::new_mapping()), "aliases", std::move(aliases));
     copy_definition(fitting, "networks", network.name);
   }
-  const YamlValue& front = fitting.lines.own_value(fitting.front());
+  const YamlValue& front = fitting.lines.original_value(fitting.front());
   for (const YamlValue& own : front.get("networks")->items)
     if (own.text != "default") yaml::set(networks, own.text, yaml::new_mapping());
   fitting.lines.set(fitting.front(), "networks", networks);
 }
 
-/// A number, or a variable that Docker replaces. It becomes part of a script.
+/// Accepts only a number or a variable that Docker interpolates, because the text becomes part of a script.
 bool is_port_text(std::string_view port) {
   const auto is_of_variable = [](char c) { return text::is_ascii_alnum(c) || c == '_' || c == ':' || c == '-'; };
   if (port.starts_with("${") && port.ends_with('}'))
@@ -78,7 +79,7 @@ bool is_port_text(std::string_view port) {
   return !port.empty() && !port.starts_with('0') && std::ranges::all_of(port, text::is_digit);
 }
 
-/// True if the published port certainly leads to another port of the container.
+/// Returns true if the published port certainly leads to another port of the container.
 bool leads_elsewhere(const OldSetting& published, std::string_view port) {
   const std::optional<docker::ShortPort> mapping = docker::parse_port(published.name);
   const std::optional<docker::PortRange> listening = docker::parse_port_range(port);
@@ -107,12 +108,12 @@ bool is_host_network(const OldService& old, const OldSetting& setting) {
   return network.external && (network.name.is_given() ? *network.name : network.key) == "host";
 }
 
-void fit_proxy(Fitting& fitting, int usual, std::optional<OldSetting> port) {
-  std::string listening = std::to_string(usual);
+void fit_proxy(Fitting& fitting, int default_port, std::optional<OldSetting> port) {
+  std::string listening = std::to_string(default_port);
   if (port && is_port_text(port->value.text)) {
     if (port->value.text != listening) fitting.old.note_copy_of(*port);
     listening = port->value.text;
-    fitting.lines.replace(fmt::format("bind :{}", usual), "bind :" + listening);
+    fitting.lines.replace(fmt::format("bind :{}", default_port), "bind :" + listening);
   } else if (port) {
     fitting.old.leave(std::move(*port));
   }

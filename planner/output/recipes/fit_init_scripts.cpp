@@ -23,7 +23,7 @@ bool is_init_script(const OldSetting& file, const OldImage& image) {
 bool is_reserved_by_members(std::string_view name, const MemberVariables& variables) {
   const auto begins_name = [&](const std::string& start) { return name.starts_with(start); };
   return text::is_listed(name, variables.reserved) ||
-         std::ranges::any_of(docker::split_template(variables.reserved_starts, ' '), begins_name);
+         std::ranges::any_of(docker::split_template(variables.reserved_prefixes, ' '), begins_name);
 }
 
 }  // namespace

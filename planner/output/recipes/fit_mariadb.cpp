@@ -18,16 +18,17 @@ namespace {
 using Kind = OldSetting::Kind;
 using Release = std::vector<int>;
 
-/// The series with long-term support before that of the recipe's own image.
+/// These long-term support series precede the series of the recipe's own image.
 constexpr std::array<std::string_view, 2> kEarlierMariaDbTags{"10.11.18", "11.4.12"};
-/// The series after it. Its earlier images lack Galera, and those of later series may.
+/// This series follows the recipe's own. Its earlier images lack Galera, and the images of later series may lack it
+/// too.
 /// Source: github.com/docker-library/official-images, pull requests 20864 and 21570.
 constexpr std::string_view kLaterMariaDbTag = "12.3.2";
 
 constexpr Companion kGaleraCopy{
     .name = "mariadb-backup, which copies the data to another member,", .takes_mib = 50, .least_limit_mib = 512};
 
-/// Each follows MARIADB_ or MYSQL_. Source: github.com/MariaDB/mariadb-docker, docker-entrypoint.sh.
+/// Each name has the prefix MARIADB_ or MYSQL_. Source: github.com/MariaDB/mariadb-docker, docker-entrypoint.sh.
 constexpr std::string_view kCreationVariables =
     " ROOT_PASSWORD ROOT_PASSWORD_HASH RANDOM_ROOT_PASSWORD ALLOW_EMPTY_PASSWORD ALLOW_EMPTY_ROOT_PASSWORD ROOT_HOST "
     "USER USER_HOST PASSWORD PASSWORD_HASH DATABASE INITDB_SKIP_TZINFO ";
@@ -38,7 +39,7 @@ constexpr MemberVariables kGaleraVariables{
     .reserved =
         " MEMBER MEMBER_PREFIX RES_OPTIONS HOME PATH MYSQL_HOME MARIADB_HOME MYSQL_UNIX_PORT MYSQL_TCP_PORT "
         "MYSQL_ONETIME_PASSWORD ",
-    .reserved_starts = "MARIADB_REPLICATION_ MARIADB_MASTER_ LD_",
+    .reserved_prefixes = "MARIADB_REPLICATION_ MARIADB_MASTER_ LD_",
 };
 
 constexpr std::string_view kGaleraVolume = "/var/lib/mysql";
@@ -53,7 +54,7 @@ bool can_use_variable(Fitting& fitting, const OldSetting& variable) {
   const std::string& value = variable.value.text;
   if (value.empty()) return true;
   if (variable.name.ends_with("_HOST")) return value == "%" || value == "localhost";
-  return !variable.name.ends_with("_FILE") || keep_file(fitting, places_for_creation(fitting), value);
+  return !variable.name.ends_with("_FILE") || move_file_at(fitting, places_for_creation(fitting), value);
 }
 
 bool is_creation_variable(const OldSetting& setting) {
@@ -64,7 +65,8 @@ bool is_creation_variable(const OldSetting& setting) {
   return text::is_listed(name, kCreationVariables);
 }
 
-/// The image creates no database without one of the variables for the root password. `given` has those of the members.
+/// The image creates no database without a variable for the root password. `given` lists the variables of that kind
+/// that the members get.
 void require_root_password(Fitting& fitting, const std::vector<OldSetting>& given) {
   if (given.empty()) {
     fitting.lines.set({"x-settings"}, "MARIADB_ROOT_PASSWORD", required_password("MARIADB_ROOT_PASSWORD"));
@@ -80,10 +82,10 @@ void require_root_password(Fitting& fitting, const std::vector<OldSetting>& give
     fitting.lines.set({"x-settings"}, only.name, required_password(variable));
 }
 
-/// The entrypoint of the official image creates the database, so its variables keep their names. Returns those that
-/// the members cannot use.
+/// The entrypoint of the official image creates the database, so its variables keep their names. Returns the variables
+/// that the members cannot use.
 std::vector<OldSetting> fit_creation_variables(Fitting& fitting) {
-  for (const yaml::YamlField& own : fitting.lines.own_value({"x-settings"}).entries)
+  for (const yaml::YamlField& own : fitting.lines.original_value({"x-settings"}).entries)
     if (own.key.starts_with("MARIADB_")) fitting.lines.remove({"x-settings"}, own.key);
 
   std::vector<OldSetting> for_root, unusable;
@@ -101,14 +103,14 @@ std::vector<OldSetting> fit_creation_variables(Fitting& fitting) {
   return unusable;
 }
 
-/// 11 and 4 for 11.4.2. A tag such as "11" stands for the last series of that major version.
+/// Returns {11, 4} for 11.4.2. A tag such as "11" stands for the last series of that major version.
 Release series_of(const Release& release) {
   constexpr int kLastOf10 = 11, kLastOf11 = 8, kLastOfLater = 3;
   if (release.size() > 1) return {release[0], release[1]};
   return {release[0], release[0] == 10 ? kLastOf10 : release[0] == 11 ? kLastOf11 : kLastOfLater};
 }
 
-/// Applications name the series that they support, so this is the first one that is not a downgrade.
+/// Chooses the earliest series that is not a downgrade, because applications support only certain series.
 ImageTag tag_for(const ImageTag& old, const ImageTag& own) {
   const auto fits = [&](const ImageTag& tag) { return series_of(old.release) <= series_of(tag.release); };
   const auto* earlier = std::ranges::find_if(kEarlierMariaDbTags, fits, read_tag);
@@ -119,7 +121,7 @@ ImageTag tag_for(const ImageTag& old, const ImageTag& own) {
 
 /// Returns false if the recipe runs an earlier series than the old server.
 bool fit_mariadb_release(Fitting& fitting) {
-  const std::string& image = fitting.lines.own_value({"x-member", "image"}).text;
+  const std::string& image = fitting.lines.original_value({"x-member", "image"}).text;
   const ImageTag own = read_tag(std::string_view(image).substr(image.find(':') + 1));
   const ImageTag old = read_tag(fitting.image.tag);
   if (stackfile::changes_product(fitting.recipe, fitting.old.service())) {
@@ -186,7 +188,7 @@ void fit_mariadb(Fitting& fitting) {
   fit_character_set(fitting);
   fit_server_options(fitting, arguments.value_or(ServerArguments()).words);
   if (fit_mariadb_release(fitting))
-    fit_maker(fitting, "it lacks the settings, scripts and plugins that are built into it");
+    take_image_or_warn(fitting, "it lacks the settings, scripts and plugins that are built into it");
   pass_on_env_files(fitting, {"x-member"});
   std::vector<OldSetting> unusable = fit_creation_variables(fitting);
   const bool has_scripts = move_init_scripts(fitting, places_for_creation(fitting));

@@ -1,4 +1,4 @@
-// A recipe has its own placement. The old one is left over only where it did more than hold one task to its data.
+// A recipe has its own placement. The old placement is left over only if it did more than pin one task to its data.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -16,10 +16,10 @@ namespace {
 
 using yaml::YamlValue;
 
-/// What a constraint asks for.
+/// Classifies the nodes that a constraint asks for.
 enum class Demand { managers, other_role, linux_nodes, chosen_nodes, restriction };
 
-/// True for a label that says where data may be, or on what a program can run. docs/recipes.md gives examples.
+/// Returns true for a label that restricts the location of data or the platform. docs/recipes.md gives examples.
 bool names_place_or_platform(std::string label) {
   constexpr std::string_view kParts =
       "region zone group datacenter datacentre country continent location provider cloud tenant environment platform "
@@ -54,7 +54,7 @@ bool publishes_on_its_node(const OldService& old) {
   });
 }
 
-/// The demands that the recipe's own placement replaces.
+/// Returns the demands that the recipe's own placement replaces.
 std::vector<Demand> replaced_demands(const Fitting& fitting, const std::vector<Demand>& demands) {
   std::vector<Demand> all{Demand::managers, Demand::linux_nodes};
   const bool runs_on_managers = fitting.recipe.name == "traefik";
@@ -86,10 +86,10 @@ void remove_replaced_constraints(Fitting& fitting, std::vector<YamlValue>& const
   std::erase_if(constraints, [&](const YamlValue& each) { return is_gone(demand_of(each.text)); });
 
   const bool has_members = is_gone(Demand::other_role);
-  const auto has_held_it = [&](Demand demand) {
+  const auto has_pinned_it = [&](Demand demand) {
     return is_gone(demand) && (demand == Demand::chosen_nodes || (has_members && demand != Demand::linux_nodes));
   };
-  if (std::ranges::any_of(demands, has_held_it)) warn_of_mounts(fitting);
+  if (std::ranges::any_of(demands, has_pinned_it)) warn_of_mounts(fitting);
 }
 
 }  // namespace

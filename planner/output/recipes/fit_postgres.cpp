@@ -22,8 +22,8 @@ constexpr int kOldestMajor = 14, kNewestMajor = 18;
 constexpr std::array<int, kNewestMajor - kOldestMajor + 1> kMinorOfMajor{22, 17, 13, 9, 3};
 
 struct Credential {
-  std::string_view name;     // in the official image, and in the recipe
-  std::string_view bitnami;  // in the image of Bitnami
+  std::string_view name;     // The official image and the recipe use this variable.
+  std::string_view bitnami;  // Bitnami's image uses this variable.
 };
 
 constexpr std::array<Credential, 3> kCredentials{{
@@ -32,7 +32,7 @@ constexpr std::array<Credential, 3> kCredentials{{
     {"POSTGRES_DB", "POSTGRESQL_DATABASE"},
 }};
 
-/// The least limit also has room for the 128 MiB of shared buffers that PostgreSQL has by default.
+/// The minimum limit also covers the 128 MiB of shared buffers that PostgreSQL has by default.
 constexpr Companion kPatroni{.name = "Patroni", .takes_mib = 55, .least_limit_mib = 256};
 
 /// Source: github.com/docker-library/postgres, docker-entrypoint.sh.
@@ -42,7 +42,7 @@ constexpr MemberVariables kPatroniVariables{
     .reserved =
         " POSTGRES_HOST_AUTH_METHOD POSTGRES_MAJOR POSTGRES_USER_FILE POSTGRES_PASSWORD_FILE POSTGRES_DB_FILE "
         "PGDATA PGPORT PGHOST PGHOSTADDR PGSERVICE LANG HOME PATH RES_OPTIONS MEMBER_PASSWORD ",
-    .reserved_starts = "POSTGRES_INITDB_ PATRONI AFTER_ LC_ LD_",
+    .reserved_prefixes = "POSTGRES_INITDB_ PATRONI AFTER_ LC_ LD_",
 };
 
 FilePlaces places_of_members(const Fitting& fitting) {
@@ -53,10 +53,11 @@ FilePlaces places_of_members(const Fitting& fitting) {
 bool fit_credential_variable(Fitting& fitting, const std::string& name, const std::string& bitnami) {
   std::optional<OldSetting> variable = fitting.old.take(Kind::variable, name);
   if (!variable && !fitting.image.is_official()) variable = fitting.old.take(Kind::variable, bitnami);
-  fitting.lines.remove({"x-settings"}, name);  // so that an env file or the default decides, as before
+  fitting.lines.remove({"x-settings"}, name);  // An env file or the default then decides, as before.
   if (!variable) return false;
   const bool has_value = !variable->value.text.empty();
-  if (has_value && name.ends_with("_FILE") && !keep_file(fitting, places_of_members(fitting), variable->value.text)) {
+  if (has_value && name.ends_with("_FILE") &&
+      !move_file_at(fitting, places_of_members(fitting), variable->value.text)) {
     if (!variable->env_file.empty()) fitting.lines.set({"x-settings"}, name, yaml::new_text(""));
     fitting.old.leave(std::move(*variable));
     return false;
@@ -97,7 +98,7 @@ void fit_credentials(Fitting& fitting) {
   }
 }
 
-/// 16 and 4 for "16.4-alpine", and 16 for "2.17-pg16". It is empty if the tag does not show a release of PostgreSQL.
+/// Returns {16, 4} for "16.4-alpine", {16} for "2.17-pg16", and nothing if the tag shows no release of PostgreSQL.
 std::vector<int> postgres_release(const OldImage& image) {
   const int major = stackfile::postgres_major(image.tag);
   if (major == 0) return {};
@@ -116,7 +117,7 @@ void note_minor_release(Fitting& fitting, const std::vector<int>& release) {
       release.size() > 1 ? fmt::format("your {}.{}", major, release[1]) : "the newest patch that your tag stands for"));
 }
 
-/// The version is always written, because a later image has another newest one, which cannot read the data.
+/// Always writes the major version, because a later image would default to a newer one, which cannot read the data.
 void fit_image(Fitting& fitting) {
   const std::vector<int> release = postgres_release(fitting.image);
   const int written = release.empty() ? 0 : release.front();
@@ -136,7 +137,8 @@ void fit_image(Fitting& fitting) {
                              : written > major ? fmt::format("which is a downgrade from your {}", written)
                                                : fmt::format("and you had {}", written),
                              kOldestMajor, kNewestMajor));
-  if (written <= major) fit_maker(fitting, "it may lack extensions that you need. It has PostGIS and pgvector");
+  if (written <= major)
+    take_image_or_warn(fitting, "it may lack extensions that you need. It has PostGIS and pgvector");
   if (fitting.image.maker == OldImage::Maker::pgvector)
     fitting.warn("The recipe's image has pgvector too, but its release may be older than yours.");
 }

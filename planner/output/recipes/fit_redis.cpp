@@ -22,13 +22,14 @@ constexpr ServerProgram kRedisServer{" redis-server valkey-server /opt/bitnami/s
 
 constexpr Companion kSentinel{.name = "Sentinel", .takes_mib = 15, .least_limit_mib = 64};
 
-/// Stacks share these with the clients. Source: github.com/redis/docker-library-redis, docker-entrypoint.sh.
+/// Stacks share these variables with the clients, and the official image does not read them.
+/// Source: github.com/redis/docker-library-redis, docker-entrypoint.sh.
 constexpr std::string_view kUnreadByRedis = " REDIS_HOST REDIS_PORT REDIS_DB REDIS_DATABASE REDIS_URL ";
 
 struct RedisPassword {
   yaml::YamlValue value = yaml::new_text("");
   std::string file{};
-  bool is_in_env_file = false;  // under the name that the members read
+  bool is_in_env_file = false;  // An env file has the password under the name that the members read.
 };
 
 FilePlaces places_of_servers() { return {{"x-member"}, {{"x-member"}, {"x-server"}}, "/data"}; }
@@ -46,18 +47,18 @@ std::string without_templates(const std::string& text) { return replaced(text, "
 std::optional<RedisPassword> password_of_option(Fitting& fitting, const std::string& word, bool by_shell) {
   const std::string name = by_shell ? variable_of_shell(word) : "", file = by_shell ? file_of_shell(word) : "";
   if (name.empty() && file.empty()) return RedisPassword{yaml::new_text(without_templates(word))};
-  if (!file.empty() && keep_file(fitting, places_of_servers(), file)) return RedisPassword{.file = file};
+  if (!file.empty() && move_file_at(fitting, places_of_servers(), file)) return RedisPassword{.file = file};
   const std::optional<OldSetting> variable = name.empty() ? std::nullopt : fitting.old.take(Kind::variable, name);
   return variable ? std::optional(password_in(fitting, *variable)) : std::nullopt;
 }
 
-/// Other images than the official one, and scripts, usually read these two variables.
+/// Reads REDIS_PASSWORD and REDIS_PASSWORD_FILE, which scripts and unofficial images usually honour.
 RedisPassword password_of_variables(Fitting& fitting) {
   RedisPassword password;
   if (const std::optional<OldSetting> variable = fitting.old.take(Kind::variable, "REDIS_PASSWORD"))
     password = password_in(fitting, *variable);
   const OldSetting* file = fitting.old.find(Kind::variable, "REDIS_PASSWORD_FILE");
-  if (file != nullptr && keep_file(fitting, places_of_servers(), file->value.text)) {
+  if (file != nullptr && move_file_at(fitting, places_of_servers(), file->value.text)) {
     const OldSetting variable = *fitting.old.take(Kind::variable, "REDIS_PASSWORD_FILE");
     fitting.old.note_copy_of(variable);
     password.file = variable.value.text;
@@ -105,7 +106,8 @@ std::optional<RedisPassword> fit_options(Fitting& fitting, const ServerArguments
   return password;
 }
 
-/// Takes the settings that repeat the password, mostly for a health check, and one that a password turns off.
+/// Takes the settings that repeat the password, mostly for a health check, and --protected-mode, which a password turns
+/// off.
 void take_repetitions(Fitting& fitting, const RedisPassword& password) {
   const std::string& text = password.value.text;
   if (text.empty() && password.file.empty()) return;
@@ -136,11 +138,11 @@ void fit_variables(Fitting& fitting) {
   });
 }
 
-/// True if the setting may have set a password, or kept clients out in another way.
+/// Returns true if the setting may have set a password, or kept clients out in another way.
 bool may_protect(const OldSetting& left, const OldImage& image) {
   const std::string text = text::lower_case(left.name + " " + left.value.text);
   switch (left.kind) {
-    case Kind::mount:  // the official image has its entrypoint in /usr/local
+    case Kind::mount:  // The official image has its entrypoint in /usr/local.
       return !image.is_official() || left.name.starts_with("/usr") || text.find("conf") != std::string::npos;
     case Kind::secret:
     case Kind::config: return true;
@@ -158,8 +160,8 @@ bool may_protect(const OldSetting& left, const OldImage& image) {
   }
 }
 
-/// True if the old server did not start with an empty password. In a command that is one text, an empty variable leaves
-/// --requirepass without a value.
+/// Returns true if the old server did not start with an empty password. In a command that is one text, an empty
+/// variable leaves --requirepass without a value.
 bool refused_empty_password(const Fitting& fitting, bool by_option) {
   const std::vector<OldSetting>& all = fitting.old.as_read().all;
   const auto is_one_text = [](const OldSetting& each) {
@@ -178,19 +180,19 @@ void require_its_variable(RedisPassword& password) {
 }
 
 /// A server that may have had a password must not be deployed without one by accident.
-void require_password_in_doubt(Fitting& fitting, RedisPassword& password) {
-  std::vector<OldSetting> doubts = left_over(fitting.old, fitting.recipe.name);
-  std::erase_if(doubts, [&](const OldSetting& each) { return !may_protect(each, fitting.image); });
+void require_password_if_uncertain(Fitting& fitting, RedisPassword& password) {
+  std::vector<OldSetting> suspects = left_over(fitting.old, fitting.recipe.name);
+  std::erase_if(suspects, [&](const OldSetting& each) { return !may_protect(each, fitting.image); });
   // Without an image, the rest of the service is in a file that was not named.
-  if (fitting.image.written.empty()) doubts.push_back({Kind::key, "image", {"image"}, {}});
-  if (doubts.empty() || !password.file.empty() || !may_be_empty(password.value.text)) return;
+  if (fitting.image.written.empty()) suspects.push_back({Kind::key, "image", {"image"}, {}});
+  if (suspects.empty() || !password.file.empty() || !may_be_empty(password.value.text)) return;
   std::string name = password.is_in_env_file ? "" : only_variable_of(password.value.text);
   if (name.empty()) name = "REDIS_PASSWORD";
   password = {yaml::new_text(fmt::format("${{{}?set it to the password, or to nothing}}", name))};
   fitting.warn(
       fmt::format("{} may have a password that the recipe cannot read ({}). So Docker refuses the recipe until you set "
                   "the variable {}.",
-                  fitting.old.name(), names_of(doubts).front(), name));
+                  fitting.old.name(), names_of(suspects).front(), name));
 }
 
 void write_password(Fitting& fitting, const RedisPassword& password) {
@@ -211,8 +213,8 @@ void write_password(Fitting& fitting, const RedisPassword& password) {
 /// Redis cannot read the files of a later release. A tag without a number stands for the newest.
 void fit_release(Fitting& fitting) {
   constexpr int kOwnMajor = 7, kNewestKnown = 8;
-  fit_maker(fitting, "it lacks the modules that yours may have, and its release may be older");
-  if (replaces_valkey(fitting)) return run_valkey(fitting);
+  take_image_or_warn(fitting, "it lacks the modules that yours may have, and its release may be older");
+  if (replaces_valkey(fitting)) return switch_to_valkey(fitting);
   if (fitting.image.maker == OldImage::Maker::other) return;
   ImageTag tag = read_tag(fitting.image.tag);
   if (tag.release.empty()) {
@@ -239,7 +241,7 @@ void fit_redis(Fitting& fitting) {
   move_keys(fitting, {"ulimits", "sysctls"}, {"x-server"});
   fit_resources(fitting, kSentinel);
   if (refused_empty_password(fitting, by_option.has_value())) require_its_variable(password);
-  require_password_in_doubt(fitting, password);
+  require_password_if_uncertain(fitting, password);
   write_password(fitting, password);
 }
 

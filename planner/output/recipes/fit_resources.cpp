@@ -28,7 +28,7 @@ void leave_limit(Fitting& fitting, yaml::YamlValue& limits, const std::string& k
 }
 
 void fit_limits(Fitting& fitting, yaml::YamlValue& limits, const Companion& companion) {
-  leave_limit(fitting, limits, "pids");  // a member has more processes and threads than the old server had
+  leave_limit(fitting, limits, "pids");  // A member has more processes and threads than the old server had.
   const yaml::YamlValue* memory = limits.get("memory");
   if (memory == nullptr) return;
   if (is_too_small(*memory, companion)) return leave_limit(fitting, limits, "memory");

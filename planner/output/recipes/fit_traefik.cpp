@@ -19,13 +19,13 @@ namespace {
 using Flags = std::vector<TraefikFlag>;
 using Kind = OldSetting::Kind;
 
-constexpr std::string_view kCertificateMark = "# acme";  // ends the lines that only certificates need
+constexpr std::string_view kCertificateMark = "# acme";  // The mark ends the lines that only certificates need.
 
 bool has_part(std::string_view text, std::string_view part) { return text.find(part) != std::string_view::npos; }
 
 Flags flags_of_recipe(const Fitting& fitting) {
   const RecipeLines now(fitting.lines.text());
-  const yaml::YamlValue& command = now.own_value({"services", "traefik", "command"});
+  const yaml::YamlValue& command = now.original_value({"services", "traefik", "command"});
   std::vector<std::string> words;
   words.reserve(command.items.size());
   for (const yaml::YamlValue& item : command.items) words.push_back(item.text);
@@ -57,7 +57,7 @@ Flags take_under(Flags& flags, std::string_view pattern) {
   return take_flags(flags, [&](const TraefikFlag& flag) { return flag.is_under(pattern); });
 }
 
-/// The options of the provider docker that the provider swarm has too are kept.
+/// Switches from Traefik's `docker` provider to its `swarm` provider, and keeps the options that both have.
 void use_swarm_provider(Fitting& fitting, Flags& flags) {
   Flags provider = take_under(flags, "providers.docker");
   for (TraefikFlag& flag : take_under(flags, "providers.swarm")) provider.push_back(std::move(flag));
@@ -81,7 +81,7 @@ bool is_refused_by_version_3(const TraefikFlag& flag) {
   return catalogue::refused_traefik_flag(flag.name, 3) != nullptr;
 }
 
-/// The port in the container behind the published port 80; nullopt if a variable hides it.
+/// Returns the container port behind the published port 80, or nullopt if a variable hides it.
 std::optional<int> port_for_challenge(Fitting& fitting) {
   const std::vector<model::PortMapping>& ports = fitting.old.service().ports;
   const auto published = std::ranges::find_if(ports, [](const auto& port) { return port.published == 80; });
@@ -91,7 +91,7 @@ std::optional<int> port_for_challenge(Fitting& fitting) {
   return 80;
 }
 
-/// The name of the entry point behind the published port 80. Adds one if there is certainly none.
+/// Returns the name of the entry point behind the published port 80. Adds one if there is certainly none.
 std::string entry_point_for_challenge(Fitting& fitting, Flags& flags) {
   const std::optional<int> target = port_for_challenge(fitting);
   const std::string port = fmt::format(":{}", target.value_or(80));
@@ -109,7 +109,7 @@ std::string entry_point_for_challenge(Fitting& fitting, Flags& flags) {
   return open->subject();
 }
 
-/// By the name of each resolver, whether it has the DNS challenge.
+/// Maps the name of each resolver to whether it uses the DNS challenge.
 std::map<std::string, bool> resolvers_in(const Flags& flags) {
   std::map<std::string, bool> by_dns;
   for (const TraefikFlag& flag : flags)
@@ -118,7 +118,7 @@ std::map<std::string, bool> resolvers_in(const Flags& flags) {
   return by_dns;
 }
 
-/// The flags of the recipe's resolver `le`, for a resolver of the user.
+/// Copies the flags of the recipe's resolver `le` for the user's resolver `name`.
 void add_resolver(const Flags& own, const std::string& name, bool by_dns, Flags& flags) {
   for (const TraefikFlag& flag : own) {
     const bool storage = flag.is_under("certificatesresolvers.*.acme.storage");
@@ -166,7 +166,7 @@ void fit_resolvers(Fitting& fitting, Flags& flags, const Flags& own) {
 void fit_entry_points(Fitting& fitting, Flags& flags, Flags own) {
   const std::string retry = take_under(own, "entrypoints.*.http.middlewares").front().value;
   if (std::ranges::none_of(flags, [](const TraefikFlag& flag) { return flag.is_under("entrypoints.*.address"); }))
-    flags.push_back({"entrypoints.http.address", ":80"});  // Traefik's default
+    flags.push_back({"entrypoints.http.address", ":80"});  // Traefik has this entry point by default.
   Flags middlewares = take_under(flags, "entrypoints.*.http.middlewares");
   Flags fitted;
   for (const TraefikFlag& flag : flags) {
@@ -188,7 +188,8 @@ void note_changes_for_routes(Fitting& fitting, const Flags& flags) {
     fitting.warn("The provider is now called swarm, so labels need @swarm in place of @docker, also in other stacks.");
 }
 
-/// The file with the settings, or a folder in which Traefik looks for it. With such a file it ignores its flags.
+/// Returns true for Traefik's static configuration file, or a folder in which Traefik looks for it. With such a file,
+/// Traefik ignores its flags.
 bool is_static_configuration(std::string_view target) {
   for (const std::string_view folder : {"", "/", "/etc/traefik/"})
     for (const std::string_view name : {"traefik.yml", "traefik.yaml", "traefik.toml"})
@@ -196,7 +197,7 @@ bool is_static_configuration(std::string_view target) {
   return target == "/etc/traefik" || target == "/etc/traefik/";
 }
 
-/// Takes the mounts, secrets and configs that may be such a file.
+/// Takes the mounts, secrets and configs that may hold the static configuration file.
 std::vector<OldSetting> take_static_configuration(Fitting& fitting, const Flags& named) {
   return fitting.old.take_if([&](const OldSetting& each) {
     const std::string target = each.target();
@@ -211,7 +212,7 @@ bool points_into(const TraefikFlag& flag, const OldSetting& file) {
 
 bool is_storage(const TraefikFlag& flag) { return flag.is_under("certificatesresolvers.*.acme.storage"); }
 
-/// True for a flag whose file is left over, or is part of the user's own image.
+/// Returns true for a flag whose file is left over, or is part of the user's own image.
 bool lacks_its_file(const Fitting& fitting, const TraefikFlag& flag, const std::vector<OldSetting>& left_files) {
   const auto has_file = [&](const OldSetting& file) { return points_into(flag, file); };
   if (is_storage(flag)) return false;
@@ -221,7 +222,7 @@ bool lacks_its_file(const Fitting& fitting, const TraefikFlag& flag, const std::
   return reads_file && !fitting.image.is_official() && std::ranges::none_of(fitting.old.as_read().all, has_file);
 }
 
-/// True if a variable or a label names a file in this mount, such as a token or a list of users.
+/// Returns true if a variable or a label names a file in this mount, such as a token or a list of users.
 bool is_named_by_setting(const OldService& old, const OldSetting& mount) {
   const std::string folder = mount.target().ends_with('/') ? mount.target() : mount.target() + "/";
   return std::ranges::any_of(old.as_read().all, [&](const OldSetting& each) {
@@ -229,8 +230,8 @@ bool is_named_by_setting(const OldService& old, const OldSetting& mount) {
   });
 }
 
-/// The recipe has its own socket, and its own volume for the certificates that it requests. The files of the provider
-/// file are not read, and they may name other files in the old folder for certificates.
+/// The recipe has its own socket, and its own volume for the certificates that it requests. swarmplan does not read the
+/// files of Traefik's `file` provider, which may name other files in the old folder for certificates.
 void fit_files(Fitting& fitting, const Flags& flags) {
   const std::vector<OldSetting> stores = fitting.old.take_if([&](const OldSetting& mount) {
     const auto users = std::ranges::count_if(flags, [&](const auto& flag) { return points_into(flag, mount); });
@@ -319,7 +320,7 @@ void fit_traefik(Fitting& fitting) {
   fit_ports(fitting);
   move_keys(fitting, {"logging", "ulimits", "sysctls", "dns", "dns_search", "extra_hosts", "deploy.resources"},
             fitting.front());
-  fit_maker(fitting, "it lacks the files and plugins that yours may have, and its release may be older");
+  take_image_or_warn(fitting, "it lacks the files and plugins that yours may have, and its release may be older");
   if (fitting.image.maker != OldImage::Maker::other)
     keep_later_release(fitting, fitting.front(), read_tag(fitting.image.tag));
 }

@@ -45,7 +45,8 @@ bool were_routes_on(const std::vector<OldSetting>& labels, const std::vector<Tra
 
 /// Says which routers and services the labels define, by their names.
 struct OwnRoutes {
-  std::map<std::string, std::map<std::string, std::string>> routers;  // by "http.routers.NAME"; keys in lower case
+  /// Maps "http.routers.NAME" to the router's options, whose keys are in lower case.
+  std::map<std::string, std::map<std::string, std::string>> routers;
   std::set<std::string> http_services;
 
   void add(const TraefikFlag& label) {
@@ -89,11 +90,11 @@ void fit_traefik_labels(Fitting& fitting, const std::vector<TraefikFlag>& flags)
   std::vector<OldSetting> labels = fitting.old.take_if(
       [&](const OldSetting& each) { return is_for_traefik(each) && (of_containers || each.path.front() == "deploy"); });
   const bool routes_on = were_routes_on(labels, flags);
-  const yaml::YamlValue& own = fitting.lines.own_value(fitting.front_labels());
+  const yaml::YamlValue& own = fitting.lines.original_value(fitting.front_labels());
   OwnRoutes routes;
   for (OldSetting& label : labels) {
     const TraefikFlag read = with_swarm_provider(as_flag(label));
-    // The switch has had its effect on the other labels. A variable cannot switch them any more.
+    // `traefik.enable` has already decided which labels are copied. A variable in it can no longer switch them.
     if (read.is("enable") && !docker::holds_variable(read.value)) continue;
     const bool is_own = read.is("enable") || read.is_under("docker") || read.is_under("swarm") || own.get(label.name);
     if (!routes_on || is_own) {

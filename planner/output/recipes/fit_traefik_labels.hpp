@@ -1,5 +1,6 @@
 #pragma once
-// Gives the recipe for Traefik the labels of the old Traefik itself.
+// Copies the labels of the user's existing Traefik service, such as the route to its dashboard, into the Traefik
+// recipe. A recipe is a tested, highly available stack file that replaces the service.
 #include <vector>
 
 #include "planner/output/recipes/fitting.hpp"
@@ -7,7 +8,9 @@
 
 namespace planner::recipes {
 
-/// `flags` are those of the old Traefik, which say whether it read its labels.
+/// Moves the labels from `fitting.old`, the user's service, to `fitting.lines`, the new stack file. `flags` is the old
+/// Traefik's command line, which shows whether the routing labels were in effect. Routing labels that had no effect, or
+/// that conflict with the recipe's own, are not moved.
 void fit_traefik_labels(Fitting& fitting, const std::vector<TraefikFlag>& flags);
 
 }  // namespace planner::recipes

@@ -13,7 +13,7 @@ namespace {
 
 constexpr int kTestedValkey = 9;
 
-/// An older release gives way to the one that was tested, which reads its files.
+/// An older release is replaced by the tested one, which can read its files.
 std::string valkey_image(Fitting& fitting) {
   const auto image_with = [](const auto& release) { return fmt::format("valkey/valkey:{}-alpine", release); };
   if (!fitting.image.is_official()) return image_with(kTestedValkey);
@@ -36,7 +36,7 @@ bool replaces_valkey(const Fitting& fitting) {
   return stackfile::product_of(fitting.recipe, fitting.old.service()) == stackfile::kValkey;
 }
 
-void run_valkey(Fitting& fitting) {
+void switch_to_valkey(Fitting& fitting) {
   fitting.lines.set({"x-server"}, "image", yaml::new_text(valkey_image(fitting)));
   fitting.lines.set({"x-server"}, "user", yaml::new_text("valkey"));
   fitting.lines.replace("redis-server /tmp/", "valkey-server /tmp/");

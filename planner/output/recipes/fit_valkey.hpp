@@ -1,5 +1,7 @@
 #pragma once
-// What differs if the recipe for Redis replaces a Valkey. It then runs Valkey, whose files Redis cannot read.
+// Adapts the Redis recipe, a tested stack file for a highly available Redis, when the user's service that it replaces
+// runs Valkey. The recipe then runs Valkey too, because Redis cannot read Valkey's data files. A Fitting holds the
+// user's old service and the stack file that is being edited.
 #include <string>
 #include <vector>
 
@@ -8,12 +10,15 @@
 
 namespace planner::recipes {
 
+/// Returns true if the user's old service runs Valkey.
 bool replaces_valkey(const Fitting& fitting);
 
-/// Gives the members the image, the user and the programs of Valkey.
-void run_valkey(Fitting& fitting);
+/// Changes the image, the user and the program names of the recipe's servers to those of Valkey.
+void switch_to_valkey(Fitting& fitting);
 
-/// The words that the entrypoint of the official image adds to the command. Takes their variable if it had that effect.
+/// Returns the words of VALKEY_EXTRA_FLAGS, which the official image's entrypoint appends to the old server's
+/// `arguments`, and marks that variable as handled. Returns an empty list, and leaves the variable unhandled, if the
+/// entrypoint may not have run or the value contains quotes or backslashes.
 std::vector<std::string> take_extra_flags(Fitting& fitting, const ServerArguments& arguments);
 
 }  // namespace planner::recipes

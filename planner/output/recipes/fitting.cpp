@@ -49,7 +49,7 @@ void take_unread_variables(Fitting& fitting, std::string_view names) {
   old.take_if([&](const OldSetting& each) { return each.kind == Kind::variable && text::is_listed(each.name, names); });
 }
 
-void fit_maker(Fitting& fitting, std::string_view consequence) {
+void take_image_or_warn(Fitting& fitting, std::string_view consequence) {
   if (fitting.image.maker == OldImage::Maker::other)
     fitting.warn(fmt::format("The recipe does not use your image, so {}.", consequence));
   else
@@ -57,7 +57,7 @@ void fit_maker(Fitting& fitting, std::string_view consequence) {
 }
 
 void keep_later_release(Fitting& fitting, const RecipeLines::Path& service, const ImageTag& old) {
-  const std::string image = fitting.lines.own_value(service).get("image")->text;
+  const std::string image = fitting.lines.original_value(service).get("image")->text;
   const std::string start = image.substr(0, image.find_first_of("0123456789", image.find(':')));
   const ImageTag own = read_tag(image.substr(start.size()));
   const std::string_view product = fitting.recipe.product;
@@ -72,14 +72,14 @@ void keep_later_release(Fitting& fitting, const RecipeLines::Path& service, cons
   }
   const bool follows_series = old.release.size() < own.release.size() &&
                               std::equal(old.release.begin(), old.release.end(), own.release.begin());
-  const std::string doubt = fmt::format(
+  const std::string caveat = fmt::format(
       "The recipe runs {} {}, and your tag may pull a later release. If it does, set that release in the new stack "
       "file.",
       product, own.release_text());
   if (docker::holds_variable(fitting.image.written))
-    fitting.warn(doubt);
+    fitting.warn(caveat);
   else if (follows_series)
-    fitting.remark(doubt);
+    fitting.remark(caveat);
 }
 
 void copy_definition(Fitting& fitting, const std::string& section, const std::string& name) {
@@ -120,7 +120,7 @@ void move_files(Fitting& fitting, const FilePlaces& places, const std::function<
   }
 }
 
-bool keep_file(Fitting& fitting, const FilePlaces& places, std::string path) {
+bool move_file_at(Fitting& fitting, const FilePlaces& places, std::string path) {
   if (path.starts_with("/var/run/")) path.erase(0, std::string_view("/var").size());
   const auto has_file = [&](const OldSetting& each) {
     if (!can_be_moved(each, places)) return false;

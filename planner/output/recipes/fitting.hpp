@@ -1,5 +1,8 @@
 #pragma once
-// The steps that give a recipe the settings of the service that it replaces, and the parts that they share.
+// Declares the steps that "fit" a recipe, a tested stack file for a highly available service: they copy into it the
+// settings of the user's old service, which it replaces. A database recipe runs three servers, called members, behind a
+// proxy. A step "takes" each old setting that it handles. A setting that no step takes is "left over" and, unless it is
+// known not to matter, is reported to the user.
 #include <optional>
 #include <string>
 #include <string_view>
@@ -13,113 +16,140 @@
 
 namespace planner::recipes {
 
-/// The service that clients use still has the name TestedRecipe::service.
+/// Holds the state that all steps share. During the steps, the service that clients connect to still has the recipe's
+/// default name, TestedRecipe::service.
 struct Fitting {
   const stackfile::TestedRecipe& recipe;
-  std::string prefix;  // the names of the recipe's other services, networks and volumes begin with it
+  /// The names of the recipe's other services, networks and volumes begin with this prefix.
+  std::string prefix;
+  /// The steps edit this text of the recipe's stack file.
   RecipeLines& lines;
   OldService& old;
+  /// The old service ran this image.
   OldImage image;
+  /// The result collects the notes for the user.
   WrittenRecipe& written;
+  /// move_files records here the mounts that it has moved.
   std::vector<OldSetting> moved_mounts{};
 
-  /// Sentences for the user. A warning is one that the user must know or act on before deploying.
+  /// Adds a note for the user.
   void remark(std::string sentences) { written.notes.push_back(std::move(sentences)); }
+  /// Adds a note that the user must read or act on before deploying.
   void warn(std::string sentences) {
     written.before_deploy.push_back(sentences);
     remark(std::move(sentences));
   }
 
+  /// Returns the YAML path of the service that clients connect to.
   RecipeLines::Path front() const { return {"services", std::string(recipe.service)}; }
   RecipeLines::Path front_labels() const { return {"services", std::string(recipe.service), "deploy", "labels"}; }
-  /// The three servers of a store.
+  /// Returns the YAML paths of the three member services.
   std::vector<RecipeLines::Path> members() const;
 };
 
-/// What only one recipe has, each in a file of its own.
+/// Each function runs the steps that are specific to one recipe, and has its own source file.
 void fit_mariadb(Fitting& fitting);
 void fit_postgres(Fitting& fitting);
 void fit_redis(Fitting& fitting);
 void fit_traefik(Fitting& fitting);
 
-/// The names and networks by which clients reach the service, and the version of the file.
+/// Copies the networks, aliases and endpoint mode by which clients reach the service, and the file's `version`.
 void fit_access(Fitting& fitting);
 
-/// Takes what the recipe's own placement replaces. It comes after the steps that move mounts.
+/// Takes the placement settings that the recipe's own placement replaces. Call it after the steps that move mounts.
 void fit_placement(Fitting& fitting);
 
-/// What a member runs beside its server. docs/recipes.md says how it was measured.
+/// Describes a program, such as Patroni, that shares a member's container with the database server. docs/recipes.md
+/// says how its memory was measured.
 struct Companion {
   std::string_view name;
+  /// The program uses about this much memory.
   int takes_mib = 0;
-  int least_limit_mib = 0;  // a lower memory limit is left over
+  /// An old memory limit below this minimum is left over and not copied.
+  int least_limit_mib = 0;
 };
 
+/// Gives each member the old service's resource reservations and limits.
 void fit_resources(Fitting& fitting, const Companion& companion);
 
-/// Takes those of the variables that the official image did not read, unless a script may have read them. `names` has a
-/// space on both sides of each.
+/// Discards the environment variables in `names`, which the official image does not read. Does nothing if another image
+/// or a script may have read them. `names` has a space on both sides of each name.
 void take_unread_variables(Fitting& fitting, std::string_view names);
 
+/// Returns true if the setting attaches the service to Docker's `host` network.
 bool is_host_network(const OldService& old, const OldSetting& setting);
 
-/// Lets the proxy of a store listen on the port of the old server, and gives it the published ports and the routes that
-/// led there. `port` is the setting that replaces the usual port.
-void fit_proxy(Fitting& fitting, int usual, std::optional<OldSetting> port);
+/// Makes the proxy listen on the old server's port, and gives it that server's published ports and Traefik labels.
+/// `default_port` applies unless the old service has the setting `port`.
+void fit_proxy(Fitting& fitting, int default_port, std::optional<OldSetting> port);
 
-/// Takes the image, unless it has more than the program of the recipe. `consequence` says what is missing then.
-void fit_maker(Fitting& fitting, std::string_view consequence);
+/// Takes the old `image` setting if the image is a known one. Otherwise warns that the recipe does not use that image,
+/// and ends the warning with `consequence`, which says what may be missing.
+void take_image_or_warn(Fitting& fitting, std::string_view consequence);
 
-/// Gives the image in this mapping the release of the old one, if that is later.
+/// Raises the image tag of the recipe's `service` to the release `old`, if that release is later.
 void keep_later_release(Fitting& fitting, const RecipeLines::Path& service, const ImageTag& old);
 
-/// Copies the definition of a network, volume, secret or config, so that the recipe is also a stack by itself.
+/// Copies the top-level definition of a network, volume, secret or config, so that the recipe can be deployed alone.
 void copy_definition(Fitting& fitting, const std::string& section, const std::string& name);
 
-/// Moves keys of the old service, or of its `deploy`, to this mapping.
+/// Moves keys of the old service, such as "logging" or "deploy.resources", to the YAML mapping at `to`.
 void move_keys(Fitting& fitting, const std::vector<std::string>& keys, const RecipeLines::Path& to);
 
-/// Gives this mapping the env files of the old service. They are also left over if one cannot be read.
+/// Copies `env_file` to the YAML mapping at `to`. If one of the files cannot be read, the key is also left over.
 void pass_on_env_files(Fitting& fitting, const RecipeLines::Path& to);
 
-/// Where the servers of a recipe get their files.
+/// Says where in the recipe's stack file the old mounts, secrets and configs are added.
 struct FilePlaces {
-  RecipeLines::Path objects;              // the mapping for secrets and configs
-  std::vector<RecipeLines::Path> mounts;  // each of these gets every mount
-  std::string_view data = {};             // the recipe's own folder, which no mount may touch
-  bool other_user = true;                 // the servers may run as another user than the old one did
+  /// This mapping gets the secrets and configs.
+  RecipeLines::Path objects;
+  /// Each of these mappings gets every mount.
+  std::vector<RecipeLines::Path> mounts;
+  /// No moved mount may overlap this data directory of the recipe.
+  std::string_view data = {};
+  /// The servers may run as a different user than the old one, so secrets and configs are made readable by all.
+  bool other_user = true;
 };
 
 /// Moves the mounts, secrets and configs for which `wanted` holds, with their definitions.
 void move_files(Fitting& fitting, const FilePlaces& places, const std::function<bool(const OldSetting&)>& wanted);
 
-/// Moves the mount, secret or config that has this file. Returns false if the recipe cannot have the file.
-bool keep_file(Fitting& fitting, const FilePlaces& places, std::string path);
+/// Moves the mount, secret or config that provides the container file `path`. Returns false if there is none that the
+/// recipe can use.
+bool move_file_at(Fitting& fitting, const FilePlaces& places, std::string path);
 
-/// Returns whether there are any. They get all secrets, because nothing shows which ones they read.
+/// Moves the scripts in /docker-entrypoint-initdb.d, and returns whether there are any. All secrets move with them,
+/// because nothing shows which secrets the scripts read.
 bool move_init_scripts(Fitting& fitting, const FilePlaces& places);
 
-/// The variables of a database, apart from its credentials. The first three lists have a space on both sides of each
-/// name.
+/// Classifies the environment variables of a database, apart from its credentials. Spaces separate the names, and the
+/// first three lists also begin and end with a space.
 struct MemberVariables {
-  std::string_view known;            // the members read them as any image did
-  std::string_view unread;           // stacks share them with the clients, and the official image does not read them
-  std::string_view reserved;         // the members ignore them, or have their own
-  std::string_view reserved_starts;  // the same by the start of the name
+  /// These variables mean the same to the members as to any old image.
+  std::string_view known;
+  /// Stacks share these variables with the clients, and the official image does not read them.
+  std::string_view unread;
+  /// The members ignore these variables or set their own values, so the old values are not copied.
+  std::string_view reserved;
+  /// Variables with one of these prefixes are reserved too.
+  std::string_view reserved_prefixes;
 };
 
-/// Init scripts may read any variable. So may another image, and the members do not follow it in that.
+/// Copies the known variables to the members. With `has_scripts` it copies all that are not reserved, because init
+/// scripts may read any variable. An unofficial image may have read any variable too, so its unknown ones are left
+/// over.
 void fit_other_variables(Fitting& fitting, const MemberVariables& variables, bool has_scripts);
 
+/// Returns true for a mount at /etc/localtime or /etc/timezone.
 bool is_time_zone_file(const OldSetting& file);
 
-/// NAME for "${NAME}" and "${NAME:-}"; empty for any other text.
+/// Returns NAME if the text is a single variable, such as "${NAME}" or "${NAME:-}", and "" otherwise.
 std::string only_variable_of(const std::string& text);
 
-/// True if the text is empty when no variable is set, and Docker accepts that.
+/// Returns true if Docker interpolates the text to "" without an error when no variable is set.
 bool may_be_empty(const std::string& text);
 
-/// A value with which Docker refuses to deploy while this variable is empty.
+/// Returns "${VARIABLE:?…}", with which Docker refuses to deploy while the variable is unset or empty.
 yaml::YamlValue required_password(std::string_view variable);
 
 }  // namespace planner::recipes

@@ -19,13 +19,13 @@ namespace {
 using Kind = OldSetting::Kind;
 
 struct Unimportant {
-  std::string_view recipe;  // empty for all recipes
+  std::string_view recipe;  // An empty name matches all recipes.
   Kind kind;
-  std::string_view names;        // with spaces between them; a * stands for any text
-  std::string_view values = {};  // with | between them; empty if every value is meant
+  std::string_view names;        // Spaces separate the names, and * matches any text.
+  std::string_view values = {};  // A | separates the values. An empty list matches every value.
 };
 
-/// The recipe has its own, or Swarm ignores them. docs/recipes.md shows this list.
+/// These settings are dropped because the recipe has its own or Swarm ignores them. docs/recipes.md shows this list.
 constexpr Unimportant kUnimportant[] = {
     {"", Kind::key, "healthcheck stop_signal stop_grace_period restart init tty stdin_open shm_size"},
     {"", Kind::key, "depends_on expose profiles pull_policy security_opt x-*"},
@@ -86,7 +86,7 @@ bool is_unimportant(const OldSetting& setting, std::string_view recipe) {
   });
 }
 
-/// True if the command or a variable has a path inside the mount.
+/// Returns true if the command or a variable has a path inside the mount.
 bool names_file_in(const OldSetting& setting, const OldSetting& mount) {
   const auto has_path = [&](const std::string& word) { return word.find(mount.name + "/") != std::string::npos; };
   const auto item_has_path = [&](const yaml::YamlValue& item) { return has_path(item.text); };

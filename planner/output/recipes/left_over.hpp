@@ -1,6 +1,7 @@
 #pragma once
-// Decides what becomes of the settings that no recipe has taken: they are on the list of those that do not matter, or
-// they are left over.
+// Reports the settings of a user's service that were not carried over when a recipe, a tested and highly available
+// stack file, replaced the service. Such a setting is "left over", unless a built-in list says that it does not matter
+// because the recipe has its own or Swarm ignores it.
 #include <string>
 #include <string_view>
 #include <vector>
@@ -9,13 +10,15 @@
 
 namespace planner::recipes {
 
-/// The remaining settings that are not on the list.
+/// Returns the settings of `old` that are left over after the named recipe has taken those that it uses.
 std::vector<OldSetting> left_over(const OldService& old, std::string_view recipe);
 
-/// "image", "variable TZ", "option --databases", each once. No name has a value in it, because that may be a password.
+/// Returns distinct names for messages, such as "image", "variable TZ" and "option --databases". A name never includes
+/// the setting's value, which may be a password.
 std::vector<std::string> names_of(const std::vector<OldSetting>& left);
 
-/// Comment lines with the settings as the keys of a service. As comments, they cannot change what Docker deploys.
+/// Returns the settings as commented-out YAML keys of a service, for the end of the new stack file. As comments, they
+/// cannot change what Docker deploys.
 std::string comments_with(const std::vector<OldSetting>& left);
 
 }  // namespace planner::recipes

@@ -10,8 +10,8 @@
 namespace planner::recipes {
 namespace {
 
-/// MariaDB 10.11 and 11.8 accept these, and they change neither replication nor durability. An unknown option would
-/// keep the members from starting, and many options of MySQL are unknown to MariaDB.
+/// MariaDB 10.11 and 11.8 accept these options, which change neither replication nor durability. An unknown option
+/// would keep the members from starting, and many options of MySQL are unknown to MariaDB.
 constexpr std::string_view kHarmlessOptions =
     " character-set-server collation-server character-set-client-handshake init-connect default-time-zone "
     "transaction-isolation lower-case-table-names explicit-defaults-for-timestamp group-concat-max-len local-infile "
@@ -44,7 +44,7 @@ std::vector<MariaDbOption> mariadb_options_in(const std::vector<std::string>& wo
     else if (i + 1 < words.size() && !words[i + 1].starts_with('-') && !begins_with_variable(words[i + 1]))
       option.value = option.words.emplace_back(words[++i]);
     else if (i + 1 < words.size() && begins_with_variable(words[i + 1]))
-      option = {"", "", {word, words[++i]}};  // the variable may be its value, or further options
+      option = {"", "", {word, words[++i]}};  // The variable may hold the value, or further options.
   }
   return options;
 }
@@ -54,7 +54,7 @@ bool suits_galera(const MariaDbOption& option) {
   for (const std::string_view start : {"--", "loose-", "skip-", "disable-", "enable-"})
     if (name.starts_with(start)) name.remove_prefix(start.size());
   if (name == "innodb-flush-method") return text::is_listed(option.value, " fsync O_DIRECT O_DSYNC ");
-  // The members have another data folder, and only MySQL has that mode.
+  // A log path does not fit the members' different data folder, and only MySQL has TIME_TRUNCATE_FRACTIONAL.
   if (name == "log-bin") return option.value.find('/') == std::string::npos;
   if (name == "sql-mode") return text::lower_case(option.value).find("time_truncate_fractional") == std::string::npos;
   return !name.empty() && text::is_listed(name, kHarmlessOptions);

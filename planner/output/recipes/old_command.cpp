@@ -77,7 +77,7 @@ bool is_read_by_recipes(std::string_view variable) {
          variable == "REDIS_PASSWORD";
 }
 
-/// Removes the words that start the server. Returns false if the others are not its arguments.
+/// Removes the words that start the server. Returns false if the remaining words are not the server's arguments.
 bool remove_program(Words& words, const ServerProgram& program) {
   const auto starts_next = [](std::string_view word) {
     return word == "exec" || word == "/entrypoint.sh" || word == "docker-entrypoint.sh" ||
@@ -86,7 +86,7 @@ bool remove_program(Words& words, const ServerProgram& program) {
   words.erase(words.begin(), std::ranges::find_if_not(words, starts_next));
   if (words.empty()) return true;
   if (!text::is_listed(program_of(words.front()), program.names) && !text::is_listed(words.front(), program.names))
-    return words.front().starts_with('-') || words.front().ends_with(".conf");  // the image then adds the program
+    return words.front().starts_with('-') || words.front().ends_with(".conf");  // The image then adds the program.
   words.erase(words.begin());
   return true;
 }

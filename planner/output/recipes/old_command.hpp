@@ -1,5 +1,7 @@
 #pragma once
-// Finds the arguments that the entrypoint and the command of the old service give to its server.
+// Extracts the arguments of a server program, such as redis-server, from the `entrypoint` and `command` of a user's
+// service. swarmplan copies them to the highly available stack that it generates to replace this "old" service. All
+// texts are as in the stack file, where Docker interpolates "$NAME" and turns "$$" into a dollar sign.
 #include <optional>
 #include <string>
 #include <string_view>
@@ -9,30 +11,35 @@
 
 namespace planner::recipes {
 
+/// Describes how to recognize the server in a command line.
 struct ServerProgram {
-  std::string_view names;                 // with a space on both sides of each
-  std::string_view password_option = {};  // what a shell fills in for its value is left to the caller
+  /// The executable has one of these names. Each has a space on both sides: " mariadbd mysqld ".
+  std::string_view names;
+  /// A shell expansion after this option, such as "--requirepass", stays unresolved for the caller to handle.
+  std::string_view password_option = {};
 };
 
 struct ServerArguments {
+  /// The words exclude the name of the program.
   std::vector<std::string> words;
-  bool by_shell = false;  // a shell starts the server, so "$$NAME" and "$$(cat FILE)" are not meant literally
+  /// A shell starts the server, so it would expand "$$NAME" and "$$(cat FILE)" in the words.
+  bool by_shell = false;
 };
 
-/// Takes the keys entrypoint and command. If they do more than start the server, as a script does, it leaves both as
-/// they are and returns nullopt.
+/// Returns the server's arguments, and removes `entrypoint` and `command` from the unhandled settings of `old`. If the
+/// two keys do more than start the server, as a script does, the function leaves both and returns nullopt.
 std::optional<ServerArguments> take_arguments(OldService& old, const ServerProgram& program);
 
 /// Splits a text as Docker splits a command. Returns nullopt if a quote does not close.
 std::optional<std::vector<std::string>> words_of_command(std::string_view command);
 
-/// NAME for "$$NAME" and "$${NAME}"; empty for any other word.
+/// Returns NAME for "$$NAME" and "$${NAME}", and "" for any other word.
 std::string variable_of_shell(std::string_view word);
 
-/// FILE for "$$(cat FILE)"; empty for any other word.
+/// Returns FILE for "$$(cat FILE)" with a plain absolute path, and "" for any other word.
 std::string file_of_shell(std::string_view word);
 
-/// True if the word begins with a variable of the deploy, which may stand for further options.
+/// Returns true if the word begins with a variable that Docker interpolates, which may expand to further options.
 bool begins_with_variable(std::string_view word);
 
 }  // namespace planner::recipes

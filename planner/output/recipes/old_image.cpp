@@ -12,7 +12,8 @@
 namespace planner::recipes {
 namespace {
 
-/// Docker Hub, and the public mirrors of its official images. A private registry may have any image under the name.
+/// These prefixes name Docker Hub and the public mirrors of its official images. A private registry may have any image
+/// under the same name.
 constexpr std::string_view kOfficialFolders =
     " library/ docker.io/ docker.io/library/ index.docker.io/library/ registry-1.docker.io/library/ "
     "mirror.gcr.io/library/ public.ecr.aws/docker/library/ ";

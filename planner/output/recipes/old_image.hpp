@@ -1,5 +1,7 @@
 #pragma once
-// Says who made the image of the old service, and which release it has.
+// Identifies the publisher and the release of the image of a user's "old" service, which is being replaced by a recipe
+// (a tested, highly available stack file). The result tells which environment variables the image understood, and
+// whether the recipe would be a downgrade.
 #include <string>
 #include <string_view>
 #include <vector>
@@ -10,26 +12,34 @@
 namespace planner::recipes {
 
 struct ImageTag {
-  std::vector<int> release;  // 7 and 4 for "7.4-alpine"; empty if the tag begins with no number
-  std::string variant;       // "-alpine"
+  /// The release is {7, 4} for "7.4-alpine", and empty if the tag does not begin with a number.
+  std::vector<int> release;
+  /// The variant is the rest of the tag, such as "-alpine".
+  std::string variant;
 
+  /// Joins the release with dots, as in "7.4".
   std::string release_text() const;
 };
 
+/// Splits a tag into release and variant, ignoring a leading "v".
 ImageTag read_tag(std::string_view tag);
 
 struct OldImage {
-  /// Nothing is known of what another image adds to the program, or of the variables that it reads.
+  /// Names the publisher. For `other`, it is unknown what the image adds to the program and which variables it reads.
   enum class Maker { official, pgvector, bitnami, other };
 
   Maker maker = Maker::other;
-  std::string written;  // with its variables
-  std::string tag;      // with their defaults
+  /// The image reference is kept as the stack file has it, including any ${VARIABLE}.
+  std::string written;
+  /// In the tag, variables are replaced by their defaults.
+  std::string tag;
 
-  /// pgvector's image is the official one with the files of that extension. Source: its Dockerfile.
+  /// Counts pgvector's image as official too, because its Dockerfile only adds that extension to the official image.
   bool is_official() const { return maker == Maker::official || maker == Maker::pgvector; }
 };
 
+/// Classifies the service's image against the known images of the recipe's product. A service with `build` or without
+/// `image` gets Maker::other.
 OldImage image_of(const OldService& old, const stackfile::TestedRecipe& recipe);
 
 }  // namespace planner::recipes

@@ -1,6 +1,7 @@
 #pragma once
-// The user's service that a recipe replaces. A recipe takes a setting only to write it, or if it already has its
-// effect. Whatever remains goes to left_over.hpp, so a setting that no recipe knows cannot get lost.
+// Tracks the settings of a user's service while a recipe, a tested and highly available stack file, is adapted to
+// replace it. The adapting code "takes" a setting only if it copies the setting or the recipe already has the same
+// effect. left_over.hpp reports the remaining settings to the user, so an unknown setting cannot get lost.
 #include <functional>
 #include <optional>
 #include <span>
@@ -17,36 +18,41 @@ class OldService {
  public:
   using Kind = OldSetting::Kind;
 
-  /// `stack` is the tree of the merged files, and `service` is an entry in it. It must outlive this object.
+  /// `stack` is the YAML tree of the merged stack files and must outlive this object. `service` is an entry under its
+  /// `services`, and `read` loads the service's env files.
   OldService(const yaml::YamlValue& stack, const yaml::YamlField& service, const ReadEnvFile& read);
 
   const std::string& name() const { return service_.name; }
-  /// These two do not change when settings are taken.
+  /// service() and as_read() return the complete original service, even after settings are taken.
   const model::Service& service() const { return service_; }
   const OldSettings& as_read() const { return as_read_; }
 
+  /// Returns the settings that have not been taken.
   std::span<const OldSetting> remaining() const { return remaining_; }
   /// Returns null if no such setting remains.
   const OldSetting* find(Kind kind, std::string_view name) const;
 
-  /// These remove what they return.
+  /// The take functions remove the matching settings from remaining() and return them.
   std::optional<OldSetting> take(Kind kind, std::string_view name);
   std::vector<OldSetting> take_all(Kind kind);
   std::vector<OldSetting> take_if(const std::function<bool(const OldSetting&)>& wanted);
 
-  /// Gives back a setting that the recipe cannot use.
+  /// Puts a setting that the recipe cannot use back into remaining().
   void leave(OldSetting setting) { remaining_.push_back(std::move(setting)); }
-  /// Gives back a part of the command. `name` is empty for words that are not an option.
+  /// Adds a command-line option, originally written as `words`, to remaining(). `name` is empty if the words are not an
+  /// option.
   void leave_option(std::string name, std::string value, std::vector<std::string> words);
 
-  /// To be called for each variable whose value a recipe writes, because that of an env file is meant to stay there.
+  /// Must be called for each variable whose value is written into the new stack file. It records whether the value came
+  /// from an env file, where the user meant it to stay.
   void note_copy_of(const OldSetting& variable) { has_copied_env_value_ |= !variable.env_file.empty(); }
+  /// Returns true if note_copy_of was called for a variable from an env file.
   bool has_copied_env_value() const { return has_copied_env_value_; }
 
-  /// The definition below a top-level key such as `networks`; null if no file has one.
+  /// Returns the definition of `name` under a top-level key such as `networks`, or null if no file has one.
   const yaml::YamlValue* definition(std::string_view section, std::string_view name) const;
 
-  /// The `version` of the files; nullopt if they have none.
+  /// Returns the top-level `version` of the stack files, or nullopt if they have none.
   std::optional<std::string> version() const;
 
  private:

@@ -1,5 +1,7 @@
 #pragma once
-// Splits the user's service into its single settings. Variables of the deploy stay as they are written.
+// Splits a service of a stack file into single settings, such as one port or one environment variable. When swarmplan
+// replaces this "old" service with a highly available stack, each setting is copied or reported separately. References
+// such as ${NAME} are not interpolated.
 #include <functional>
 #include <optional>
 #include <string>
@@ -11,17 +13,23 @@
 namespace planner::recipes {
 
 struct OldSetting {
-  /// What has no kind of its own is a key. An option is a part of the command, and only a recipe can tell them apart.
+  /// `key` covers every YAML key that has no kind of its own. An `option` is a command-line option of the server;
+  /// settings_of never returns one, because only code that knows the server can split its command.
   enum class Kind { key, network, port, variable, label, option, mount, secret, config };
 
   Kind kind = Kind::key;
-  std::string name;                  // a mount has its target here, and a nested key its path: "deploy.placement"
-  std::vector<std::string> path;     // the keys that lead from the service to the value, or to the list that has it
-  yaml::YamlValue value;             // a network has its aliases here
-  std::string env_file{};            // set for a variable whose value comes from this file
-  std::vector<std::string> words{};  // the words of an option
+  /// A mount is named by its target, and a nested key by its path, such as "deploy.placement".
+  std::string name;
+  /// These YAML keys lead from the service to the value, or to the list that contains the value.
+  std::vector<std::string> path;
+  /// The value of a network is its list of aliases.
+  yaml::YamlValue value;
+  /// A variable's value comes from this env file. The path is empty for all other settings.
+  std::string env_file{};
+  /// An option was written as these command-line words.
+  std::vector<std::string> words{};
 
-  /// The path in the container of a mount, a secret or a config. It is empty for other kinds.
+  /// Returns the container path of a mount, a secret or a config, and "" for other kinds.
   std::string target() const;
 };
 
@@ -30,13 +38,14 @@ using ReadEnvFile = std::function<std::optional<std::string>(const std::string& 
 
 struct OldSettings {
   std::vector<OldSetting> all;
-  std::vector<std::string> unread_files;  // the env files whose variables are not known
+  /// These env files could not be read, so their variables are unknown.
+  std::vector<std::string> unread_files;
 };
 
-/// Every part of the service is in exactly one setting. `service` comes from the merged stack files.
+/// Splits `service`, which comes from the merged stack files. Each of its values ends up in exactly one setting.
 OldSettings settings_of(const yaml::YamlValue& service, const ReadEnvFile& read);
 
-/// The volume, secret or config that an entry names, in the short or the long form.
+/// Returns the source of an item of a service's `volumes`, `secrets` or `configs`, in the short or the long syntax.
 std::string source_of(const yaml::YamlValue& entry);
 
 }  // namespace planner::recipes

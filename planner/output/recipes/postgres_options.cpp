@@ -16,19 +16,20 @@ constexpr std::pair<char, std::string_view> kShortOptions[] = {
     {'c', ""},         {'p', "port"},           {'N', "max_connections"},         {'B', "shared_buffers"},
     {'S', "work_mem"}, {'D', "data_directory"}, {'k', "unix_socket_directories"}, {'h', "listen_addresses"}};
 
-/// Patroni or the recipe sets these, and its promise or its failover depends on them.
+/// Patroni or the recipe sets these parameters, and the recipe's guarantees or its failover depend on them.
 constexpr std::string_view kOwnParameters =
     " port listen_addresses cluster_name fsync full_page_writes wal_log_hints hot_standby max_slot_wal_keep_size "
     "wal_sender_timeout idle_replication_slot_timeout password_encryption default_transaction_read_only "
     "restart_after_crash ";
-/// The same by the start of their names. The others need files, locales or programs that the image may lack.
+/// Parameters with these prefixes are also set by the recipe, or need files, locales or programs that the image may
+/// lack.
 constexpr std::string_view kOwnStarts[] = {
     "synchronous_", "synchronized_",   "wal_keep_", "wal_receiver_", "primary_", "recovery_",   "archive_",
     "unix_",        "tcp_keepalives_", "ssl",       "krb_",          "lc_",      "jit_provider"};
 constexpr std::string_view kFileEnds[] = {"_file",         "_directory",    "_command",    "_library",
                                           "_library_path", "_control_path", "_tablespace", "_tablespaces"};
 
-/// These come with PostgreSQL itself.
+/// These libraries come with PostgreSQL itself.
 constexpr std::string_view kKnownLibraries = " pg_stat_statements auto_explain pg_prewarm auth_delay passwordcheck ";
 
 /// Patroni replaces a smaller number by its default, and the members need senders for two copies at once.

@@ -1,19 +1,24 @@
 #pragma once
-// Reads the options of a PostgreSQL server, and says which of them a cluster of the recipe can have.
+// Parses the command-line options of a user's PostgreSQL server, and decides which of them can be copied to the Patroni
+// cluster that swarmplan generates as its replacement.
 #include <string>
 #include <vector>
 
 namespace planner::recipes {
 
 struct PostgresOption {
-  std::string name;  // of the parameter, as in postgresql.conf; empty for words that set none
+  /// The parameter is named as in postgresql.conf. The name is empty for words that set no parameter.
+  std::string name;
   std::string value;
-  std::vector<std::string> words;  // as written
+  /// The option was written as these command-line words.
+  std::vector<std::string> words;
 };
 
 /// Reads "-c name=value", "--name=value", and the short options that stand for a parameter.
 std::vector<PostgresOption> postgres_options_in(const std::vector<std::string>& words);
 
+/// Returns true if the option can be copied. That excludes parameters that the cluster sets itself, values that are too
+/// low for it, and references to files or libraries that its image may lack.
 bool suits_patroni(const PostgresOption& option);
 
 }  // namespace planner::recipes

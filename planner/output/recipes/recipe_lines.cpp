@@ -22,7 +22,7 @@ std::vector<std::string> split_lines(std::string_view text) {
   return lines;
 }
 
-/// Of an empty line: more than of any other.
+/// Returns npos for an empty line, which thus counts as indented more than any other.
 std::size_t indent_of(std::string_view line) { return line.find_first_not_of(' '); }
 
 bool is_comment(std::string_view line) { return !line.empty() && line.substr(indent_of(line)).starts_with('#'); }
@@ -109,7 +109,7 @@ RecipeLines::Block RecipeLines::opened_block(const Path& path) {
   return block_of(path);
 }
 
-const yaml::YamlValue& RecipeLines::own_value(const Path& path) const {
+const yaml::YamlValue& RecipeLines::original_value(const Path& path) const {
   const yaml::YamlValue* value = &original_;
   for (const std::string& key : path) {
     value = value->get(key);

@@ -1,6 +1,7 @@
 #pragma once
-// Changes the stack file of a recipe line by line, so that its comments and anchors stay. The file is our own: a key
-// that it lacks is a mistake of ours, and fails an assert.
+// Edits the YAML of a recipe, one of the tested stack files that are built into swarmplan. The edits work line by line,
+// so that comments and anchors survive. The file is not user input, so a missing key that an edit relies on is a bug
+// and fails an assert.
 #include <cstddef>
 #include <functional>
 #include <string>
@@ -13,21 +14,21 @@ namespace planner::recipes {
 
 class RecipeLines {
  public:
-  /// The keys from the top of the file to a mapping or a list in block style.
+  /// A path lists the keys from the top of the file down to a value. Edits need mappings and lists in block style.
   using Path = std::vector<std::string>;
 
   explicit RecipeLines(std::string_view text);
 
   std::string text() const;
 
-  /// The value that the recipe had before any change.
-  const yaml::YamlValue& own_value(const Path& path) const;
+  /// Returns the value that the file had at `path` before any edit.
+  const yaml::YamlValue& original_value(const Path& path) const;
 
   /// Replaces the entry with this key, or adds it to the end of the mapping. The mapping is added if it is missing.
   void set(const Path& mapping, const std::string& key, const yaml::YamlValue& value);
-  /// Replaces the entry with this key by these lines of YAML.
+  /// Works like set(), but `entry` is ready-made YAML text that includes the key.
   void set_lines(const Path& mapping, std::string_view key, std::string_view entry);
-  /// Does nothing if the mapping lacks the key.
+  /// Removes the entry with this key, if the mapping has one.
   void remove(const Path& mapping, std::string_view key);
   /// Gives an entry another key.
   void rename(const Path& mapping, std::string_view key, const std::string& to);
@@ -36,33 +37,35 @@ class RecipeLines {
   void append(const Path& mapping, const std::string& key, const yaml::YamlValue& item);
   /// Replaces the items that stand between the first two comments of the list.
   void set_first_group(const Path& list, const std::vector<std::string>& items);
-  /// Replaces the items that have `part` in them, which are neighbours.
+  /// Replaces the consecutive items that contain the substring `part` with `items`.
   void replace_items(const Path& list, std::string_view part, const std::vector<std::string>& items);
 
-  /// In every line.
+  /// Replaces every occurrence of `old` in the file with `fresh`.
   void replace(std::string_view old, std::string_view fresh);
   void remove_lines(const std::function<bool(std::string_view line)>& unwanted);
 
  private:
-  /// The lines below a key.
+  /// A block is the range of lines [begin, end) nested under a key. Its entries are indented by `indent` spaces.
   struct Block {
     std::size_t begin = 0, end = 0;
     std::size_t indent = 0;
   };
 
   Block block_of(const Path& path) const;
-  /// As block_of, but adds the keys that are missing.
+  /// Works like block_of, but adds the keys that are missing.
   Block opened_block(const Path& path);
-  /// The line of the key; Block::end if there is none.
+  /// Returns the index of the line with the key, or `block.end` if there is none.
   std::size_t line_of(const Block& block, std::string_view key) const;
+  /// Returns the index after the last line of the entry that begins at `line`.
   std::size_t end_of_entry(std::size_t line) const;
+  /// Replaces the lines [from, to) with `text`, indented by `indent` spaces.
   void put(std::size_t from, std::size_t to, std::size_t indent, std::string_view text);
 
   std::vector<std::string> lines_;
   yaml::YamlValue original_;
 };
 
-/// Replaces each `old` in the text.
+/// Returns the text with every occurrence of `old` replaced by `fresh`.
 std::string replaced(std::string text, std::string_view old, std::string_view fresh);
 
 }  // namespace planner::recipes

@@ -61,7 +61,7 @@ std::vector<std::string> RedisOption::words() const {
 std::vector<RedisOption> redis_options_in(const std::vector<std::string>& words) {
   std::vector<RedisOption> options;
   for (const std::string& word : words) {
-    const bool is_password = !options.empty() && awaits_password(options.back());  // it may begin with dashes
+    const bool is_password = !options.empty() && awaits_password(options.back());  // A password may begin with dashes.
     if (!is_password && word.starts_with("--") && !docker::holds_variable(word.substr(0, word.find(' '))))
       options.push_back(option_in_word(word));
     else if (options.empty() || (!options.back().values.empty() && docker::holds_variable(word)))
@@ -73,7 +73,7 @@ std::vector<RedisOption> redis_options_in(const std::vector<std::string>& words)
 }
 
 bool suits_sentinel(const RedisOption& option) {
-  constexpr int kDatabasesOfMembers = 16;  // they keep a count in database 15
+  constexpr int kDatabasesOfMembers = 16;  // The members keep a counter in database 15.
   if (option.name.empty() || option.values.empty() || !std::ranges::all_of(option.values, is_plain_value)) return false;
   if (!has_whole_groups(option)) return false;
   if (option.name == "--databases") return docker::docker_number(option.value()).value_or(0) >= kDatabasesOfMembers;

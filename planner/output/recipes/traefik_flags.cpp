@@ -54,7 +54,7 @@ std::vector<TraefikFlag> traefik_flags_in(const std::vector<std::string>& words)
     } else if (i + 1 == words.size() || words[i + 1].starts_with('-')) {
       flags.push_back({name, "true"});
     } else if (begins_with_variable(words[i + 1])) {
-      flags.push_back({"", word});  // the variable may be its value, or further flags
+      flags.push_back({"", word});  // The variable may hold the value, or further flags.
     } else {
       flags.push_back({name, words[++i]});
     }

@@ -1,5 +1,6 @@
 #pragma once
-// The flags of a Traefik, whose names ignore case.
+// Parses and matches Traefik's command-line flags, so that the settings of a user's Traefik can be copied to a
+// generated stack with Traefik 3. As in Traefik, names are compared without regard to case.
 #include <string>
 #include <string_view>
 #include <vector>
@@ -7,23 +8,29 @@
 namespace planner::recipes {
 
 struct TraefikFlag {
-  std::string name;   // as written, without its dashes: "entryPoints.web.address"; empty for a word that is not a flag
-  std::string value;  // "true" if it has none
+  /// The name is as written, without the leading dashes: "entryPoints.web.address". For a word that is not a flag, the
+  /// name is empty and `value` holds the word.
+  std::string name;
+  /// A flag that is written without a value gets "true".
+  std::string value;
 
+  /// Returns "--name=value", or only the value if the name is empty.
   std::string text() const;
+  /// Returns true if the flag's name is `other`.
   bool is(std::string_view other) const;
-  /// True for each spelling of true that Traefik reads. A variable counts as its default.
+  /// Returns true if Traefik reads the value as true. A ${VARIABLE:-default} counts as its default.
   bool is_on() const;
-  /// True for this name, and for those below it. A * stands for one word.
+  /// Returns true if the name begins with the dot-separated segments of `pattern`, where * matches any one segment.
   bool is_under(std::string_view pattern) const;
-  /// Its second word: the name of an entry point or of a resolver.
+  /// Returns the second segment of the name, which names an entry point or a certificate resolver.
   std::string subject() const;
 };
 
 /// Reads "--name", "--name=value" and "--name value".
 std::vector<TraefikFlag> traefik_flags_in(const std::vector<std::string>& words);
 
-/// Traefik 3 has one value for each matcher, no placeholders, and other names for some matchers.
+/// Returns true if the router rule `written` appears to use syntax of Traefik 2. Traefik 3 allows one value for each
+/// matcher, has no placeholders, and renames some matchers.
 /// Source: https://doc.traefik.io/traefik/migrate/v2-to-v3-details/
 bool needs_syntax_of_version_2(const std::string& written);
 

@@ -23,9 +23,11 @@ constexpr std::string_view kMemberScript = "member.sh";
 struct RecipeSteps {
   std::string_view recipe;
   void (*fit)(Fitting& fitting);
-  /// The recipe's other services, networks, volumes and labels are called SERVICE-WORD…, so that a stack can have two.
+  /// The recipe's other services, networks, volumes and labels are called SERVICE-WORD…, so that a stack can use the
+  /// same recipe twice.
   std::vector<std::string_view> words;
-  bool follows_service = true;  // false: SERVICE is the name in the example, whatever the user's service is called
+  /// If the flag is false, SERVICE is the name in the example, whatever the user's service is called.
+  bool follows_service = true;
 };
 
 const RecipeSteps& steps_of(const stackfile::TestedRecipe& recipe) {
@@ -38,7 +40,7 @@ const RecipeSteps& steps_of(const stackfile::TestedRecipe& recipe) {
   return *std::ranges::find(kSteps, recipe.name, &RecipeSteps::recipe);
 }
 
-/// True if a service, network or volume of the user would be merged with one of the recipe.
+/// Returns true if a service, network or volume of the user would be merged with one of the recipe.
 bool is_prefix_taken(const std::string& prefix, const RecipeSteps& steps, const yaml::YamlValue& stack) {
   for (const std::string_view section : {"services", "networks", "volumes"}) {
     const yaml::YamlValue* objects = stack.get(section);
@@ -50,7 +52,7 @@ bool is_prefix_taken(const std::string& prefix, const RecipeSteps& steps, const 
   return false;
 }
 
-/// The names begin with it, and some of them are host names.
+/// Returns an unused prefix for the recipe's names. Some of those names are host names, which restricts the prefix.
 std::string prefix_for(const stackfile::TestedRecipe& recipe, const std::string& service,
                        const yaml::YamlValue& stack) {
   constexpr std::size_t kLongest = 30;
@@ -104,7 +106,7 @@ std::vector<std::string> check_query_of(const stackfile::TestedRecipe& recipe) {
   return query;
 }
 
-/// Returns the settings that are left over, which the service names in its mark.
+/// Fits the recipe and returns the settings that are left over. A label on the service lists their names.
 std::vector<OldSetting> fit_and_mark(Fitting fitting) {
   steps_of(fitting.recipe).fit(fitting);
   fit_access(fitting);

@@ -1,5 +1,7 @@
 #pragma once
-// The files of a recipe: those of examples/recipes/NAME, under the name and with the settings of the user's service.
+// Generates the files of a recipe, which is a tested stack for a highly available PostgreSQL, MariaDB, Redis or
+// Traefik, with its documentation. The templates in examples/recipes/NAME get the name and the settings of the user's
+// "old" service, which the recipe replaces. Nothing is written to disk here.
 #include <optional>
 #include <string>
 #include <utility>
@@ -11,22 +13,30 @@
 namespace planner::recipes {
 
 struct WrittenRecipe {
-  std::vector<std::pair<std::string, std::string>> files;  // the name and the text; the stack file is the first
-  std::vector<std::string> notes;                          // sentences on what differs from the old service
-  std::vector<std::string> before_deploy;                  // those of the notes that the owner must know first
-  std::vector<std::string> left_over;                      // the names of the settings that were not copied
-  std::vector<std::string> check_query;                    // lines of SQL that find what misses TestedRecipe::demands
-  bool has_password = false;                               // only its owner may read the stack file
-  bool has_env_values = false;                             // the stack file has a value from an env file
+  /// Each pair has a file's name and contents. The stack file comes first.
+  std::vector<std::pair<std::string, std::string>> files;
+  /// These sentences tell the user what differs from the old service.
+  std::vector<std::string> notes;
+  /// The user must read this subset of `notes` before deploying.
+  std::vector<std::string> before_deploy;
+  /// The old service's settings with these names were not copied.
+  std::vector<std::string> left_over;
+  /// These lines of SQL find anything in the old database that violates the recipe's requirements
+  /// (TestedRecipe::demands). The list is empty if the recipe has no requirements.
+  std::vector<std::string> check_query;
+  /// The stack file may contain a password, so only its owner should be able to read it.
+  bool has_password = false;
+  /// The stack file contains a value that was copied from an env file.
+  bool has_env_values = false;
 };
 
-/// `service` is the name that clients use. Without an old service, the settings are those of the example. `stack` has
-/// the user's files, whose names the recipe must not take for its own.
+/// Generates the files so that clients connect to the name `service`. Without `old`, the template's settings stay.
+/// `stack` is the user's merged stack, whose service, network and volume names the recipe must not reuse.
 WrittenRecipe write_recipe(const stackfile::TestedRecipe& recipe, const std::string& service,
                            const yaml::YamlValue& stack, std::optional<OldService> old);
 
-/// The key of the node label that the three members ask for with the values 1, 2 and 3: "db-member". It is empty for a
-/// recipe without members.
+/// Returns the key of the node label, such as "db-member", whose values 1, 2 and 3 pin the recipe's three database
+/// servers to their nodes. The result is empty for Traefik, which has no such servers.
 std::string member_label(const stackfile::TestedRecipe& recipe, const std::string& service,
                          const yaml::YamlValue& stack);
 

@@ -39,7 +39,7 @@ bool has_password_below(std::string_view key, const yaml::YamlValue& value) {
 
 /// Nothing is known of what is left over, so only the settings that cannot have a password count as harmless.
 bool may_be_password(const OldSetting& left) {
-  if (!left.env_file.empty()) return false;  // its value is not written
+  if (!left.env_file.empty()) return false;  // A value from an env file is not written.
   return !text::is_listed(left.path.front(), " image networks ports volumes secrets configs env_file user ") &&
          left.name != "deploy.placement" && !left.name.starts_with("deploy.resources");
 }

@@ -1,5 +1,6 @@
 #pragma once
-// Says whether the stack file of a recipe must be kept from other users.
+// Detects passwords in a stack file that swarmplan generates to replace a user's service, so that the file can be made
+// readable only by its owner.
 #include <string_view>
 #include <vector>
 
@@ -7,7 +8,8 @@
 
 namespace planner::recipes {
 
-/// True if the file has a password, or if one may be among the settings that are left over in its comments.
+/// Returns true if the YAML text `stack_file` or one of the settings in `left` may contain a password. `left` has the
+/// settings of the replaced service that were not copied, which are appended to the file as comments.
 bool may_hold_password(std::string_view stack_file, const std::vector<OldSetting>& left);
 
 }  // namespace planner::recipes
