@@ -19,21 +19,21 @@ Json negated(Json schema) { return {{"not", std::move(schema)}}; }
 
 std::string one_of_words(const std::vector<std::string>& words) { return fmt::format("({})$", fmt::join(words, "|")); }
 
-/// A table whose keys match the pattern, or else have values as in `others`.
+/// Returns the schema of a table in which each key matches the pattern or has a value that satisfies `others`.
 Json keys_or_else(const std::string& pattern, Json others) {
   return {{"patternProperties", Json{{pattern, true}}}, {"additionalProperties", std::move(others)}};
 }
 
-/// A table with a role in it, at any depth.
+/// Returns the schema of a table that has a role key, such as `workers`, at any depth.
 Json with_nodes(const Json& place) {
-  Json ways = Json::array();
+  Json alternatives = Json::array();
   for (const auto& entry : place["properties"].items())
-    if (layout::is_role_key(entry.key())) ways.push_back(Json{{"required", Json::array({entry.key()})}});
-  ways.push_back(negated(Json{{"additionalProperties", negated(definition("table-with-nodes"))}}));
-  return {{"type", "object"}, {"anyOf", std::move(ways)}};
+    if (layout::is_role_key(entry.key())) alternatives.push_back(Json{{"required", Json::array({entry.key()})}});
+  alternatives.push_back(negated(Json{{"additionalProperties", negated(definition("table-with-nodes"))}}));
+  return {{"type", "object"}, {"anyOf", std::move(alternatives)}};
 }
 
-/// `worker` for `workers`, and `databases` for `database`.
+/// Returns likely misspellings of the keys, such as `worker` for `workers` and `databases` for `database`.
 std::vector<std::string> near_misses(const Json& properties) {
   std::vector<std::string> words;
   for (const auto& entry : properties.items()) {
@@ -53,7 +53,7 @@ void add_typos(Json& table) {
   table["patternProperties"][is_near] = {{"if", definition("table-with-nodes")}, {"then", definition("place")}};
   const Json near_miss{{"if", Json{{"patternProperties", Json{{is_near, definition("table-with-nodes")}}}}},
                        {"else", keys_or_else("^(?!" + one_of_words(near) + ")", false)}};
-  // Beside places, `false` would name these too. The text is what a validator then says that it expected.
+  // In a table that has places, `false` would flag the places too. A validator prints this text as the expected value.
   const Json only_tables{{"if", of_type("object")},
                          {"else", Json{{"const", "a known key, or a table with the nodes of a place"}}}};
   const Json no_table{{"if", keys_or_else(is_named, negated(of_type("object")))},
@@ -69,7 +69,7 @@ Json with_properties(Json properties) { return {{"properties", std::move(propert
 void add_typos_of_places(Json& root, Json& definitions) {
   Json nodes = with_nodes(definitions["place"]);
   definitions["table-with-nodes"] = std::move(nodes);
-  // The table around it reports a value that is no table, so the type must not do so first.
+  // The enclosing table reports a value that is not a table, so the type must not do so first.
   definitions["place"]["type"] = Json::array({"object", "array", "string", "number", "boolean"});
   add_typos(definitions["place"]);
   add_typos(root);

@@ -1,13 +1,17 @@
 #pragma once
-// The parts of the JSON Schema that make an editor name a misspelt key. They refuse nothing that swarmplan accepts.
+// Extends the JSON Schema of the spec, the user's TOML description of a cluster, so that editors flag misspelt keys.
+// The added conditions reject nothing that swarmplan accepts. `root` is the top-level schema object.
 #include "planner/output/languages/json_text.hpp"
 
 namespace planner::reference {
 
-/// `root` and the definition `place` take every other key for a place. Adds the conditions under which it is none.
+/// The top level of a spec and the table of a place (such as a region or a zone) treat every unknown key as the name of
+/// a nested place. This function adds conditions to `root` and to `definitions["place"]` that flag a key that cannot be
+/// a place: its value is not a table, or it resembles a known key (`worker` for `workers`) and contains no nodes.
 void add_typos_of_places(Json& root, Json& definitions);
 
-/// Limits the levels in [goals] to those of the tree, unless the spec declares kinds of domains.
+/// Restricts the keys of goals such as `survive = { zone = 1 }` to group, region, zone, rack, node and domain, unless
+/// the spec declares its own kinds of failure domains.
 void add_typos_of_levels(Json& root);
 
 }  // namespace planner::reference

@@ -1,21 +1,27 @@
 #pragma once
-// The spec that `swarmplan init` writes: small and commented. Without a compose file it has no findings.
+// Generates the small, commented example spec (the TOML description of a cluster) that `swarmplan init` writes. Unless
+// the spec refers to a user's compose file, `swarmplan lint` finds nothing wrong with it.
 #include <string>
 #include <string_view>
 
 namespace planner::reference {
 
-/// The first line of the spec names this file for editors. `init` writes it beside the spec.
+/// The first line of the spec points editors to this JSON Schema file, which `init` writes beside the spec.
 inline constexpr std::string_view kStarterSchemaFile = "cluster.schema.json";
 
-/// What the folder of the new spec has.
+/// Describes the folder in which the spec is created.
 struct StarterFolder {
-  std::string name = {};          // its own
-  std::string compose_file = {};  // empty: none
+  /// With a compose file, the stack's name is derived from the folder's name.
+  std::string name = {};
+  /// The file name is empty if the folder has no compose file.
+  std::string compose_file = {};
+  /// The folder contains a .env file.
   bool has_dot_env = false;
-  bool needs_active_managers = false;  // a service of the compose file runs only on managers
+  /// A service of the compose file runs only on managers, so the managers must not be drained.
+  bool needs_active_managers = false;
 };
 
+/// Returns the TOML text of the spec.
 std::string starter_spec(const StarterFolder& folder);
 
 }  // namespace planner::reference
