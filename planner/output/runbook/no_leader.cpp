@@ -1,6 +1,6 @@
 // The steps are those of lost_for_good.cpp, for a Swarm of which at most the addresses of the managers are known.
-// Which step worked on which engine: docs/recovery.md.
-// Autolock: the key of a manager is encrypted as soon as it has joined, and until some seconds after its demotion.
+// docs/recovery.md says which step worked on which engine.
+// With autolock, the key of a manager is encrypted as soon as it has joined, and until some seconds after its demotion.
 // While `docker info` says "pending" after an unlock, `docker swarm init` does not return.
 #include "planner/output/runbook/no_leader.hpp"
 

@@ -1,5 +1,6 @@
 #pragma once
-// What to do when Docker says that the Swarm has no leader, and there is neither a spec nor a dump.
+// Prints recovery steps for a Swarm whose managers have lost their quorum, so that Docker says it has no leader. The
+// steps need no description of the cluster, because no manager can list the nodes in that state.
 #include <optional>
 #include <span>
 #include <string>
@@ -10,11 +11,13 @@
 
 namespace planner::runbook {
 
-/// The steps as text. Without `lost` they fit any Swarm.
+/// Returns the steps as text wrapped at `columns`. `lost` holds what Docker's output revealed, such as the addresses of
+/// the managers. Without `lost`, the steps are generic.
 std::string no_leader_steps(const std::optional<live::NoLeader>& lost, int columns);
 
-/// The report on a dump that lacks a leader. `emitter`: "report-text", "report-markdown" or "report-json"; for any
-/// other the result is empty.
+/// Returns the steps as a report on `dump`, the parsed output of docker commands, in which `no_leader` must be set.
+/// `emitter` selects the format: "report-text", "report-markdown", "report-html" or "report-json". For other formats
+/// the result is empty. JSON has the known managers and the lint `findings` in place of the steps.
 std::string no_leader_report(const live::Dump& dump, std::span<const text::Finding> findings, std::string_view emitter,
                              int columns);
 

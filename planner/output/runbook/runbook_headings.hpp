@@ -1,13 +1,18 @@
 #pragma once
-// The headings of RUNBOOK.md by which a rehearsal finds its sections.
+// Defines the section headings of RUNBOOK.md, the generated guide to recovering a Swarm from an outage.
+// `swarmplan rehearse` finds the sections by these headings, in order to run their commands on a test Swarm.
 #include <string>
 #include <string_view>
 
 namespace planner::runbook {
 
+/// This section applies if the quorum still holds, but no further manager may fail.
 inline constexpr std::string_view kNothingToSpare = "nothing-to-spare";
+/// This section restores a lost quorum, with placeholders for the host names.
 inline constexpr std::string_view kAnyLoss = "After any loss: fill in the hosts";
+/// This section applies if an autolocked Swarm has lost its quorum permanently.
 inline constexpr std::string_view kLockedLoss = "Only if they never come back: a new Swarm";
+/// This section fixes a manager that has not rejoined. The heading continues with the expected output of a check.
 inline constexpr std::string_view kMendManager = "A manager does not print";
 inline constexpr std::string_view kReplaceDead = "Replace the dead managers";
 inline constexpr std::string_view kNewHosts = "When new hosts of the same names are there";
@@ -17,7 +22,7 @@ inline constexpr std::string_view kUnlockedNetworks = "An unlocked manager has n
 inline constexpr std::string_view kBackUp = "Back up the state of the Swarm";
 inline constexpr std::string_view kRestore = "Restore the state from a backup";
 
-/// The heading of the section for the loss of this domain.
+/// Returns the heading of the section on the permanent loss of a failure domain, such as a zone.
 inline std::string heading_of_loss(const std::string& domain) { return "If `" + domain + "` is lost permanently"; }
 
 }  // namespace planner::runbook

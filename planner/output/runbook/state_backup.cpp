@@ -1,6 +1,6 @@
-// The part of the runbook that backs up the state of the Swarm, and restores it when no manager is left.
+// Writes the sections of the runbook that back up the state of the Swarm, and restore it when no manager is left.
 // tests/swarm/locked_on_engines runs both as printed.
-// Docker: https://docs.docker.com/engine/swarm/admin_guide/#back-up-the-swarm
+// Source: https://docs.docker.com/engine/swarm/admin_guide/#back-up-the-swarm
 #include <fmt/format.h>
 
 #include "planner/base/docker/membership.hpp"
