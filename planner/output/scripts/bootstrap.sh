@@ -1,4 +1,4 @@
-## The fixed text of bootstrap.sh, which makes machines into a Swarm. bootstrap_script.cpp adds the data.
+## This template becomes bootstrap.sh, which makes machines into a Swarm. bootstrap_script.cpp adds the data.
 # shellcheck shell=bash
 # shellcheck disable=SC2154  # the data and label_nodes.sh set some variables
 ## [head]

@@ -1,4 +1,4 @@
-## How a script reaches the machines: its options for ssh, and the file of --hosts. It follows remote.sh.
+## Finds the route to each machine from the ssh options and the --hosts file. This file is inserted after remote.sh.
 # shellcheck shell=bash
 # shellcheck disable=SC2016,SC2034,SC2154  # awk's program is in single quotes; the data sets ssh_user and tunnels
 ## [functions]

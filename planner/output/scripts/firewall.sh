@@ -1,6 +1,6 @@
-## The fixed text of firewall.sh, which loads nftables rules on each machine. firewall_script.cpp adds the data.
+## This template becomes firewall.sh, which loads nftables rules on each machine. firewall_script.cpp adds the data.
 ##
-## It uses three connections to a machine, so that a mistake in the rules locks nobody out:
+## The script uses three connections to a machine, so that a mistake in the rules locks nobody out:
 ##   arm      saves the old rules, checks the new ones, and starts a timer that restores the old ones
 ##   load     checks that the timer has outlived the connection that started it, and loads the new rules
 ##   confirm  proves that a new connection gets through, cancels the timer, and keeps the rules for every boot

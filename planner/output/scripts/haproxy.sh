@@ -1,4 +1,4 @@
-## The fixed text of haproxy.sh, which configures the load balancers. haproxy_script.cpp adds the data.
+## This template becomes haproxy.sh, which configures the load balancers. haproxy_script.cpp adds the data.
 # shellcheck shell=bash
 # shellcheck disable=SC2154  # find_ways.sh sets some variables
 ## [head]

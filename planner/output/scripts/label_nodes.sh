@@ -1,4 +1,4 @@
-## The functions of labels.sh and bootstrap.sh that set the planned labels on the nodes of a Swarm.
+## labels.sh and bootstrap.sh use these functions to set the planned labels on the nodes of a Swarm.
 ## `plan` calls `labelled`, `nodes` and `pool`; `label_all` does the work. The script defines `swarm`, `say` and
 ## `complain`, and sets `dry_run`.
 ##

@@ -1,4 +1,4 @@
-## The fixed text of labels.sh, which labels the nodes of a running Swarm. labels_script.cpp adds the data.
+## This template becomes labels.sh, which labels the nodes of a running Swarm. labels_script.cpp adds the data.
 # shellcheck shell=bash
 # shellcheck disable=SC2034  # label_nodes.sh reads dry_run
 ## [head]

@@ -1,4 +1,5 @@
-## The fixed text of `drift --format sh`, which changes a Swarm to match its spec. drift_script.cpp adds the data.
+## This template becomes the output of `drift --format sh`, which changes a Swarm to match its spec. drift_script.cpp
+## adds the data.
 # shellcheck shell=bash
 ## [head]
 #

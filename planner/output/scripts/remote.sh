@@ -1,4 +1,4 @@
-## The functions with which a script reports errors and runs commands on the machines.
+## The generated scripts use these functions to report errors and to run commands on the machines.
 # shellcheck shell=bash
 # shellcheck disable=SC2154  # the script sets self, its name in messages
 ## [functions]

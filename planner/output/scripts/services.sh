@@ -1,4 +1,4 @@
-## The fixed text of services.sh, which starts the services on each host. services_script.cpp adds the data.
+## This template becomes services.sh, which starts the services on each host. services_script.cpp adds the data.
 # shellcheck shell=bash
 # shellcheck disable=SC2154,SC2317  # the data sets folder and calls hosts_with
 ## [head]

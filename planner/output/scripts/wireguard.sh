@@ -1,4 +1,4 @@
-## The fixed text of wireguard.sh, which connects the nodes by tunnels. wireguard_script.cpp adds the data.
+## This template becomes wireguard.sh, which connects the nodes by tunnels. wireguard_script.cpp adds the data.
 # shellcheck shell=bash
 # shellcheck disable=SC2154  # the data sets port and mtu
 ## [head]
