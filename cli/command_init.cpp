@@ -79,8 +79,8 @@ ExitCode init_spec(const std::string& path, Streams& streams) {
 }
 
 /// `found` has the files of the working folder, if the user has named none.
-planner::pipeline::RecipeOrder order_of(const InitArguments& arguments, const ComposeFiles& found, Streams& streams) {
-  planner::pipeline::RecipeOrder order{arguments.recipe, arguments.replace, {}, !arguments.in.empty()};
+planner::pipeline::RecipeRequest order_of(const InitArguments& arguments, const ComposeFiles& found, Streams& streams) {
+  planner::pipeline::RecipeRequest order{arguments.recipe, arguments.replace, {}, !arguments.in.empty()};
   std::vector<std::string> names = arguments.in;
   if (found.names.size() == 1) {
     names.push_back(found.only());
@@ -93,13 +93,13 @@ planner::pipeline::RecipeOrder order_of(const InitArguments& arguments, const Co
 }
 
 /// A file without a standard name is only a guess, so it never keeps the recipe from being written.
-planner::pipeline::OrderedRecipe order_despite_guess(planner::pipeline::RecipeOrder order, Streams& streams) {
-  planner::pipeline::OrderedRecipe ordered = planner::pipeline::order_recipe(order);
+planner::pipeline::PreparedRecipe order_despite_guess(planner::pipeline::RecipeRequest order, Streams& streams) {
+  planner::pipeline::PreparedRecipe ordered = planner::pipeline::prepare_recipe(order);
   if (ordered.findings.empty() && ordered.refusal.empty()) return ordered;
   tell(streams, "{}, so the recipe replaces nothing: {}.\n", left_out({order.files.front().first}),
        ordered.findings.empty() ? ordered.refusal : "the file has errors, which swarmplan lint lists");
   order.files.clear();
-  return planner::pipeline::order_recipe(order);
+  return planner::pipeline::prepare_recipe(order);
 }
 
 std::vector<ChangedFile> new_files_of(const planner::recipes::WrittenRecipe& recipe,
@@ -114,7 +114,7 @@ std::vector<ChangedFile> new_files_of(const planner::recipes::WrittenRecipe& rec
   return files;
 }
 
-void tell_next_steps(const planner::pipeline::OrderedRecipe& ordered, const std::filesystem::path& folder,
+void tell_next_steps(const planner::pipeline::PreparedRecipe& ordered, const std::filesystem::path& folder,
                      Streams& streams) {
   const std::string stack = (folder / ordered.written.files.front().first).string();
   const bool replaces = !ordered.found_in.empty();
@@ -145,11 +145,11 @@ void tell_demands(const InitArguments& arguments, const planner::recipes::Writte
 ExitCode init_recipe(const InitArguments& arguments, Streams& streams) {
   planner::text::Sources env_files;
   const ComposeFiles found = arguments.in.empty() ? compose_files_in("") : ComposeFiles();
-  planner::pipeline::RecipeOrder order = order_of(arguments, found, streams);
+  planner::pipeline::RecipeRequest order = order_of(arguments, found, streams);
   order.read = input_files(env_files).read;
   const bool is_guess = found.names.size() == 1 && !found.has_standard_name;
-  const planner::pipeline::OrderedRecipe ordered =
-      is_guess ? order_despite_guess(order, streams) : planner::pipeline::order_recipe(order);
+  const planner::pipeline::PreparedRecipe ordered =
+      is_guess ? order_despite_guess(order, streams) : planner::pipeline::prepare_recipe(order);
   if (!ordered.findings.empty())
     return report_invalid(ordered.findings, {order.files.begin(), order.files.end()}, streams);
   if (!ordered.refusal.empty()) throw Error(ExitCode::bad_input, ordered.refusal);

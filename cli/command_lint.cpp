@@ -107,8 +107,8 @@ struct Reading {
     }
     folders.push_back(path);
     const FilesInFolder found = find_files(path);
-    for (const LeftAlone& file : found.unreadable) complain(fmt::format("{}: {}", file.path, file.why));
-    for (const LeftAlone& file : found.left) leave_alone(file.path, file.why);
+    for (const SkippedPath& file : found.unreadable) complain(fmt::format("{}: {}", file.path, file.why));
+    for (const SkippedPath& file : found.left) leave_alone(file.path, file.why);
     for (const std::string& file : found.files) {
       if (std::ranges::find(input.order, file) != input.order.end()) continue;
       if (is_large_and_foreign(file))
@@ -225,14 +225,14 @@ struct Linter {
   Fixes fixes_for(planner::lint::Linted linted) {
     const auto judge_new = [&](const planner::text::Sources& sources) {
       planner::lint::Linted fresh = judge(sources);
-      take_known(arguments.baseline, {sources, reading.folders}, fresh.findings, streams);
+      apply_baseline(arguments.baseline, {sources, reading.folders}, fresh.findings, streams);
       return fresh;
     };
     const bool merged = arguments.merged.size() > 1 || arguments.swarm.stacks.size() > reading.input.stacks.size();
     const planner::lint::MendOptions options{arguments.unsafe, merged, reading.input.today};
-    take_known(arguments.baseline, {reading.sources, reading.folders}, linted.findings, streams);
+    apply_baseline(arguments.baseline, {reading.sources, reading.folders}, linted.findings, streams);
     Fixes fixes = find_fixes(reading.sources, std::move(linted), options, judge_new);
-    spare_pasted_files(fixes, reading.forms, streams);
+    drop_unrewritable_files(fixes, reading.forms, streams);
     return fixes;
   }
 
@@ -293,7 +293,7 @@ struct Linter {
       write_baseline(arguments.write_baseline, linted.findings, run, streams);
       return run.complete ? ExitCode::done : ExitCode::bad_input;
     }
-    const bool outdated = !pass_over_known(arguments, run, settings, linted.findings, streams);
+    const bool outdated = !apply_baseline_and_report(arguments, run, settings, linted.findings, streams);
     planner::lint::Linted for_readers = linted;
     if (!arguments.verbose && arguments.fail_on != FailOn::info)
       for_readers.minor_hints = planner::lint::take_minor_hints(settings.choices, for_readers.findings);
@@ -320,7 +320,7 @@ ExitCode command(const LintArguments& arguments, Streams& streams) {
   reading.input.practice = planner::lint::asks_for_practice(settings.choices);
   Linter linter{arguments, bounds, settings, reading, streams};
   planner::lint::Linted linted = linter.judge_afresh();
-  spare_inputs(outputs, inputs_of(arguments, settings, linted, linter.named_by_files));
+  refuse_overwriting_inputs(outputs, inputs_of(arguments, settings, linted, linter.named_by_files));
   if (arguments.diff) return linter.print_diff(linted);
   if (arguments.fix) linter.fix(linted);
   return linter.report(std::move(linted), outputs);

@@ -43,14 +43,14 @@ void write_baseline(const std::string& file, const std::vector<planner::text::Fi
     throw Error(
         ExitCode::bad_input,
         fmt::format("{}: is not a baseline and was not changed; --write-baseline needs the name of a new file", file));
-  const Renamed renamed = rename_from(folder_of(file), findings, run.sources);
+  const Renamed renamed = with_relative_names(folder_of(file), findings, run.sources);
   const std::string text = planner::lint::print_baseline(renamed.findings, renamed.sources);
   write_file(file, text, false, true);
   const auto known = std::ranges::count(text, '\n') - 1;
   tell(streams, "wrote {}: {}\n", file, planner::text::counted(static_cast<int>(known), "known finding"));
 }
 
-planner::lint::Compared take_known(const std::string& file, const LintRun& run,
+planner::lint::Compared apply_baseline(const std::string& file, const LintRun& run,
                                        std::vector<planner::text::Finding>& findings, Streams& streams) {
   if (file.empty()) return {};
   const std::string baseline = open_input(file, streams.in).text;
@@ -65,10 +65,10 @@ planner::lint::Compared take_known(const std::string& file, const LintRun& run,
   const fs::path from = folder_of(file);
   std::vector<std::string> folders;
   for (const std::string& folder : run.folders) {
-    const std::string name = name_from(from, folder);
+    const std::string name = relative_file_name(from, folder);
     folders.push_back(name == "." ? "" : name + "/");
   }
-  const Renamed renamed = rename_from(from, findings, run.sources);
+  const Renamed renamed = with_relative_names(from, findings, run.sources);
   planner::lint::Compared compared =
       planner::lint::compare_with_baseline(renamed.findings, renamed.sources, baseline, folders);
   std::vector<planner::text::Finding> fresh;
@@ -78,10 +78,10 @@ planner::lint::Compared take_known(const std::string& file, const LintRun& run,
   return compared;
 }
 
-bool pass_over_known(const LintArguments& arguments, const LintRun& run, const LintSettings& settings,
+bool apply_baseline_and_report(const LintArguments& arguments, const LintRun& run, const LintSettings& settings,
                      std::vector<planner::text::Finding>& findings, Streams& streams) {
   const std::string& file = arguments.baseline;
-  planner::lint::Compared compared = take_known(file, run, findings, streams);
+  planner::lint::Compared compared = apply_baseline(file, run, findings, streams);
   std::erase_if(compared.mended, [&](const std::string& line) {  // a rule that is off finds nothing
     const std::size_t rule = line.find('\t'), end = line.find('\t', rule + 1);
     const fs::path judged = folder_of(file) / line.substr(rule + 1, end - rule - 1);

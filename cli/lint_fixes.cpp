@@ -52,7 +52,7 @@ std::vector<ChangedFile> files_changed_by(const Fixes& fixes, const Forms& forms
 }  // namespace
 
 Fixes find_fixes(const planner::text::Sources& sources, planner::lint::Linted linted,
-                 const planner::lint::MendOptions& options, const Judge& judge) {
+                 const planner::lint::MendOptions& options, const LintFunction& judge) {
   Fixes fixes;
   const FindingsByFile before = by_file(linted.findings);
   const std::map<std::filesystem::path, int> stacks = stacks_by_folder(sources);
@@ -82,7 +82,7 @@ Fixes find_fixes(const planner::text::Sources& sources, planner::lint::Linted li
   return fixes;
 }
 
-void spare_pasted_files(Fixes& fixes, const Forms& forms, Streams& streams) {
+void drop_unrewritable_files(Fixes& fixes, const Forms& forms, Streams& streams) {
   std::erase_if(fixes.files, [&](const Fix& fix) {
     const std::string why = planner::intake::why_not_rewritable(forms.at(fix.file));
     if (!why.empty()) tell(streams, "{}: was not changed, because {}\n", fix.file, why);

@@ -70,7 +70,7 @@ std::vector<FormatAndFile> outputs_of(const LintArguments& arguments) {
   return outputs;
 }
 
-void spare_inputs(const std::vector<FormatAndFile>& outputs, const std::set<std::string>& inputs) {
+void refuse_overwriting_inputs(const std::vector<FormatAndFile>& outputs, const std::set<std::string>& inputs) {
   std::error_code failed;
   for (const FormatAndFile& output : outputs) {
     if (!fs::is_regular_file(output.file, failed)) continue;
@@ -98,7 +98,7 @@ void print_findings(const std::vector<FormatAndFile>& outputs, const planner::li
     } else if (format == "json") {
       text = planner::lint::findings_for(format, linted.findings, sources, SWARMPLAN_VERSION, linted.allowed);
     } else {
-      if (!renamed) renamed = rename_from(repository_folder(), linted.findings, sources);
+      if (!renamed) renamed = with_relative_names(repository_folder(), linted.findings, sources);
       text = planner::lint::findings_for(format, renamed->findings, renamed->sources, SWARMPLAN_VERSION);
     }
     if (file.empty())

@@ -9,19 +9,19 @@ namespace cli {
 
 namespace fs = std::filesystem;
 
-std::string name_from(const fs::path& folder, const std::string& file) {
+std::string relative_file_name(const fs::path& folder, const std::string& file) {
   std::error_code failed;
   if (!fs::exists(file, failed)) return file;  // standard input, a running Swarm
   const fs::path name = fs::weakly_canonical(file, failed).lexically_relative(folder);
   return name.empty() ? file : name.generic_string();
 }
 
-Renamed rename_from(const fs::path& folder, const std::vector<planner::text::Finding>& findings,
+Renamed with_relative_names(const fs::path& folder, const std::vector<planner::text::Finding>& findings,
                     const planner::text::Sources& sources) {
   Renamed renamed{findings, {}};
   std::map<std::string, std::string> names;
   for (const auto& [file, text] : sources) {
-    names[file] = name_from(folder, file);
+    names[file] = relative_file_name(folder, file);
     renamed.sources[names[file]] = text;
   }
   for (planner::text::Finding& finding : renamed.findings)

@@ -22,8 +22,8 @@
 
 namespace cli {
 
-/// LeftAlone names a file or folder that is not linted, with the reason.
-struct LeftAlone {
+/// SkippedPath names a file or folder that is not linted, with the reason.
+struct SkippedPath {
   std::string path, why;
 };
 
@@ -33,8 +33,8 @@ struct FilesInFolder {
   /// The list is sorted by path.
   std::vector<std::string> files;
   /// `left` lists the folders that were skipped, and the skipped files that have one of these extensions.
-  std::vector<LeftAlone> left;
-  std::vector<LeftAlone> unreadable;
+  std::vector<SkippedPath> left;
+  std::vector<SkippedPath> unreadable;
 };
 
 /// Searches a folder recursively. Honours the .gitignore files in the folder, below it, and above it in the same git
@@ -78,13 +78,13 @@ void write_baseline(const std::string& file, const std::vector<planner::text::Fi
 
 /// Removes the findings that the baseline `file` lists. Returns their number, and the lines of the baseline whose
 /// findings have been fixed. Does nothing if `file` is an empty name.
-planner::lint::Compared take_known(const std::string& file, const LintRun& run,
-                                   std::vector<planner::text::Finding>& findings, Streams& streams);
+planner::lint::Compared apply_baseline(const std::string& file, const LintRun& run,
+                                       std::vector<planner::text::Finding>& findings, Streams& streams);
 
 /// Calls apply_baseline and tells the user the result. Returns false if --strict-baseline is set and the baseline lists
 /// findings that have been fixed.
-bool pass_over_known(const LintArguments& arguments, const LintRun& run, const LintSettings& settings,
-                     std::vector<planner::text::Finding>& findings, Streams& streams);
+bool apply_baseline_and_report(const LintArguments& arguments, const LintRun& run, const LintSettings& settings,
+                               std::vector<planner::text::Finding>& findings, Streams& streams);
 
 /// Fix describes the automatic fixes of one file.
 struct Fix {
@@ -104,19 +104,19 @@ struct Fixes {
 };
 
 /// A LintFunction lints all files, using the texts in `sources`.
-using Judge = std::function<planner::lint::Linted(const planner::text::Sources& sources)>;
+using LintFunction = std::function<planner::lint::Linted(const planner::text::Sources& sources)>;
 
 /// Fixes the stack files in memory, and calls `judge` to lint them again between rounds. `linted` has the findings in
 /// `sources`. If `options.merged` is true, every file counts as deployed together with others; otherwise only those do
 /// that share their folder with another stack file.
 Fixes find_fixes(const planner::text::Sources& sources, planner::lint::Linted linted,
-                 const planner::lint::MendOptions& options, const Judge& judge);
+                 const planner::lint::MendOptions& options, const LintFunction& judge);
 
 /// Forms maps the name of each file that was read to how it is saved, such as its encoding and line endings.
 using Forms = std::map<std::string, planner::intake::Form>;
 
 /// Removes the files that would lose content if they were rewritten, and tells the user.
-void spare_pasted_files(Fixes& fixes, const Forms& forms, Streams& streams);
+void drop_unrewritable_files(Fixes& fixes, const Forms& forms, Streams& streams);
 
 /// Changes all files or none. Throws Error with exit code 3 if one cannot be written.
 void write_fixes(const Fixes& fixes, const Forms& forms, bool quiet, Streams& streams);
@@ -134,7 +134,7 @@ struct FormatAndFile {
 std::vector<FormatAndFile> outputs_of(const LintArguments& arguments);
 
 /// Throws Error with exit code 2 if an output would overwrite one of the `inputs`.
-void spare_inputs(const std::vector<FormatAndFile>& outputs, const std::set<std::string>& inputs);
+void refuse_overwriting_inputs(const std::vector<FormatAndFile>& outputs, const std::set<std::string>& inputs);
 
 /// Writes the findings to each output. Text and Markdown show `for_readers`, which may lack minor hints. The
 /// machine-readable formats show all of `linted`.
@@ -149,10 +149,10 @@ struct Renamed {
 };
 
 /// Returns the path of `file` relative to `folder`. A name that is not a file, as for standard input, stays unchanged.
-std::string name_from(const std::filesystem::path& folder, const std::string& file);
+std::string relative_file_name(const std::filesystem::path& folder, const std::string& file);
 
 /// Returns copies of the findings and the sources with relative_file_name applied to the file names.
-Renamed rename_from(const std::filesystem::path& folder, const std::vector<planner::text::Finding>& findings,
-                    const planner::text::Sources& sources);
+Renamed with_relative_names(const std::filesystem::path& folder, const std::vector<planner::text::Finding>& findings,
+                            const planner::text::Sources& sources);
 
 }  // namespace cli

@@ -78,7 +78,7 @@ class FixRun {
     if (fixed.report) fixed.report->columns = streams.columns_out.value_or(planner::text::kPageWidth);
   }
 
-  planner::fix::Fixed fixed;
+  planner::fix::FixResult fixed;
 
   ExitCode tell_errors() const { return report_invalid(fixed.errors, read_, streams_); }
 

@@ -139,7 +139,7 @@ bool kernel_has_ipvs(const Programs& programs) {
   return access("/proc/net/ip_vs", F_OK) == 0;
 }
 
-void be_balancer(const Programs& programs, bool has_ipvs) {
+void run_balancer(const Programs& programs, bool has_ipvs) {
   // A new namespace may reuse the inode of an old one, so the key includes the creation time.
   std::map<std::tuple<ino_t, time_t, long>, BalancedNetwork> known;
   for (;; pause_for(kPause)) {

@@ -13,7 +13,7 @@ bool kernel_has_ipvs(const Programs& programs);
 
 /// Runs the balancer in the calling process, inside a node, until that node stops. If the kernel has IPVS, the balancer
 /// only turns on IP forwarding in the engine's load balancer namespaces.
-[[noreturn]] void be_balancer(const Programs& programs, bool has_ipvs);
+[[noreturn]] void run_balancer(const Programs& programs, bool has_ipvs);
 
 }  // namespace rehearse
 }  // namespace cli

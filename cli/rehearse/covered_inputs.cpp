@@ -44,7 +44,7 @@ CoveredInputs::~CoveredInputs() {
 }
 
 void CoveredInputs::uncover() const {
-  for (const auto& [path, handle] : handles_) mount_same(fmt::format("/proc/self/fd/{}", handle), path, MS_REC);
+  for (const auto& [path, handle] : handles_) bind_mount(fmt::format("/proc/self/fd/{}", handle), path, MS_REC);
 }
 
 }  // namespace rehearse

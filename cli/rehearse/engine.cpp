@@ -96,9 +96,9 @@ std::string settle(const Engine& engine, const Programs& programs) {
     _exit(EXIT_FAILURE);
   }
   // An engine would raise the limits of the real kernel.
-  if (access(kLimitsOfKeys, F_OK) == 0) mount_same(kLimitsOfKeys, kLimitsOfKeys, MS_RDONLY);
+  if (access(kLimitsOfKeys, F_OK) == 0) bind_mount(kLimitsOfKeys, kLimitsOfKeys, MS_RDONLY);
   if (engine.disk) mkdir("/run/docker", 0755);
-  if (engine.disk && fork() == 0) be_balancer(programs, engine.has_ipvs);
+  if (engine.disk && fork() == 0) run_balancer(programs, engine.has_ipvs);
   struct sigaction action {};
   action.sa_handler = pass_on;
   sigaction(SIGTERM, &action, nullptr);

@@ -50,7 +50,7 @@ bool mount_devices(const std::string& root) {
   return mount_new("tmpfs", root + "/dev", "mode=755") && mount_new("tmpfs", root + "/dev/shm", "mode=1777") &&
          mount_new("devpts", root + "/dev/pts", "newinstance,ptmxmode=0666") &&
          symlink("pts/ptmx", (root + "/dev/ptmx").c_str()) == 0 &&
-         std::ranges::all_of(kDevices, [&](const char* device) { return mount_same(device, root + device, 0); });
+         std::ranges::all_of(kDevices, [&](const char* device) { return bind_mount(device, root + device, 0); });
 }
 
 std::map<std::string, std::string> shared_folders(const MachineDisk& disk) {
@@ -89,7 +89,7 @@ void create_empty(const fs::path& path, const NodePath& wanted) {
 
 }  // namespace
 
-bool mount_same(const std::string& from, const std::string& to, unsigned long flags) {
+bool bind_mount(const std::string& from, const std::string& to, unsigned long flags) {
   std::error_code failed;
   fs::create_directories(fs::is_directory(from, failed) ? fs::path(to) : fs::path(to).parent_path(), failed);
   if (!fs::exists(to, failed)) std::ofstream{to};
@@ -115,18 +115,18 @@ void create_node_disks(Engines& engines, const planner::drills::RehearsalPlan& p
 std::string enter_root(const MachineDisk& disk, const std::string& folder, const Programs& programs) {
   const std::string& root = disk.root;
   // Without private mounts, detaching the old root would also unmount the network namespaces of the sandbox.
-  if (mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0 || !mount_same(root, root, 0)) return root;
+  if (mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0 || !bind_mount(root, root, 0)) return root;
   std::vector<std::string> read_only(kPathsOfPrograms.begin(), kPathsOfPrograms.end());
   read_only.insert(read_only.end(), programs.folders.begin(), programs.folders.end());
   for (const std::string& path : read_only)
-    if (access(path.c_str(), F_OK) == 0 && !mount_same(path, root + path, MS_RDONLY)) return path;
+    if (access(path.c_str(), F_OK) == 0 && !bind_mount(path, root + path, MS_RDONLY)) return path;
   for (const auto& [on_node, on_disk] : shared_folders(disk))
-    if (!mount_same(on_disk, root + on_node, 0)) return on_node;
-  if (!mount_same(kLayersOnDisk, root + kLayersOnNode, MS_RDONLY)) return kLayersOnNode;
-  if (!mount_same("/sys", root + "/sys", MS_REC)) return "/sys";  // The engine needs the control groups.
+    if (!bind_mount(on_disk, root + on_node, 0)) return on_node;
+  if (!bind_mount(kLayersOnDisk, root + kLayersOnNode, MS_RDONLY)) return kLayersOnNode;
+  if (!bind_mount("/sys", root + "/sys", MS_REC)) return "/sys";  // The engine needs the control groups.
   if (!mount_new("proc", root + "/proc", nullptr)) return "/proc";
   if (!mount_devices(root)) return "/dev";
-  if (!mount_new("tmpfs", root + "/run", "mode=755") || !mount_same(folder, root + folder, 0)) return "/run";
+  if (!mount_new("tmpfs", root + "/run", "mode=755") || !bind_mount(folder, root + folder, 0)) return "/run";
   if (chdir(root.c_str()) != 0 || syscall(SYS_pivot_root, ".", ".") != 0 || umount2(".", MNT_DETACH) != 0 ||
       chdir("/") != 0)
     return "pivot_root";

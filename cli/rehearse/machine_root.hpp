@@ -17,7 +17,7 @@ constexpr const char* kLayersOnNode = "/.rehearsal/layers";
 
 /// Makes a bind mount, and creates its target if that is missing. `flags` may have MS_REC and MS_RDONLY. Returns false
 /// on failure.
-bool mount_same(const std::string& from, const std::string& to, unsigned long flags);
+bool bind_mount(const std::string& from, const std::string& to, unsigned long flags);
 
 /// Creates the root folder of each node and the folders that nodes share on the rehearsal's disk, and sets
 /// Engine::disk.

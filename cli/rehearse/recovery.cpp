@@ -70,7 +70,7 @@ bool Recovery::works(EngineIndex engine) {
 bool Recovery::mend_manager(EngineIndex engine) {
   follower.values["HOST"] = {context.at(engine).address};
   follower.values["NAME"] = {context.at(engine).name};
-  const std::vector<RunbookStep> steps = steps_of(context, planner::runbook::kMendManager);
+  const std::vector<RunbookStep> steps = steps_of(context, planner::runbook::kFixManager);
   for (const RunbookStep& step : steps) {
     const int cures = follower.cures;
     if (!follow({&step, 1})) return false;

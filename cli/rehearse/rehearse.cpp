@@ -138,7 +138,7 @@ ExitCode run_and_report(const planner::pipeline::PlannedRehearsal& planned, cons
   if (!seen.never_up.empty() && format != "text")
     tell(streams, "swarmplan: a drill could not begin: {}\n", Lines{seen.never_up});
   const bool as_predicted = seen.never_up.empty() && planner::pipeline::wrong_predictions(plan, seen) == 0;
-  return conclude({rehearsed.interrupted, seen.trouble, as_predicted, planner::drills::leaves_doubt(plan, seen)},
+  return conclude({rehearsed.interrupted, seen.trouble, as_predicted, planner::drills::has_inconclusive_drill(plan, seen)},
                   format, text, streams);
 }
 

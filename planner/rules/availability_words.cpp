@@ -6,9 +6,9 @@
 
 namespace planner::rules {
 
-std::string name_in_downtime(application::Kind kind, const std::string& id) {
-  if (kind == application::Kind::swarm) return "the managers";
-  return kind == application::Kind::service || kind == application::Kind::quorum ? id : "the " + id;
+std::string name_in_downtime(application::PartKind kind, const std::string& id) {
+  if (kind == application::PartKind::swarm) return "the managers";
+  return kind == application::PartKind::service || kind == application::PartKind::quorum ? id : "the " + id;
 }
 
 std::string main_causes(const availability::Availability& found) {
@@ -31,13 +31,13 @@ std::string main_causes(const availability::Availability& found) {
 
 std::string never_promised_words(const availability::Availability& found) {
   std::vector<std::string> names;
-  for (const availability::PartDowntime& part : found.never_promised)
+  for (const availability::PartDowntime& part : found.never_guaranteed)
     names.push_back(name_in_downtime(part.kind, part.id));
   return text::enumerate(names);
 }
 
 std::string missed_availability_words(const availability::Availability& found, const model::AvailabilityGoal& goal) {
-  if (!found.never_promised.empty())
+  if (!found.never_guaranteed.empty())
     return "even without a failure, nothing is promised for " + never_promised_words(found);
   return fmt::format("it allows {} of downtime a year, and the application is expected to be down for {}{}",
                      text::downtime(availability::minutes_allowed_by(goal.percent)),

@@ -9,7 +9,7 @@
 namespace planner::rules {
 
 /// Returns the name of a part for use in a sentence: "db", "the managers" or "the entry".
-std::string name_in_downtime(application::Kind kind, const std::string& id);
+std::string name_in_downtime(application::PartKind kind, const std::string& id);
 
 /// Lists the few parts that cause most of the downtime: "db (240 min) and the managers (20 s)". Returns an empty string
 /// if no part causes any.

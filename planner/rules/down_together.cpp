@@ -1,6 +1,6 @@
 // Nodes call the managers at the addresses that these had when they joined. On engines 20.10 and 28 a single manager
-// with a new address stays Ready, and all its workers go Down: tests/swarm/cut_off_on_engines. On 1.12 the manager went
-// Down too: https://github.com/moby/moby/issues/31135
+// with a new address stays Ready, and all its workers go Down: tests/engines/swarm/cut_off_on_engines. On 1.12 the
+// manager went Down too: https://github.com/moby/moby/issues/31135
 #include "planner/rules/down_together.hpp"
 
 #include <fmt/format.h>

@@ -72,7 +72,7 @@ struct Facts {
   std::vector<std::string> stack_texts = {};    // by their index in ComposeSource::files; the first one is empty
   std::vector<std::string> shared_option = {};  // the paths of --shared, with which Cluster::shared ends
 
-  fixes::Judged judged() const { return {cluster, stack, application, verdict}; }
+  fixes::EvaluatedCluster judged() const { return {cluster, stack, application, verdict}; }
 };
 
 }  // namespace planner::rules

@@ -38,12 +38,12 @@ stackfile::DataPlaces data_places(const FileAndLayout& in) {
 }
 
 bool states_no_data_stays(const FileAndLayout& in, const model::Service& service) {
-  std::optional<stackfile::Reach> stated = stackfile::stated_reach(service);
+  std::optional<stackfile::DataReach> stated = stackfile::stated_reach(service);
   if (!stated && in.layout.live) {  // The stack that is made from a dump has no labels.
     const auto dumped = std::ranges::find(in.layout.services, service.name, &model::Service::name);
     if (dumped != in.layout.services.end()) stated = stackfile::stated_reach(*dumped);
   }
-  return stated && *stated <= stackfile::Reach::all;
+  return stated && *stated <= stackfile::DataReach::all;
 }
 
 std::optional<Facts> facts_of_file(const FileAndLayout& in, bool with_fixes) {
@@ -72,7 +72,7 @@ std::optional<Facts> facts_of_file(const FileAndLayout& in, bool with_fixes) {
   facts.stack = in.judged->stack;
   facts.capacity = in.judged->capacity;
   join_parts(facts.stack, std::move(roles.of), cluster);
-  const auto harms_service = [](const Rule& rule) { return informs_judge(rule) && !needs_written_file(rule); };
+  const auto harms_service = [](const Rule& rule) { return informs_evaluator(rule) && !needs_written_file(rule); };
   cluster.hazards = hazards_of(run_rules({.files = {&in, 1}}, harms_service), facts.stack.services);
   facts.application = failure::find_application(cluster, facts.stack);
   facts.verdict = application::find_verdict(cluster, facts.application);

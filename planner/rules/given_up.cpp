@@ -1,6 +1,6 @@
 // Swarm makes the next task of a slot in the same step in which it gives up the old one. So a slot without a task that
 // is meant to run stays empty. Source: swarmkit, manager/orchestrator/restart/restart.go;
-// tests/swarm/restart_attempts_on_engine.
+// tests/engines/swarm/restart_attempts_on_engine.
 #include "planner/rules/given_up.hpp"
 
 #include <fmt/format.h>

@@ -55,7 +55,9 @@ model::Hazard refusal_of(const text::Finding& finding) {
 
 }  // namespace
 
-bool informs_judge(const Rule& rule) { return rule.harm != model::Harm::none && !rule.judged && runs_by_default(rule); }
+bool informs_evaluator(const Rule& rule) {
+  return rule.harm != model::Harm::none && !rule.judged && runs_by_default(rule);
+}
 
 bool needs_written_file(const Rule& rule) { return rule.refused || rule.on_keys; }
 

@@ -14,7 +14,7 @@ namespace planner::rules {
 
 /// Returns true if the rule must run before the evaluator, because its findings become hazards. If such a rule takes
 /// the analysis results (Facts), it may read only Facts::cluster and Facts::stack.
-bool informs_judge(const Rule& rule);
+bool informs_evaluator(const Rule& rule);
 
 /// Returns true if the rule must see the user's files as they are written, because the stack that swarmplan builds from
 /// them no longer shows the mistake.

@@ -34,8 +34,8 @@ const ServiceNow* stranded_in_edit(const Facts& facts, const fixes::Edit& edit) 
 }  // namespace
 
 const ServiceNow* stranded_in(const Facts& facts, const application::Part& part) {
-  if (part.kind == application::Kind::service) return facts.swarm_now.stranded(part.id);
-  if (part.kind != application::Kind::quorum) return nullptr;
+  if (part.kind == application::PartKind::service) return facts.swarm_now.stranded(part.id);
+  if (part.kind != application::PartKind::quorum) return nullptr;
   for (const std::string& member : facts.cluster.quorums[*part.quorum].services)
     if (const ServiceNow* service = facts.swarm_now.stranded(member)) return service;
   return nullptr;

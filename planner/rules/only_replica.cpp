@@ -31,9 +31,9 @@ bool may_overlap_in_update(const UpdatedService& updated, const stackfile::DataP
   if (updated.role.store || systems::must_write_alone(service) || stackfile::find_sqlite(service)) return false;
   const auto is_safe = [&](const model::Mount& mount) {
     const stackfile::MountData data = places.of(service, mount);
-    return !data.certificates && (data.reach == stackfile::Reach::none || systems::holds_uploads(mount));
+    return !data.certificates && (data.reach == stackfile::DataReach::none || systems::holds_uploads(mount));
   };
-  return !places.of(service).held && std::ranges::all_of(service.volumes, is_safe);
+  return !places.of(service).exclusive_volume && std::ranges::all_of(service.volumes, is_safe);
 }
 
 /// Returns indices in UpdatedStack::services.

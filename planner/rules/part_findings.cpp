@@ -26,19 +26,19 @@ text::Finding PartFindings::of(const application::PartOutcome& hit, const applic
     finding.message =
         fmt::format("losing {} {} {}: {}", lost, hit.outcome.by_choice() ? "may stop" : "stops", name, why);
 
-  if (part.kind == application::Kind::quorum) {
+  if (part.kind == application::PartKind::quorum) {
     finding.file = cluster.quorums[*part.quorum].file;
     finding.where = cluster.quorums[*part.quorum].where;
     finding.place = part.id;
   } else if (const auto service = services_.find(part.id);
-             part.kind == application::Kind::service && service != services_.end()) {
+             part.kind == application::PartKind::service && service != services_.end()) {
     finding.where = service->second->where;
     finding.place = part.id;
-  } else if (part.kind == application::Kind::database && cluster.database) {
+  } else if (part.kind == application::PartKind::database && cluster.database) {
     finding.where = cluster.database->where;
-  } else if (part.kind == application::Kind::storage && cluster.storage) {
+  } else if (part.kind == application::PartKind::storage && cluster.storage) {
     finding.where = cluster.storage->where;
-  } else if (part.kind == application::Kind::entry && part.checked()) {
+  } else if (part.kind == application::PartKind::entry && part.checked()) {
     const application::MemberHost& host =
         facts_.application.hosts[part.members.groups.empty() ? worst.host : part.members.groups[0].fixed[0]];
     finding.where = host.pool ? cluster.topology.pools[*host.pool].where : cluster.topology.places[host.place].where;

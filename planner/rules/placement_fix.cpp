@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "planner/analysis/application/settle_doubt.hpp"
+#include "planner/analysis/application/resolve_uncertainty.hpp"
 #include "planner/analysis/distribution/advice_words.hpp"
 #include "planner/analysis/distribution/manager_advice.hpp"
 #include "planner/input/live/manager_trouble.hpp"
@@ -20,9 +20,9 @@ std::string managers_fix(const Facts& facts) {
       facts.advice.managers
           ? *facts.advice.managers
           : distribution::advise_on_managers(facts.cluster, distribution::nodes_in_use(facts.application));
-  const distribution::Advised advised{facts.cluster.topology, advice};
+  const distribution::AdviceContext advised{facts.cluster.topology, advice};
   const std::string words = distribution::advice_words(advised);
-  if (advice.best.seat_changes == 0 && !advice.with_new_site)
+  if (advice.best.bucket_changes == 0 && !advice.with_new_site)
     return words.empty() ? "no other placement of the managers on these sites does better: add sites, or lower the goal"
                          : words;
   // A promotion raises the majority at once, which a Swarm with a manager down may not reach.
@@ -41,9 +41,9 @@ std::string part_fix_words(const Facts& facts, const application::Part& part) {
 
 std::string hit_fix_words(const Facts& facts, const application::PartOutcome& hit) {
   const application::Part& part = *hit.part;
-  if (part.kind == application::Kind::swarm) return managers_fix(facts);
+  if (part.kind == application::PartKind::swarm) return managers_fix(facts);
   if (const ServiceNow* service = stranded_in(facts, part)) return wait_words(*service);
-  if (!hit.outcome.stops()) return application::words_to_settle(facts.cluster, part, hit.outcome.cause);
+  if (!hit.outcome.stops()) return application::words_to_resolve(facts.cluster, part, hit.outcome.cause);
   if (part.hindered()) return part.basis.hazard->fix;
   if (!part.checked()) return fmt::format("give {} a node that may run it", part.id);
   if (hit.outcome.cause == application::Cause::no_managers && fix_of(facts, part) == nullptr)

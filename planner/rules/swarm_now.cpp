@@ -42,7 +42,7 @@ std::string first_label_of(const model::Service& service) {
 
 LocalData local_data_of(const stackfile::KeptData& data) {
   if (!data.may_stay_behind()) return LocalData::none;
-  return data.reach == stackfile::Reach::unknown ? LocalData::unknown : LocalData::some;
+  return data.reach == stackfile::DataReach::unknown ? LocalData::unknown : LocalData::some;
 }
 
 /// Recognises a database when the input shows little but its image, so a custom build counts too: acme/shop-postgres.

@@ -1,4 +1,4 @@
-// Source: github.com/traefik/traefik pkg/muxer. tests/routes tries each mistake and its correction.
+// Source: github.com/traefik/traefik pkg/muxer. tests/comparisons/routes tries each mistake and its correction.
 #include "planner/rules/traefik_matchers.hpp"
 
 #include <fmt/format.h>

@@ -1,4 +1,4 @@
-// Source: github.com/traefik/traefik pkg/provider/docker. tests/routes tries each reason.
+// Source: github.com/traefik/traefik pkg/provider/docker. tests/comparisons/routes tries each reason.
 #include "planner/rules/traefik_unread.hpp"
 
 #include <fmt/format.h>

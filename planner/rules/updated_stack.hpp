@@ -1,7 +1,7 @@
 #pragma once
 // Describes how a rolling update replaces the tasks of each service, for the lint rules that warn of downtime during
 // updates. The services may come from a stack file, from a running Swarm, or from a spec (the TOML file from which
-// swarmplan generates a stack). tests/swarm/updates_on_engine shows the behaviour on a real engine.
+// swarmplan generates a stack). tests/engines/swarm/updates_on_engine shows the behaviour on a real engine.
 #include <optional>
 #include <string>
 #include <string_view>

@@ -121,7 +121,7 @@ void AnyLossEvaluator::try_ends() {
 
 /// A restart takes longer if the one machine that is lost may be the leader.
 void AnyLossEvaluator::try_leader() {
-  const Part* swarm = find_part(application_, Kind::swarm);
+  const Part* swarm = find_part(application_, PartKind::swarm);
   if (swarm == nullptr || swarm->members.groups.empty() || choices_.size() != 1 || choices_.front().count != 1) return;
   const auto manager = std::ranges::find_if(choices_.front().among, [&](const Losable& one) {
     return !one.domain && std::ranges::binary_search(swarm->members.groups.front().fixed, one.host);
@@ -136,7 +136,7 @@ bool AnyLossEvaluator::try_all() {
     if (choice.machines) drop_alike(application_, part_, before_, choices_.size() > 1, choice);
     singles += std::ssize(choice.among);
   }
-  const std::int64_t steps = 2 * std::int64_t{part_.kind == Kind::service ? kServiceChoices : kQuorumChoices};
+  const std::int64_t steps = 2 * std::int64_t{part_.kind == PartKind::service ? kServiceChoices : kQuorumChoices};
   return for_each_combination(choices_, std::max(steps, singles), [&](const std::vector<Losable>& chosen) {
     try_out(chosen);
     return !(result_.worst.state == State::stops && at_floor() && some_survive_);
@@ -193,7 +193,8 @@ std::int64_t AnyLossEvaluator::most_lost(SetIndex hosts) const {
 
 bool AnyLossEvaluator::always_has_capacity(const Group& group, int tasks) const {
   const auto left = [&](SetIndex hosts) { return std::ssize(application_.sets[hosts]) - most_lost(hosts); };
-  return !group.room || std::max(left(group.room->open) - group.room->full, left(group.room->safe)) >= tasks;
+  return !group.free_capacity || std::max(left(group.free_capacity->open) - group.free_capacity->full,
+                                          left(group.free_capacity->safe)) >= tasks;
 }
 
 /// Returns true if, after every choice, enough members are certain to restart.
@@ -205,19 +206,19 @@ bool AnyLossEvaluator::always_restarts() const {
     if (lost < std::ssize(application_.sets[*group.restarts_on]) && (group.attempts == 0 || lost <= group.attempts))
       safe += group.count;
   }
-  const Part* swarm = find_part(application_, Kind::swarm);
+  const Part* swarm = find_part(application_, PartKind::swarm);
   if (safe < part_.members.needs || swarm == nullptr) return false;
   return application_.assumes_quorum ||
-         outcome_of_any(application_, topology_, *swarm, any_, before_).stops == Often::never;
+         outcome_of_any(application_, topology_, *swarm, any_, before_).stops == Frequency::never;
 }
 
 /// Returns true if the weights of the choices bound their effect.
 bool AnyLossEvaluator::only_members_count(Partitioning partitioning) const {
   const bool places = !before_.places.empty() || !std::ranges::all_of(choices_, &Choice::machines);
-  return partitioning != Partitioning::sometimes && !part_.doubts.unsure &&
+  return partitioning != Partitioning::sometimes && !part_.uncertainties.unsure &&
          !(places && !application_.maybe_in.empty()) &&
          std::ranges::all_of(part_.members.groups, [&](const Group& group) {
-           return group.servers.empty() && (!group.room || !group.room->at_deploy ||
+           return group.servers.empty() && (!group.free_capacity || !group.free_capacity->at_deploy ||
                                             always_has_capacity(group, std::min(group.count, part_.members.needs)));
          });
 }
@@ -232,7 +233,7 @@ AnyOutcome AnyLossEvaluator::evaluate() {
   const bool never =
       bounded && (floor_ >= part_.members.needs || (moves && !result_.worst.stops() && always_restarts()));
   const bool settled = floor_ >= part_.members.needs || result_.worst.state != State::works;
-  if ((part_.kind == Kind::service && never && settled) || partitioning == Partitioning::too_many_to_try)
+  if ((part_.kind == PartKind::service && never && settled) || partitioning == Partitioning::too_many_to_try)
     result_.exact = at_floor() && partitioning == Partitioning::never;
   else if (bounded && !moves && is_determined(application_, part_))
     result_.exact = search_voters();
@@ -242,9 +243,9 @@ AnyOutcome AnyLossEvaluator::evaluate() {
       partitioning != Partitioning::too_many_to_try && ((never && settled) || floor_ >= part_.members.needs);
   if (result_.worst.state == State::recovers) try_leader();
   if (result_.worst.stops()) {
-    result_.stops = some_survive_ ? Often::sometimes : Often::always;
+    result_.stops = some_survive_ ? Frequency::sometimes : Frequency::always;
   } else if (!result_.exact && !proved) {
-    result_.stops = Often::sometimes;
+    result_.stops = Frequency::sometimes;
     if (result_.worst.promised()) result_.worst = {State::unknown, Cause::limit, result_.worst.left, result_.most_left};
   }
   return result_;
@@ -263,15 +264,16 @@ std::string shape_of(const Part& part) {
   add(part.kind, part.service.restart_blocker, part.basis.coverage, part.service.data.reach, part.members.total,
       part.members.up, part.members.needs, part.members.unseen);
   add(part.members.needs_at_best, part.members.failover);
-  for (const std::optional<Doubt>* uncertainty : {&part.doubts.if_lost, &part.doubts.if_restarted, &part.doubts.always})
+  for (const std::optional<Uncertainty>* uncertainty :
+       {&part.uncertainties.if_lost, &part.uncertainties.if_restarted, &part.uncertainties.always})
     add(*uncertainty ? (*uncertainty)->cause : Cause::none);
-  add(number(part.doubts.unsure));
+  add(number(part.uncertainties.unsure));
   for (const Group& group : part.members.groups) {
     add(group.count, number(group.restarts_on), group.services.empty(), group.attempts, group.holds_volume);
     add(group.waits.delay_s, group.waits.stop_s, group.waits.check_s);
-    add(group.fixed.size(), group.servers.size(), group.branches.size(), group.room.has_value());
-    if (const std::optional<Room>& room = group.room)
-      add(room->open.value(), room->safe.value(), room->full, room->at_deploy);
+    add(group.fixed.size(), group.servers.size(), group.branches.size(), group.free_capacity.has_value());
+    if (const std::optional<FreeCapacity>& free_capacity = group.free_capacity)
+      add(free_capacity->open.value(), free_capacity->safe.value(), free_capacity->full, free_capacity->at_deploy);
     for (const std::vector<HostIndex>* hosts : {&group.fixed, &group.servers})
       for (const HostIndex host : *hosts) add(host.value());
     for (const Branch& branch : group.branches) add(branch.hosts.value(), branch.per_host, branch.least, branch.most);
@@ -304,7 +306,7 @@ AnyOutcome outcome_of_any(const Application& application, const model::Topology&
     return outcome_of_entry(application, topology, part, any, before);
   if (part.checked()) return AnyLossEvaluator(application, topology, part, any, before).evaluate();
   const Outcome outcome = outcome_of(application, part, before);
-  return {outcome.stops() ? Often::always : Often::sometimes, outcome, {}, 0, 0, false};
+  return {outcome.stops() ? Frequency::always : Frequency::sometimes, outcome, {}, 0, 0, false};
 }
 
 std::vector<std::size_t> first_alike(const Application& application) {

@@ -60,7 +60,7 @@ struct Branch {
 
 /// Describes where a task finds free capacity, given that other services reserve resources too. The task may fit on the
 /// hosts in `open`. Other tasks can fill at most `full` of those hosts, and none of the hosts in `safe`.
-struct Room {
+struct FreeCapacity {
   SetIndex open{}, safe{};
   int full = 0;
   bool at_deploy = false;  // A task may find no free capacity even before a loss.
@@ -82,21 +82,21 @@ struct Group {
   /// Lost members restart on one of these hosts if one is left and the managers keep their quorum. Without a value,
   /// they never work again elsewhere.
   std::optional<SetIndex> restarts_on = {};
-  std::optional<Room> room = {};  // Without a value, every host always has enough capacity.
-  int attempts = 0;               // The restart policy still allows this many restarts; 0 means no limit.
-  RestartWaits waits = {};        // The settings of the service add these delays to a restart.
-  bool holds_volume = false;      // A task on a dead node keeps a cluster volume from its replacement.
+  std::optional<FreeCapacity> free_capacity = {};  // Without a value, every host always has enough capacity.
+  int attempts = 0;           // The restart policy still allows this many restarts; 0 means no limit.
+  RestartWaits waits = {};    // The settings of the service add these delays to a restart.
+  bool holds_volume = false;  // A task on a dead node keeps a cluster volume from its replacement.
   /// These hosts serve the group's network storage. The loss of one stops all members.
   std::vector<HostIndex> servers = {};
   /// Says from where the members' data is accessible, such as one node or one zone. Data in memory counts as `node`.
-  stackfile::Reach reach = stackfile::Reach::node;
+  stackfile::DataReach reach = stackfile::DataReach::node;
 };
 
 /// `swarm` stands for the managers, and `quorum` for a data quorum. `database` and `storage` are outside the Swarm.
-enum class Kind { swarm, entry, quorum, service, database, storage };
+enum class PartKind { swarm, entry, quorum, service, database, storage };
 
 /// Returns the name that the JSON report uses, such as "quorum".
-std::string_view name_of(Kind kind);
+std::string_view name_of(PartKind kind);
 
 /// Says why the lost tasks of a service do not work again on another node.
 enum class RestartBlocker {
@@ -121,16 +121,16 @@ enum class Coverage {
 /// Says why a part stops, or why its state is not known.
 enum class Cause {
   none,
-  already,      // The part does not work even before the loss.
-  too_few,      // Too few members are left. For a service, PartService::restart_blocker says why.
-  partition,    // Enough members are up, but too few reach each other or the managers.
-  pinned,       // No eligible node is left for the service.
-  data,         // The data is on the lost nodes.
-  server,       // The server of the network storage is lost.
-  no_managers,  // Swarm would restart the tasks elsewhere, but the managers have lost their quorum.
-  room,         // The remaining nodes may be full.
-  attempts,     // The restart attempts may be used up on nodes that Swarm has not yet found dead.
-  volume,       // A task on a dead node keeps the cluster volume.
+  already,        // The part does not work even before the loss.
+  too_few,        // Too few members are left. For a service, PartService::restart_blocker says why.
+  partition,      // Enough members are up, but too few reach each other or the managers.
+  pinned,         // No eligible node is left for the service.
+  data,           // The data is on the lost nodes.
+  server,         // The server of the network storage is lost.
+  no_managers,    // Swarm would restart the tasks elsewhere, but the managers have lost their quorum.
+  free_capacity,  // The remaining nodes may be full.
+  attempts,       // The restart attempts may be used up on nodes that Swarm has not yet found dead.
+  volume,         // A task on a dead node keeps the cluster volume.
   // The remaining causes occur only with State::unknown.
   not_checked,    // PartBasis::not_checked says why.
   place,          // The part depends on something whose location is not known.
@@ -147,7 +147,7 @@ enum class Cause {
 enum class Importance { database, store, files, other, cache };
 
 /// An uncertainty is a reason why the state of a part cannot be determined.
-struct Doubt {
+struct Uncertainty {
   Cause cause = Cause::none;
   std::string why;  // Messages quote this clause.
 };
@@ -181,10 +181,10 @@ struct PartMembers {
 
 /// Each of the first four fields, when it applies, makes the state unknown after a loss that does not stop the part.
 struct PartUncertainties {
-  std::optional<SetIndex> unsure;     // Applies if the loss takes one of these hosts.
-  std::optional<Doubt> if_lost;       // Applies if the loss takes a member.
-  std::optional<Doubt> if_restarted;  // Applies if the part needs a member that Swarm restarts.
-  std::optional<Doubt> always;
+  std::optional<SetIndex> unsure;           // Applies if the loss takes one of these hosts.
+  std::optional<Uncertainty> if_lost;       // Applies if the loss takes a member.
+  std::optional<Uncertainty> if_restarted;  // Applies if the part needs a member that Swarm restarts.
+  std::optional<Uncertainty> always;
   std::optional<std::size_t> suspected;  // The part may be the cluster with this index in Cluster::quorums.
 };
 
@@ -196,7 +196,7 @@ struct PartService {
   bool store = false;           // The service is a database, a cache or a queue.
   bool leaves_data = false;     // Swarm may start a task on a node that lacks its data.
   bool restarts_empty = false;  // After the loss of its node, a new task runs without the data.
-  bool held = false;            // The constraints allow one node, or only nodes that the input does not show.
+  bool pinned = false;          // The constraints allow one node, or only nodes that the input does not show.
   bool separate_data = false;   // There are several tasks, and each has data that the others lack.
 };
 
@@ -219,7 +219,7 @@ struct FatalLosses {
 
 struct Part {
   std::string id;  // The id is "swarm", "entry", "database", "storage", or the name of the quorum or service.
-  Kind kind = Kind::service;
+  PartKind kind = PartKind::service;
   /// A quorum and its member services have this index into Cluster::quorums.
   std::optional<std::size_t> quorum;
   /// The part represents all services: it is their hosts (see is_hosts), or the services could not be read.
@@ -235,27 +235,27 @@ struct Part {
 
   PartBasis basis;
   PartMembers members;
-  PartUncertainties doubts;
+  PartUncertainties uncertainties;
   PartService service;
   PartDependencies dependencies;
   FatalLosses fatal;
 
   /// Returns true if a lint finding says that the part does not start, or that its clients do not reach it.
-  bool hindered() const { return basis.hazard && basis.hazard->harm != model::Harm::comeback && !doubts.always; }
+  bool hindered() const { return basis.hazard && basis.hazard->harm != model::Harm::comeback && !uncertainties.always; }
   bool checked() const { return basis.coverage == Coverage::checked; }
   /// Returns true for a service whose tasks are members of a quorum. The quorum, not this part, then decides whether
   /// the application works.
-  bool is_member() const { return kind == Kind::service && quorum.has_value(); }
+  bool is_member() const { return kind == PartKind::service && quorum.has_value(); }
   /// Returns true if maintenance must keep the part running: it is required, it is a quorum, or it is a tool (such as a
   /// dashboard) that the user has not declared optional.
   bool is_guarded() const {
     return required || (!is_member() && (optional == model::Optional::tool ||
-                                         (kind == Kind::quorum && optional != model::Optional::no)));
+                                         (kind == PartKind::quorum && optional != model::Optional::no)));
   }
   /// Returns true for a cache or a queue without a volume, unless the user has declared that it may start empty.
   bool keeps_data_in_memory() const {
-    return kind == Kind::service && (service.store || importance == Importance::store) &&
-           service.data.reach == stackfile::Reach::none && service.data.what.empty();
+    return kind == PartKind::service && (service.store || importance == Importance::store) &&
+           service.data.reach == stackfile::DataReach::none && service.data.what.empty();
   }
   /// Returns true if the part is the hosts of a decentralized plan, each of which runs all services without a Swarm.
   bool is_hosts() const { return stands_for_all && service.restart_blocker == RestartBlocker::no_swarm; }
@@ -263,7 +263,7 @@ struct Part {
   /// because after one failover any member may be the primary.
   bool fails_over() const { return members.failover == model::Failover::automatic; }
   /// Returns true if the members must reach each other. Otherwise any one member that the managers reach is enough.
-  bool votes() const { return kind == Kind::swarm || (kind == Kind::quorum && members.needs > 1); }
+  bool votes() const { return kind == PartKind::swarm || (kind == PartKind::quorum && members.needs > 1); }
 };
 
 struct Links;  // See links_after.hpp.

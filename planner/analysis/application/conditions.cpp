@@ -49,14 +49,14 @@ void add_label_conditions(const model::Cluster& cluster, Application& applicatio
   for (const model::AskedLabels& asked : cluster.as_written->labels)
     for (const std::string& service : asked.services) by_service.emplace(service, &asked);
   for (Part& part : application.parts)
-    if (const auto asked = by_service.find(part.id); part.kind == Kind::service && asked != by_service.end())
+    if (const auto asked = by_service.find(part.id); part.kind == PartKind::service && asked != by_service.end())
       part.basis.conditions.push_back(condition_on(*asked->second, cluster.has_layout()));
 }
 
 std::set<std::size_t> required_quorums(const Application& application) {
   std::set<std::size_t> quorums;
   for (const Part& part : application.parts)
-    if (part.kind == Kind::quorum && part.required) quorums.insert(*part.quorum);
+    if (part.kind == PartKind::quorum && part.required) quorums.insert(*part.quorum);
   return quorums;
 }
 
@@ -80,7 +80,7 @@ std::vector<OnlyIf> conditions_of(const model::Cluster& cluster, const Applicati
   const std::set<std::size_t> quorums = required_quorums(application);
   const bool on_hosts = cluster.control == model::Control::decentralized;  // The hosts represent their services.
   for (const Part& part : application.parts)
-    if (counts_for_verdict(part, quorums) || (on_hosts && part.kind == Kind::service))
+    if (counts_for_verdict(part, quorums) || (on_hosts && part.kind == PartKind::service))
       for (const model::Condition& condition : conditions_of(part)) add(part.id, condition);
   // The address of a store is often in a file or a secret, so its users may not be known.
   for (std::size_t i = 0; i < cluster.roles.size(); ++i)

@@ -62,7 +62,7 @@ std::string host_port_of(const Needs& needs) {
   return "";
 }
 
-int room_for(const Needs& needs, const model::Pool& pool, int most) {
+int tasks_that_fit(const Needs& needs, const model::Pool& pool, int most) {
   std::int64_t tasks = most;
   for (const auto& [name, amount] : needs)
     if (const std::int64_t has = amount_in(pool, name); has != kUnbounded) tasks = std::min(tasks, has / amount);
@@ -196,17 +196,18 @@ Demand Crowding::rounded_up(const Demand& demand) {
   return rounded;
 }
 
-std::optional<Room> Crowding::free_capacity_of(const Demand& demand) {
+std::optional<FreeCapacity> Crowding::free_capacity_of(const Demand& demand) {
   const bool exact = !rounded_.contains(demand.hosts) || demand.global || !host_port_of(demand.needs).empty();
   if (!exact) {
-    const std::optional<Room> room = find_free_capacity(rounded_up(demand));
+    const std::optional<FreeCapacity> free_capacity = find_free_capacity(rounded_up(demand));
     const auto few_hosts = std::ssize(application_.sets[demand.hosts]) / kFewHostsAreOneIn;
-    if (!room || (room->open == demand.hosts && room->full + demand.tasks <= few_hosts)) return room;
+    if (!free_capacity || (free_capacity->open == demand.hosts && free_capacity->full + demand.tasks <= few_hosts))
+      return free_capacity;
   }
   return find_free_capacity(demands_.find(demand)->first);
 }
 
-std::optional<Room> Crowding::find_free_capacity(const Demand& demand) {
+std::optional<FreeCapacity> Crowding::find_free_capacity(const Demand& demand) {
   const auto [found, fresh] = known_.try_emplace(demand);
   const std::vector<std::size_t>& kinds = kinds_in_[demand.hosts];
   if (!fresh || std::ranges::all_of(kinds, [&](std::size_t kind) { return host_kinds_[kind].fits_all; }))
@@ -228,7 +229,7 @@ std::optional<Room> Crowding::find_free_capacity(const Demand& demand) {
     return some.size() == kinds.size() ? demand.hosts : set_of(some);
   };
   const int full = static_cast<int>(std::min(kind_by_kind, anywhere.nodes()));
-  return found->second = Room{as_set(open), as_set(safe), full, !all_even_};
+  return found->second = FreeCapacity{as_set(open), as_set(safe), full, !all_even_};
 }
 
 }  // namespace planner::application

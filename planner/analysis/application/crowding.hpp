@@ -27,7 +27,7 @@ std::string host_port_of(const Needs& needs);
 inline std::string host_port_of(const model::Service& service) { return host_port_of(needs_of(service)); }
 
 /// Returns how many tasks with these needs fit on an empty node of the pool (a set of identical nodes), up to `most`.
-int room_for(const Needs& needs, const model::Pool& pool, int most);
+int tasks_that_fit(const Needs& needs, const model::Pool& pool, int most);
 
 /// A demand describes the tasks of one service that reserves resources or host ports.
 struct Demand {
@@ -48,7 +48,7 @@ class Crowding {
 
   /// Returns the hosts on which a task of `demand` may fit, and how many of them other tasks can fill. Returns nullopt
   /// if each host can hold all tasks that may come to it. `demand` must be one of those given to the constructor.
-  std::optional<Room> free_capacity_of(const Demand& demand);
+  std::optional<FreeCapacity> free_capacity_of(const Demand& demand);
 
  private:
   /// A consumer stands for all services with the same demand. Each of their tasks takes `need` of one resource.
@@ -73,7 +73,7 @@ class Crowding {
   /// Finds whether other tasks can leave such a host too full for `own`, and records their contributions in `shares`.
   static Pressure pressure_on(const HostKind& host_kind, const Demand& own, Shares& shares);
   Demand rounded_up(const Demand& demand);
-  std::optional<Room> find_free_capacity(const Demand& demand);
+  std::optional<FreeCapacity> find_free_capacity(const Demand& demand);
   /// Returns the set of all hosts of the kinds, which are indices into `host_kinds_`.
   SetIndex set_of(const std::vector<std::size_t>& kinds);
 
@@ -85,7 +85,7 @@ class Crowding {
   /// Caches the smallest amount of each resource that a host of such a set has.
   std::map<std::pair<SetIndex, std::string>, std::int64_t> smallest_;
   /// Caches the results of find_free_capacity.
-  std::map<Demand, std::optional<Room>> known_;
+  std::map<Demand, std::optional<FreeCapacity>> known_;
   std::map<std::vector<std::size_t>, SetIndex> sets_;  // Caches the results of set_of.
   bool all_even_ = true;                               // No node ever turns a task away when the stack is deployed.
 };

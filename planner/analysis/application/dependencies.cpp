@@ -89,8 +89,8 @@ class PartLinker {
 
 void PartLinker::name_parts() {
   for (std::size_t i = 0; i < parts_.size(); ++i) {
-    (parts_[i].kind == Kind::service ? services_ : others_).emplace(parts_[i].id, i);
-    if (parts_[i].kind == Kind::quorum) of_quorum_.emplace(*parts_[i].quorum, i);
+    (parts_[i].kind == PartKind::service ? services_ : others_).emplace(parts_[i].id, i);
+    if (parts_[i].kind == PartKind::quorum) of_quorum_.emplace(*parts_[i].quorum, i);
   }
   for (std::size_t i = 0; i < cluster_.roles.size(); ++i)
     if (const auto part = services_.find(cluster_.services[i].name); part != services_.end())
@@ -122,7 +122,8 @@ void PartLinker::add_edges() {
           parts_[part].dependencies.uses.push_back(member->second);
       parts_[part].service.store = parts_[part].service.store || roles_[i]->store;
       parts_[part].importance = importance_of(parts_[part], parts_[i], *roles_[i]);
-      if (!roles_[i]->doubt.empty()) parts_[part].doubts.always = {Cause::settings, roles_[i]->doubt};
+      if (!roles_[i]->uncertainty.empty())
+        parts_[part].uncertainties.always = {Cause::settings, roles_[i]->uncertainty};
     }
   }
   for (const auto& [quorum, part] : of_quorum_)
@@ -147,7 +148,7 @@ void PartLinker::add_registries() {
 
 /// A quorum is optional if all its members are.
 Optional PartLinker::asked_for(std::size_t part) const {
-  if (parts_[part].kind != Kind::quorum) return roles_[part] == nullptr ? Optional::no : roles_[part]->optional;
+  if (parts_[part].kind != PartKind::quorum) return roles_[part] == nullptr ? Optional::no : roles_[part]->optional;
   const model::DataQuorum& quorum = cluster_.quorums[*parts_[part].quorum];
   Optional all = quorum.services.empty() || !quorum.members.empty() ? Optional::no : Optional::declared;
   for (const std::string& name : quorum.services)
@@ -161,7 +162,7 @@ void PartLinker::choose_optional() {
   bool has_own = false, has_tools = false;
   for (std::size_t i = 0; i < parts_.size(); ++i) {
     Part& part = parts_[i];
-    if (!part.required || (part.kind != Kind::service && part.kind != Kind::quorum)) continue;
+    if (!part.required || (part.kind != PartKind::service && part.kind != PartKind::quorum)) continue;
     part.optional = asked_for(i);
     has_own = has_own || (part.optional == Optional::no && (roles_[i] == nullptr || !roles_[i]->proxy));
     has_tools = has_tools || part.optional == Optional::tool || part.optional == Optional::no;
@@ -184,7 +185,7 @@ void PartLinker::choose_optional() {
 /// A port in host mode is open only on the nodes that run a task.
 bool PartLinker::moves_with_host_port(std::size_t part) const {
   const model::Service& service = service_of(part);
-  return !service.is_global() && !parts_[part].service.held &&
+  return !service.is_global() && !parts_[part].service.pinned &&
          std::ranges::any_of(service.ports, &model::PortMapping::is_host);
 }
 
@@ -239,7 +240,7 @@ Users::Of Users::of(const Part& part) const {
   Of users;
   for (std::size_t i = 0; i < through.size(); ++i)
     if (const Part& user = application_.parts[i];
-        through[i] >= 0 && &user != &part && !user.is_member() && user.kind != Kind::entry)
+        through[i] >= 0 && &user != &part && !user.is_member() && user.kind != PartKind::entry)
       (through[i] == used ? users.direct : users.further).push_back(&user);
   return users;
 }
@@ -252,7 +253,7 @@ std::vector<std::vector<const Part*>> Users::blocked_by(std::span<const Outcome>
     const std::vector<int> through = used_by_.search_from(std::span(&used, 1));
     for (std::size_t i = 0; i < parts.size(); ++i) {
       const bool own_quorum = parts[i].is_member() && parts[i].quorum == parts[at(used)].quorum;
-      if (i != at(used) && (through[i] >= 0 || (own_quorum && parts[at(used)].kind == Kind::quorum)))
+      if (i != at(used) && (through[i] >= 0 || (own_quorum && parts[at(used)].kind == PartKind::quorum)))
         blocked[i].push_back(&parts[at(used)]);
     }
   }
@@ -263,7 +264,7 @@ std::vector<int> count_users(const Application& application) {
   std::vector<int> users(application.parts.size(), 0);
   for (const Part& part : application.parts)
     for (const std::size_t used : part.dependencies.uses)
-      users[used] += part.required && part.kind != Kind::entry ? 1 : 0;
+      users[used] += part.required && part.kind != PartKind::entry ? 1 : 0;
   return users;
 }
 

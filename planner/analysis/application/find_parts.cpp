@@ -47,7 +47,7 @@ class PartFinder {
 
  private:
   bool on_hosts() const { return cluster_.control == model::Control::decentralized; }
-  bool stays_with_data(SetIndex hosts, stackfile::Reach reach) const;
+  bool stays_with_data(SetIndex hosts, stackfile::DataReach reach) const;
   model::Sealed sealed(const model::Service& service) const {
     const auto found = sealed_.find(service.declared_name());
     return found == sealed_.end() ? model::Sealed::no : found->second;
@@ -88,14 +88,14 @@ class PartFinder {
 };
 
 /// Returns true if every node that may run the service reaches its data.
-bool PartFinder::stays_with_data(SetIndex set, stackfile::Reach reach) const {
-  if (reach <= stackfile::Reach::unknown) return true;
+bool PartFinder::stays_with_data(SetIndex set, stackfile::DataReach reach) const {
+  if (reach <= stackfile::DataReach::unknown) return true;
   const std::vector<HostIndex>& hosts = application_.sets[set];
-  const model::Level level = reach == stackfile::Reach::zone ? model::Level::zone : model::Level::region;
+  const model::Level level = reach == stackfile::DataReach::zone ? model::Level::zone : model::Level::region;
   const auto place = [&](HostIndex host) {
     return model::ancestor(cluster_.topology, application_.hosts[host].place, level);
   };
-  return reach != stackfile::Reach::node && !hosts.empty() && place(hosts.front()) &&
+  return reach != stackfile::DataReach::node && !hosts.empty() && place(hosts.front()) &&
          std::ranges::all_of(hosts, [&](HostIndex host) { return place(host) == place(hosts.front()); });
 }
 
@@ -111,7 +111,7 @@ RestartBlocker PartFinder::restart_blocker_of(const model::Service& service, con
 }
 
 stackfile::KeptData PartFinder::data_of(const model::Service& service, const Part& part) {
-  if (part.kind == Kind::quorum) return member_data_[&service] = places_.of(service);
+  if (part.kind == PartKind::quorum) return member_data_[&service] = places_.of(service);
   auto known = member_data_.extract(&service);
   return known ? std::move(known.mapped()) : places_.of(service);
 }
@@ -135,22 +135,23 @@ void PartFinder::add_uncertainties(const model::Service& service, const stackfil
   const std::string undecided =
       fmt::format("it is not known which nodes meet the constraint {} of {}", tasks.unknown, service.declared_name());
   if (const auto risk = addresses_.find(&service); risk != addresses_.end()) {
-    part.doubts.if_restarted = {
+    part.uncertainties.if_restarted = {
         Cause::addresses, fmt::format("the network {} may have no address left for a new task", risk->second.network)};
-    if (risk->second.now && !tasks.seen) part.doubts.always = part.doubts.if_restarted;
+    if (risk->second.now && !tasks.seen) part.uncertainties.always = part.uncertainties.if_restarted;
   }
   if (sealed(service) == model::Sealed::maybe)
-    part.doubts.if_restarted = {Cause::settings,
-                                "a new task stays sealed unless its configuration file has a seal block"};
-  if (!data.doubt.empty()) part.doubts.if_restarted = {service.listed ? Cause::placement : Cause::storage, data.doubt};
+    part.uncertainties.if_restarted = {Cause::settings,
+                                       "a new task stays sealed unless its configuration file has a seal block"};
+  if (!data.uncertainty.empty())
+    part.uncertainties.if_restarted = {service.listed ? Cause::placement : Cause::storage, data.uncertainty};
   if (service.placement_unknown && !service.listed)
-    part.doubts.if_restarted = {Cause::placement, "the input does not show which nodes may run the tasks"};
-  if (service.listed && part.kind == Kind::service) part.doubts.if_lost = part.doubts.if_restarted;
-  if (!tasks.unknown.empty()) part.doubts.if_restarted = {Cause::placement, undecided};
+    part.uncertainties.if_restarted = {Cause::placement, "the input does not show which nodes may run the tasks"};
+  if (service.listed && part.kind == PartKind::service) part.uncertainties.if_lost = part.uncertainties.if_restarted;
+  if (!tasks.unknown.empty()) part.uncertainties.if_restarted = {Cause::placement, undecided};
   const bool placed = tasks.seen && application_.parts.front().checked();  // The managers must be known too.
   if (placed || (tasks.unknown.empty() && !service.placement_unknown)) return;
   part.basis.coverage = Coverage::unknown;
-  part.basis.not_checked = part.doubts.if_restarted->why;
+  part.basis.not_checked = part.uncertainties.if_restarted->why;
 }
 
 /// On another node a member is the same voter only with its own name and its data: one replica, on shared storage.
@@ -159,18 +160,18 @@ void PartFinder::add_tasks(const model::Service& service, Tasks tasks, bool vote
   const model::Hazard* hazard = worst_hazard(hazards_of(service.declared_name()));
   const bool forgets = hazard != nullptr && hazard->harm == model::Harm::comeback;
   if (forgets && !data.may_stay_behind())
-    data = {.reach = stackfile::Reach::node, .what = hazard->why, .held = data.held};
+    data = {.reach = stackfile::DataReach::node, .what = hazard->why, .exclusive_volume = data.exclusive_volume};
   const RestartBlocker blocker = restart_blocker_of(service, data, tasks);
-  const bool keeps_its_vote = service.count() == 1 && data.reach != stackfile::Reach::none && !service.listed;
+  const bool keeps_its_vote = service.count() == 1 && data.reach != stackfile::DataReach::none && !service.listed;
   if (blocker == RestartBlocker::none && (!votes || keeps_its_vote)) tasks.group.restarts_on = tasks.eligible;
   tasks.group.servers = servers_of(data);
-  if (data.reach != stackfile::Reach::none) tasks.group.reach = data.reach;
-  add_exclusive_volume(data.held, tasks);
+  if (data.reach != stackfile::DataReach::none) tasks.group.reach = data.reach;
+  add_exclusive_volume(data.exclusive_volume, tasks);
   add_uncertainties(service, data, tasks, part);
   if (hazard != nullptr) apply_hazard(*hazard, tasks.seen, tasks.group, part);
   may_grow_ = may_grow_ || tasks.may_grow;
   seen_ = tasks.seen;
-  if (part.kind == Kind::service) {
+  if (part.kind == PartKind::service) {
     part.service.restart_blocker = blocker;
     part.service.restarts_empty = part.service.restarts_empty || forgets;
     add_data(cluster_, application_, service, std::move(data), tasks, part);
@@ -188,7 +189,7 @@ void PartFinder::finish(Part part, std::string_view members) {
                                                                       : Coverage::idle;
     part.basis.not_checked = later ? "it may run only on an autoscaled pool that may have no machine"
                              : seen_ && part.members.total > 0 ? fmt::format("none of its {} is running", members)
-                             : part.kind == Kind::service      ? "no node may run it"
+                             : part.kind == PartKind::service  ? "no node may run it"
                                                                : "no node may run its members";
     if (part.hindered()) part.basis.not_checked = part.basis.hazard->why;
   }
@@ -233,7 +234,7 @@ void PartFinder::add_voting_services(const model::DataQuorum& quorum, Part& part
           group.services.push_back(name);
           group.branches.front().most = group.count += more;
           group.restarts_on.reset();
-          group.room.reset();  // The tasks that were counted as competitors are members of this group.
+          group.free_capacity.reset();  // The tasks that were counted as competitors are members of this group.
           part.members.up += more;
           tasks.group.count = 0;
         }
@@ -262,7 +263,7 @@ void PartFinder::add_outside_members(const model::DataQuorum& quorum, Part& part
   add_fixed(application_, std::move(fixed), part);
 }
 
-Doubt uncertainty_of(const model::DataQuorum& suspected) {
+Uncertainty uncertainty_of(const model::DataQuorum& suspected) {
   return {Cause::cluster, suspected.evidence +
                               ", so they may be a cluster, and swarmplan does not know how many of them "
                               "must stay up"};
@@ -274,13 +275,13 @@ void PartFinder::add_quorum(std::size_t index) {
     suspected_.emplace(quorum.services.front(), index);
     return;
   }
-  Part part = new_part(quorum.id, Kind::quorum);
+  Part part = new_part(quorum.id, PartKind::quorum);
   part.quorum = index;
   part.basis.assumed = quorum.assumed;
   part.members.needs_all = quorum.needs_all;
-  if (quorum.suspected) part.doubts.suspected = index;
-  if (quorum.suspected) part.doubts.if_lost = uncertainty_of(quorum);
-  if (!quorum.doubt.empty()) part.doubts.if_lost = {Cause::settings, quorum.doubt};
+  if (quorum.suspected) part.uncertainties.suspected = index;
+  if (quorum.suspected) part.uncertainties.if_lost = uncertainty_of(quorum);
+  if (!quorum.uncertainty.empty()) part.uncertainties.if_lost = {Cause::settings, quorum.uncertainty};
   add_voting_services(quorum, part);
   add_outside_members(quorum, part);
   part.members.unseen = part.members.up > 0 ? quorum.unseen : 0;
@@ -296,7 +297,7 @@ void PartFinder::add_quorum(std::size_t index) {
          {part.id},
          {},
          static_cast<double>(part.members.unseen)});
-  if (quorum.rests_on_it)
+  if (quorum.relies_on_assumption)
     part.basis.conditions.push_back({"cluster-settings", quorum.assumption + ", in the cluster {}", {part.id}});
   part.members.needs = quorum.needed_of(part.members.total);
   if (quorum.may_be_spared)
@@ -315,7 +316,7 @@ void PartFinder::add_scaled_to_zero(const model::Service& declared) {
   // A table of tasks counts as replicas only those that have a node.
   const std::string fix =
       declared.listed ? "give it a node that meets its constraints and reservations" : "give it replicas";
-  Part part = unchecked(new_part(declared.name, Kind::service), Coverage::idle,
+  Part part = unchecked(new_part(declared.name, PartKind::service), Coverage::idle,
                         declared.listed ? "none of its tasks has a node" : "it has 0 replicas");
   part.basis.hazard = {
       .service = declared.name,
@@ -329,21 +330,21 @@ void PartFinder::add_scaled_to_zero(const model::Service& declared) {
 void PartFinder::add_service(const model::Service& declared) {
   if (declared.placeholder || declared.is_job()) return;
   if (!on_hosts() && !declared.is_global() && declared.count() == 0) return add_scaled_to_zero(declared);
-  Part part = new_part(declared.name, Kind::service);
+  Part part = new_part(declared.name, PartKind::service);
   if (const auto found = quorum_of_.find(declared.name); found != quorum_of_.end()) part.quorum = found->second;
   const bool votes = part.is_member() && cluster_.quorums[*part.quorum].counts_members();
   for (const std::size_t number : deployed_[declared.name])
     add_tasks(stack_.services[number], tasks_.of(number, votes), false, part);
   if (const auto found = suspected_.find(declared.name); found != suspected_.end() && part.members.total > 1) {
-    part.doubts.suspected = found->second;
-    part.doubts.if_lost = uncertainty_of(cluster_.quorums[found->second]);
+    part.uncertainties.suspected = found->second;
+    part.uncertainties.if_lost = uncertainty_of(cluster_.quorums[found->second]);
   }
-  part.required = !part.is_member() && (!on_hosts() || part.doubts.suspected);
+  part.required = !part.is_member() && (!on_hosts() || part.uncertainties.suspected);
   // A service that is seen not to run has no guarantee, so it needs no conditions.
   if (part.members.up > 0 || !seen_ || part.is_member()) add_conditions(hazards_of(declared.name), part);
   add_attempts_in_window(declared, part);
   if (!on_hosts()) add_local_image(declared, part);
-  if (!part.service.held && !declared.is_global() && has_unresolved_waits(declared))
+  if (!part.service.pinned && !declared.is_global() && has_unresolved_waits(declared))
     part.basis.conditions.push_back(
         {"restart-variables",
          "the variables in the restart delay and the health check interval of {} are at most Docker's defaults",
@@ -356,7 +357,7 @@ void PartFinder::add_service(const model::Service& declared) {
 
 }  // namespace
 
-std::string_view name_of(Kind kind) {
+std::string_view name_of(PartKind kind) {
   constexpr std::string_view kNames[] = {"swarm", "entry", "quorum", "service", "database", "storage"};
   return kNames[static_cast<std::size_t>(kind)];
 }

@@ -28,7 +28,7 @@ std::vector<HostIndex> workers_of(const model::Topology& topology, const Applica
 
 /// Returns null if the input shows no managers.
 const Part* managers_in(const model::Cluster& cluster, const Application& application) {
-  const Part* swarm = find_part(application, Kind::swarm);
+  const Part* swarm = find_part(application, PartKind::swarm);
   return swarm != nullptr && swarm->checked() && cluster.has_layout() ? swarm : nullptr;
 }
 

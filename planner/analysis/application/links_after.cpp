@@ -11,7 +11,7 @@ namespace planner::application {
 
 std::shared_ptr<const Partition> seen_by_leaders(const Application& application, const HostLoss& loss,
                                                  Partition partition, bool cut) {
-  const Part* swarm = find_part(application, Kind::swarm);
+  const Part* swarm = find_part(application, PartKind::swarm);
   const auto class_of = [&](HostIndex host) { return partition.class_of_place[application.hosts[host].place]; };
   std::map<int, int> managers;  // Counts the managers in each class.
   if (swarm != nullptr && swarm->members.up > 0)

@@ -31,12 +31,12 @@ std::vector<const std::vector<HostIndex>*> hosts_that_matter(const Application& 
     restarts = restarts || group.restarts_on.has_value();
     if (group.restarts_on && (group.attempts == 0 || single) && application.sets[*group.restarts_on].size() > largest)
       leave_out(*group.restarts_on);
-    if (single && group.room && !group.room->at_deploy) {
-      leave_out(group.room->open);
-      leave_out(group.room->safe);
+    if (single && group.free_capacity && !group.free_capacity->at_deploy) {
+      leave_out(group.free_capacity->open);
+      leave_out(group.free_capacity->safe);
     }
   }
-  const Part* swarm = find_part(application, Kind::swarm);
+  const Part* swarm = find_part(application, PartKind::swarm);
   if ((restarts || application.links) && swarm != nullptr && swarm->members.up > 0)
     lists.push_back(&swarm->members.groups.front().fixed);
   if (application.links) lists.push_back(&application.links->relays);

@@ -12,13 +12,13 @@ namespace planner::application {
 namespace {
 
 using model::Replication;
-using stackfile::Reach;
+using stackfile::DataReach;
 
 /// Returns true if the loss takes the whole zone or region in which some task of the part may have its volume.
 bool takes_place_of_volume(const model::Topology& topology, const Application& application, const Part& part,
-                           Reach reach, const HostLoss& loss) {
+                           DataReach reach, const HostLoss& loss) {
   if (loss.places.empty()) return false;
-  const model::Level level = reach == Reach::zone ? model::Level::zone : model::Level::region;
+  const model::Level level = reach == DataReach::zone ? model::Level::zone : model::Level::region;
   return std::ranges::any_of(most_on_hosts(application, part), [&](const std::pair<HostIndex, int>& holder) {
     const model::PlaceIndex place = application.hosts[holder.first].place;
     return model::lies_in(topology, model::ancestor(topology, place, level).value_or(place), loss.places);
@@ -31,17 +31,18 @@ DataLost lost_of_volumes(const model::Topology& topology, const Application& app
   const auto loses_server = [&](const Group& group) { return count_in(group.servers, loss.down) > 0; };
   if (std::ranges::any_of(part.members.groups, loses_server)) return DataLost::all;
   if (taken == 0) return DataLost::none;
-  const Reach reach = std::ranges::max_element(part.members.groups, {}, &Group::reach)->reach;
-  if (reach == Reach::all) return DataLost::none;
-  if (reach == Reach::unknown) return DataLost::unknown;
-  if (reach != Reach::node && !takes_place_of_volume(topology, application, part, reach, loss))
-    return part.service.data.doubt.empty() ? DataLost::none : DataLost::unknown;
+  const DataReach reach = std::ranges::max_element(part.members.groups, {}, &Group::reach)->reach;
+  if (reach == DataReach::all) return DataLost::none;
+  if (reach == DataReach::unknown) return DataLost::unknown;
+  if (reach != DataReach::node && !takes_place_of_volume(topology, application, part, reach, loss))
+    return part.service.data.uncertainty.empty() ? DataLost::none : DataLost::unknown;
   return DataLost::all;
 }
 
 /// Redis and its like write their files some time after they have answered.
 DataLost lost_of_service(const Part& part, const Outcome& outcome, DataLost of_volumes) {
-  if (of_volumes != DataLost::none) return part.doubts.suspected && outcome.left > 0 ? DataLost::unknown : of_volumes;
+  if (of_volumes != DataLost::none)
+    return part.uncertainties.suspected && outcome.left > 0 ? DataLost::unknown : of_volumes;
   return part.importance == Importance::cache && outcome.left < part.members.up ? DataLost::recent : DataLost::none;
 }
 
@@ -57,7 +58,7 @@ bool keeps_a_replica(const Application& application, const Part& primary, const 
 /// Returns the lost data of a sharded quorum, which keeps each piece of the data on only some members.
 DataLost lost_of_pieces(const model::DataQuorum& quorum, const Part& part, int left) {
   if (left < part.members.needs) return quorum.copies == 1 ? DataLost::all : DataLost::unknown;
-  if (quorum.rests_on_it || quorum.replication == Replication::unknown) return DataLost::unknown;
+  if (quorum.relies_on_assumption || quorum.replication == Replication::unknown) return DataLost::unknown;
   return quorum.replication == Replication::asynchronous ? DataLost::recent : DataLost::none;
 }
 
@@ -73,8 +74,9 @@ int holders_left(const Application& application, const model::DataQuorum& quorum
 DataLost lost_of_quorum(const model::DataQuorum& quorum, const Part& part, int left) {
   const int taken = part.members.up - left;
   if (taken == 0) return DataLost::none;
-  if (left == 0 || (part.doubts.if_lost && part.doubts.if_lost->cause == Cause::empty_primary)) return DataLost::all;
-  if (part.doubts.if_lost) return DataLost::unknown;
+  if (left == 0 || (part.uncertainties.if_lost && part.uncertainties.if_lost->cause == Cause::empty_primary))
+    return DataLost::all;
+  if (part.uncertainties.if_lost) return DataLost::unknown;
   if (quorum.copies > 0) return lost_of_pieces(quorum, part, left);
   switch (quorum.replication) {
     case Replication::asynchronous: return DataLost::recent;
@@ -87,7 +89,7 @@ DataLost lost_of_quorum(const model::DataQuorum& quorum, const Part& part, int l
 /// [database] and [storage] do not say whether their copies are synchronous, unless the engine votes.
 DataLost lost_outside(const model::Cluster& cluster, const Part& part, const Outcome& outcome) {
   if (outcome.left == part.members.up) return outcome.promised() ? DataLost::none : DataLost::unknown;
-  const bool database = part.kind == Kind::database;
+  const bool database = part.kind == PartKind::database;
   const bool has_standby =
       database && part.members.failover == model::Failover::manual && cluster.database->regions.size() > 1;
   if (outcome.left == 0 && !has_standby) return DataLost::all;
@@ -120,8 +122,9 @@ std::string_view name_of(DataLost lost) {
 
 bool has_data(const model::Cluster& cluster, const Part& part) {
   if (!part.checked() || part.is_member() || part.dependencies.primary) return false;
-  if (part.kind == Kind::quorum) return cluster.quorums[*part.quorum].replication != Replication::no_data;
-  if (part.kind == Kind::database || part.kind == Kind::storage || part.service.data.reach != Reach::none) return true;
+  if (part.kind == PartKind::quorum) return cluster.quorums[*part.quorum].replication != Replication::no_data;
+  if (part.kind == PartKind::database || part.kind == PartKind::storage || part.service.data.reach != DataReach::none)
+    return true;
   return part.keeps_data_in_memory();
 }
 
@@ -129,12 +132,12 @@ DataLost data_lost(const model::Cluster& cluster, const Application& application
                    const HostLoss& loss) {
   const HostLoss gone{loss.down, loss.down, loss.places};  // A drain or a partition destroys nothing.
   const Outcome outcome = outcome_of(application, part, gone);
-  if (part.kind == Kind::database || part.kind == Kind::storage) return lost_outside(cluster, part, outcome);
+  if (part.kind == PartKind::database || part.kind == PartKind::storage) return lost_outside(cluster, part, outcome);
 
   const DataLost of_volumes =
       lost_of_volumes(cluster.topology, application, part, gone, part.members.up - outcome.left);
   if (of_volumes == DataLost::all && keeps_a_replica(application, part, gone)) return DataLost::recent;
-  if (part.kind == Kind::service) return lost_of_service(part, outcome, of_volumes);
+  if (part.kind == PartKind::service) return lost_of_service(part, outcome, of_volumes);
 
   const model::DataQuorum& quorum = cluster.quorums[*part.quorum];
   const bool only_arbiters = !quorum.arbiters.empty() && holders_left(application, quorum, part, gone) == 0;
@@ -152,7 +155,7 @@ std::vector<DataLostByLevel> find_lost_data(const model::Cluster& cluster, const
     if (!has_data(cluster, part)) continue;
     const IndexedVector<model::DomainIndex, int> members = most_in_domains(application, part);
     const auto has_server = [](const Group& group) { return !group.servers.empty(); };
-    const bool beyond_members = part.doubts.unsure || std::ranges::any_of(part.members.groups, has_server);
+    const bool beyond_members = part.uncertainties.unsure || std::ranges::any_of(part.members.groups, has_server);
     DataLostByLevel& own = all.emplace_back(DataLostByLevel{&part, {}});
     for (const auto& [level, state] : verdict.states) {
       DataLost worst = DataLost::none;

@@ -183,10 +183,11 @@ std::vector<const std::vector<HostIndex>*> hosts_of(const Application& applicati
     lists.insert(lists.end(), {&group.fixed, &group.servers});
     for (const Branch& branch : group.branches) lists.push_back(&application.sets[branch.hosts]);
     if (group.restarts_on) lists.push_back(&application.sets[*group.restarts_on]);
-    if (group.room)
-      lists.insert(lists.end(), {&application.sets[group.room->open], &application.sets[group.room->safe]});
+    if (group.free_capacity)
+      lists.insert(lists.end(),
+                   {&application.sets[group.free_capacity->open], &application.sets[group.free_capacity->safe]});
   }
-  if (part.doubts.unsure) lists.push_back(&application.sets[*part.doubts.unsure]);
+  if (part.uncertainties.unsure) lists.push_back(&application.sets[*part.uncertainties.unsure]);
   std::erase_if(lists, [](const auto* hosts) { return hosts->empty(); });
   return lists;
 }

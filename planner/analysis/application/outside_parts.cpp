@@ -7,7 +7,7 @@
 
 namespace planner::application {
 
-Part new_part(std::string id, Kind kind) {
+Part new_part(std::string id, PartKind kind) {
   Part part;
   part.id = std::move(id);
   part.kind = kind;
@@ -32,7 +32,7 @@ void add_fixed(const Application& application, std::vector<HostIndex> hosts, Par
 }
 
 Part swarm_part(const model::Cluster& cluster, const Application& application) {
-  Part part = new_part("swarm", Kind::swarm);
+  Part part = new_part("swarm", PartKind::swarm);
   std::vector<HostIndex> hosts;
   for (const model::NodeIndex manager : model::managers_of(cluster.topology)) hosts.push_back(host_of(manager));
   if (hosts.empty() && cluster.live)
@@ -44,7 +44,7 @@ Part swarm_part(const model::Cluster& cluster, const Application& application) {
 }
 
 Part hosts_part(const model::Topology& topology, const Application& application) {
-  Part part = new_part("service hosts", Kind::service);
+  Part part = new_part("service hosts", PartKind::service);
   part.service.restart_blocker = RestartBlocker::no_swarm;
   part.stands_for_all = true;
   std::vector<HostIndex> hosts;
@@ -59,7 +59,7 @@ Part hosts_part(const model::Topology& topology, const Application& application)
 }
 
 Part unread_part() {
-  Part part = new_part("services", Kind::service);
+  Part part = new_part("services", PartKind::service);
   part.stands_for_all = true;
   return unchecked(std::move(part), Coverage::unknown, "their compose files have errors");
 }
@@ -67,7 +67,7 @@ Part unread_part() {
 /// An edge only forwards requests to the load balancers of its home regions, so it is not an entry by itself.
 Part entry_part(const model::Cluster& cluster, Application& application) {
   const model::Topology& topology = cluster.topology;
-  Part part = new_part("entry", Kind::entry);
+  Part part = new_part("entry", PartKind::entry);
   std::vector<HostIndex> hosts;
   bool may_grow = false;
   for (const HostIndex index : application.hosts.indices()) {

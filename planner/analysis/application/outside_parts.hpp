@@ -7,7 +7,7 @@
 
 namespace planner::application {
 
-Part new_part(std::string id, Kind kind);
+Part new_part(std::string id, PartKind kind);
 
 /// Returns the part marked as impossible to evaluate. `coverage` gives the kind of reason, and `why` is a clause for
 /// messages. The part is required unless `coverage` is Coverage::absent, which means that the input lacks it.

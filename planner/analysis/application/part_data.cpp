@@ -20,34 +20,34 @@ void add_data(const model::Cluster& cluster, const Application& application, con
       !service.is_global() && cluster.control == model::Control::centralized && service.restart_condition() != "none";
   // The number of nodes with the service's labels may be a guess.
   const bool guessed = !cluster.has_layout() || !tasks.unseen_labels.empty();
-  part.service.held = !service.is_global() && (!has_other_node || !tasks.unseen_labels.empty()) &&
-                      !(guessed && stackfile::asks_only_for_places(service));
-  part.service.leaves_data =
-      part.service.leaves_data || ((part.service.restart_blocker == RestartBlocker::data || !data.doubt.empty()) &&
-                                   !service.is_global() && has_other_node);
+  part.service.pinned = !service.is_global() && (!has_other_node || !tasks.unseen_labels.empty()) &&
+                        !(guessed && stackfile::asks_only_for_places(service));
+  part.service.leaves_data = part.service.leaves_data ||
+                             ((part.service.restart_blocker == RestartBlocker::data || !data.uncertainty.empty()) &&
+                              !service.is_global() && has_other_node);
   // With one task on each of its nodes, a lost one has nowhere to go.
   const bool all_nodes_taken =
       service.max_per_node == 1 && !tasks.may_grow && std::ssize(application.sets[tasks.eligible]) <= service.count();
-  const bool moves = replaced && !part.service.held && !all_nodes_taken && data.reach == stackfile::Reach::node;
+  const bool moves = replaced && !part.service.pinned && !all_nodes_taken && data.reach == stackfile::DataReach::node;
   part.service.restarts_empty = part.service.restarts_empty || moves || (replaced && data.unmounted);
   if (!stackfile::database_served(service).empty()) part.importance = Importance::database;
   part.service.data = std::move(data);
 }
 
 bool may_leave_data(const Part& part) {
-  return part.service.restart_blocker == RestartBlocker::data || !part.service.data.doubt.empty() ||
+  return part.service.restart_blocker == RestartBlocker::data || !part.service.data.uncertainty.empty() ||
          (part.service.restart_blocker == RestartBlocker::global && part.service.data.may_stay_behind());
 }
 
 void need_separate_data(const model::Cluster& cluster, const Application& application, Part& part) {
-  if (!part.doubts.suspected || !cluster.quorums[*part.doubts.suspected].separate || !part.required ||
+  if (!part.uncertainties.suspected || !cluster.quorums[*part.uncertainties.suspected].separate || !part.required ||
       !part.checked() || cluster.control != model::Control::centralized)
     return;
-  part.doubts.suspected.reset();
-  part.doubts.if_lost.reset();
-  if (part.service.data.reach != stackfile::Reach::node) {
-    part.doubts.if_lost = {Cause::settings,
-                           "its tasks are copies of one database and not a cluster, so they damage each other's files"};
+  part.uncertainties.suspected.reset();
+  part.uncertainties.if_lost.reset();
+  if (part.service.data.reach != stackfile::DataReach::node) {
+    part.uncertainties.if_lost = {
+        Cause::settings, "its tasks are copies of one database and not a cluster, so they damage each other's files"};
     return;
   }
   part.service.separate_data = most_on_hosts(application, part).size() > 1;
@@ -67,16 +67,17 @@ void flag_empty_primaries(const model::Cluster& cluster, Application& applicatio
           {"empty-primary",
            "you can lose all data of {}, which may come back empty and then wipes its replicas",
            {part.id}});
-    if (part.kind != Kind::quorum || part.doubts.if_lost) continue;
+    if (part.kind != PartKind::quorum || part.uncertainties.if_lost) continue;
     const model::DataQuorum& quorum = cluster.quorums[*part.quorum];
     const auto primary =
         std::ranges::find_if(quorum.first_primaries, [&](const std::string& name) { return empty.contains(name); });
     if (primary == quorum.first_primaries.end()) continue;
     if (quorum.failover_wait_shown)
-      part.doubts.if_lost = {Cause::empty_primary,
-                             fmt::format("Swarm may restart the primary {} without its data before Sentinel promotes a "
-                                         "replica. The replicas then copy the empty server, and all data is gone",
-                                         *primary)};
+      part.uncertainties.if_lost = {
+          Cause::empty_primary,
+          fmt::format("Swarm may restart the primary {} without its data before Sentinel promotes a "
+                      "replica. The replicas then copy the empty server, and all data is gone",
+                      *primary)};
     else
       part.basis.conditions.push_back({"sentinel-wait",
                                        "down-after-milliseconds of Sentinel is at most 5000, because otherwise {} may "
@@ -85,7 +86,7 @@ void flag_empty_primaries(const model::Cluster& cluster, Application& applicatio
   }
 }
 
-void add_exclusive_volume(const std::optional<stackfile::HeldVolume>& volume, Tasks& tasks) {
+void add_exclusive_volume(const std::optional<stackfile::ExclusiveVolume>& volume, Tasks& tasks) {
   if (!volume) return;
   Group& group = tasks.group;
   group.holds_volume = true;

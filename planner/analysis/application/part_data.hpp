@@ -30,6 +30,6 @@ void flag_empty_primaries(const model::Cluster& cluster, Application& applicatio
 
 /// Records that the tasks use a cluster volume (CSI) that only one node may use at a time, if `volume` is set. Tasks
 /// that share one such volume are all on the same node.
-void add_exclusive_volume(const std::optional<stackfile::HeldVolume>& volume, Tasks& tasks);
+void add_exclusive_volume(const std::optional<stackfile::ExclusiveVolume>& volume, Tasks& tasks);
 
 }  // namespace planner::application

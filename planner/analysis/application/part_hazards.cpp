@@ -51,7 +51,7 @@ HazardsByService hazards_by_service(const model::Cluster& cluster) {
   const std::set<std::string_view> routed = used_through_proxy(cluster);
   std::set<std::string_view> disposable;
   for (const model::Service& service : cluster.services)
-    if (stackfile::stated_reach(service) == stackfile::Reach::none) disposable.insert(service.name);
+    if (stackfile::stated_reach(service) == stackfile::DataReach::none) disposable.insert(service.name);
   HazardsByService all;
   for (model::Hazard hazard : cluster.hazards) {
     const bool decides = hazard.kind != text::Bearing::Kind::condition;
@@ -79,29 +79,29 @@ bool prevents_tasks(const model::Hazard* hazard, bool seen) {
 
 void apply_hazard(const model::Hazard& hazard, bool seen, Group& group, Part& part) {
   const bool comeback = hazard.harm == model::Harm::comeback;
-  if (!part.basis.hazard && (!comeback || part.kind == Kind::service)) part.basis.hazard = hazard;
+  if (!part.basis.hazard && (!comeback || part.kind == PartKind::service)) part.basis.hazard = hazard;
   if (comeback) {
     // The other tasks keep the service working through one loss.
-    if (part.kind == Kind::service && (group.count > 1 || part.is_member()))
+    if (part.kind == PartKind::service && (group.count > 1 || part.is_member()))
       part.basis.conditions.push_back(
           {hazard.rule, "you restore the data and the membership of a lost task of {} yourself", {hazard.service}});
   } else if (prevents_tasks(&hazard, seen)) {
     group.count = 0;
   } else {
-    part.doubts.always = {Cause::settings, hazard.why};
+    part.uncertainties.always = {Cause::settings, hazard.why};
   }
 }
 
 /// Conditions on recovery at another node do not apply to a pinned service.
 void add_conditions(const std::vector<model::Hazard>& hazards, Part& part) {
-  const bool waits = part.service.held && !part.is_member();
+  const bool waits = part.service.pinned && !part.is_member();
   for (const model::Hazard& hazard : hazards)
     if (hazard.kind == text::Bearing::Kind::condition && !(waits && hazard.harm == model::Harm::comeback))
       part.basis.conditions.push_back(hazard.condition);
 }
 
 void add_local_image(const model::Service& service, Part& part) {
-  if (!part.service.held && stackfile::has_local_image(service))
+  if (!part.service.pinned && stackfile::has_local_image(service))
     part.basis.conditions.push_back(
         {"local-image",
          "you build or load {} on every node, because no registry has an image of that name",
@@ -111,7 +111,8 @@ void add_local_image(const model::Service& service, Part& part) {
 
 void add_attempts_in_window(const model::Service& service, Part& part) {
   const auto is_limited = [](const Group& group) { return group.restarts_on && group.attempts > 0; };
-  if (!part.service.held && std::ranges::any_of(part.members.groups, is_limited) && service.restart->window.is_given())
+  if (!part.service.pinned && std::ranges::any_of(part.members.groups, is_limited) &&
+      service.restart->window.is_given())
     part.basis.conditions.push_back(
         {"replica-not-replaced", std::string(kAttemptsAreLeft), {part.id}, {}, kAmountOfAttempts});
 }

@@ -59,8 +59,9 @@ Taken taken_from(const Application& application, const Group& group, const LostH
 
 /// Returns how many of the remaining hosts are certain to have capacity for a task.
 int hosts_with_capacity(const Group& group, const LostHosts& gone) {
-  if (!group.room) return std::numeric_limits<int>::max();
-  return std::max(gone.left_of(group.room->open) - group.room->full, gone.left_of(group.room->safe));
+  if (!group.free_capacity) return std::numeric_limits<int>::max();
+  return std::max(gone.left_of(group.free_capacity->open) - group.free_capacity->full,
+                  gone.left_of(group.free_capacity->safe));
 }
 
 /// Counts the members that a loss takes from all groups of a part.
@@ -87,9 +88,9 @@ void Count::add(const Application& application, const Group& group, const LostHo
   lost.add(taken);
   touched = touched || taken.at_worst > 0;
   const int with_capacity = hosts_with_capacity(group, gone);
-  if (group.room && group.room->at_deploy && with_capacity < group.count - taken.at_worst) {
+  if (group.free_capacity && group.free_capacity->at_deploy && with_capacity < group.count - taken.at_worst) {
     waiting += group.count - taken.at_worst - with_capacity;
-    obstacle = std::max(obstacle, Cause::room);
+    obstacle = std::max(obstacle, Cause::free_capacity);
   }
   if (!group.restarts_on || taken.at_worst == 0) return;
   const int nodes_lost = gone.lost_of(*group.restarts_on);
@@ -102,7 +103,7 @@ void Count::add(const Application& application, const Group& group, const LostHo
   if (volume_blocked)
     obstacle = std::max(obstacle, Cause::volume);
   else if (with_capacity == 0)
-    obstacle = std::max(obstacle, Cause::room);
+    obstacle = std::max(obstacle, Cause::free_capacity);
   else if (group.attempts > 0 && nodes_lost > group.attempts)
     obstacle = std::max(obstacle, Cause::attempts);
   else
@@ -114,7 +115,7 @@ Cause cause_of(const Part& part, const Count& count, bool managers) {
   if (count.obstacle == Cause::server) return Cause::server;
   if (const int left = part.members.up - count.lost.at_worst; left + count.movable.at_worst >= part.members.needs)
     return managers || left >= part.members.needs ? count.obstacle : Cause::no_managers;
-  if (part.kind != Kind::service) return Cause::too_few;
+  if (part.kind != PartKind::service) return Cause::too_few;
   if (part.service.restart_blocker == RestartBlocker::data) return Cause::data;
   return part.service.restart_blocker == RestartBlocker::none ||
                  part.service.restart_blocker == RestartBlocker::global ||
@@ -142,7 +143,7 @@ struct PartEvaluator {
 
 /// Returns nullopt if the managers have no quorum.
 std::optional<double> PartEvaluator::restart_time() const {
-  const Part* swarm = find_part(application, Kind::swarm);
+  const Part* swarm = find_part(application, PartKind::swarm);
   if (swarm == nullptr) return std::nullopt;
   const Outcome managers = PartEvaluator{application, *swarm, loss, loss_down, loss_without_tasks}.with_any_leader();
   if (managers.stops() && !application.assumes_quorum) return std::nullopt;
@@ -151,17 +152,17 @@ std::optional<double> PartEvaluator::restart_time() const {
 }
 
 Cause PartEvaluator::uncertainty_of(const Count& count, int left, int back, const LostHosts& down) const {
-  if (part.doubts.always) return part.doubts.always->cause;
-  if (part.doubts.if_lost && count.lost.at_worst > 0) return part.doubts.if_lost->cause;
-  if (part.doubts.if_restarted && left < part.members.needs) return part.doubts.if_restarted->cause;
+  if (part.uncertainties.always) return part.uncertainties.always->cause;
+  if (part.uncertainties.if_lost && count.lost.at_worst > 0) return part.uncertainties.if_lost->cause;
+  if (part.uncertainties.if_restarted && left < part.members.needs) return part.uncertainties.if_restarted->cause;
   if (!loss.places.empty() && left + back - part.members.unseen < part.members.needs) return Cause::place;
-  return part.doubts.unsure && down.lost_of(*part.doubts.unsure) > 0 ? Cause::place : Cause::none;
+  return part.uncertainties.unsure && down.lost_of(*part.uncertainties.unsure) > 0 ? Cause::place : Cause::none;
 }
 
 Outcome PartEvaluator::without(const LostHosts& down, const LostHosts& without_tasks, bool restarts) const {
   Count count;
   for (const Group& group : part.members.groups)  // A drain stops tasks, and a drained load balancer serves no clients.
-    count.add(application, group, group.services.empty() && part.kind != Kind::entry ? down : without_tasks, down);
+    count.add(application, group, group.services.empty() && part.kind != PartKind::entry ? down : without_tasks, down);
   Outcome outcome{State::works, Cause::none, part.members.up - count.lost.at_worst,
                   part.members.up - count.lost.at_best};
   const std::optional<double> time = restarts && count.movable.at_worst > 0 ? restart_time() : std::nullopt;
@@ -170,20 +171,20 @@ Outcome PartEvaluator::without(const LostHosts& down, const LostHosts& without_t
     outcome.cause = cause_of(part, count, time.has_value());
     // Swarm knows nothing of the zone of a volume, but may happen to choose a node in it.
     const bool by_luck =
-        outcome.cause == Cause::data && part.service.data.reach != stackfile::Reach::node && loss.places.empty();
+        outcome.cause == Cause::data && part.service.data.reach != stackfile::DataReach::node && loss.places.empty();
     const bool at_best =
         by_luck || outcome.left_at_best + (time ? count.movable.at_best : 0) >=
                        (part.members.needs_at_best > 0 ? part.members.needs_at_best : part.members.needs);
-    outcome.state = outcome.cause == Cause::room && !count.touched ? State::unknown
-                    : at_best                                      ? State::may_stop
-                                                                   : State::stops;
+    outcome.state = outcome.cause == Cause::free_capacity && !count.touched ? State::unknown
+                    : at_best                                               ? State::may_stop
+                                                                            : State::stops;
     return outcome;
   }
   outcome.cause = uncertainty_of(count, running, back, down);
   const bool interrupted = running < part.members.needs || (part.fails_over() && count.lost.at_worst > 0);
   outcome.state = outcome.cause != Cause::none ? State::unknown : interrupted ? State::recovers : State::works;
-  if (back > 0 && outcome.promised() && !part.doubts.if_restarted) outcome.seconds = *time + count.wait_s;
-  if (part.kind == Kind::entry && outcome.left < part.members.up) outcome.seconds = application.failover_s;
+  if (back > 0 && outcome.promised() && !part.uncertainties.if_restarted) outcome.seconds = *time + count.wait_s;
+  if (part.kind == PartKind::entry && outcome.left < part.members.up) outcome.seconds = application.failover_s;
   return outcome;
 }
 
@@ -210,7 +211,8 @@ Outcome PartEvaluator::among_themselves() const {
 Outcome PartEvaluator::with_any_leader() const {
   if (!loss.partition) return without(loss_down, loss_without_tasks);
   const Outcome own = part.votes() ? among_themselves() : without(loss_down, loss_without_tasks);
-  if (part.kind == Kind::swarm || loss.partition->unreached.empty() || (part.votes() && !own.promised())) return own;
+  if (part.kind == PartKind::swarm || loss.partition->unreached.empty() || (part.votes() && !own.promised()))
+    return own;
   std::vector<Outcome> views;
   for (const HostRuns& unreached : loss.partition->unreached) views.push_back(also_without(unreached));
   Outcome worst = std::ranges::max(views, {}, [](const Outcome& each) { return std::tuple(each.state, -each.left); });
@@ -258,10 +260,10 @@ std::string_view name_of(State state) {
 }
 
 Outcome outcome_of(const Application& application, const Part& part, const HostLoss& loss) {
-  return LossJudge(application, loss).outcome_of(part);
+  return LossEvaluator(application, loss).outcome_of(part);
 }
 
-Outcome LossJudge::outcome_of(const Part& part) const {
+Outcome LossEvaluator::outcome_of(const Part& part) const {
   if (part.basis.coverage == Coverage::idle) return {State::stops, Cause::already};
   if (!part.checked()) return {State::unknown, Cause::not_checked};
   Outcome outcome = PartEvaluator{application_, part, loss_, down_, without_tasks_}.with_unplaced_nodes();
@@ -292,7 +294,7 @@ std::vector<HostIndex> member_hosts(const Application& application, const Part& 
   return hosts;
 }
 
-const Part* find_part(const Application& application, Kind kind) {
+const Part* find_part(const Application& application, PartKind kind) {
   const auto found = std::ranges::lower_bound(application.parts, kind, {}, &Part::kind);
   return found == application.parts.end() || found->kind != kind ? nullptr : &*found;
 }

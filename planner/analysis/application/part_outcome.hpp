@@ -75,10 +75,10 @@ struct Outcome {
 Outcome outcome_of(const Application& application, const Part& part, const HostLoss& loss);
 
 /// Evaluates one loss for many parts. The lost hosts of a set that several parts share are counted only once.
-class LossJudge {
+class LossEvaluator {
  public:
   /// Both arguments must outlive this object.
-  LossJudge(const Application& application, const HostLoss& loss)
+  LossEvaluator(const Application& application, const HostLoss& loss)
       : application_(application),
         loss_(loss),
         down_(application, loss.down),
@@ -96,12 +96,12 @@ class LossJudge {
 /// `included` is a service through which requests come in.
 void include(const Part& included, const Outcome& included_outcome, Outcome& entry);
 
-enum class Often { never, sometimes, always };
+enum class Frequency { never, sometimes, always };
 
 /// Sums up the outcomes of all losses that match a pattern such as "any two zones" (an AnyLoss).
 struct AnyOutcome {
   /// Says whether none, some or all of the losses stop the part, each with its worst placement.
-  Often stops = Often::never;
+  Frequency stops = Frequency::never;
   Outcome worst;  // The worst loss has this outcome.
   /// The worst loss takes these domains or machines. Those that make no difference may be omitted.
   std::vector<Losable> witness;
@@ -133,6 +133,6 @@ bool is_determined(const Application& application, const Part& part);
 std::vector<HostIndex> member_hosts(const Application& application, const Part& part);
 
 /// Returns the first part of that kind, or null if there is none.
-const Part* find_part(const Application& application, Kind kind);
+const Part* find_part(const Application& application, PartKind kind);
 
 }  // namespace planner::application

@@ -14,7 +14,7 @@ std::string_view is_or_are(int count) { return count == 1 ? "is" : "are"; }
 std::string why_a_quorum_stops(const PartOutcome& hit, std::string_view where) {
   const Part& part = *hit.part;
   const Outcome& outcome = hit.outcome;
-  const bool managers = part.kind == Kind::swarm;
+  const bool managers = part.kind == PartKind::swarm;
   if (!part.members.needs_all.empty() && outcome.cause == Cause::too_few) return part.members.needs_all;
   if (part.members.total == 1) return managers ? "it has only one manager" : "it has only one member";
   const std::string needed = fmt::format("{} {} needed", part.members.needs, is_or_are(part.members.needs));
@@ -56,7 +56,7 @@ std::string why_a_service_stops(const PartOutcome& hit) {
   switch (hit.outcome.cause) {
     case Cause::data: return why_data_is_missing(part);
     case Cause::pinned:
-      if (part.service.restart_blocker == RestartBlocker::global && part.service.data.held)
+      if (part.service.restart_blocker == RestartBlocker::global && part.service.data.exclusive_volume)
         return "only the node that has its cluster volume runs a task";
       return part.service.restart_blocker == RestartBlocker::label
                  ? "the input shows no other node with the label that it asks for"
@@ -85,31 +85,33 @@ std::string why_a_store_stops(const PartOutcome& hit, std::string_view where) {
 std::string why_it_is_unknown(const PartOutcome& hit) {
   const Part& part = *hit.part;
   const Cause cause = hit.outcome.cause;
-  for (const std::optional<Doubt>* uncertainty : {&part.doubts.always, &part.doubts.if_lost, &part.doubts.if_restarted})
+  for (const std::optional<Uncertainty>* uncertainty :
+       {&part.uncertainties.always, &part.uncertainties.if_lost, &part.uncertainties.if_restarted})
     if (*uncertainty && (*uncertainty)->cause == cause) return (*uncertainty)->why;
   switch (cause) {
     case Cause::not_checked: return part.basis.not_checked;
     case Cause::limit: return "there are too many such losses to try them all";
-    case Cause::room: return "other tasks may have taken the room that its tasks need";
+    case Cause::free_capacity: return "other tasks may have taken the room that its tasks need";
     case Cause::partition:
       if (part.fails_over()) return "the network is partitioned, and a primary that is only cut off does not fail over";
       return "the network is partitioned, and the leader of the managers may not reach its nodes";
     default:
-      return part.doubts.unsure || part.members.unseen > 0 ? part.basis.note
-                                                           : "no label says where some of its nodes are";
+      return part.uncertainties.unsure || part.members.unseen > 0 ? part.basis.note
+                                                                  : "no label says where some of its nodes are";
   }
 }
 
 }  // namespace
 
 std::string part_name(const Part& part) {
-  if (part.kind == Kind::swarm) return "the Swarm";
+  if (part.kind == PartKind::swarm) return "the Swarm";
   if (part.is_hosts()) return "the application";
-  return part.kind == Kind::quorum || (part.kind == Kind::service && !part.stands_for_all) ? part.id : "the " + part.id;
+  return part.kind == PartKind::quorum || (part.kind == PartKind::service && !part.stands_for_all) ? part.id
+                                                                                                   : "the " + part.id;
 }
 
-std::string loud_name(const Part& part) {
-  if (part.kind == Kind::swarm) return "THIS SWARM";
+std::string headline_name(const Part& part) {
+  if (part.kind == PartKind::swarm) return "THIS SWARM";
   const std::string name = part_name(part);
   return name == part.id ? name : text::upper(name);
 }
@@ -117,16 +119,16 @@ std::string loud_name(const Part& part) {
 std::string parts_in_short(const std::vector<const Part*>& parts) {
   std::vector<std::string> names, services;
   for (const Part* part : parts) {
-    if (part->kind == Kind::swarm)
+    if (part->kind == PartKind::swarm)
       names.emplace_back("the managers");
-    else if (part->kind == Kind::entry && part->members.total == 0)
+    else if (part->kind == PartKind::entry && part->members.total == 0)
       continue;
     else if (part->is_hosts())
       names.emplace_back("the service hosts");
-    else if (part->kind == Kind::entry)
+    else if (part->kind == PartKind::entry)
       names.emplace_back("the load balancers");
     else
-      (part->kind == Kind::service ? services : names).push_back(part_name(*part));
+      (part->kind == PartKind::service ? services : names).push_back(part_name(*part));
   }
   if (services.size() > 2) services = {fmt::format("{} services", services.size())};
   names.insert(names.end(), services.begin(), services.end());
@@ -140,7 +142,7 @@ std::string why_services_stop(Cause cause) {
     case Cause::data: return "their data stays where they ran";
     case Cause::server: return "the server of the network storage is lost";
     case Cause::partition: return "the managers no longer reach the nodes that are left";
-    case Cause::room: return "the nodes that are left may have no room for a new task";
+    case Cause::free_capacity: return "the nodes that are left may have no room for a new task";
     case Cause::attempts: return "max_attempts may be used up on nodes that Swarm has not yet found dead";
     case Cause::volume:
       return "Swarm keeps a cluster volume for the task on the lost node for 24 hours, unless the volume has the scope "
@@ -160,10 +162,10 @@ std::string why_it_stops(const PartOutcome& hit, std::string_view where) {
   if (is_cut_off(hit)) return "its nodes are cut off from the managers, and it serves only those who still reach it";
   if (cause >= Cause::server || (cause == Cause::partition && !part.votes())) return why_services_stop(cause);
   switch (part.kind) {
-    case Kind::swarm:
-    case Kind::quorum: return why_a_quorum_stops(hit, where);
-    case Kind::service: return why_a_service_stops(hit);
-    case Kind::entry: return "no load balancer is left for the clients";
+    case PartKind::swarm:
+    case PartKind::quorum: return why_a_quorum_stops(hit, where);
+    case PartKind::service: return why_a_service_stops(hit);
+    case PartKind::entry: return "no load balancer is left for the clients";
     default: return why_a_store_stops(hit, where);
   }
 }

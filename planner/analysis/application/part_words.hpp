@@ -14,7 +14,7 @@ namespace planner::application {
 std::string part_name(const Part& part);
 
 /// Returns the name for a headline. Only generic names are in capitals: "THE ENTRY", but "etcd".
-std::string loud_name(const Part& part);
+std::string headline_name(const Part& part);
 
 /// Returns a short enumeration, such as "the managers, the load balancers and 3 services".
 std::string parts_in_short(const std::vector<const Part*>& parts);

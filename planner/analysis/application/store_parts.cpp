@@ -105,7 +105,7 @@ void add_uncertain_zones(const model::Topology& topology, const CopyPlaces& copi
   std::vector<HostIndex> zones;
   for (const model::PlaceIndex place : copies.places)
     for (const model::PlaceIndex zone : zones_in(topology, place)) zones.push_back(add_host(zone, false, application));
-  part.doubts.unsure = application.sets.push_back(std::move(zones));
+  part.uncertainties.unsure = application.sets.push_back(std::move(zones));
 }
 
 /// Adds servers that are in different zones of a place, and may be in any of them. If the spec has too few zones, the
@@ -165,7 +165,7 @@ void add_undeclared(const model::Topology& topology, const CopyPlaces& copies, A
 }  // namespace
 
 Part database_part(const model::Cluster& cluster, Application& application) {
-  Part part = new_part("database", Kind::database);
+  Part part = new_part("database", PartKind::database);
   if (!cluster.database && cluster.written.database)
     return unchecked(std::move(part), Coverage::absent, "[database] has no engine");
   if (!cluster.database)
@@ -197,7 +197,7 @@ Part database_part(const model::Cluster& cluster, Application& application) {
 }
 
 Part storage_part(const model::Cluster& cluster, Application& application) {
-  Part part = new_part("storage", Kind::storage);
+  Part part = new_part("storage", PartKind::storage);
   if (!cluster.storage && cluster.written.storage)
     return unchecked(std::move(part), Coverage::absent, "[storage] has no driver");
   if (!cluster.storage)

@@ -106,7 +106,7 @@ std::size_t TaskGroups::class_of(const Needs& needs, int limit) {
   if (!fresh || sizes_.empty()) return found->second;
   std::vector<int> tasks;
   tasks.reserve(sizes_.size());
-  for (const model::Pool* pool : sizes_) tasks.push_back(room_for(needs, *pool, limit));
+  for (const model::Pool* pool : sizes_) tasks.push_back(tasks_that_fit(needs, *pool, limit));
   return found->second = classes_.try_emplace(std::move(tasks), found->second).first->second;
 }
 
@@ -116,10 +116,10 @@ const TaskGroups::Usable& TaskGroups::usable_for(const stackfile::Eligible& elig
   if (!fresh) return usable;
   const bool picked = cluster_.topology.as_labelled && std::ranges::any_of(eligible.decided, picks_nodes);
   std::vector<HostIndex> hosts, paused;
-  for (const stackfile::NodeRun& run : eligible.runs) {
+  for (const stackfile::NodeRange& run : eligible.runs) {
     const model::Pool& pool = cluster_.topology.pools[run.pool];
     const bool active = pool.availability == model::Availability::active;
-    if (room_for(needs, pool, 1) == 0) continue;
+    if (tasks_that_fit(needs, pool, 1) == 0) continue;
     usable.may_grow = usable.may_grow || (active && pool.scaling);
     if (!active || pool.down) usable.away += active || picked ? run.count : 0;
     const HostIndex first = pool.scaling ? first_of_pool_.at(run.pool) : host_of(run.first);
@@ -146,7 +146,7 @@ const TaskGroups::Spread& TaskGroups::spread_of(const model::Service& service, S
     const auto [found, fresh] = values_.try_emplace(label);
     if (!fresh) return found->second < 2;
     std::set<std::string_view> values;
-    for (const stackfile::NodeRun& run : nodes_->all())
+    for (const stackfile::NodeRange& run : nodes_->all())
       if (run.count > 0) values.insert(branch_of(nodes_->attributes(run.pool), label));
     found->second = static_cast<int>(values.size());
     return found->second < 2;
@@ -173,7 +173,7 @@ const TaskGroups::HostsByCapacity& TaskGroups::by_capacity(const Placeable& plac
   std::vector<HostIndex>* of_pool = nullptr;
   for (const HostIndex host : application_.sets[hosts]) {
     if (std::exchange(pool, &pool_of(host)) != &pool_of(host))
-      of_pool = &lists[room_for(placed.needs, *pool, placed.limit)];
+      of_pool = &lists[tasks_that_fit(placed.needs, *pool, placed.limit)];
     of_pool->push_back(host);
   }
   for (auto& [per_host, list] : lists)
@@ -244,10 +244,10 @@ void TaskGroups::place_evenly(const Placeable& placed, Tasks& tasks) {
 /// Some nodes may be full. Swarm still uses every branch that has capacity before it uses one twice, if there are as
 /// many tasks as values, and within a branch every node.
 void TaskGroups::place_crowded(const Placeable& placed, Tasks& tasks) {
-  const Room& room = *tasks.group.room;
+  const FreeCapacity& free_capacity = *tasks.group.free_capacity;
   const Spread& spread = spread_of(placed.service, tasks.eligible);
   // This many nodes are certain to have capacity.
-  const int nodes = std::max(size_of(room.open) - room.full, size_of(room.safe));
+  const int nodes = std::max(size_of(free_capacity.open) - free_capacity.full, size_of(free_capacity.safe));
   std::vector<std::int64_t> sizes;
   std::int64_t all = 0;
   for (const SetIndex hosts : spread.branches) {
@@ -296,13 +296,13 @@ Tasks TaskGroups::of(std::size_t service, bool votes) {
   Group& group = tasks.group;
   if (spec.restart) group.attempts = model::bounded(spec.restart->max_attempts.value_or(0));
   group.waits = restart_waits_of(spec, cluster_.engines);
-  if (placed.demand && tasks.wanted > 0) group.room = crowding_->free_capacity_of(*placed.demand);
+  if (placed.demand && tasks.wanted > 0) group.free_capacity = crowding_->free_capacity_of(*placed.demand);
   if (tasks.seen) {
     group.fixed = seen_[service];
     group.count = static_cast<int>(group.fixed.size());
     const bool nodes_known = tasks.unknown.empty() && tasks.unseen_labels.empty();
     tasks.wanted = std::max(spec.is_global() && !nodes_known ? 0 : tasks.wanted, group.count);
-    if (group.room) group.room->at_deploy = false;
+    if (group.free_capacity) group.free_capacity->at_deploy = false;
     // A service needs a restart only if all its tasks are lost, and then one is enough.
     tasks.used_up = group.attempts > 0 && restarts_[service] >= group.attempts;
     if (group.attempts > 0 && !tasks.used_up) group.attempts -= restarts_[service];
@@ -318,7 +318,7 @@ Tasks TaskGroups::of(std::size_t service, bool votes) {
     place_on_each(tasks);
   } else if (votes && tasks.wanted > 0) {
     place_anywhere(placed, tasks);
-  } else if (group.room && group.room->at_deploy) {
+  } else if (group.free_capacity && group.free_capacity->at_deploy) {
     place_crowded(placed, tasks);
   } else {
     place_evenly(placed, tasks);

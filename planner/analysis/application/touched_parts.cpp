@@ -16,10 +16,11 @@ std::vector<const std::vector<HostIndex>*> hosts_that_touch(const Application& a
   for (const Group& group : part.members.groups) {
     lists.insert(lists.end(), {&group.fixed, &group.servers});
     for (const Branch& branch : group.branches) lists.push_back(&application.sets[branch.hosts]);
-    if (group.room && group.room->at_deploy)
-      lists.insert(lists.end(), {&application.sets[group.room->open], &application.sets[group.room->safe]});
+    if (group.free_capacity && group.free_capacity->at_deploy)
+      lists.insert(lists.end(),
+                   {&application.sets[group.free_capacity->open], &application.sets[group.free_capacity->safe]});
   }
-  if (part.doubts.unsure) lists.push_back(&application.sets[*part.doubts.unsure]);
+  if (part.uncertainties.unsure) lists.push_back(&application.sets[*part.uncertainties.unsure]);
   return lists;
 }
 
@@ -29,11 +30,11 @@ bool is_wide(const Application& application, const Part& part) {
   const auto is_large = [&](SetIndex set) { return application.sets[set].size() > kMostListedHosts; };
   const auto may_be_anywhere = [&](const Group& group) {
     return std::ranges::any_of(group.branches, is_large, &Branch::hosts) ||
-           (group.room && group.room->at_deploy && is_large(group.room->open));
+           (group.free_capacity && group.free_capacity->at_deploy && is_large(group.free_capacity->open));
   };
   return !part.checked() || !part.dependencies.includes.empty() ||
          std::ranges::any_of(part.members.groups, may_be_anywhere) ||
-         (part.doubts.unsure && is_large(*part.doubts.unsure));
+         (part.uncertainties.unsure && is_large(*part.uncertainties.unsure));
 }
 
 }  // namespace

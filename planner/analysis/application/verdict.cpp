@@ -29,7 +29,7 @@ int size_of_level(std::string_view level) {
 bool works_now(const Part& part) { return part.required && part.checked() && part.members.up >= part.members.needs; }
 
 void add_hit(const Part& part, const Outcome& outcome, PartOutcomes& hits) {
-  if (works_now(part) && (part.kind != Kind::service || part.is_hosts() || outcome.state != State::works))
+  if (works_now(part) && (part.kind != PartKind::service || part.is_hosts() || outcome.state != State::works))
     hits.push_back({&part, outcome});
 }
 
@@ -37,7 +37,7 @@ PartOutcomes hits_of(const Application& application, const std::vector<AnyOutcom
   PartOutcomes hits;
   for (std::size_t i = 0; i < outcomes.size(); ++i) {
     Outcome outcome = outcomes[i].worst;
-    if (outcome.stops() && outcomes[i].stops == Often::sometimes) outcome.state = State::may_stop;
+    if (outcome.stops() && outcomes[i].stops == Frequency::sometimes) outcome.state = State::may_stop;
     outcome.left = outcomes[i].least_left;
     outcome.left_at_best = std::max(outcome.left_at_best, outcomes[i].most_left);
     add_hit(application.parts[i], outcome, hits);
@@ -55,7 +55,7 @@ class VerdictBuilder {
  private:
   void note(const Part& part, const Outcome& outcome, const std::string& level, const Losable& lost);
   using Machines = std::vector<std::pair<Losable, Outcome>>;
-  Machines fatal_machines(const Part& part, Often stops) const;
+  Machines fatal_machines(const Part& part, Frequency stops) const;
   void add_states(const std::string& level, std::vector<State> of_parts);
   void evaluate_nodes();
   void evaluate_level(const std::string& level, const IndexedVector<model::DomainIndex, int>& machines, int all);
@@ -90,8 +90,8 @@ void VerdictBuilder::note(const Part& part, const Outcome& outcome, const std::s
   }
 }
 
-VerdictBuilder::Machines VerdictBuilder::fatal_machines(const Part& part, Often stops) const {
-  const int count = stops == Often::always ? static_cast<int>(application_.hosts.size()) : 1;
+VerdictBuilder::Machines VerdictBuilder::fatal_machines(const Part& part, Frequency stops) const {
+  const int count = stops == Frequency::always ? static_cast<int>(application_.hosts.size()) : 1;
   Machines fatal;
   for (Choice& choice : list_choices(application_, topology_, part, {{"node", count}}, {})) {
     std::ranges::sort(choice.among, {}, &Losable::host);
@@ -159,7 +159,7 @@ void VerdictBuilder::evaluate_level(const std::string& level, const IndexedVecto
     domains += counts ? 1 : 0;
     if (whole) verdict_.whole.push_back(index);
     if (counts && !whole) losses.domains.emplace_back(index, PartOutcomes());
-    const LossJudge evaluator(application_, loss);
+    const LossEvaluator evaluator(application_, loss);
     for (std::size_t i = 0; i < worst.size(); ++i) {
       Part& part = application_.parts[i];
       const Outcome outcome = evaluator.outcome_of(part);
@@ -243,7 +243,7 @@ void VerdictBuilder::order() {
     const Part& part = *each.hit.part;
     const bool by_placement = each.hit.outcome.by_choice() && part.members.needs < part.members.total;
 
-    return std::tuple(!each.hit.outcome.stops(), size_of_level(each.level), std::min(part.kind, Kind::quorum),
+    return std::tuple(!each.hit.outcome.stops(), size_of_level(each.level), std::min(part.kind, PartKind::quorum),
                       rank[index_of(part)], part.importance, part.is_member(), by_placement, -users[index_of(part)],
                       !part.votes(), std::string_view(part.id));
   });
@@ -265,8 +265,8 @@ Verdict VerdictBuilder::build() {
   evaluate_nodes();
   evaluate_domains();
   order();
-  verdict_.missed_survival =
-      missed(cluster_.goals.survive, [](const Part& part) { return part.kind == Kind::quorum && !part.basis.assumed; });
+  verdict_.missed_survival = missed(
+      cluster_.goals.survive, [](const Part& part) { return part.kind == PartKind::quorum && !part.basis.assumed; });
   verdict_.missed_application = missed(cluster_.goals.application, [](const Part& part) { return part.required; });
   return std::move(verdict_);
 }
@@ -308,7 +308,7 @@ ApplicationAfter application_after(const Application& application, std::span<con
   for (std::size_t i = 0; i < outcomes.size(); ++i) {
     const Part& part = application.parts[i];
     const Outcome& outcome = outcomes[i];
-    after.tool_stops = after.tool_stops || (part.is_guarded() && part.kind == Kind::service && !part.required &&
+    after.tool_stops = after.tool_stops || (part.is_guarded() && part.kind == PartKind::service && !part.required &&
                                             outcome.state == State::stops);
     if (!part.required || outcome.state < after.state || outcome.state == State::works) continue;
     if (std::exchange(after.state, outcome.state) != outcome.state) after.because.clear();

@@ -81,7 +81,7 @@ class DowntimeFinder {
     for (Part& part : application_.parts) {
       if (!part.required || is_guaranteed(part)) continue;
       found.push_back({part.kind, part.id, chance::kMinutesPerYear});
-      part.doubts.always.reset();
+      part.uncertainties.always.reset();
       part.required = is_guaranteed(part);
     }
     return found;
@@ -104,7 +104,7 @@ class DowntimeFinder {
     }
     if (share == 0) return;
     found.by_part.push_back(
-        {application::Kind::storage, std::string(kSharedStorageId), share * chance::kMinutesPerYear});
+        {application::PartKind::storage, std::string(kSharedStorageId), share * chance::kMinutesPerYear});
     found.minutes_per_year += share * (chance::kMinutesPerYear - found.minutes_per_year);
   }
 
@@ -194,16 +194,16 @@ class DowntimeFinder {
 
 }  // namespace
 
-double Availability::promised_minutes() const {
-  return never_promised.empty() ? minutes_per_year : chance::kMinutesPerYear;
+double Availability::guaranteed_minutes() const {
+  return never_guaranteed.empty() ? minutes_per_year : chance::kMinutesPerYear;
 }
 
 const PartDowntime* Availability::main_cause() const {
-  if (!never_promised.empty()) return &never_promised.front();
+  if (!never_guaranteed.empty()) return &never_guaranteed.front();
   return by_part.empty() ? nullptr : &by_part.front();
 }
 
-double Availability::minutes_of(application::Kind kind, const std::string& id) const {
+double Availability::minutes_of(application::PartKind kind, const std::string& id) const {
   const auto found =
       std::ranges::find_if(by_part, [&](const PartDowntime& each) { return each.kind == kind && each.id == id; });
   return found == by_part.end() ? 0 : found->minutes_per_year;
@@ -223,7 +223,7 @@ double percent_without(double minutes) { return 100 * (1 - minutes / chance::kMi
 double minutes_allowed_by(double percent) { return (100 - percent) / 100 * chance::kMinutesPerYear; }
 
 bool meets(const std::optional<Availability>& availability, const model::AvailabilityGoal& goal) {
-  return availability && percent_without(availability->promised_minutes()) >= goal.percent;
+  return availability && percent_without(availability->guaranteed_minutes()) >= goal.percent;
 }
 
 }  // namespace planner::availability

@@ -28,7 +28,7 @@ inline constexpr double kShareLeftOut = 1e-3;
 inline constexpr double kMinutesLeftOut = 1.0 / 60;
 
 struct PartDowntime {
-  application::Kind kind = application::Kind::service;
+  application::PartKind kind = application::PartKind::service;
   std::string id;
   double minutes_per_year = 0;
 };
@@ -36,7 +36,7 @@ struct PartDowntime {
 struct Availability {
   /// These required parts are stopped, or in an unknown state, even without a failure. The other fields assume that
   /// they work.
-  std::vector<PartDowntime> never_promised = {};
+  std::vector<PartDowntime> never_guaranteed = {};
   double minutes_per_year = 0;  // No placement that Swarm may choose gives more downtime.
   /// Lists the downtime of each required part by itself, assuming that the managers can restart tasks. The longest
   /// comes first, and parts with none are omitted. One failure may take several parts down, so the sum may exceed
@@ -48,11 +48,11 @@ struct Availability {
   std::vector<std::string> shared_storage = {};
 
   /// Returns `minutes_per_year`, or the whole year if `never_guaranteed` has a part.
-  double promised_minutes() const;
+  double guaranteed_minutes() const;
   /// Returns the part that causes the most downtime, or null if no part causes any.
   const PartDowntime* main_cause() const;
   /// Returns the yearly downtime of one part, or 0 if `by_part` lacks it.
-  double minutes_of(application::Kind kind, const std::string& id) const;
+  double minutes_of(application::PartKind kind, const std::string& id) const;
 };
 
 /// Returns true if the spec gives a failure rate for the nodes, the shared storage or an existing failure domain. An

@@ -11,7 +11,7 @@ std::optional<chance::LossProbability> count_manager_failures(const application:
                                                               const Risks& risks, const PartAtRisk& at_risk) {
   constexpr std::int64_t kSteps = chance::kProbabilitySteps / 20;
   const application::Part& part = *at_risk.part;
-  if (part.kind != application::Kind::swarm || application.links) return std::nullopt;
+  if (part.kind != application::PartKind::swarm || application.links) return std::nullopt;
   const std::vector<application::HostIndex> managers = application::member_hosts(application, part);
   const auto number_of = [&](application::HostIndex host) {
     return static_cast<int>(std::ranges::lower_bound(managers, host) - managers.begin());

@@ -50,10 +50,10 @@ class SeveralFailures {
     for (const application::Group& group : part_.members.groups) {
       members_ += static_cast<int>(group.servers.size());
       stays_ = stays_ && !restarts_elsewhere(part_, group);
-      may_lack_capacity = may_lack_capacity || (group.room && group.room->at_deploy);
+      may_lack_capacity = may_lack_capacity || (group.free_capacity && group.free_capacity->at_deploy);
     }
     if (application.links) members_ += static_cast<int>(application.links->relays.size());
-    const bool places_matter = application.links || part_.doubts.unsure || part_.members.unseen > 0;
+    const bool places_matter = application.links || part_.uncertainties.unsure || part_.members.unseen > 0;
 
     for (const RiskIndex index : at_risk.risks) {
       const Risk& risk = risks[index];
@@ -158,7 +158,7 @@ double bound_several_failures(const model::Topology& topology, const application
 }
 
 bool restarts_elsewhere(const application::Part& part, const application::Group& group) {
-  return group.restarts_on && !group.holds_volume && !part.doubts.if_restarted && !part.doubts.if_lost;
+  return group.restarts_on && !group.holds_volume && !part.uncertainties.if_restarted && !part.uncertainties.if_lost;
 }
 
 }  // namespace planner::availability

@@ -58,10 +58,11 @@ double share_of_seconds(const Risk& risk, double seconds) {
 bool hits_only_members(const application::Application& application, const Part& part,
                        const application::HostLoss& loss) {
   const auto is_hit_otherwise = [&](const application::Group& group) {
-    return application::count_in(group.servers, loss.down) > 0 || (group.room && group.room->at_deploy);
+    return application::count_in(group.servers, loss.down) > 0 ||
+           (group.free_capacity && group.free_capacity->at_deploy);
   };
   const bool uncertain =
-      part.doubts.unsure && application::count_in(application.sets[*part.doubts.unsure], loss.down) > 0;
+      part.uncertainties.unsure && application::count_in(application.sets[*part.uncertainties.unsure], loss.down) > 0;
   const bool relies_on_unseen = !loss.places.empty() && part.members.up - part.members.unseen < part.members.needs;
   return !loss.partition && !uncertain && !relies_on_unseen &&
          std::ranges::none_of(part.members.groups, is_hit_otherwise);
@@ -70,14 +71,14 @@ bool hits_only_members(const application::Application& application, const Part& 
 /// Returns how many places of one level can each hold enough members to stop or to interrupt the part.
 int fatal_places(const Part& part) {
   const int must_be_lost =
-      part.doubts.if_lost ? 1 : std::max(1, part.members.up - part.members.unseen - part.members.needs + 1);
+      part.uncertainties.if_lost ? 1 : std::max(1, part.members.up - part.members.unseen - part.members.needs + 1);
   return std::max(1, part.members.up / must_be_lost);
 }
 
 /// Returns 0 if the part is not interrupted, or only by a failover.
 double seconds_of_pause(const Part& part, const Outcome& outcome) {
   if (outcome.state == State::recovers) return outcome.seconds.value_or(0);
-  return part.kind == application::Kind::entry ? outcome.seconds.value_or(0) : 0;
+  return part.kind == application::PartKind::entry ? outcome.seconds.value_or(0) : 0;
 }
 
 /// Returns true if no loss of one machine interrupts the part. One evaluation covers all machines, of which there may

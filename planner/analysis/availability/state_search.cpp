@@ -47,7 +47,7 @@ std::vector<PartGroup> groups_by_machines(std::span<const PartAtRisk> parts, con
   std::map<RiskIndex, std::size_t> group_of;
   for (const PartAtRisk& each : parts) {
     PartGroup joined{{each.part}, machines_among(each.risks, risks)};
-    if (each.part->kind == application::Kind::swarm && joined.risks.size() > kMostSearchedManagers) {
+    if (each.part->kind == application::PartKind::swarm && joined.risks.size() > kMostSearchedManagers) {
       groups.push_back(std::move(joined));
       continue;
     }
@@ -121,7 +121,7 @@ class StateSearch {
   }
 
   bool is_down(const PartGroup& group, const HostLoss& loss) {
-    const application::LossJudge evaluator(application_, loss);
+    const application::LossEvaluator evaluator(application_, loss);
     return std::ranges::any_of(group.parts, [&](const application::Part* part) {
       ++evaluations_;
       return !evaluator.outcome_of(*part).promised();
@@ -161,7 +161,7 @@ class StateSearch {
   /// Returns true if the group has only the managers, and all that are up reach each other whichever of them fail.
   bool is_counted(const PartGroup& group, const HostLoss& loss) const {
     const bool has_relays = application_.links && !application_.links->relays.empty();
-    return group.parts.size() == 1 && group.parts.front()->kind == application::Kind::swarm && !loss.partition &&
+    return group.parts.size() == 1 && group.parts.front()->kind == application::PartKind::swarm && !loss.partition &&
            !has_relays;
   }
 

@@ -118,7 +118,7 @@ std::optional<MoreNodes> Judge::more_nodes(const Shortage& shortage, const std::
   std::optional<MoreNodes> best;
   std::vector<bool> tried(model.question.nodes.size(), false);
   for (std::size_t i = 0; i < runs.size(); ++i) {
-    const NodeRun& run = model.runs[i];
+    const NodeRange& run = model.runs[i];
     const std::vector<bool>& may = model.question.nodes[at(run.kind)].may;
     const bool usable = std::ranges::all_of(shortage.tasks, [&](int task) { return may[at(task)]; });
     if (runs[i] == 0 || !usable || tried[at(run.kind)]) continue;

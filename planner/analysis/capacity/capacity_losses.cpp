@@ -37,7 +37,7 @@ struct LevelMaker {
 void LevelMaker::map_kinds() {
   kind_of_node.assign(topology.nodes.size(), -1);
   kind_of_pool.assign(topology.pools.size(), -1);
-  for (const NodeRun& run : model.runs) {
+  for (const NodeRange& run : model.runs) {
     if (topology.pools[run.pool].scaling)
       kind_of_pool[run.pool] = run.kind;
     else
@@ -86,7 +86,7 @@ LossDomain LevelMaker::from_domain(const model::FailureDomain& domain) const {
 LossLevel LevelMaker::of_nodes() const {
   LossLevel level{std::string(model::name_of(model::Level::node)), false, {}};
   std::map<Taken, std::size_t> known;
-  for (const NodeRun& run : model.runs) {
+  for (const NodeRange& run : model.runs) {
     const model::Pool& pool = topology.pools[run.pool];
     for (int i = 0; i < run.count; ++i) {
       const auto found = known.find(Taken{{run.kind, 1}});
@@ -205,7 +205,7 @@ std::vector<int> runs_left(const model::Topology& topology, const CapacityModel&
     for (const auto& [pool, count] : domain->pools) taken[pool] += count;
   }
   std::vector<int> left;
-  for (const NodeRun& run : model.runs) {
+  for (const NodeRange& run : model.runs) {
     if (topology.pools[run.pool].scaling) {
       left.push_back(std::max(0, run.count - (taken.contains(run.pool) ? taken.at(run.pool) : 0)));
       continue;

@@ -132,7 +132,7 @@ bool ModelMaker::add_nodes(stackfile::EligibleNodes& nodes) {
   std::map<model::NodeIndex, Users> of_node;  // where constraints tell the nodes of a pool apart
   std::size_t looks = 0;
   for (const auto& [eligible, users] : tasks)
-    for (const stackfile::NodeRun& run : eligible->runs) {
+    for (const stackfile::NodeRange& run : eligible->runs) {
       const bool whole = run.count >= topology.pools[run.pool].node_count;
       if ((looks += whole ? 1 : at(run.count)) > kLooksAtMost) return false;
       if (whole) of_pool[run.pool].push_back(&users);
@@ -142,7 +142,7 @@ bool ModelMaker::add_nodes(stackfile::EligibleNodes& nodes) {
     users.insert(users.end(), more.begin(), more.end());
     return users;
   };
-  for (const stackfile::NodeRun& run : nodes.all()) {
+  for (const stackfile::NodeRange& run : nodes.all()) {
     const model::Pool& pool = topology.pools[run.pool];
     if (pool.down || pool.availability != model::Availability::active) continue;
     const Users& everywhere = of_pool[run.pool];
@@ -253,7 +253,7 @@ std::vector<std::int64_t> count_left(const model::Topology& topology, const Capa
                                      const IndexedVector<model::NodeIndex, bool>& down,
                                      const IndexedVector<model::PoolIndex, bool>& down_pools) {
   std::vector<std::int64_t> left(model.question.nodes.size(), 0);
-  for (const NodeRun& run : model.runs) {
+  for (const NodeRange& run : model.runs) {
     if (topology.pools[run.pool].scaling) {
       left[at(run.kind)] += down_pools[run.pool] ? 0 : run.count;
       continue;

@@ -14,7 +14,7 @@
 namespace planner::capacity {
 
 /// Equivalent nodes of one pool: all of them, or those in a row that no constraint tells apart.
-struct NodeRun {
+struct NodeRange {
   model::PoolIndex pool{};
   model::NodeIndex first{};  // unused for an autoscaling pool
   int count = 0;             // for an autoscaling pool its `min`
@@ -30,7 +30,7 @@ struct TightNetwork {
 
 struct CapacityModel {
   FitQuestion question;  // before any loss
-  std::vector<NodeRun> runs;
+  std::vector<NodeRange> runs;
   std::vector<const model::Service*> services;  // by kind of task
   // By kind of task: the tasks are wanted even if no node is left for them. False for model::Service::per_place, and
   // for services that can run only on autoscaling pools with `min` 0.

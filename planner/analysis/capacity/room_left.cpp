@@ -68,7 +68,7 @@ bool RoomLeft::fits(const Stopped& stopped) {
 
 void RoomLeft::index_nodes(const Stopped& before) {
   left_before_ = count_left(topology_, model_, before.nodes, before.pools);
-  for (const NodeRun& run : model_.runs)
+  for (const NodeRange& run : model_.runs)
     for (const model::NodeIndex node : IndexRange(run.first, topology_.pools[run.pool].scaling ? 0 : run.count))
       if (!before.nodes[node]) kind_of_.emplace(node, run.kind);
   tasks_of_.resize(left_before_.size());
@@ -96,12 +96,12 @@ bool RoomLeft::fits_also_without(const Stopped& before, std::span<const model::N
 void RoomLeft::take_out(const Stopped& stopped) {
   rest_.runs.clear();
   for (NodeKind& kind : rest_.question.nodes) kind.count = 0;
-  const auto add = [&](const NodeRun& run, model::NodeIndex first, int count) {
+  const auto add = [&](const NodeRange& run, model::NodeIndex first, int count) {
     if (count == 0) return;
     rest_.runs.push_back({run.pool, first, count, run.kind});
     rest_.question.nodes[at(run.kind)].count += count;
   };
-  for (const NodeRun& run : model_.runs) {
+  for (const NodeRange& run : model_.runs) {
     if (topology_.pools[run.pool].scaling) {
       if (!stopped.pools[run.pool]) add(run, run.first, run.count);
       continue;

@@ -13,7 +13,7 @@
 
 namespace planner::capacity {
 
-using RoomRun = stackfile::NodeRun;
+using RoomRun = stackfile::NodeRange;
 
 struct StackRoom {
   bool known = true;                   // false if a constraint has a variable without a default, or is malformed

@@ -9,28 +9,28 @@
 namespace planner::distribution {
 namespace {
 
-Arrangement arrangement_of(const Seating& seating, const model::Topology& topology, const Distribution& found) {
-  Arrangement result{by_zone(seating, found.counts),
+Arrangement arrangement_of(const BucketedLayout& bucketed, const model::Topology& topology, const Distribution& found) {
+  Arrangement result{by_zone(bucketed, found.counts),
                      found.counts,
                      found.size,
-                     fatal_domains(seating, topology, found.counts, found.size.needs),
+                     fatal_domains(bucketed, topology, found.counts, found.size.needs),
                      found.score.changes,
-                     found.score.seat_changes,
+                     found.score.bucket_changes,
                      found.missed_goals,
-                     tolerances_of(seating, topology, found.counts, found.size.needs)};
-  for (const Goal& kept : seating.problem.kept)
+                     tolerances_of(bucketed, topology, found.counts, found.size.needs)};
+  for (const Goal& kept : bucketed.problem.kept)
     if (const auto [level, losses] = kept.losses.front();
         std::ranges::find(result.tolerances, level, &Tolerance::level)->losses < losses)
       result.worse.push_back(topology.levels[at(level)]);
   return result;
 }
 
-Obstacle obstacle_at(const Seating& seating, const model::Topology& topology, model::DomainIndex fatal) {
-  const Problem& problem = seating.problem;
+Obstacle obstacle_at(const BucketedLayout& bucketed, const model::Topology& topology, model::DomainIndex fatal) {
+  const Problem& problem = bucketed.problem;
   const model::FailureDomain& domain = topology.domains[fatal];
   std::set<int> sites;
   bool everything = true, covered = true;
-  for (const Bucket& bucket : problem.seats) {
+  for (const Bucket& bucket : problem.buckets) {
     if (bucket.most == 0) continue;
     everything = everything && std::ranges::binary_search(bucket.domains, fatal.value());
     const auto site = std::ranges::find(bucket.domains, problem.level_of[at(fatal.value())],
@@ -55,10 +55,11 @@ Obstacle obstacle_at(const Seating& seating, const model::Topology& topology, mo
 
 /// Returns the obstacle at the outermost fatal domain that does not contain every node, or else at the innermost one
 /// that does.
-std::optional<Obstacle> obstacle_of(const Seating& seating, const model::Topology& topology, const Arrangement& best) {
+std::optional<Obstacle> obstacle_of(const BucketedLayout& bucketed, const model::Topology& topology,
+                                    const Arrangement& best) {
   std::optional<Obstacle> obstacle;
   for (const model::DomainIndex fatal : best.fatal) {
-    Obstacle here = obstacle_at(seating, topology, fatal);
+    Obstacle here = obstacle_at(bucketed, topology, fatal);
     if (here.kind != Obstacle::Kind::everything) return here;
     if (!obstacle || topology.domains[fatal].place) obstacle = std::move(here);
   }
@@ -67,39 +68,39 @@ std::optional<Obstacle> obstacle_of(const Seating& seating, const model::Topolog
 
 /// Sets Advice::with_new_site if one more site helps. The searches with and without the site both leave out the goals
 /// on latency and downtime, which cannot be evaluated for a site that does not exist.
-void try_new_site(Advice& advice, Seating seating, const model::Topology& topology,
+void try_new_site(Advice& advice, BucketedLayout bucketed, const model::Topology& topology,
                   std::optional<Distribution> without) {
-  const bool other_goals = seating.problem.commit_goal_ms || seating.problem.missed;
-  add_new_site(seating, topology);
-  if (other_goals) without = best_distribution(seating.problem);
+  const bool other_goals = bucketed.problem.commit_goal_ms || bucketed.problem.missed;
+  add_new_site(bucketed, topology);
+  if (other_goals) without = best_distribution(bucketed.problem);
   std::optional<Distribution> with;
-  for (const Size& size : std::vector<Size>(seating.problem.sizes)) {
-    seating.problem.sizes = {size};
-    seating.problem.seats.back().most = size.members - size.needs;  // The new site must not be fatal itself.
-    std::optional<Distribution> found = best_distribution(seating.problem, kSearchSteps / 4);
+  for (const Size& size : std::vector<Size>(bucketed.problem.sizes)) {
+    bucketed.problem.sizes = {size};
+    bucketed.problem.buckets.back().most = size.members - size.needs;  // The new site must not be fatal itself.
+    std::optional<Distribution> found = best_distribution(bucketed.problem, kSearchSteps / 4);
     advice.proved = advice.proved && (!found || found->proved);
     if (found && (!with || found->score < with->score)) with = std::move(found);
   }
   if (!with || with->counts.back() == 0) return;
   if (!without ||
       std::tie(with->score.missed, with->score.fatal) < std::tie(without->score.missed, without->score.fatal))
-    advice.with_new_site = arrangement_of(seating, topology, *with);
+    advice.with_new_site = arrangement_of(bucketed, topology, *with);
 }
 
 }  // namespace
 
-Advice advise(Seating seating, const model::Cluster& cluster, Size now) {
+Advice advise(BucketedLayout bucketed, const model::Cluster& cluster, Size now) {
   const model::Topology& topology = cluster.topology;
-  const bool all_pairs = record_current_tolerances(seating, cluster, now.needs);
+  const bool all_pairs = record_current_tolerances(bucketed, cluster, now.needs);
   Advice advice;
-  const Counts today = counts_today(seating);
-  advice.now = {by_zone_today(seating), today, now, fatal_domains(seating, topology, today, now.needs)};
-  advice.now.tolerances = tolerances_of(seating, topology, today, now.needs);
-  const std::optional<Distribution> best = best_distribution(seating.problem);
-  advice.best = best ? arrangement_of(seating, topology, *best) : advice.now;
-  advice.proved = !best || (best->proved && (all_pairs || best->score.seat_changes == 0));
-  advice.obstacle = best ? obstacle_of(seating, topology, advice.best) : Obstacle{Obstacle::Kind::few_nodes, "", {}};
-  if (!best || best->score.fatal > 0 || best->score.missed > 0) try_new_site(advice, seating, topology, best);
+  const Counts today = counts_today(bucketed);
+  advice.now = {by_zone_today(bucketed), today, now, fatal_domains(bucketed, topology, today, now.needs)};
+  advice.now.tolerances = tolerances_of(bucketed, topology, today, now.needs);
+  const std::optional<Distribution> best = best_distribution(bucketed.problem);
+  advice.best = best ? arrangement_of(bucketed, topology, *best) : advice.now;
+  advice.proved = !best || (best->proved && (all_pairs || best->score.bucket_changes == 0));
+  advice.obstacle = best ? obstacle_of(bucketed, topology, advice.best) : Obstacle{Obstacle::Kind::few_nodes, "", {}};
+  if (!best || best->score.fatal > 0 || best->score.missed > 0) try_new_site(advice, bucketed, topology, best);
   return advice;
 }
 

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "planner/analysis/distribution/seats.hpp"
+#include "planner/analysis/distribution/buckets.hpp"
 
 namespace planner::distribution {
 
@@ -24,7 +24,7 @@ struct Arrangement {
   /// `changes` counts the members that must be added to or removed from a zone to reach this placement.
   int changes = 0;
   /// `bucket_changes` counts like `changes`, but includes moves inside a zone and members that are replaced.
-  int seat_changes = 0;
+  int bucket_changes = 0;
   /// `missed_goals` names the missed goals by their keys in the user's [goals] table. With a new site, only the
   /// survival goals are checked.
   std::vector<std::string> missed_goals = {};
@@ -63,6 +63,6 @@ struct AllAdvice {
 
 /// Searches for the best placements. `bucketed` gives the possible places, the current members and the quorum sizes to
 /// try; `now` is the current size. If none of the sizes fits on the nodes, Advice::best equals Advice::now.
-Advice advise(Seating seating, const model::Cluster& cluster, Size now);
+Advice advise(BucketedLayout bucketed, const model::Cluster& cluster, Size now);
 
 }  // namespace planner::distribution

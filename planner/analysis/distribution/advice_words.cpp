@@ -17,12 +17,12 @@ namespace {
 constexpr std::size_t kZonesInSentence = 4;
 constexpr std::size_t kDomainsInSentence = 6;
 
-std::string_view noun_of(const Advised& context) { return context.quorum.empty() ? "manager" : "member"; }
-std::string owner_of(const Advised& context) { return context.quorum.empty() ? "the Swarm" : context.quorum; }
-std::string of_quorum(const Advised& context) { return context.quorum.empty() ? "" : " of " + context.quorum; }
+std::string_view noun_of(const AdviceContext& context) { return context.quorum.empty() ? "manager" : "member"; }
+std::string owner_of(const AdviceContext& context) { return context.quorum.empty() ? "the Swarm" : context.quorum; }
+std::string of_quorum(const AdviceContext& context) { return context.quorum.empty() ? "" : " of " + context.quorum; }
 
 /// Returns, for example, "one manager" or "2 members of etcd".
-std::string some_words(const Advised& context, int count) {
+std::string some_words(const AdviceContext& context, int count) {
   return (count == 1 ? fmt::format("one {}", noun_of(context)) : text::counted(count, noun_of(context))) +
          of_quorum(context);
 }
@@ -46,7 +46,7 @@ int sum_of(const ByZone& zones) {
 }
 
 /// Returns, for example, "one manager from a" or "3 managers (2 in b and 1 in c)".
-std::string part_words(const Advised& context, const ByZone& zones, std::string_view preposition) {
+std::string part_words(const AdviceContext& context, const ByZone& zones, std::string_view preposition) {
   const std::string some = some_words(context, sum_of(zones));
   if (has_no_places(context.topology)) return some;
   if (zones.size() == 1) return some + " " + site_words(zones.front().first, preposition);
@@ -115,7 +115,7 @@ std::string new_machines_words(int present, int added) {
 }
 
 /// Without places, only the number of machines matters.
-std::string machines_words(const Advised& context, const ByZone& added) {
+std::string machines_words(const AdviceContext& context, const ByZone& added) {
   const model::Topology& topology = context.topology;
   const int machines = added.back().first == kNewSite ? added.back().second : 0;
   const int promoted = sum_of(added) - machines;
@@ -133,7 +133,7 @@ std::string machines_words(const Advised& context, const ByZone& added) {
   return fmt::format("{}promote {}", machines == 0 ? "" : add, text::enumerate(workers));
 }
 
-std::string change_and_gain(const Advised& context, const Arrangement& target) {
+std::string change_and_gain(const AdviceContext& context, const Arrangement& target) {
   return change_words(context, target) + "; " + gain_words(context, target);
 }
 
@@ -143,14 +143,14 @@ bool has_no_places(const model::Topology& topology) {
   return topology.places.size() == 1 && topology.places.back().level == model::Level::node;
 }
 
-std::string change_words(const Advised& context, const Arrangement& target) {
+std::string change_words(const AdviceContext& context, const Arrangement& target) {
   const Arrangement& now = context.advice.now;
   ByZone zones = target.zones;
   if (!context.new_site.empty() && zones.back().first == kNewSite) zones.back().first = context.new_site;
   const ByZone added = surplus(zones, now.zones), removed = surplus(now.zones, zones);
-  if (target.seat_changes == 0 && target.changes == 0) return "";
+  if (target.bucket_changes == 0 && target.changes == 0) return "";
   if (added.empty() && removed.empty())
-    return fmt::format("replace {} by another node{}", some_words(context, (target.seat_changes + 1) / 2),
+    return fmt::format("replace {} by another node{}", some_words(context, (target.bucket_changes + 1) / 2),
                        has_no_places(context.topology) ? "" : " of the same zone");
   if (has_no_places(context.topology) && context.new_site.empty() && !added.empty())
     return machines_words(context, added) +
@@ -167,7 +167,7 @@ std::string change_words(const Advised& context, const Arrangement& target) {
   return fmt::format("move {}: {}", part_words(context, removed, "from"), shares_words(added, "to"));
 }
 
-std::vector<std::string> loss_words(const Advised& context, const Arrangement& target) {
+std::vector<std::string> loss_words(const AdviceContext& context, const Arrangement& target) {
   const Arrangement& now = context.advice.now;
   const std::string owner = owner_of(context);
   std::vector<std::string> clauses;
@@ -193,7 +193,7 @@ std::vector<std::string> loss_words(const Advised& context, const Arrangement& t
   return clauses;
 }
 
-std::string gain_words(const Advised& context, const Arrangement& target) {
+std::string gain_words(const AdviceContext& context, const Arrangement& target) {
   const Arrangement& now = context.advice.now;
   const std::vector<std::string> gained = only_in(context.topology, now.fatal, target.fatal);
   std::vector<std::string> lost = only_in(context.topology, target.fatal, now.fatal);
@@ -215,7 +215,7 @@ std::string gain_words(const Advised& context, const Arrangement& target) {
                      lost.empty() ? "" : ", but no longer survives the loss of " + any_of_words(lost));
 }
 
-std::string obstacle_words(const Advised& context) {
+std::string obstacle_words(const AdviceContext& context) {
   if (!context.advice.obstacle) return "";
   const Obstacle& obstacle = *context.advice.obstacle;
   const std::string all = text::plural(noun_of(context)) + of_quorum(context);
@@ -241,7 +241,7 @@ std::string obstacle_words(const Advised& context) {
       obstacle.ids.front());
 }
 
-bool recommends_new_site(const Advised& context) {
+bool recommends_new_site(const AdviceContext& context) {
   const Advice& advice = context.advice;
   const auto missed = [](const Arrangement& each) {
     return std::ranges::count_if(each.missed_goals, [](const std::string& goal) { return goal != "max_managers"; });
@@ -251,7 +251,7 @@ bool recommends_new_site(const Advised& context) {
          fatal_levels(context.topology, advice.best).size() >= fatal_levels(context.topology, advice.now).size();
 }
 
-std::string advice_words(const Advised& context) {
+std::string advice_words(const AdviceContext& context) {
   const Advice& advice = context.advice;
   const std::string why = obstacle_words(context);
   if (recommends_new_site(context))

@@ -10,7 +10,7 @@
 namespace planner::distribution {
 
 /// AdviceContext bundles the advice on one quorum with the names that the sentences need.
-struct Advised {
+struct AdviceContext {
   const model::Topology& topology;
   const Advice& advice;
   std::string quorum = {};    // `quorum` names the data quorum. An empty name stands for the managers.
@@ -22,24 +22,24 @@ bool has_no_places(const model::Topology& topology);
 
 /// Says how to get from the current placement to `target`: "move one manager from eu.a to eu.b". Returns an empty
 /// string if `target` changes nothing.
-std::string change_words(const Advised& context, const Arrangement& target);
+std::string change_words(const AdviceContext& context, const Arrangement& target);
 
 /// Says what `target` improves: "the Swarm then survives the loss of eu.a".
-std::string gain_words(const Advised& context, const Arrangement& target);
+std::string gain_words(const AdviceContext& context, const Arrangement& target);
 
 /// Returns a clause for each respect in which `target` is worse than the current placement, such as "the Swarm no
 /// longer survives the loss of any two zones".
-std::vector<std::string> loss_words(const Advised& context, const Arrangement& target);
+std::vector<std::string> loss_words(const AdviceContext& context, const Arrangement& target);
 
 /// Says why a domain stays fatal on the existing sites: "two groups are never enough, because either eu or us holds at
 /// least half of the managers". Returns an empty string if there is no such obstacle.
-std::string obstacle_words(const Advised& context);
+std::string obstacle_words(const AdviceContext& context);
 
 /// Returns true if the advice is to add a site, because the existing sites gain too little or the user has named one.
-bool recommends_new_site(const Advised& context);
+bool recommends_new_site(const AdviceContext& context);
 
 /// Returns the complete advice: the change, its gain, and the reason why a domain stays fatal. The result is empty if
 /// there is nothing to change and no domain is fatal.
-std::string advice_words(const Advised& context);
+std::string advice_words(const AdviceContext& context);
 
 }  // namespace planner::distribution

@@ -26,10 +26,10 @@ namespace planner::distribution {
 namespace {
 
 std::vector<int> search_order(const Problem& problem) {
-  std::vector<int> order(problem.seats.size());
+  std::vector<int> order(problem.buckets.size());
   std::iota(order.begin(), order.end(), 0);
   std::stable_partition(order.begin(), order.end(),
-                        [&](int bucket) { return problem.zone_now[at(problem.seats[at(bucket)].zone)] > 0; });
+                        [&](int bucket) { return problem.zone_now[at(problem.buckets[at(bucket)].zone)] > 0; });
   return order;
 }
 
@@ -43,10 +43,10 @@ bool equally_far(const std::vector<std::vector<double>>& ms, std::size_t a, std:
 
 /// Returns for each bucket the nearest earlier one with which it could swap members without changing the score, or -1.
 std::vector<int> find_twins(const Problem& problem) {
-  std::vector<int> twins(problem.seats.size(), -1);
+  std::vector<int> twins(problem.buckets.size(), -1);
   if (problem.missed) return twins;
   std::vector<int> buckets_in_domain(problem.level_of.size(), 0), buckets_in_zone(problem.zone_now.size(), 0);
-  for (const Bucket& bucket : problem.seats) {
+  for (const Bucket& bucket : problem.buckets) {
     ++buckets_in_zone[at(bucket.zone)];
     for (const int domain : bucket.domains) ++buckets_in_domain[at(domain)];
   }
@@ -55,8 +55,8 @@ std::vector<int> find_twins(const Problem& problem) {
   for (const Partition& partition : problem.double_partitions)
     for (const int domain : {partition.domain, partition.second}) ++buckets_in_domain[at(domain)];
   std::map<std::vector<int>, int> last;
-  for (std::size_t i = 0; i < problem.seats.size(); ++i) {
-    const Bucket& bucket = problem.seats[i];
+  for (std::size_t i = 0; i < problem.buckets.size(); ++i) {
+    const Bucket& bucket = problem.buckets[i];
     std::vector<int> key;
     for (const int domain : bucket.domains)
       key.push_back(buckets_in_domain[at(domain)] > 1 ? domain : -1 - problem.level_of[at(domain)]);
@@ -66,7 +66,7 @@ std::vector<int> find_twins(const Problem& problem) {
     key.insert(key.end(), {bucket.now, bucket.with_data, std::min(bucket.most, problem.sizes.back().members),
                            problem.zone_now[at(bucket.zone)], buckets_in_zone[at(bucket.zone)] > 1 ? bucket.zone : -1});
     const auto [entry, first] = last.try_emplace(std::move(key), 0);
-    if (!first && equally_far(problem.ms, at(problem.seats[at(entry->second)].zone), at(bucket.zone)))
+    if (!first && equally_far(problem.ms, at(problem.buckets[at(entry->second)].zone), at(bucket.zone)))
       twins[i] = entry->second;
     entry->second = static_cast<int>(i);
   }
@@ -86,7 +86,7 @@ class DistributionSearch {
     for (std::size_t position = order_.size(); position-- > 0;) {
       position_of_[at(order_[position])] = position;
       capacity_from_[position] =
-          std::min(kMostMembers, capacity_from_[position + 1] + problem.seats[at(order_[position])].most);
+          std::min(kMostMembers, capacity_from_[position + 1] + problem.buckets[at(order_[position])].most);
     }
   }
 
@@ -115,7 +115,7 @@ class DistributionSearch {
     for (std::size_t i = 0; i < order_.size(); ++i) {
       int count = partial_.counts()[i];
       if (position_of_[i] >= position) {
-        const Bucket& bucket = problem_.seats[i];
+        const Bucket& bucket = problem_.buckets[i];
         count = std::min({left, bucket.most, problem_.zone_now[at(bucket.zone)] + additions});
         left -= count;
       }
@@ -158,14 +158,14 @@ class DistributionSearch {
       int most = 0;
       if (position < order_.size()) {
         const int bucket = order_[position], twin = twins_[at(bucket)];
-        most = std::min(
-            {partial_.left(), problem_.seats[at(bucket)].most, twin < 0 ? kMostMembers : partial_.counts()[at(twin)]});
+        most = std::min({partial_.left(), problem_.buckets[at(bucket)].most,
+                         twin < 0 ? kMostMembers : partial_.counts()[at(twin)]});
         if (most == 0) continue;
       }
       Score bound = partial_.bound(position);
       if (!may_win(bound, position)) return;
       if (partial_.left() == 0) return finish(bound);
-      const int now = problem_.seats[at(order_[position])].now;
+      const int now = problem_.buckets[at(order_[position])].now;
       const int first = std::clamp(now, 1, most);
       for (int count = first; count > 0; --count) try_count(position, count);
       for (int count = first + 1; count <= most; ++count) try_count(position, count);

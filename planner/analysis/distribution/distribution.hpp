@@ -54,10 +54,10 @@ using Counts = std::vector<int>;
 
 /// Problem holds the input of the search.
 struct Problem {
-  std::vector<Bucket> seats;  // The buckets are sorted by zone.
-  std::vector<int> zone_now;  // `zone_now` counts today's members in each zone, including those that are down.
-  std::vector<int> level_of;  // `level_of` maps each domain to its level.
-  std::vector<Size> sizes;    // The search tries these sizes. They ascend, and none exceeds kMostMembers.
+  std::vector<Bucket> buckets;  // The buckets are sorted by zone.
+  std::vector<int> zone_now;    // `zone_now` counts today's members in each zone, including those that are down.
+  std::vector<int> level_of;    // `level_of` maps each domain to its level.
+  std::vector<Size> sizes;      // The search tries these sizes. They ascend, and none exceeds kMostMembers.
   std::vector<Goal> goals = {};
   std::vector<Partition> partitions = {};  // The loss of a single domain causes each of these partitions.
   /// Today's members meet these goals, one for each level, and the result should keep meeting them.
@@ -87,9 +87,9 @@ struct Score {
   /// `spread` lists the member counts of the groups, then of the regions, then of the zones, each in descending order,
   /// so that a more even spread compares as smaller. A quick lower bound leaves the list empty.
   std::vector<int> spread;
-  double commit_ms = 0;  // A commit takes this long with the slowest leader.
-  int displaced = 0;     // `displaced` counts the members of Bucket::with_data that must be removed.
-  int seat_changes = 0;  // `bucket_changes` counts the members that are added to or removed from a bucket.
+  double commit_ms = 0;    // A commit takes this long with the slowest leader.
+  int displaced = 0;       // `displaced` counts the members of Bucket::with_data that must be removed.
+  int bucket_changes = 0;  // `bucket_changes` counts the members that are added to or removed from a bucket.
 
   friend auto operator<=>(const Score&, const Score&) = default;
 };

@@ -20,7 +20,7 @@ namespace planner::distribution {
 EvenSpread::EvenSpread(const Problem& problem, const std::vector<int>& order) : tree_(1), of_bucket_(order.size()) {
   std::map<std::pair<std::size_t, int>, std::size_t> known;  // `known` maps a parent and a place to their branch.
   for (std::size_t position = order.size(); position-- > 0;) {
-    const Bucket& bucket = problem.seats[at(order[position])];
+    const Bucket& bucket = problem.buckets[at(order[position])];
     std::size_t branch = 0;
     for (const int place : {bucket.places[0], bucket.places[1], bucket.places[2], order[position]}) {
       const auto [found, fresh] = known.try_emplace({branch, place}, tree_.size());

@@ -29,7 +29,7 @@ struct Chooser {
 
   /// A promotion changes what a node may run. So in a spec, where a machine can be added, only a worker is promoted
   /// that holds no data.
-  void add(const Bucket& bucket, const SeatPlace& place, int count) {
+  void add(const Bucket& bucket, const BucketPlace& place, int count) {
     std::vector<model::NodeIndex> free;
     for (const model::NodeIndex node : place.nodes) {
       const model::Pool& pool = pool_of(node);
@@ -48,7 +48,7 @@ struct Chooser {
 
   /// Managers that are down always go. Of the others the last ones go first; those with labels, the leader and those
   /// with data go last.
-  void remove(const SeatPlace& place, int count) {
+  void remove(const BucketPlace& place, int count) {
     std::vector<model::NodeIndex> managers;
     for (auto node = place.nodes.rbegin(); node != place.nodes.rend(); ++node) {
       if (pool_of(*node).role != model::Role::manager) continue;
@@ -65,13 +65,13 @@ struct Chooser {
 
 }  // namespace
 
-RoleChanges role_changes(const model::Cluster& cluster, const Seating& seating, const Counts& counts,
+RoleChanges role_changes(const model::Cluster& cluster, const BucketedLayout& bucketed, const Counts& counts,
                          const MachineHints& hints) {
   Chooser chooser{cluster, hints};
-  for (std::size_t i = 0; i < seating.places.size(); ++i) {
-    const Bucket& bucket = seating.problem.seats[i];
-    chooser.remove(seating.places[i], bucket.now - counts[i]);
-    if (counts[i] > bucket.now) chooser.add(bucket, seating.places[i], counts[i] - bucket.now);
+  for (std::size_t i = 0; i < bucketed.places.size(); ++i) {
+    const Bucket& bucket = bucketed.problem.buckets[i];
+    chooser.remove(bucketed.places[i], bucket.now - counts[i]);
+    if (counts[i] > bucket.now) chooser.add(bucket, bucketed.places[i], counts[i] - bucket.now);
   }
   std::ranges::sort(chooser.changes.promote);
   std::ranges::sort(chooser.changes.demote);

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "planner/analysis/distribution/seats.hpp"
+#include "planner/analysis/distribution/buckets.hpp"
 
 namespace planner::distribution {
 
@@ -39,7 +39,7 @@ struct MachineHints {
 
 /// Returns the changes after which bucket i (a set of interchangeable nodes) has counts[i] managers. `bucketed` must
 /// come from manager_buckets. `counts` may have one more entry, for a site that does not exist yet, which is ignored.
-RoleChanges role_changes(const model::Cluster& cluster, const Seating& seating, const Counts& counts,
+RoleChanges role_changes(const model::Cluster& cluster, const BucketedLayout& bucketed, const Counts& counts,
                          const MachineHints& hints);
 
 }  // namespace planner::distribution

@@ -23,7 +23,7 @@ constexpr std::int64_t kTrialStepsPerDomain = 30;
 /// goal max_managers and the nodes allow.
 std::vector<Size> manager_sizes(const model::Cluster& cluster, const Problem& problem, int today) {
   int total_capacity = 0;
-  for (const Bucket& bucket : problem.seats) total_capacity = std::min(kMostMembers, total_capacity + bucket.most);
+  for (const Bucket& bucket : problem.buckets) total_capacity = std::min(kMostMembers, total_capacity + bucket.most);
   const int most =
       std::min(kMostMembers, cluster.goals.max_managers ? cluster.goals.max_managers->count : kMostRecommended);
   const auto odd = [](int number) { return number % 2 == 0 ? number - 1 : number; };
@@ -34,23 +34,23 @@ std::vector<Size> manager_sizes(const model::Cluster& cluster, const Problem& pr
 }
 
 /// Returns false if there are round trips, but too many zones to compare them.
-bool add_round_trips(Seating& seating, const model::Cluster& cluster) {
+bool add_round_trips(BucketedLayout& bucketed, const model::Cluster& cluster) {
   if (!links::knows_round_trips(cluster)) return true;
-  if (seating.zones.size() > kMostZonesWithLatency) return false;
+  if (bucketed.zones.size() > kMostZonesWithLatency) return false;
   const links::SiteMap map = links::map_sites(cluster, {});
-  std::vector<int> parts(seating.zones.size());
-  for (std::size_t bucket = 0; bucket < seating.places.size(); ++bucket)
-    parts[at(seating.problem.seats[bucket].zone)] = map.part_of_place[seating.places[bucket].place];
+  std::vector<int> parts(bucketed.zones.size());
+  for (std::size_t bucket = 0; bucket < bucketed.places.size(); ++bucket)
+    parts[at(bucketed.problem.buckets[bucket].zone)] = map.part_of_place[bucketed.places[bucket].place];
   const links::RoundTrips trips =
       links::round_trips(cluster, map, parts, std::vector<bool>(map.part_places.size(), false));
   bool all_known = true;
   for (const int from : parts) {
-    std::vector<double>& row = seating.problem.ms.emplace_back();
+    std::vector<double>& row = bucketed.problem.ms.emplace_back();
     for (const int to : parts) row.push_back(trips.ms[at(from)][at(to)]);
     all_known = all_known && std::ranges::all_of(row, [](double ms) { return std::isfinite(ms); });
   }
   if (cluster.goals.commit_latency && all_known)
-    seating.problem.commit_goal_ms = cluster.goals.commit_latency->seconds * 1000;
+    bucketed.problem.commit_goal_ms = cluster.goals.commit_latency->seconds * 1000;
   return true;
 }
 
@@ -66,28 +66,29 @@ bool needs_trials(const model::Cluster& cluster, const Problem& problem) {
 
 }  // namespace
 
-Seating manager_seating(const model::Cluster& cluster) {
+BucketedLayout manager_buckets(const model::Cluster& cluster) {
   const model::Topology& topology = cluster.topology;
-  Seating seating = buckets_of(cluster, [](const model::Pool& pool) { return pool.in_swarm; });
+  BucketedLayout bucketed = buckets_of(cluster, [](const model::Pool& pool) { return pool.in_swarm; });
   const auto up = [&](model::NodeIndex node) { return !topology.pools[topology.nodes[node].pool].down; };
-  for (const model::NodeIndex node : model::managers_of(topology)) add_member(seating, seating.seat_of[node], up(node));
-  if (!cluster.live) return seating;
-  for (std::size_t i = 0; i < seating.places.size(); ++i) {
-    Bucket& bucket = seating.problem.seats[i];
+  for (const model::NodeIndex node : model::managers_of(topology))
+    add_member(bucketed, bucketed.bucket_of[node], up(node));
+  if (!cluster.live) return bucketed;
+  for (std::size_t i = 0; i < bucketed.places.size(); ++i) {
+    Bucket& bucket = bucketed.problem.buckets[i];
     // A node without a place may be in any domain, so it must not look like a safe one.
-    const bool unplaced = bucket.domains.empty() && seating.places.size() > 1;
-    bucket.most = unplaced ? bucket.now : static_cast<int>(std::ranges::count_if(seating.places[i].nodes, up));
+    const bool unplaced = bucket.domains.empty() && bucketed.places.size() > 1;
+    bucket.most = unplaced ? bucket.now : static_cast<int>(std::ranges::count_if(bucketed.places[i].nodes, up));
     bucket.most = std::min(bucket.most, kMostMembers);
   }
-  return seating;
+  return bucketed;
 }
 
 std::set<model::NodeIndex> nodes_in_use(const application::Application& application) {
   std::set<model::NodeIndex> nodes;
   for (const application::Part& part : application.parts) {
-    if (part.kind == application::Kind::swarm || !part.checked()) continue;
+    if (part.kind == application::PartKind::swarm || !part.checked()) continue;
     const bool bound =
-        part.kind == application::Kind::quorum || part.service.restart_blocker == application::RestartBlocker::data;
+        part.kind == application::PartKind::quorum || part.service.restart_blocker == application::RestartBlocker::data;
     if (!application::is_determined(application, part) || (!bound && part.fatal.nodes.empty())) continue;
     for (const application::HostIndex host : application::member_hosts(application, part))
       if (const auto node = application.hosts[host].node) nodes.insert(*node);
@@ -96,19 +97,19 @@ std::set<model::NodeIndex> nodes_in_use(const application::Application& applicat
 }
 
 Advice advise_on_managers(const model::Cluster& cluster, const std::set<model::NodeIndex>& in_use) {
-  Seating seating = manager_seating(cluster);
-  Problem& problem = seating.problem;
+  BucketedLayout bucketed = manager_buckets(cluster);
+  Problem& problem = bucketed.problem;
   for (const model::NodeIndex node : model::managers_up(cluster.topology))
-    if (in_use.contains(node)) ++problem.seats[at(seating.seat_of[node])].with_data;
+    if (in_use.contains(node)) ++problem.buckets[at(bucketed.bucket_of[node])].with_data;
   const int today = std::accumulate(problem.zone_now.begin(), problem.zone_now.end(), 0);
   problem.sizes = manager_sizes(cluster, problem, today);
-  const bool with_latency = add_round_trips(seating, cluster);
-  TrialLayout trial(cluster, seating);
+  const bool with_latency = add_round_trips(bucketed, cluster);
+  TrialLayout trial(cluster, bucketed);
   if (needs_trials(cluster, problem)) {
     problem.missed = [&](const Counts& counts) { return static_cast<int>(trial.missed_goals(counts).size()); };
     problem.missed_steps = kTrialStepsPerDomain * std::ssize(problem.level_of);
   }
-  Advice advice = advise(seating, cluster, {today, quorum::majority_of(today)});
+  Advice advice = advise(bucketed, cluster, {today, quorum::majority_of(today)});
   const std::optional<model::MaxManagers>& most = cluster.goals.max_managers;
   advice.proved = advice.proved && with_latency && (!most || std::min(most->count, today) <= kMostMembers);
   advice.now.missed_goals = trial.missed_goals(advice.now.counts);

@@ -15,7 +15,7 @@ constexpr int kMostRecommended = 7;
 
 /// Groups the Swarm's nodes into buckets (nodes of one zone that share all failure domains), and records today's
 /// managers. In a spec, a bucket can take any number of managers; in a running Swarm, one for each node that is ready.
-Seating manager_seating(const model::Cluster& cluster);
+BucketedLayout manager_buckets(const model::Cluster& cluster);
 
 /// Returns the nodes that hold data or a member of a replicated system such as etcd, or to which a service is pinned.
 std::set<model::NodeIndex> nodes_in_use(const application::Application& application);

@@ -33,12 +33,12 @@ PartialDistribution::PartialDistribution(const Problem& problem, const std::vect
       with_data_from_(order.size() + 1, 0),
       even_(problem, order),
       today_(std::accumulate(problem.zone_now.begin(), problem.zone_now.end(), 0)),
-      counts_(problem.seats.size(), 0),
+      counts_(problem.buckets.size(), 0),
       in_zone_(problem.zone_now.size(), 0),
       in_domain_(problem.level_of.size(), 0) {
   for (std::size_t position = order.size(); position-- > 0;) {
-    const Bucket& bucket = problem.seats[at(order[position])];
-    const bool last = position + 1 == order.size() || problem.seats[at(order[position + 1])].zone != bucket.zone;
+    const Bucket& bucket = problem.buckets[at(order[position])];
+    const bool last = position + 1 == order.size() || problem.buckets[at(order[position + 1])].zone != bucket.zone;
     zone_now_from_[position] = zone_now_from_[position + 1] + (last ? problem.zone_now[at(bucket.zone)] : 0);
     bucket_now_from_[position] = bucket_now_from_[position + 1] + bucket.now;
     with_data_from_[position] = with_data_from_[position + 1] + bucket.with_data;
@@ -50,7 +50,7 @@ PartialDistribution::PartialDistribution(const Problem& problem, const std::vect
 void PartialDistribution::add_layers() {
   std::vector<std::vector<int>> buckets_of(problem_.level_of.size());
   for (const int bucket : order_)
-    for (const int domain : problem_.seats[at(bucket)].domains) buckets_of[at(domain)].push_back(bucket);
+    for (const int domain : problem_.buckets[at(bucket)].domains) buckets_of[at(domain)].push_back(bucket);
   for (std::size_t domain = 0; domain < buckets_of.size(); ++domain) {
     if (buckets_of[domain].empty()) continue;
     const int level = problem_.level_of[domain];
@@ -75,7 +75,7 @@ void PartialDistribution::add_layers() {
 }
 
 void PartialDistribution::put(int bucket, int count) {
-  const Bucket& here = problem_.seats[at(bucket)];
+  const Bucket& here = problem_.buckets[at(bucket)];
   int& in_zone = in_zone_[at(here.zone)];
   kept_in_zones_ += std::clamp(problem_.zone_now[at(here.zone)] - in_zone, 0, count);
   kept_in_buckets_ += std::min(here.now, count);
@@ -95,7 +95,7 @@ void PartialDistribution::put(int bucket, int count) {
 void PartialDistribution::undo() {
   const int bucket = taken_.back();
   const int count = std::exchange(counts_[at(bucket)], 0);
-  const Bucket& here = problem_.seats[at(bucket)];
+  const Bucket& here = problem_.buckets[at(bucket)];
   int& in_zone = in_zone_[at(here.zone)];
   taken_.pop_back();
   placed_ -= count;
@@ -149,7 +149,7 @@ int PartialDistribution::worst_loss_so_far(const Goal& goal) {
     int member = 0;
     for (const int bucket : taken_)
       for (const int end = member + counts_[at(bucket)]; member < end; ++member)
-        for (const int domain : problem_.seats[at(bucket)].domains)
+        for (const int domain : problem_.buckets[at(bucket)].domains)
           if (problem_.level_of[at(domain)] == goal.losses[i].first) domains[domain].managers.push_back(member);
     for (auto& [number, domain] : domains) levels[i].domains.push_back(std::move(domain));
     levels[i].total = static_cast<int>(domains.size());
@@ -206,7 +206,7 @@ int PartialDistribution::best_side(const Partition& partition) {
 
 int PartialDistribution::today_from(std::size_t position) const {
   if (position == order_.size()) return 0;
-  const int zone = problem_.seats[at(order_[position])].zone;
+  const int zone = problem_.buckets[at(order_[position])].zone;
   return zone_now_from_[position] - std::min(in_zone_[at(zone)], problem_.zone_now[at(zone)]);
 }
 
@@ -217,10 +217,10 @@ double PartialDistribution::least_commit_ms() {
   if (problem_.ms.empty() || left() >= size_.needs) return worst;
   steps_ += std::ssize(taken_) / 2;
   for (const int leader : taken_) {
-    const std::vector<double>& row = problem_.ms[at(problem_.seats[at(leader)].zone)];
+    const std::vector<double>& row = problem_.ms[at(problem_.buckets[at(leader)].zone)];
     nearest_.clear();
     for (const int bucket : taken_)
-      nearest_.emplace_back(row[at(problem_.seats[at(bucket)].zone)], counts_[at(bucket)]);
+      nearest_.emplace_back(row[at(problem_.buckets[at(bucket)].zone)], counts_[at(bucket)]);
     std::ranges::sort(nearest_);
     int reached = left();
     const auto last =
@@ -249,7 +249,7 @@ Score PartialDistribution::bound(std::size_t position) {
   if (problem_.commit_goal_ms && score.commit_ms > *problem_.commit_goal_ms) ++score.missed;
 
   score.changes = today_ + size_.members - 2 * (kept_in_zones_ + std::min(left(), today_from(position)));
-  score.seat_changes =
+  score.bucket_changes =
       bucket_now_from_[0] + size_.members - 2 * (kept_in_buckets_ + std::min(left(), bucket_now_from_[position]));
   return score;
 }

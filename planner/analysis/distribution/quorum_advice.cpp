@@ -19,8 +19,8 @@ Size size_of_quorum(const model::DataQuorum& stated, const application::Part& pa
 }
 
 /// Tasks can go to the eligible nodes, one to each. Members outside the stack can go to any zone.
-Seating quorum_buckets(const model::Cluster& cluster, const application::Application& application,
-                       const QuorumRoom& candidates, bool tasks) {
+BucketedLayout quorum_buckets(const model::Cluster& cluster, const application::Application& application,
+                              const QuorumCandidates& candidates, bool tasks) {
   const model::Topology& topology = cluster.topology;
   const std::vector<application::HostIndex>& members = candidates.members;
   std::set<const model::Pool*> holding;
@@ -35,14 +35,14 @@ Seating quorum_buckets(const model::Cluster& cluster, const application::Applica
   const auto usable = [&](const model::Pool& pool) {
     return holding.contains(&pool) || candidates.pools.contains(model::PoolIndex(&pool - &*topology.pools.begin()));
   };
-  Seating seating = buckets_of(cluster, usable, outside);
+  BucketedLayout bucketed = buckets_of(cluster, usable, outside);
   for (const application::HostIndex index : members) {
     const application::MemberHost& host = application.hosts[index];
-    add_member(seating, host.node ? seating.seat_of[*host.node] : seating.seat_outside.at(host.place), true);
+    add_member(bucketed, host.node ? bucketed.bucket_of[*host.node] : bucketed.bucket_outside.at(host.place), true);
   }
-  for (std::size_t i = 0; i < seating.places.size(); ++i) {
-    Bucket& bucket = seating.problem.seats[i];
-    const SeatPlace& place = seating.places[i];
+  for (std::size_t i = 0; i < bucketed.places.size(); ++i) {
+    Bucket& bucket = bucketed.problem.buckets[i];
+    const BucketPlace& place = bucketed.places[i];
     // A member whose zone is not known must not look safer than the others.
     const bool vague = !model::ancestor(topology, place.place, model::Level::zone) &&
                        model::count_places(topology, model::Level::zone) > 0;
@@ -51,16 +51,16 @@ Seating quorum_buckets(const model::Cluster& cluster, const application::Applica
     else if (tasks && !candidates.grows)
       bucket.most = std::min(static_cast<int>(place.nodes.size()), kMostMembers);
   }
-  return seating;
+  return bucketed;
 }
 
 }  // namespace
 
-QuorumRoom room_of_quorum(const model::Cluster& cluster, const stackfile::SwarmNodes& nodes,
-                          const application::Application& application, const application::Part& part) {
+QuorumCandidates candidates_of_quorum(const model::Cluster& cluster, const stackfile::SwarmNodes& nodes,
+                                      const application::Application& application, const application::Part& part) {
   const model::Topology& topology = cluster.topology;
   const model::DataQuorum& stated = cluster.quorums[*part.quorum];
-  QuorumRoom candidates;
+  QuorumCandidates candidates;
   for (const model::PoolIndex index : topology.pools.indices())
     if (const model::Pool& pool = topology.pools[index];
         !pool.down && !topology.places[pool.place].edge &&
@@ -76,7 +76,7 @@ QuorumRoom room_of_quorum(const model::Cluster& cluster, const stackfile::SwarmN
     const application::Needs needs = application::needs_of(member);
     std::erase_if(candidates.pools, [&](model::PoolIndex pool) {
       return !std::ranges::binary_search(eligible, pool) || topology.pools[pool].role == model::Role::loadbalancer ||
-             application::room_for(needs, topology.pools[pool], 1) == 0;
+             application::tasks_that_fit(needs, topology.pools[pool], 1) == 0;
     });
   }
   const bool all_known = application::is_determined(application, part);
@@ -89,29 +89,29 @@ QuorumRoom room_of_quorum(const model::Cluster& cluster, const stackfile::SwarmN
 
 std::optional<QuorumAdvice> advise_on_quorum(const model::Cluster& cluster, const application::Application& application,
                                              const application::Verdict& verdict, const application::Part& part,
-                                             const QuorumRoom& candidates) {
+                                             const QuorumCandidates& candidates) {
   if (!part.checked() || part.members.unseen > 0) return std::nullopt;
   const model::DataQuorum& stated = cluster.quorums[*part.quorum];
   const Size size = size_of_quorum(stated, part);
   if (size.members > kMostMembers) return std::nullopt;
-  Seating seating = quorum_buckets(cluster, application, candidates, !stated.services.empty());
-  seating.problem.sizes = {size};
-  seating.problem.even = size.members <= kMostSpreadEvenly;
-  if (part.basis.assumed) seating.problem.goals.clear();
+  BucketedLayout bucketed = quorum_buckets(cluster, application, candidates, !stated.services.empty());
+  bucketed.problem.sizes = {size};
+  bucketed.problem.even = size.members <= kMostSpreadEvenly;
+  if (part.basis.assumed) bucketed.problem.goals.clear();
   for (const model::SurvivalGoal& goal :
        part.required ? cluster.goals.application : std::vector<model::SurvivalGoal>()) {
-    seating.problem.goals.push_back(goal_of(cluster.topology, goal));
-    seating.problem.goals.back().name = "application." + goal.losses.front().first;
+    bucketed.problem.goals.push_back(goal_of(cluster.topology, goal));
+    bucketed.problem.goals.back().name = "application." + goal.losses.front().first;
   }
-  Advice advice = advise(seating, cluster, {part.members.total, part.members.needs});
+  Advice advice = advise(bucketed, cluster, {part.members.total, part.members.needs});
   advice.now.fatal = part.fatal.domains;
   if (advice.obstacle && advice.obstacle->kind == Obstacle::Kind::few_nodes) advice.best = advice.now;
   for (const application::MissedGoal& missed : verdict.missed_survival)
-    if (missed.hit.part == &part) advice.now.missed_goals.push_back(seating.problem.goals[missed.goal].name);
+    if (missed.hit.part == &part) advice.now.missed_goals.push_back(bucketed.problem.goals[missed.goal].name);
   for (const application::MissedGoal& missed : verdict.missed_application)
     if (missed.hit.part == &part)
       advice.now.missed_goals.push_back("application." + cluster.goals.application[missed.goal].losses.front().first);
-  return QuorumAdvice{std::move(seating), std::move(advice)};
+  return QuorumAdvice{std::move(bucketed), std::move(advice)};
 }
 
 }  // namespace planner::distribution

@@ -13,7 +13,7 @@
 namespace planner::distribution {
 
 /// QuorumCandidates says where the members of a quorum are, and where they may go.
-struct QuorumRoom {
+struct QuorumCandidates {
   std::vector<application::HostIndex> members;  // `members` lists the hosts of those members whose placement is known.
   std::set<model::PoolIndex> pools;             // The nodes of these pools are eligible to run a member.
   bool grows = false;  // If true, nodes may be added, so a place may get more members than it has nodes.
@@ -21,12 +21,12 @@ struct QuorumRoom {
 
 /// Finds the members that Swarm cannot place elsewhere, and the pools that could run members if the constraints that
 /// select particular nodes were removed.
-QuorumRoom room_of_quorum(const model::Cluster& cluster, const stackfile::SwarmNodes& nodes,
-                          const application::Application& application, const application::Part& part);
+QuorumCandidates candidates_of_quorum(const model::Cluster& cluster, const stackfile::SwarmNodes& nodes,
+                                      const application::Application& application, const application::Part& part);
 
 struct QuorumAdvice {
   /// `bucketed` describes the sets of interchangeable nodes to which the counts in `advice` refer.
-  Seating seating;
+  BucketedLayout bucketed;
   Advice advice;
 };
 
@@ -36,6 +36,6 @@ struct QuorumAdvice {
 /// more than kMostMembers.
 std::optional<QuorumAdvice> advise_on_quorum(const model::Cluster& cluster, const application::Application& application,
                                              const application::Verdict& verdict, const application::Part& part,
-                                             const QuorumRoom& candidates);
+                                             const QuorumCandidates& candidates);
 
 }  // namespace planner::distribution

@@ -11,7 +11,7 @@
 
 namespace planner::distribution {
 
-TrialLayout::TrialLayout(const model::Cluster& cluster, const Seating& seating) : bucketed_(seating) {
+TrialLayout::TrialLayout(const model::Cluster& cluster, const BucketedLayout& bucketed) : bucketed_(bucketed) {
   cluster_.topology.places = cluster.topology.places;
   cluster_.topology.domains = cluster.topology.domains;
   cluster_.topology.levels = cluster.topology.levels;
@@ -48,7 +48,7 @@ void TrialLayout::place_managers(const Counts& counts) {
       pool.first_node = topology.nodes.next();
       for (const model::NodeIndex node : model::nodes_of(pool)) {
         topology.nodes.push_back({std::to_string(node.value()), topology.pools.next(), "", ""});
-        for (const int number : bucketed_.problem.seats[next->second].domains)
+        for (const int number : bucketed_.problem.buckets[next->second].domains)
           if (model::FailureDomain& domain = topology.domains[model::DomainIndex(number)]; !domain.place)
             domain.nodes.push_back(node);
       }

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "planner/analysis/distribution/seats.hpp"
+#include "planner/analysis/distribution/buckets.hpp"
 
 namespace planner::distribution {
 
@@ -12,7 +12,7 @@ namespace planner::distribution {
 class TrialLayout {
  public:
   /// `bucketed` divides the nodes of `cluster` into buckets of interchangeable nodes, and must outlive this object.
-  TrialLayout(const model::Cluster& cluster, const Seating& seating);
+  TrialLayout(const model::Cluster& cluster, const BucketedLayout& bucketed);
 
   /// Returns the goals that are missed if bucket i has counts[i] managers. The names are keys of the [goals] table,
   /// such as "survive.zone", "survive_together", "commit_latency" or "downtime". A goal that cannot be evaluated does
@@ -23,7 +23,7 @@ class TrialLayout {
   /// Replaces all nodes of the copy with the managers of `counts`.
   void place_managers(const Counts& counts);
 
-  const Seating& bucketed_;
+  const BucketedLayout& bucketed_;
   model::Cluster cluster_;
 };
 

@@ -17,13 +17,13 @@ namespace planner::edges {
 namespace {
 
 /// Tries the losses of one edge after the other.
-struct LossJudge {
+struct LossEvaluator {
   const Network& network;
   Wayfinder& finder;
   Outage outage;
   std::vector<std::vector<EdgeServed>> changed;  // by loss
 
-  LossJudge(const Network& all, const model::Topology& topology, Wayfinder& ways)
+  LossEvaluator(const Network& all, const model::Topology& topology, Wayfinder& ways)
       : network(all), finder(ways), outage(all, topology), changed(all.losses.size()) {}
 
   void try_loss(const Edge& edge, const Way& way, int index) {
@@ -63,7 +63,7 @@ Edges judge_edges(const model::Cluster& cluster) {
   const Outage nothing(network, cluster.topology);
   Wayfinder finder(network);
   WayCounter counter(network, cluster.topology);
-  LossJudge losses(network, cluster.topology, finder);
+  LossEvaluator losses(network, cluster.topology, finder);
   for (const Edge& edge : network.edges) {
     edges.edges.push_back(reach_of(cluster, network, edge, nothing, finder, counter));
     if (const std::optional<Way> way = finder.to_serving_home(nothing, edge)) losses.judge(edge, *way);

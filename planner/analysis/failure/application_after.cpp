@@ -95,7 +95,7 @@ void break_goals(const model::Cluster& cluster, const application::Application& 
                               hit.outcome.by_choice() ? "may stop"
                               : hit.outcome.stops()   ? "stops"
                                                       : "is not known to keep working");
-    if (quorum_lost.empty() && part.kind == application::Kind::quorum && !part.basis.assumed && hit.outcome.stops())
+    if (quorum_lost.empty() && part.kind == application::PartKind::quorum && !part.basis.assumed && hit.outcome.stops())
       quorum_lost = fmt::format("the goal covers this loss, but {} loses its quorum", part.id);
   }
   for (std::size_t i = 0; i < cluster.goals.survive.size() && !quorum_lost.empty(); ++i) {
@@ -145,7 +145,7 @@ void add_application(const model::Cluster& cluster, const application::Applicati
   const application::HostLoss loss = loss_of(cluster, application, failure);
   for (const application::Part& part : application.parts) {
     const application::Outcome outcome = application::outcome_of(application, part, loss);
-    if (part.kind == application::Kind::quorum && part.checked() && !part.doubts.suspected)
+    if (part.kind == application::PartKind::quorum && part.checked() && !part.uncertainties.suspected)
       simulation.quorums.push_back(
           {part.id, part.members.total, outcome.left, part.members.needs, !outcome.stops(), simulation.parts.size()});
     simulation.parts.push_back(outcome);

@@ -59,7 +59,7 @@ class StateFinder {
   StateFinder(const model::Cluster& cluster, const stackfile::Stack& stack, const application::Application& application)
       : cluster_(cluster), stack_(stack), application_(application), nodes_(cluster.topology) {
     for (const Part& part : application.parts)
-      if (part.kind == application::Kind::service) parts_.emplace(part.id, &part);
+      if (part.kind == application::PartKind::service) parts_.emplace(part.id, &part);
     for (const model::DataQuorum& quorum : cluster.quorums)
       if (quorum.suspected) suspected_.insert(quorum.services.begin(), quorum.services.end());
     for (std::size_t i = 0; i < cluster.roles.size(); ++i)
@@ -104,7 +104,7 @@ std::optional<PinnedPlacement> StateFinder::pinning_by(const model::Service& ser
       return PinnedPlacement{1, {pinning.settings.back()}};
   }
   const stackfile::Eligible& eligible = nodes_.of(asking);
-  for (const stackfile::NodeRun& run : eligible.runs) {
+  for (const stackfile::NodeRange& run : eligible.runs) {
     const model::Pool& pool = cluster_.topology.pools[run.pool];
     if (pool.scaling) return std::nullopt;
     if (pool.availability != model::Availability::drain) pinning.nodes += run.count;
@@ -133,14 +133,15 @@ std::optional<PinnedPlacement> StateFinder::pinning_of(const model::Service& ser
 bool StateFinder::finds_other_node(const model::Service& service, const Part& part) {
   const stackfile::Eligible& eligible = nodes_.of(service);
   int open = 0;
-  for (const stackfile::NodeRun& run : eligible.runs)
+  for (const stackfile::NodeRange& run : eligible.runs)
     if (const model::Pool& pool = cluster_.topology.pools[run.pool];
         pool.availability == model::Availability::active && !pool.down)
       open += run.count;
   for (const application::Group& group : part.members.groups)
-    if (const std::optional<application::Room>& room = group.room)
-      open = std::min(open, static_cast<int>(std::max(std::ssize(application_.sets[room->open]) - room->full,
-                                                      std::ssize(application_.sets[room->safe]))));
+    if (const std::optional<application::FreeCapacity>& free_capacity = group.free_capacity)
+      open = std::min(
+          open, static_cast<int>(std::max(std::ssize(application_.sets[free_capacity->open]) - free_capacity->full,
+                                          std::ssize(application_.sets[free_capacity->safe]))));
   return eligible.undecided.empty() && eligible.unseen.empty() && !service.placement_unknown &&
          has_spare_slot_on(service, open);
 }
@@ -150,8 +151,8 @@ void StateFinder::add_update_policy(const model::Service& service, const Part& p
   const bool planned = !cluster_.live && !cluster_.as_written;
   approved.checked = stackfile::has_health_check(service);
   approved.delay_s = stackfile::delay_of(planned ? stackfile::update_policy(service) : service.update);
-  const bool one_at_a_time =
-      part.service.data.held || (part.service.store && part.service.data.reach != stackfile::Reach::none);
+  const bool one_at_a_time = part.service.data.exclusive_volume ||
+                             (part.service.store && part.service.data.reach != stackfile::DataReach::none);
   approved.starts_first =
       approved.updatable && approved.replicas == 1 && service.update_order() == "start-first" && !one_at_a_time;
 }
@@ -169,7 +170,7 @@ ApprovedService StateFinder::approve(const model::Service& service, const Part& 
     approved.requirement = ServiceRequirement::optional;
   approved.has_data = !service.listed && application::may_leave_data(part);
   const bool keeps_vote =
-      approved.replicas == 1 && part.service.data.reach != stackfile::Reach::none && !service.listed;
+      approved.replicas == 1 && part.service.data.reach != stackfile::DataReach::none && !service.listed;
   if (!approved.has_data && (!votes || keeps_vote))
     approved.mounts = writable_mounts(service);
   else
@@ -188,7 +189,7 @@ ApprovedService StateFinder::approve(const model::Service& service, const Part& 
 /// A member counts only where its data is. Where that is not known, it counts if it cannot have moved.
 void StateFinder::add_members(const ApprovedService& service, const Part& part, bool split) {
   std::vector<ApprovedMember>& members = members_[part.id];
-  const ApprovedMember unplaced{service.name, {}, !service.strays()};
+  const ApprovedMember unplaced{service.name, {}, !service.may_be_misplaced()};
   if (split || service.mounts || !part.checked() || !application::is_determined(application_, part)) {
     members.insert(members.end(), at(service.global ? std::max(part.members.total, 1) : service.replicas), unplaced);
     return;
@@ -202,7 +203,7 @@ void StateFinder::add_members(const ApprovedService& service, const Part& part, 
 ApprovedQuorum StateFinder::approve(const Part& quorum) {
   const model::DataQuorum& declared = cluster_.quorums[*quorum.quorum];
   ApprovedQuorum approved{
-      quorum.id, (declared.doubt.empty() ? quorum.members.needs : quorum.members.total) - quorum.members.unseen};
+      quorum.id, (declared.uncertainty.empty() ? quorum.members.needs : quorum.members.total) - quorum.members.unseen};
   for (const std::string& name : declared.services) {
     std::ranges::copy(members_[name], std::back_inserter(approved.members));
     approved.unwatched = approved.unwatched || sealed_.contains(name);
@@ -213,7 +214,7 @@ ApprovedQuorum StateFinder::approve(const Part& quorum) {
       approved.members.push_back({"", member.node});
       approved.unwatched = true;
     } else {
-      --approved.keep;
+      --approved.must_stay_up;
     }
   }
   return approved;
@@ -231,7 +232,7 @@ ApprovedState StateFinder::find() {
     if (service.per_place && known_quorum(*part->second) == nullptr) split.insert(part->first);
   }
   for (const Part& part : application_.parts)
-    if (part.kind == application::Kind::quorum && known_quorum(part) != nullptr)
+    if (part.kind == application::PartKind::quorum && known_quorum(part) != nullptr)
       if (ApprovedQuorum quorum = approve(part); !quorum.members.empty()) state.quorums.push_back(std::move(quorum));
   for (const std::string& name : split) state.quorums.push_back({name, 1, members_[name]});
   return state;

@@ -51,7 +51,7 @@ struct ApprovedService {
   bool waits_for_tasks() const { return checked || (delay_s > 0 && replicas > 1); }
 
   /// Returns true if a drain may move a task to a node where it lacks its data or its membership in a quorum.
-  bool strays() const { return !mounts && !pinning && !global; }
+  bool may_be_misplaced() const { return !mounts && !pinning && !global; }
 };
 
 /// Says where a member must run to count towards its quorum.
@@ -67,7 +67,7 @@ struct ApprovedMember {
 struct ApprovedQuorum {
   std::string id;
   /// This many of `members` must stay up. Members outside the Swarm are assumed to be up, and are already subtracted.
-  int keep = 0;
+  int must_stay_up = 0;
   std::vector<ApprovedMember> members = {};
   /// Swarm does not show when a member works again, because it runs directly on a node, or starts sealed as Vault does.
   bool unwatched = false;

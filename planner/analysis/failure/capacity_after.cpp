@@ -19,7 +19,7 @@ LostCapacity taken_by(const model::Topology& topology, const capacity::CapacityM
                       const IndexedVector<model::NodeIndex, bool>& down,
                       const IndexedVector<model::PoolIndex, bool>& down_pools) {
   LostCapacity taken;
-  for (const capacity::NodeRun& run : model.runs) {
+  for (const capacity::NodeRange& run : model.runs) {
     const model::Pool& pool = topology.pools[run.pool];
     if (pool.scaling && pool.scaling->min > 0 && down_pools[run.pool]) taken.places.push_back(pool.place);
     if (pool.scaling) continue;

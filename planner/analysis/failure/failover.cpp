@@ -8,7 +8,7 @@
 // old leader's last message, which it sent at most one tick before it died, and perhaps a second one; then 6 · 4.5 to
 // 6 · 5.5 s.
 //
-// Source: planner/base/docker/timing.hpp. tests/swarm/times_on_engines holds the result against real engines.
+// Source: planner/base/docker/timing.hpp. tests/engines/swarm/times_on_engines holds the result against real engines.
 #include "planner/analysis/failure/failover.hpp"
 
 #include <algorithm>

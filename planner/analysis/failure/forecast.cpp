@@ -242,7 +242,7 @@ ForceUpdate force_update_of(const stackfile::Stack& stack, std::size_t service) 
   const std::int64_t at_once = policy.parallelism.value_or(0);
   return {stackfile::deployed_name(stack.name, deployed.name), policy.order == "start-first",
           !data.may_stay_behind() ? ""
-          : data.what.empty()     ? data.doubt + ": a task that moves may leave its data behind"
+          : data.what.empty()     ? data.uncertainty + ": a task that moves may leave its data behind"
                               : data.what + ": a task that moves leaves the data behind, unless all nodes share it",
           deployed.count() > 1 && (at_once == 0 || at_once >= deployed.count())};
 }

@@ -165,7 +165,7 @@ StopRisks stop_risks(const model::Cluster& cluster, const ServiceNeeds& needs) {
     if (!service.is_global() && !service.is_job() && service.count() > 0 && service.restart_condition() == "none")
       risks.not_replaced.push_back(service.name);
   for (const ApprovedService& service : approved_state(cluster, needs.stack(), needs.application()).services)
-    if (service.has_data && service.strays()) risks.data_left.push_back(service.name);
+    if (service.has_data && service.may_be_misplaced()) risks.data_left.push_back(service.name);
   return risks;
 }
 

@@ -49,11 +49,11 @@ struct ZoneBatches {
   /// A store that tolerates more may still lose its primary and the standby that was to take over.
   bool takes_one_member_each(std::span<const model::NodeIndex> nodes) const {
     const application::Application& all = needs.application();
-    if (application::find_part(all, application::Kind::quorum) == nullptr) return true;
+    if (application::find_part(all, application::PartKind::quorum) == nullptr) return true;
     const application::HostLoss loss = needs.loss_with(nodes);
-    const application::LossJudge judge(all, loss);
+    const application::LossEvaluator judge(all, loss);
     return std::ranges::none_of(all.parts, [&](const application::Part& part) {
-      return part.kind == application::Kind::quorum && part.checked() &&
+      return part.kind == application::PartKind::quorum && part.checked() &&
              judge.outcome_of(part).left < part.members.up - 1;
     });
   }

@@ -14,7 +14,7 @@
 namespace planner::failure {
 namespace {
 
-using application::Kind;
+using application::PartKind;
 using application::Part;
 using application::State;
 
@@ -29,8 +29,8 @@ State state_of(const application::Outcome& outcome) {
 
 /// True if it makes no difference on which of its nodes the one task runs.
 bool moves_freely(const Part& part) {
-  return part.members.total == 1 && part.members.groups.size() == 1 && !part.doubts.if_restarted &&
-         part.members.groups.front().restarts_on && !part.members.groups.front().room &&
+  return part.members.total == 1 && part.members.groups.size() == 1 && !part.uncertainties.if_restarted &&
+         part.members.groups.front().restarts_on && !part.members.groups.front().free_capacity &&
          part.members.groups.front().attempts == 0;
 }
 
@@ -50,7 +50,7 @@ ServiceNeeds::ServiceNeeds(const model::Cluster& cluster, const stackfile::Stack
   failed_.cuts.clear();
   concerned_.nodes.assign(topology.nodes.size(), false);
   concerned_.pools.assign(topology.pools.size(), false);
-  for (const capacity::NodeRun& run : model_->runs) {
+  for (const capacity::NodeRange& run : model_->runs) {
     if (topology.pools[run.pool].scaling) concerned_.pools[run.pool] = true;
     for (const model::NodeIndex node : IndexRange(run.first, topology.pools[run.pool].scaling ? 0 : run.count))
       concerned_.nodes[node] = true;
@@ -80,7 +80,7 @@ void ServiceNeeds::add_view(application::Placed placed) {
   std::map<std::tuple<std::size_t, bool, bool>, std::size_t> known;
   for (std::size_t index = 0; index < alike.size(); ++index) {
     const Part& part = view.parts.parts[index];
-    if (!part.is_guarded() || part.kind == Kind::swarm || (part.checked() && part.members.needs == 0)) continue;
+    if (!part.is_guarded() || part.kind == PartKind::swarm || (part.checked() && part.members.needs == 0)) continue;
     // A task that Swarm cannot restart matters where it runs now.
     if (!first && (!part.checked() ||
                    (part.members.total == 1 && part.service.restart_blocker != application::RestartBlocker::none)))
@@ -88,10 +88,10 @@ void ServiceNeeds::add_view(application::Placed placed) {
     const State now = part.basis.coverage == application::Coverage::unknown
                           ? State::works  // but it may be on any node
                           : state_of(outcome_of(view.parts, part, before));
-    const bool may_pause = (part.kind == Kind::service && part.members.total == 1) || part.fails_over();
+    const bool may_pause = (part.kind == PartKind::service && part.members.total == 1) || part.fails_over();
     const State wanted = may_pause ? State::recovers : State::works;
     if (now > wanted && first)
-      missed_.push_back((part.kind == Kind::quorum ? "the quorum of " : "the availability of ") + part_name(part));
+      missed_.push_back((part.kind == PartKind::quorum ? "the quorum of " : "the availability of ") + part_name(part));
     if (now > State::unknown) continue;
     const auto [found, fresh] = known.try_emplace({alike[index], part.basis.assumed, part.required}, view.needs.size());
     if (fresh) view.needs.push_back({{}, std::max(now, wanted)});
@@ -110,7 +110,7 @@ void ServiceNeeds::add_goals(const View& view, const application::HostLoss& befo
       add_once(missed_, name + " for " + part_name(part));
   };
   for (const model::SurvivalGoal& goal : cluster_.goals.survive)
-    if (part.kind == Kind::quorum && !part.basis.assumed) add(goal, name_of(goal));
+    if (part.kind == PartKind::quorum && !part.basis.assumed) add(goal, name_of(goal));
   for (const model::SurvivalGoal& goal : cluster_.goals.application)
     if (part.required) add(goal, application_goal_name(goal));
 }
@@ -178,7 +178,7 @@ std::vector<model::NodeIndex> ServiceNeeds::sparing_last_tasks(const capacity::S
 
 /// Without `broken` it returns at the first part that does not.
 bool ServiceNeeds::parts_hold(const View& view, const application::HostLoss& loss, NeedsBroken* broken) const {
-  const application::LossJudge judge(view.parts, loss);
+  const application::LossEvaluator judge(view.parts, loss);
   for (const std::size_t i : view.touched.by(loss)) {
     const Need& need = view.needs[i];
     const Part& first = view.parts.parts[need.parts.front()];
@@ -186,7 +186,7 @@ bool ServiceNeeds::parts_hold(const View& view, const application::HostLoss& los
     if (state_of(outcome) <= need.allowed) continue;
     if (broken == nullptr) return false;
     for (const std::size_t part : need.parts) {
-      if (first.kind == Kind::service && state_of(outcome) == State::recovers)
+      if (first.kind == PartKind::service && state_of(outcome) == State::recovers)
         add_once(broken->interrupted, view.parts.parts[part].id);
       else if (std::ranges::find(broken->parts, part, &PartAtRisk::part) == broken->parts.end())
         broken->parts.push_back({part, outcome});
@@ -271,9 +271,9 @@ NeedsBroken ServiceNeeds::broken_parts_and_goals(const application::HostLoss& lo
   for (const PartAtRisk& each : result.parts) {
     const Part& part = application().parts[each.part];
     if (each.outcome.state == State::unknown) continue;
-    result.traffic = result.traffic || part.kind == Kind::entry;
-    if (part.kind == Kind::quorum) result.quorums.push_back(part.id);
-    if (part.kind == Kind::service && part.members.total > 1) add_once(result.interrupted, part.id);
+    result.traffic = result.traffic || part.kind == PartKind::entry;
+    if (part.kind == PartKind::quorum) result.quorums.push_back(part.id);
+    if (part.kind == PartKind::service && part.members.total > 1) add_once(result.interrupted, part.id);
   }
   goals_hold(loss, stopped, &result);
   return result;

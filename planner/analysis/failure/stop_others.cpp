@@ -149,7 +149,7 @@ bool Search::find_larger(std::size_t group, int more) {
 std::vector<std::vector<model::NodeIndex>> group_nodes(const model::Topology& topology, const ServiceNeeds& needs,
                                                        const capacity::Stopped& stopped) {
   IndexedVector<model::NodeIndex, std::vector<int>> traits(topology.nodes.size());
-  for (const capacity::NodeRun& run : needs.model().runs) {
+  for (const capacity::NodeRange& run : needs.model().runs) {
     if (topology.pools[run.pool].scaling) continue;
     for (const model::NodeIndex node : IndexRange(run.first, run.count)) traits[node].push_back(-1 - run.kind);
   }

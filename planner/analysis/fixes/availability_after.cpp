@@ -16,8 +16,8 @@ namespace planner::fixes {
 namespace {
 
 using application::HostIndex;
-using application::Kind;
 using application::Part;
+using application::PartKind;
 
 constexpr std::size_t kMembersOfRecipe = 3;
 
@@ -89,7 +89,7 @@ std::vector<HostIndex> nodes_for_managers(const model::Topology& topology, const
 Edit tried_changes(const Fixes& fixes) {
   Edit all;
   for (const auto& [id, fix] : fixes)
-    if (!fix.only_holds) merge(all, fix.edit);
+    if (!fix.only_pins) merge(all, fix.edit);
   return all;
 }
 
@@ -97,7 +97,7 @@ Edit tried_changes(const Fixes& fixes) {
 std::set<PartId> move_only_copies(const Fixes& fixes, model::Cluster& cluster) {
   std::set<PartId> on_storage;
   for (model::Service& service : cluster.services)
-    if (const auto fix = fixes.find({Kind::service, service.name}); fix != fixes.end() && fix->second.only_copy) {
+    if (const auto fix = fixes.find({PartKind::service, service.name}); fix != fixes.end() && fix->second.only_copy) {
       move_to_storage(service);
       on_storage.insert(fix->first);
     }
@@ -106,9 +106,9 @@ std::set<PartId> move_only_copies(const Fixes& fixes, model::Cluster& cluster) {
 
 }  // namespace
 
-std::optional<AvailabilityAfter> availability_after(const Judged& evaluated, const Fixes& fixes,
+std::optional<AvailabilityAfter> availability_after(const EvaluatedCluster& evaluated, const Fixes& fixes,
                                                     const std::optional<distribution::Advice>& managers) {
-  const bool moves_managers = managers && managers->best.seat_changes > 0;
+  const bool moves_managers = managers && managers->best.bucket_changes > 0;
   const std::optional<Replacement> proxy = replacement_of_proxy(evaluated);
   if (fixes.empty() && !moves_managers && !proxy) return std::nullopt;
 
@@ -117,7 +117,8 @@ std::optional<AvailabilityAfter> availability_after(const Judged& evaluated, con
   model::Cluster cluster = edited(evaluated.cluster, edit);
   after.on_storage = move_only_copies(fixes, cluster);
   if (proxy)
-    std::erase_if(cluster.hazards, [&](const model::Hazard& each) { return goes_with_proxy(cluster, *proxy, each); });
+    std::erase_if(cluster.hazards,
+                  [&](const model::Hazard& each) { return fixed_by_proxy_recipe(cluster, *proxy, each); });
   application::Application application = failure::find_application(cluster, stackfile::stack_to_judge(cluster));
   const bool same_network = !moves_managers && edit.nodes.empty() && edit.links.empty() && edit.members.empty();
   if (same_network)
@@ -135,7 +136,7 @@ std::optional<AvailabilityAfter> availability_after(const Judged& evaluated, con
       part.quorum = cluster.quorums.size();
       cluster.quorums.push_back(quorum_in_place_of(*fix->second.replacement));
       after.replicated.insert(fix->first);
-    } else if (proxy && part.kind == Kind::service && part.id == cluster.services[proxy->service].name) {
+    } else if (proxy && part.kind == PartKind::service && part.id == cluster.services[proxy->service].name) {
       put_members_on(application::member_hosts(application, swarm), application, part);
       part.members.needs = 1;
     }

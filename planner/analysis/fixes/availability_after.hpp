@@ -20,7 +20,7 @@ struct AvailabilityAfter {
 
 /// Returns the estimate after `fixes` and after the redistribution of the managers that `managers` recommends. Returns
 /// nullopt if no advice could change the downtime. The input must describe the nodes (Cluster::has_layout).
-std::optional<AvailabilityAfter> availability_after(const Judged& evaluated, const Fixes& fixes,
+std::optional<AvailabilityAfter> availability_after(const EvaluatedCluster& evaluated, const Fixes& fixes,
                                                     const std::optional<distribution::Advice>& managers);
 
 }  // namespace planner::fixes

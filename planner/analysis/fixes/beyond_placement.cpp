@@ -15,7 +15,7 @@ namespace planner::fixes {
 namespace {
 
 using application::Cause;
-using application::Kind;
+using application::PartKind;
 
 std::string on_store(const ProposalContext& context, Fix& fix) {
   const application::Part& part = context.part;
@@ -47,7 +47,7 @@ std::string on_data(const ProposalContext& context, Fix& fix) {
         "declare {} optional if the application needs nothing else from it",
         part.id);
   if (!part.service.data.missing_mount.empty() && part.service.data.staying.empty()) return volume_words(part);
-  const bool lacks_volume = part.service.data.unmounted && (part.service.held || part.members.total > 1);
+  const bool lacks_volume = part.service.data.unmounted && (part.service.pinned || part.members.total > 1);
   const std::string volume = lacks_volume ? volume_words(part) : "";
   if (part.service.store && part.members.total > 1)
     return then(
@@ -63,7 +63,7 @@ std::string on_data(const ProposalContext& context, Fix& fix) {
   return then(volume, shared_storage_words(context.cluster(), {part.id}));
 }
 
-std::string on_exclusive_volume(const ProposalContext& context, const stackfile::HeldVolume& volume) {
+std::string on_exclusive_volume(const ProposalContext& context, const stackfile::ExclusiveVolume& volume) {
   const std::string by_hand = fmt::format(
       "after the loss of its node, {} needs you: make sure that the node is off, and run `docker node rm --force "
       "NODE`, which releases the cluster volume {}. Swarm does not detach it from that machine, so your storage may "
@@ -98,14 +98,14 @@ std::string on_members(const ProposalContext& context) {
   if (part.members.total <= part.members.needs)
     return fmt::format("run {} with {} members, each on a node of its own. Now it needs all its members", part.id,
                        text::number_word(std::max(3, part.members.needs + 1)));
-  const distribution::QuorumRoom candidates =
-      distribution::room_of_quorum(context.cluster(), context.nodes, context.now.application, part);
+  const distribution::QuorumCandidates candidates =
+      distribution::candidates_of_quorum(context.cluster(), context.nodes, context.now.application, part);
   if (candidates.pools.empty()) return "";
   const std::optional<distribution::QuorumAdvice> found =
       distribution::advise_on_quorum(context.cluster(), context.now.application, context.now.verdict, part, candidates);
   if (!found || !found->advice.obstacle || found->advice.obstacle->kind == distribution::Obstacle::Kind::few_nodes)
     return "";
-  const distribution::Advised advised{context.topology(), found->advice, part.id};
+  const distribution::AdviceContext advised{context.topology(), found->advice, part.id};
   if (found->advice.obstacle->kind == distribution::Obstacle::Kind::everything &&
       std::ranges::includes(context.now.verdict.whole, found->advice.best.fatal))
     return "";
@@ -124,7 +124,7 @@ std::string on_members(const ProposalContext& context) {
 std::string on_named_member(const ProposalContext& context) {
   std::vector<std::string> clients;
   for (const application::Part* user : application::Users(context.now.application).of(context.part).direct)
-    if (user->kind == Kind::service) clients.push_back(user->id);
+    if (user->kind == PartKind::service) clients.push_back(user->id);
   const bool in_spec = !context.cluster().live && !context.cluster().as_written;
   return fmt::format(
       "put a proxy before all members of the cluster, because {} only to {}. Or give the clients the addresses of all "
@@ -148,14 +148,14 @@ std::string beyond_nodes(const ProposalContext& context) {
         "after the loss of a node, run `docker node rm --force NODE`. Until then, the members of {} keep "
         "their cluster volumes there",
         name);
-  if (part.kind == Kind::database && part.members.needs == 1)
+  if (part.kind == PartKind::database && part.members.needs == 1)
     return "give the database a standby in another place that takes over by itself. Then name that place in `regions` "
            "of [database], and set `failover = \"automatic\"`";
-  if (part.kind == Kind::database || part.kind == Kind::storage)
+  if (part.kind == PartKind::database || part.kind == PartKind::storage)
     return fmt::format("replicate {} to more places, and name them in `regions` of [{}]", name, part.id);
   if (part.is_member()) return on_named_member(context);
-  if (part.kind == Kind::quorum) return on_members(context);
-  if (part.kind == Kind::service && !part.is_hosts() &&
+  if (part.kind == PartKind::quorum) return on_members(context);
+  if (part.kind == PartKind::service && !part.is_hosts() &&
       part.service.restart_blocker == application::RestartBlocker::sealed)
     return fmt::format("give {} a seal block, so that a new task unseals itself, or run standbys", name);
   return "";
@@ -168,7 +168,7 @@ std::string open_question(const ProposalContext& context) {
   const bool lacks_nodes = part.members.up == 0 && !cluster.live && nodes_of(context).empty();
   if (context.service && lacks_nodes)
     return fmt::format("first give {} a node that may run it, because now none of its tasks starts", part.id);
-  if (part.kind == Kind::quorum && part.members.total > 0 && lacks_nodes)
+  if (part.kind == PartKind::quorum && part.members.total > 0 && lacks_nodes)
     return fmt::format("first give each member of {} a node that may run it, because now none of them starts", part.id);
   const bool is_pinned = context.service && context.cause == Cause::pinned;
   if (const model::Mount* read =
@@ -181,12 +181,12 @@ std::string open_question(const ProposalContext& context) {
         "make sure that at least two nodes meet the constraints of {} and reach its storage. This input does not show "
         "that, but `swarmplan snapshot` does",
         part.id);
-  if (part.kind == Kind::quorum && part.members.up < part.members.total && cluster.live)
+  if (part.kind == PartKind::quorum && part.members.up < part.members.total && cluster.live)
     return fmt::format(
         "first start the members of {0} that are down. If that is not possible, remove them from {0} "
         "before you add others",
         part.id);
-  if (part.kind == Kind::quorum && cluster.topology.labels_unknown && part.members.total > part.members.needs &&
+  if (part.kind == PartKind::quorum && cluster.topology.labels_unknown && part.members.total > part.members.needs &&
       part.members.needs_all.empty())
     return fmt::format(
         "the list of nodes shows neither labels nor tasks, so it is not known where the members of {} are. "
@@ -257,8 +257,8 @@ void add_remaining_advice(const ProposalContext& context, Fix& fix) {
     fix.rest = fmt::format("fix for {}: {}", part.id, part.basis.hazard->fix);
     return;
   }
-  fix.rest = context.cause == Cause::volume && part.service.data.held
-                 ? on_exclusive_volume(context, *part.service.data.held)
+  fix.rest = context.cause == Cause::volume && part.service.data.exclusive_volume
+                 ? on_exclusive_volume(context, *part.service.data.exclusive_volume)
                  : open_question(context);
   if (fix.rest.empty() && own_data) fix.rest = on_data(context, fix);
   if (own_data && part.basis.hazard) fix.finding = fmt::format("fix for {}: {}", part.id, part.basis.hazard->fix);

@@ -53,7 +53,7 @@ const model::Mount* ClusterIndex::local_data_read_by(const model::Service& servi
     written_sources_.emplace();
     for (const model::Service& each : evaluated_.cluster.services)
       for (const model::Mount& mount : each.volumes)
-        if (!mount.source->empty() && data_places().of(each, mount).reach > stackfile::Reach::all &&
+        if (!mount.source->empty() && data_places().of(each, mount).reach > stackfile::DataReach::all &&
             data_places().of(each).may_stay_behind())
           written_sources_->insert(*mount.source);
   }

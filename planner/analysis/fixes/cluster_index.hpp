@@ -19,7 +19,7 @@ namespace planner::fixes {
 class ClusterIndex {
  public:
   /// The cluster and the analysis results to which the argument refers must outlive this object.
-  explicit ClusterIndex(const Judged& evaluated) : evaluated_(evaluated) {}
+  explicit ClusterIndex(const EvaluatedCluster& evaluated) : evaluated_(evaluated) {}
 
   /// Returns the index of the service in Cluster::services, or nullopt if there is no such service.
   std::optional<std::size_t> service(std::string_view name) const;
@@ -49,7 +49,7 @@ class ClusterIndex {
 
   const ServicesByLabel& services_by_label() const;
 
-  Judged evaluated_;
+  EvaluatedCluster evaluated_;
   mutable std::map<std::string_view, std::size_t> services_;
   mutable std::optional<stackfile::DataPlaces> data_places_;
   mutable std::optional<ServicesByLabel> services_by_label_;

@@ -69,9 +69,9 @@ const std::vector<Strategy>& strategies() {
 /// A baseline is an evaluated cluster with the look-ups that proposals need.
 class Baseline {
  public:
-  explicit Baseline(const Judged& evaluated)
+  explicit Baseline(const EvaluatedCluster& evaluated)
       : Baseline(evaluated, std::make_shared<const VerdictSummary>(summary_of(evaluated))) {}
-  Baseline(const Judged& evaluated, std::shared_ptr<const VerdictSummary> summary)
+  Baseline(const EvaluatedCluster& evaluated, std::shared_ptr<const VerdictSummary> summary)
       : evaluated_(evaluated),
         summary_(std::move(summary)),
         nodes_(stackfile::swarm_nodes(evaluated.cluster.topology)),
@@ -83,7 +83,7 @@ class Baseline {
       for (const application::MissedGoal& missed : *goals) causes_.emplace(missed.hit.part, missed.hit.outcome.cause);
   }
 
-  const Judged& evaluated() const { return evaluated_; }
+  const EvaluatedCluster& evaluated() const { return evaluated_; }
   const VerdictSummary& summary() const { return *summary_; }
 
   const std::set<std::string>& losses_of(const PartId& id) const { return summary_->own_losses(id); }
@@ -91,7 +91,7 @@ class Baseline {
   ProposalContext context_for(const PartId& id) const {
     const application::Part& part = *parts_.at(id);
     const auto cause = causes_.find(&part);
-    const bool is_service = part.kind == application::Kind::service && !part.stands_for_all;
+    const bool is_service = part.kind == application::PartKind::service && !part.stands_for_all;
     return {evaluated_,
             part,
             nodes_,
@@ -111,7 +111,7 @@ class Baseline {
   }
 
  private:
-  Judged evaluated_;
+  EvaluatedCluster evaluated_;
   std::shared_ptr<const VerdictSummary> summary_;
   stackfile::SwarmNodes nodes_;
   ClusterIndex index_;
@@ -139,7 +139,7 @@ bool claim_labels(const Edit& edit, std::set<std::string>& claimed) {
 
 class FixSearch {
  public:
-  FixSearch(const Judged& evaluated, MakeUpNodes make_up_nodes, Scope scope)
+  FixSearch(const EvaluatedCluster& evaluated, MakeUpNodes make_up_nodes, Scope scope)
       : first_(evaluated), make_up_nodes_(make_up_nodes) {
     const std::size_t size = evaluated.cluster.topology.nodes.size() + kSizeOfService * evaluated.stack.services.size();
     trials_ = std::clamp(kSizeOfAllTrials / (size + 1), kFewestTrials, kMostTrials);
@@ -211,7 +211,7 @@ class FixSearch {
       if (batch.size() == most_parts_ && weak.hit.part->service.restarts_empty) {
         batch.back().second.words =
             then(batch.back().second.words, "more services come back empty, and the next report has their constraints");
-        batch.back().second.only_holds = false;
+        batch.back().second.only_pins = false;
         break;
       }
       if (Fix fix; batch.size() < most_parts_ && pin_to_data(baseline().context_for(id), labels, fix))
@@ -222,12 +222,12 @@ class FixSearch {
     const Baseline after(trial->judged());
     if (!what_gets_worse(baseline().summary(), after.summary()).empty()) return;
     for (const auto& [id, pinning] : batch) {
-      if (!after.context_for(id).part.service.held) continue;
+      if (!after.context_for(id).part.service.pinned) continue;
       Fix& fix = fixes_[id];
-      fix.only_holds = pinning.only_holds && fix.words.empty();
+      fix.only_pins = pinning.only_pins && fix.words.empty();
       fix.pins = true;
       fix.readers = pinning.readers;
-      fix.only_copy = fix.only_copy && fix.only_holds;
+      fix.only_copy = fix.only_copy && fix.only_pins;
       fix.words = then(pinning.words, fix.words);
       merge(fix.edit, pinning.edit);
     }
@@ -332,10 +332,10 @@ class FixSearch {
     if (!gained.empty() && !job) {
       const bool needs_managers = baseline().summary().parts.at(id).stops != baseline().losses_of(id);
       fix.gain = fmt::format("{} survives the loss of {}{}", name, text::join(gained, " or "),
-                             needs_managers && id.first != application::Kind::entry ? ", if the managers do" : "");
+                             needs_managers && id.first != application::PartKind::entry ? ", if the managers do" : "");
     }
     if (baseline().losses_of(id).empty()) return;
-    const bool is_untried_quorum = untried_.contains(id) && id.first == application::Kind::quorum;
+    const bool is_untried_quorum = untried_.contains(id) && id.first == application::PartKind::quorum;
     if (!is_untried_quorum || baseline().context_for(id).part.basis.hazard)
       add_remaining_advice(baseline().context_for(id), fix);
     if (untried_.contains(id) && !fix.only_copy && !fix.replacement)
@@ -371,9 +371,9 @@ std::string Fix::advice(const model::Cluster& cluster) const {
   return replacement->strategy == nullptr ? all : fmt::format("{}: `{}`", all, command_for(cluster, *replacement).line);
 }
 
-Fixes find_fixes(const Judged& evaluated, MakeUpNodes make_up_nodes, Scope scope) {
+Fixes find_fixes(const EvaluatedCluster& evaluated, MakeUpNodes make_up_nodes, Scope scope) {
   const auto is_at_risk = [](const application::Part& part) {
-    return part.kind == application::Kind::quorum && (!part.fatal.domains.empty() || !part.fatal.nodes.empty());
+    return part.kind == application::PartKind::quorum && (!part.fatal.domains.empty() || !part.fatal.nodes.empty());
   };
   const application::Verdict& verdict = evaluated.verdict;
   const auto is_idle = [](const application::Part* part) {

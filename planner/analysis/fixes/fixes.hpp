@@ -20,7 +20,7 @@ struct Fix {
   std::string rest = {};   // The text says why the part stays weak after the edit, and what else it needs.
   /// The only copy of the data is on one node, and `rest` is the standard text of shared_storage_words.
   bool only_copy = false;
-  bool only_holds = false;   // The edit pins the service to the node of its data, and changes nothing else.
+  bool only_pins = false;    // The edit pins the service to the node of its data, and changes nothing else.
   std::string finding = {};  // The text says how to fix a lint finding that harms the part even before a loss.
   /// A managed service or a tested stack can replace the part. This advice is printed after `rest`.
   std::optional<Replacement> replacement = {};
@@ -50,7 +50,7 @@ enum class Scope {
 /// Returns a fix for each part that is stopped by a single loss or by a loss that a user's goal names, unless the
 /// managers or a proxy are the cause. If no part is weak, it returns fixes for the parts that a loss interrupts and
 /// that one or two settings would keep working. `make_up_nodes` is required if the input does not describe the nodes.
-Fixes find_fixes(const Judged& evaluated, MakeUpNodes make_up_nodes = nullptr, Scope scope = Scope::some);
+Fixes find_fixes(const EvaluatedCluster& evaluated, MakeUpNodes make_up_nodes = nullptr, Scope scope = Scope::some);
 
 /// Returns the advice to move the data of these services to shared storage.
 std::string shared_storage_words(const model::Cluster& cluster, const std::vector<std::string>& services);

@@ -23,8 +23,9 @@ const model::Pool* pool_to_copy(const ProposalContext& context) {
   const application::Part& part = context.part;
   const bool runs_anywhere =
       context.service && !part.is_member() && part.service.restart_blocker != application::RestartBlocker::data &&
-      part.service.data.reach <= stackfile::Reach::all && context.cause != application::Cause::partition;
-  if (!context.cluster().has_layout() || !(runs_anywhere || part.is_hosts() || part.kind == application::Kind::entry))
+      part.service.data.reach <= stackfile::DataReach::all && context.cause != application::Cause::partition;
+  if (!context.cluster().has_layout() ||
+      !(runs_anywhere || part.is_hosts() || part.kind == application::PartKind::entry))
     return nullptr;
   const bool worker_will_do = context.service && context.can_add_workers() &&
                               !may_need_manager(context, context.cluster().services[*context.service]);
@@ -168,7 +169,7 @@ bool add_node_beside(const ProposalContext& context, Fix& fix) {
 }
 
 bool add_node_to_each_zone(const ProposalContext& context, Fix& fix) {
-  if (context.cause != application::Cause::room) return false;
+  if (context.cause != application::Cause::free_capacity) return false;
   std::vector<model::NodeIndex> nodes = node_of_each_place(context.topology());
   nodes.resize(std::min(nodes.size(), kMostNewNodes));
   return add_nodes_beside(context, nodes, fix);

@@ -17,7 +17,7 @@ std::vector<const model::Service*> services_of_part(const ProposalContext& conte
   const model::Cluster& cluster = context.cluster();
   if (context.service) return {&cluster.services[*context.service]};
   std::vector<const model::Service*> services;
-  if (context.part.kind != application::Kind::quorum) return services;
+  if (context.part.kind != application::PartKind::quorum) return services;
   for (const model::Service& service : cluster.services)
     if (std::ranges::count(cluster.quorums[*context.part.quorum].services, service.name) > 0)
       services.push_back(&service);

@@ -8,14 +8,14 @@
 
 namespace planner::fixes {
 
-const catalogue::StoreOnNetwork* makers_terms(const model::Service& service) {
+const catalogue::StoreOnNetwork* vendor_terms(const model::Service& service) {
   return catalogue::find_store_on_network(stackfile::database_served(service), stackfile::image_word(service));
 }
 
 std::string why_not_on_network(const model::Service& service) {
   if (const std::optional<stackfile::SqliteFile> file = stackfile::find_sqlite(service); file && file->certain)
     return fmt::format("the SQLite database of {} can become corrupt on network storage", service.name);
-  const catalogue::StoreOnNetwork* terms = makers_terms(service);
+  const catalogue::StoreOnNetwork* terms = vendor_terms(service);
   if (terms == nullptr || !terms->terms.empty()) return "";
   return fmt::format("the makers of {} do not support network storage for its data", terms->product);
 }

@@ -10,7 +10,7 @@ namespace planner::fixes {
 
 /// Returns the catalogue entry that says whether, and with which mount settings, the vendor of the service's program
 /// supports network storage. Returns null if the catalogue lacks the program.
-const catalogue::StoreOnNetwork* makers_terms(const model::Service& service);
+const catalogue::StoreOnNetwork* vendor_terms(const model::Service& service);
 
 /// Returns a clause that says why the service must avoid network storage, or "" if no reason is known.
 std::string why_not_on_network(const model::Service& service);

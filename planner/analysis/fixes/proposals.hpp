@@ -16,7 +16,7 @@ namespace planner::fixes {
 /// The context gives a proposal the weak part and the cluster around it.
 struct ProposalContext {
   /// The cluster includes the changes that were accepted so far.
-  const Judged& now;
+  const EvaluatedCluster& now;
   const application::Part& part;
   const stackfile::SwarmNodes& nodes;
   const ClusterIndex& index;

@@ -17,7 +17,7 @@ namespace planner::fixes {
 namespace {
 
 using distribution::QuorumAdvice;
-using distribution::QuorumRoom;
+using distribution::QuorumCandidates;
 
 /// Describes a service whose tasks are members of the quorum.
 struct MemberService {
@@ -30,11 +30,11 @@ struct MemberService {
 
 bool can_be_placed(const ProposalContext& context) {
   const application::Part& part = context.part;
-  return part.kind == application::Kind::quorum && part.members.total > part.members.needs && !part.doubts.suspected &&
-         (part.members.up == part.members.total || !context.cluster().live);
+  return part.kind == application::PartKind::quorum && part.members.total > part.members.needs &&
+         !part.uncertainties.suspected && (part.members.up == part.members.total || !context.cluster().live);
 }
 
-std::optional<QuorumAdvice> advise_in(const ProposalContext& context, const QuorumRoom& candidates) {
+std::optional<QuorumAdvice> advise_in(const ProposalContext& context, const QuorumCandidates& candidates) {
   std::optional<QuorumAdvice> found = distribution::advise_on_quorum(context.cluster(), context.now.application,
                                                                      context.now.verdict, context.part, candidates);
   const bool fits =
@@ -44,9 +44,9 @@ std::optional<QuorumAdvice> advise_in(const ProposalContext& context, const Quor
 
 /// Returns the best advice among three sets of nodes, and prefers the smaller set: the nodes that the members may use
 /// today, all nodes that they could use, and those together with new nodes.
-std::optional<QuorumAdvice> best_placement(const ProposalContext& context, const QuorumRoom& usable) {
+std::optional<QuorumAdvice> best_placement(const ProposalContext& context, const QuorumCandidates& usable) {
   const model::Topology& topology = context.topology();
-  QuorumRoom today{usable.members, {}}, grown{usable.members, usable.pools, true};
+  QuorumCandidates today{usable.members, {}}, grown{usable.members, usable.pools, true};
   for (const model::NodeIndex node : nodes_of(context))
     if (usable.pools.contains(topology.nodes[node].pool)) today.pools.insert(topology.nodes[node].pool);
   for (const model::PoolIndex pool : topology.pools.indices())
@@ -55,7 +55,7 @@ std::optional<QuorumAdvice> best_placement(const ProposalContext& context, const
     return std::pair(each.advice.best.missed_goals.size(), each.advice.best.fatal.size());
   };
   std::optional<QuorumAdvice> best;
-  for (const QuorumRoom* candidates : std::initializer_list<const QuorumRoom*>{&today, &usable, &grown}) {
+  for (const QuorumCandidates* candidates : std::initializer_list<const QuorumCandidates*>{&today, &usable, &grown}) {
     if (candidates->grows && !context.can_add_workers()) break;
     if (best && rank(*best) <= std::pair(std::size_t{0}, context.now.verdict.whole.size())) break;
     std::optional<QuorumAdvice> found = advise_in(context, *candidates);
@@ -65,7 +65,7 @@ std::optional<QuorumAdvice> best_placement(const ProposalContext& context, const
 }
 
 /// In each place the nodes with a member come first, then idle workers, then new ones.
-std::vector<std::string> choose_nodes(const ProposalContext& context, const QuorumRoom& candidates,
+std::vector<std::string> choose_nodes(const ProposalContext& context, const QuorumCandidates& candidates,
                                       const QuorumAdvice& seats, Edit& edit) {
   const model::Topology& topology = context.topology();
   const std::set<model::NodeIndex> in_use = distribution::nodes_in_use(context.now.application);
@@ -74,10 +74,10 @@ std::vector<std::string> choose_nodes(const ProposalContext& context, const Quor
     return std::ranges::count(candidates.members, application::HostIndex(node.value())) > 0;
   };
   std::vector<std::string> names;
-  for (std::size_t seat = 0; seat < seats.seating.places.size(); ++seat) {
-    const auto count = at(seats.advice.best.counts[seat]);
+  for (std::size_t bucket = 0; bucket < seats.bucketed.places.size(); ++bucket) {
+    const auto count = at(seats.advice.best.counts[bucket]);
     std::vector<model::NodeIndex> nodes =
-        count > 0 ? seats.seating.places[seat].nodes : std::vector<model::NodeIndex>();
+        count > 0 ? seats.bucketed.places[bucket].nodes : std::vector<model::NodeIndex>();
     std::erase_if(nodes,
                   [&](auto node) { return !holds(node) && !candidates.pools.contains(topology.nodes[node].pool); });
     std::ranges::stable_sort(nodes, {}, [&](model::NodeIndex node) {
@@ -87,7 +87,7 @@ std::vector<std::string> choose_nodes(const ProposalContext& context, const Quor
     });
     for (std::size_t i = 0; i < count; ++i)
       names.push_back(i < nodes.size() ? topology.nodes[nodes[i]].id
-                                       : add_node(context, seats.seating.places[seat].place,
+                                       : add_node(context, seats.bucketed.places[bucket].place,
                                                   topology.pools[*candidates.pools.rbegin()], nullptr, edit));
   }
   return names;
@@ -209,8 +209,8 @@ bool pin_members(const ProposalContext& context, Fix& fix) {
   for (MemberService& member : members)
     member.crowded = !cluster.has_layout() && !member.now.empty() &&
                      std::ranges::count(members, member.now, &MemberService::now) > 1;
-  const QuorumRoom candidates =
-      distribution::room_of_quorum(cluster, context.nodes, context.now.application, context.part);
+  const QuorumCandidates candidates =
+      distribution::candidates_of_quorum(cluster, context.nodes, context.now.application, context.part);
   const std::optional<QuorumAdvice> seats =
       candidates.pools.empty() ? std::nullopt : best_placement(context, candidates);
   if (!seats) return false;
@@ -249,8 +249,8 @@ bool move_outside_members(const ProposalContext& context, Fix& fix) {
   if (!can_be_placed(context)) return false;
   const model::DataQuorum& quorum = context.cluster().quorums[*context.part.quorum];
   if (!quorum.services.empty()) return false;
-  const QuorumRoom candidates =
-      distribution::room_of_quorum(context.cluster(), context.nodes, context.now.application, context.part);
+  const QuorumCandidates candidates =
+      distribution::candidates_of_quorum(context.cluster(), context.nodes, context.now.application, context.part);
   const std::optional<QuorumAdvice> seats = advise_in(context, candidates);
   if (!seats) return false;
   const bool on_nodes = std::ranges::all_of(quorum.members, [](const auto& each) { return each.node.has_value(); });
@@ -259,13 +259,14 @@ bool move_outside_members(const ProposalContext& context, Fix& fix) {
   for (const application::HostIndex index : candidates.members) {
     const application::MemberHost& host = context.now.application.hosts[index];
     const std::string& name = host.node ? topology.nodes[*host.node].id : topology.places[host.place].id;
-    int& free = open[at(host.node ? seats->seating.seat_of[*host.node] : seats->seating.seat_outside.at(host.place))];
+    int& free =
+        open[at(host.node ? seats->bucketed.bucket_of[*host.node] : seats->bucketed.bucket_outside.at(host.place))];
     const bool stays = free > 0 && !(host.node && std::ranges::count(names, name) > 0);
     (stays ? names : left).push_back(name);
     free -= stays ? 1 : 0;
   }
-  for (std::size_t seat = 0; seat < open.size(); ++seat)
-    for (const distribution::SeatPlace& place = seats->seating.places[seat]; open[seat]-- > 0;) {
+  for (std::size_t bucket = 0; bucket < open.size(); ++bucket)
+    for (const distribution::BucketPlace& place = seats->bucketed.places[bucket]; open[bucket]-- > 0;) {
       const auto node = std::ranges::find_if(
           place.nodes, [&](model::NodeIndex each) { return std::ranges::count(names, topology.nodes[each].id) == 0; });
       names.push_back(on_nodes && node != place.nodes.end() ? topology.nodes[*node].id

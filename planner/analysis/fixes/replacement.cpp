@@ -45,9 +45,10 @@ bool has_three_managers(const model::Cluster& cluster) {
 }
 
 /// Returns the weakness as a clause, or "" if the proxy is not weak.
-std::string weakness_of_proxy(const Judged& evaluated, const application::Part& part, const Replacement& replacement) {
+std::string weakness_of_proxy(const EvaluatedCluster& evaluated, const application::Part& part,
+                              const Replacement& replacement) {
   const auto is_fixed = [&](const model::Hazard& each) {
-    return goes_with_proxy(evaluated.cluster, replacement, each);
+    return fixed_by_proxy_recipe(evaluated.cluster, replacement, each);
   };
   const auto has_rule = [&](std::string_view rule) {
     return std::ranges::any_of(evaluated.cluster.hazards, [&](const auto& each) { return each.rule == rule; });
@@ -123,7 +124,7 @@ std::string cluster_words(const model::Cluster& cluster, const Replacement& repl
   return product.empty() ? "a cluster on three nodes" : fmt::format("a {} cluster", product);
 }
 
-std::optional<Replacement> replacement_of_proxy(const Judged& evaluated) {
+std::optional<Replacement> replacement_of_proxy(const EvaluatedCluster& evaluated) {
   const model::Cluster& cluster = evaluated.cluster;
   if (!has_three_managers(cluster)) return std::nullopt;
   for (std::size_t i = 0; i < cluster.roles.size(); ++i) {
@@ -131,7 +132,7 @@ std::optional<Replacement> replacement_of_proxy(const Judged& evaluated) {
     if (!cluster.roles[i].proxy || service.is_global() || service.count() != 1 || service.per_zone) continue;
     const stackfile::TestedRecipe* recipe = usable_recipe(cluster, service);
     const auto part = std::ranges::find_if(evaluated.application.parts, [&](const application::Part& each) {
-      return each.kind == application::Kind::service && each.id == service.name;
+      return each.kind == application::PartKind::service && each.id == service.name;
     });
     if (recipe == nullptr || part == evaluated.application.parts.end() || !part->required) continue;
     Replacement replacement{.service = i, .recipe = recipe};
@@ -145,7 +146,7 @@ std::optional<Replacement> replacement_of_proxy(const Judged& evaluated) {
   return std::nullopt;
 }
 
-bool goes_with_proxy(const model::Cluster& cluster, const Replacement& proxy, const model::Hazard& hazard) {
+bool fixed_by_proxy_recipe(const model::Cluster& cluster, const Replacement& proxy, const model::Hazard& hazard) {
   if (hazard.rule == "proxy-sees-one-node") return true;
   return hazard.service == cluster.services[proxy.service].name &&
          (hazard.rule == "docker-socket-unpinned" || hazard.rule == "client-too-old-for-engine");

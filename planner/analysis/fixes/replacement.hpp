@@ -52,9 +52,9 @@ std::string cluster_words(const model::Cluster& cluster, const Replacement& repl
 
 /// Returns the replacement for the first Traefik whose single task is a weakness of the application, or nullopt if
 /// there is none. Replacement::words gives the reason. The recipe needs three managers.
-std::optional<Replacement> replacement_of_proxy(const Judged& evaluated);
+std::optional<Replacement> replacement_of_proxy(const EvaluatedCluster& evaluated);
 
 /// Returns true if the Traefik recipe in `proxy` removes the cause of the lint finding `hazard`.
-bool goes_with_proxy(const model::Cluster& cluster, const Replacement& proxy, const model::Hazard& hazard);
+bool fixed_by_proxy_recipe(const model::Cluster& cluster, const Replacement& proxy, const model::Hazard& hazard);
 
 }  // namespace planner::fixes

@@ -29,9 +29,9 @@ const model::Service* own_service(const ProposalContext& context) {
 
 /// Returns the same as own_service, but null if a task on another node may lack its data.
 const model::Service* movable_service(const ProposalContext& context) {
-  const bool bound = context.part.service.data.reach > stackfile::Reach::all ||
+  const bool bound = context.part.service.data.reach > stackfile::DataReach::all ||
                      context.part.service.restart_blocker == application::RestartBlocker::sealed;
-  const model::Service* service = bound || context.part.doubts.suspected ? nullptr : own_service(context);
+  const model::Service* service = bound || context.part.uncertainties.suspected ? nullptr : own_service(context);
   return service != nullptr && context.index.local_data_read_by(*service) == nullptr ? service : nullptr;
 }
 
@@ -160,7 +160,7 @@ bool uses_database(const ProposalContext& context) {
   const auto& parts = context.now.application.parts;
   const auto is_database = [&](std::size_t used) {
     return parts[used].importance == application::Importance::database ||
-           parts[used].kind == application::Kind::database;
+           parts[used].kind == application::PartKind::database;
   };
   return std::ranges::any_of(context.part.dependencies.uses, [&](std::size_t used) {
     return is_database(used) || std::ranges::any_of(parts[used].dependencies.uses, is_database);
@@ -170,10 +170,10 @@ bool uses_database(const ProposalContext& context) {
 /// Returns true if the service keeps no data, or only uploads on storage that all nodes share. Without a database
 /// server, it may have SQLite there.
 bool can_share_its_data(const ProposalContext& context, const model::Service& service) {
-  const stackfile::Reach reach = context.part.service.data.reach;
-  if (reach != stackfile::Reach::all) return reach == stackfile::Reach::none;
+  const stackfile::DataReach reach = context.part.service.data.reach;
+  if (reach != stackfile::DataReach::all) return reach == stackfile::DataReach::none;
   const auto is_safe = [&](const model::Mount& mount) {
-    return context.index.data_places().of(service, mount).reach == stackfile::Reach::none ||
+    return context.index.data_places().of(service, mount).reach == stackfile::DataReach::none ||
            systems::holds_uploads(mount);
   };
   return uses_database(context) && !systems::must_write_alone(service) && !stackfile::find_sqlite(service) &&
@@ -281,7 +281,7 @@ bool drop_label_constraints(const ProposalContext& context, Fix& fix) { return d
 bool keep_apart(const ProposalContext& context, Fix& fix) {
   const model::Cluster& cluster = context.cluster();
   if (context.tasks_seen() || cluster.control != model::Control::centralized) return false;
-  const bool quorum = context.part.kind == application::Kind::quorum;
+  const bool quorum = context.part.kind == application::PartKind::quorum;
   if (!quorum && own_service(context) == nullptr) return false;
   std::vector<std::string> names;
   for (std::size_t i = quorum ? 0 : *context.service; i < (quorum ? cluster.services.size() : *context.service + 1);
@@ -301,7 +301,7 @@ bool keep_apart(const ProposalContext& context, Fix& fix) {
 
 /// With as many nodes as members, none can move to a node without its data.
 bool keep_apart_in_place(const ProposalContext& context, Fix& fix) {
-  return context.part.kind == application::Kind::quorum && context.part.members.groups.size() == 1 &&
+  return context.part.kind == application::PartKind::quorum && context.part.members.groups.size() == 1 &&
          std::ssize(nodes_of(context)) == context.part.members.total && keep_apart(context, fix);
 }
 
@@ -340,12 +340,13 @@ bool spread_over_zones(const ProposalContext& context, Fix& fix) {
 
 bool keep_near_data(const ProposalContext& context, Fix& fix) {
   const model::Service* service = own_service(context);
-  const stackfile::Reach reach = context.part.service.data.reach;
+  const stackfile::DataReach reach = context.part.service.data.reach;
   if (service == nullptr || service->count() != 1 || service->is_global() ||
       context.part.service.restart_blocker != application::RestartBlocker::data ||
-      (reach != stackfile::Reach::zone && reach != stackfile::Reach::region))
+      (reach != stackfile::DataReach::zone && reach != stackfile::DataReach::region))
     return false;
-  const std::string level = reach == stackfile::Reach::zone ? "zone" : "region", label = label_of_level(context, level);
+  const std::string level = reach == stackfile::DataReach::zone ? "zone" : "region",
+                    label = label_of_level(context, level);
   const model::Topology& topology = context.topology();
   std::map<std::string, int> nodes_with;
   for (const model::NodeIndex node : context.tasks_seen() ? context.part.fatal.nodes : nodes_of(context))

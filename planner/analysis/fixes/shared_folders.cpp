@@ -46,12 +46,12 @@ std::vector<std::string> common_directories(const std::vector<std::string>& path
 }
 
 /// Returns the paths of the weak services, or nullopt if one of them also keeps data elsewhere on its node.
-std::optional<std::vector<std::string>> paths_of_weak_parts(const Judged& evaluated) {
+std::optional<std::vector<std::string>> paths_of_weak_parts(const EvaluatedCluster& evaluated) {
   std::set<const application::Part*> weak;
   std::set<std::size_t> suspected;
   for (const application::Weakness& each : evaluated.verdict.weaknesses) {
     weak.insert(each.hit.part);
-    if (each.hit.part->doubts.suspected) suspected.insert(*each.hit.part->doubts.suspected);
+    if (each.hit.part->uncertainties.suspected) suspected.insert(*each.hit.part->uncertainties.suspected);
   }
   std::vector<std::string> paths;
   for (const application::Part& part : evaluated.application.parts) {
@@ -83,7 +83,7 @@ void add_sqlite_hazards(const stackfile::DataPlaces& places, model::Cluster& clu
                                  .condition = stackfile::sqlite_condition(service, *file)});
 }
 
-model::Cluster with_shared(const Judged& evaluated, const std::vector<std::string>& directories) {
+model::Cluster with_shared(const EvaluatedCluster& evaluated, const std::vector<std::string>& directories) {
   model::Cluster cluster = evaluated.cluster;
   cluster.shared.insert(cluster.shared.end(), directories.begin(), directories.end());
   const stackfile::DataPlaces places(cluster.objects.volumes, cluster.shared);
@@ -107,13 +107,13 @@ model::Cluster with_shared(const Judged& evaluated, const std::vector<std::strin
 
 }  // namespace
 
-SharedFolders find_shared_folders(const Judged& evaluated) {
+SharedFolders find_shared_folders(const EvaluatedCluster& evaluated) {
   if (evaluated.cluster.control != model::Control::centralized || !evaluated.verdict.stopped.empty()) return {};
   const std::optional<std::vector<std::string>> paths = paths_of_weak_parts(evaluated);
   if (!paths || paths->empty()) return {};
   SharedFolders shared{common_directories(*paths), 0, {}};
   const auto is_pinned_there = [&](const application::Part& part) {
-    return part.service.held && writes_below(part, shared.paths);
+    return part.service.pinned && writes_below(part, shared.paths);
   };
   if (std::ranges::any_of(evaluated.application.parts, is_pinned_there)) return {};
   const Trial trial(with_shared(evaluated, shared.paths));

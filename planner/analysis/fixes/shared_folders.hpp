@@ -20,6 +20,6 @@ struct SharedFolders {
 
 /// Returns the fewest directories that guarantee survival if they are declared as shared. Returns none if a service
 /// that writes to them is pinned to its node, because the pin shows that the user knows them to be local.
-SharedFolders find_shared_folders(const Judged& evaluated);
+SharedFolders find_shared_folders(const EvaluatedCluster& evaluated);
 
 }  // namespace planner::fixes

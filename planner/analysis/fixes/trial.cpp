@@ -11,7 +11,7 @@
 namespace planner::fixes {
 namespace {
 
-using application::Kind;
+using application::PartKind;
 
 void note(const application::PartOutcome& hit, const std::string& loss, VerdictSummary& summary) {
   const auto found = summary.parts.find(id_of(*hit.part));
@@ -30,7 +30,7 @@ std::string losses_of(const model::SurvivalGoal& goal) {
 
 void add_worse(const PartId& id, const PartVerdict& before, const PartVerdict& after,
                std::vector<std::string>& clauses) {
-  const bool named = id.first == Kind::service || id.first == Kind::quorum;
+  const bool named = id.first == PartKind::service || id.first == PartKind::quorum;
   const std::string name = named ? id.second : "the " + id.second;
   if (after.missing > before.missing || (before.checked && !after.checked))
     return clauses.push_back(fmt::format("not all tasks of {} find a node", name));
@@ -55,19 +55,19 @@ const std::set<std::string>& VerdictSummary::own_losses(const PartId& id) const 
   return found == parts.end() ? kNone : found->second.own;
 }
 
-VerdictSummary summary_of(const Judged& evaluated) {
+VerdictSummary summary_of(const EvaluatedCluster& evaluated) {
   const auto& [cluster, stack, application, verdict] = evaluated;
   VerdictSummary summary{{}, residency::judge_residency(cluster, stack).size()};
   for (const application::Part& part : application.parts) {
     if (part.service.leaves_data) summary.leave_data.insert(part.id);
-    if (part.kind == Kind::swarm || (part.is_member() && !part.required)) continue;
+    if (part.kind == PartKind::swarm || (part.is_member() && !part.required)) continue;
     PartVerdict& own = summary.parts[id_of(part)];
     own = {{}, {}, {}, part.members.total - part.members.up, part.checked()};
     if (!part.fatal.nodes.empty()) own.stops.insert("one node");
     for (const model::DomainIndex domain : part.fatal.domains)
       if (!std::ranges::binary_search(verdict.whole, domain))
         own.stops.insert("one " + cluster.topology.domains[domain].level);
-    if (part.kind == Kind::quorum && part.members.needs > 1 && part.members.up >= part.members.needs)
+    if (part.kind == PartKind::quorum && part.members.needs > 1 && part.members.up >= part.members.needs)
       own.own = own.stops;
   }
   for (const auto& [part, seconds] : application::interrupted_parts(verdict)) summary.interrupted.insert(id_of(*part));

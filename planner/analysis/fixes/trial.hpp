@@ -15,7 +15,7 @@
 namespace planner::fixes {
 
 /// Refers to a cluster, its stack, the model of its parts, and their verdict.
-struct Judged {
+struct EvaluatedCluster {
   const model::Cluster& cluster;
   const stackfile::Stack& stack;
   const application::Application& application;
@@ -30,7 +30,7 @@ struct Trial {
   Trial& operator=(const Trial&) = delete;
 
   /// Returns references to the cluster and its results.
-  Judged judged() const { return {cluster, stack, application, verdict}; }
+  EvaluatedCluster judged() const { return {cluster, stack, application, verdict}; }
 
   model::Cluster cluster;
   stackfile::Stack stack;
@@ -38,7 +38,7 @@ struct Trial {
   application::Verdict verdict;
 };
 
-using PartId = std::pair<application::Kind, std::string>;
+using PartId = std::pair<application::PartKind, std::string>;
 
 inline PartId id_of(const application::Part& part) { return {part.kind, part.id}; }
 
@@ -70,7 +70,7 @@ struct VerdictSummary {
   const std::set<std::string>& own_losses(const PartId& id) const;
 };
 
-VerdictSummary summary_of(const Judged& evaluated);
+VerdictSummary summary_of(const EvaluatedCluster& evaluated);
 
 /// Returns true if the change leaves this part with more missing tasks, or with a loss that it no longer survives.
 bool gets_worse(const PartId& id, const VerdictSummary& before, const VerdictSummary& after);

@@ -52,7 +52,7 @@ class ChainMaker {
   std::vector<std::optional<std::size_t>> position_;
 };
 
-using CodesByChain = std::map<std::pair<Reach, Chain>, std::vector<std::string>>;
+using CodesByChain = std::map<std::pair<ClientScope, Chain>, std::vector<std::string>>;
 
 void add_states(const model::Cluster& cluster, const DecisionTable& table, const Row& row, const ChainMaker& chains,
                 CodesByChain& codes) {
@@ -61,7 +61,7 @@ void add_states(const model::Cluster& cluster, const DecisionTable& table, const
     if (state.country != row.country) continue;
     const Chain chain = chains.of(order_in(cluster, table.entrances, row.country, std::span(&state.point, 1)));
     if (!chain.empty() && chain.front() != chains.of(row.order).front())
-      codes[{Reach::state, chain}].push_back(fmt::format("NA-{}-{}", state.country, state.code));
+      codes[{ClientScope::state, chain}].push_back(fmt::format("NA-{}-{}", state.country, state.code));
   }
 }
 
@@ -86,20 +86,21 @@ std::vector<GeoRule> geo_rules(const model::Cluster& cluster, const DecisionTabl
   std::map<std::string_view, Chain> of_continent;
   for (const std::string_view continent : catalogue::all_continents()) {
     const Chain& chain = of_continent[continent] = chain_of_continent(table, continent, chains, others);
-    if (chain != others) codes[{Reach::continent, chain}].emplace_back(continent);
+    if (chain != others) codes[{ClientScope::continent, chain}].emplace_back(continent);
   }
   for (const Row& row : table.rows) {
     const Chain chain = chains.of(row.order);
     const std::vector<std::string_view> continents = catalogue::continents_of(row.country);
     add_states(cluster, table, row, chains, codes);
     if (std::ranges::any_of(continents, [&](std::string_view each) { return of_continent.at(each) != chain; }))
-      codes[{Reach::country, chain}].push_back(fmt::format("{}-{}", continents.front(), row.country));
+      codes[{ClientScope::country, chain}].push_back(fmt::format("{}-{}", continents.front(), row.country));
   }
   std::vector<GeoRule> rules;
   rules.reserve(table.networks.size() + codes.size() + 1);
-  for (const NetworkRow& row : table.networks) rules.push_back({Reach::network, {row.name}, chains.of(row.order)});
+  for (const NetworkRow& row : table.networks)
+    rules.push_back({ClientScope::network, {row.name}, chains.of(row.order)});
   for (auto& [key, clients] : codes) rules.push_back({key.first, std::move(clients), key.second});
-  rules.push_back({Reach::everyone, {}, others});
+  rules.push_back({ClientScope::everyone, {}, others});
   return rules;
 }
 

@@ -18,11 +18,11 @@ constexpr std::size_t kRegionsInRule = 3;
 using Chain = std::vector<std::size_t>;
 
 /// Says how a rule selects its clients, from the narrowest scope to the widest.
-enum class Reach { network, state, country, continent, everyone };
+enum class ClientScope { network, state, country, continent, everyone };
 
 /// Sends the matching clients to the first region of `chain` that is up.
 struct GeoRule {
-  Reach reach = Reach::everyone;
+  ClientScope scope = ClientScope::everyone;
   /// The list has one network, or octoDNS codes such as "NA-US-CA", "EU-FR" and "EU". It is empty for `everyone`.
   std::vector<std::string> clients;
   Chain chain;

@@ -27,7 +27,7 @@ struct ProviderAnswer {
   std::optional<model::PlaceIndex> serves;
   /// The provider's health check removes a different set of edges (sites outside the Swarm that forward requests to it)
   /// from DNS than swarmplan's report assumes.
-  bool other_check = false;
+  bool health_check_differs = false;
 };
 
 /// Returns an answer for each provider that the user's spec file selects and that can serve the cluster, in the order

@@ -204,7 +204,7 @@ std::optional<ProviderLimit> octodns_misses_route53(const model::Cluster& cluste
   for (const RecordType& type : record_types(regions)) {
     std::size_t codes = 0;
     for (const GeoRule& rule : geo_rules(cluster, table, regions, type))
-      if (rule.reach != Reach::network) codes += rule.clients.size();
+      if (rule.scope != ClientScope::network) codes += rule.clients.size();
     if (codes > 0 && !table.networks.empty()) return refused("it has rules for networks next to rules for countries");
     if (const std::size_t records = codes + table.networks.size() + 1; records > kRecordsOfOneName)
       return refused(fmt::format("it needs {} records of one name, and Route 53 takes {}", records, kRecordsOfOneName));

@@ -198,7 +198,7 @@ Serving serving_now(const model::Topology& topology, const DecisionTable& table,
 }
 
 /// The state of the network while everything works, and what single losses make of it.
-struct LossJudge {
+struct LossEvaluator {
   const model::Cluster& cluster;
   const DecisionTable& table;
   const std::vector<Clients> clients = clients_of(cluster, table);
@@ -211,7 +211,7 @@ struct LossJudge {
   Serving serving;
   std::map<std::string_view, const edges::EdgeLoss*> losses = {};
 
-  LossJudge(const model::Cluster& of, const DecisionTable& decisions, const edges::Edges& edges)
+  LossEvaluator(const model::Cluster& of, const DecisionTable& decisions, const edges::Edges& edges)
       : cluster(of), table(decisions), serving(serving_now(of.topology, decisions, clients, edges)) {
     for (const edges::EdgeLoss& loss : edges.losses) losses.emplace(loss.id, &loss);
   }
@@ -223,13 +223,13 @@ struct LossJudge {
 };
 
 /// Clients who get one of the regions which are gone get the next one.
-void LossJudge::move_on(const std::vector<model::PlaceIndex>& gone, Serving& to) const {
+void LossEvaluator::move_on(const std::vector<model::PlaceIndex>& gone, Serving& to) const {
   const auto is_gone = [&](model::PlaceIndex region) { return std::ranges::binary_search(gone, region); };
   for (std::size_t i = 0; i < clients.size(); ++i)
     if (to.clients[i] && is_gone(*to.clients[i])) to.clients[i] = first_left(table, clients[i].order, is_gone);
 }
 
-Load LossJudge::after(const model::FailureDomain& domain) const {
+Load LossEvaluator::after(const model::FailureDomain& domain) const {
   const model::Topology& topology = cluster.topology;
   const auto lost = [&](const Balancer& balancer) { return takes(topology, domain, balancer); };
   Serving left = serving;
@@ -306,7 +306,7 @@ UnstatedLoad find_unstated_load(const model::Cluster& cluster, const LoadJudged&
 LoadJudged judge_load(const model::Cluster& cluster, const DecisionTable& table, const edges::Edges& edges) {
   LoadJudged judged;
   if (table.entrances.regions.empty()) return judged;
-  const LossJudge judge(cluster, table, edges);
+  const LossEvaluator judge(cluster, table, edges);
   const Load now = judge.now();
   IndexedVector<model::PlaceIndex, MostUsers> most(cluster.topology.places.size());
   for (const RegionLoad& region : now.regions) most[region.region] = {region.region, region.users, region.users, ""};

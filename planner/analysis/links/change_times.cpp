@@ -10,7 +10,7 @@
 //
 // Source: swarmkit manager/state/raft/transport/peer.go, run; measured in docs/distance.md.
 // The store is locked until a change is committed (manager/state/store/memory.go). kOwnWorkMs and the rounding up of
-// the round trips in a row are fitted to half of the 60 random layouts of tests/distance/measured.jsonl.
+// the round trips in a row are fitted to half of the 60 random layouts of tests/engines/distance/measured.jsonl.
 #include "planner/analysis/links/change_times.hpp"
 
 #include <algorithm>

@@ -60,7 +60,7 @@ void add_details(const Side& side, model::NodeIndex index, Host& host) {
   const model::Node& node = side.cluster.topology.nodes[index];
   if (std::string place = known_place(side, index); !place.empty()) host.place = std::move(place);
   if (!node.address.empty()) host.address = node.address;
-  if (!node.public_address.empty()) host.way_in = node.public_address;
+  if (!node.public_address.empty()) host.public_address = node.public_address;
 }
 
 std::vector<Host> list_hosts(const Side& from, const Side& to) {
@@ -214,7 +214,7 @@ std::map<model::NodeIndex, std::string> own_addresses(const Side& side, std::str
 
 }  // namespace
 
-std::string mistaken_identity(const Side& from, const Side& to) {
+std::string host_identity_conflict(const Side& from, const Side& to) {
   const std::vector<Host> hosts = list_hosts(from, to);
   std::set<const Host*> settled;
   for (const auto kind : {&model::Node::address, &model::Node::public_address}) {

@@ -36,7 +36,7 @@ struct Host {
   std::string place = {};
   /// Other nodes reach the host at this address, which may be empty.
   std::string address = {};
-  std::string way_in = {};
+  std::string public_address = {};
   /// The host is down at the start.
   bool down = false;
   /// The host may belong to an autoscaled pool of the target, so the migration leaves it alone.
@@ -70,7 +70,7 @@ struct Hosts {
 
 /// Compares addresses to find a name that the layouts give to different machines, or a machine that has two names.
 /// Returns a clause that describes the conflict, or an empty string if there is none.
-std::string mistaken_identity(const Side& from, const Side& to);
+std::string host_identity_conflict(const Side& from, const Side& to);
 
 /// Merges the two layouts, assuming that no machine physically moves. If they give a machine different places, the
 /// target's place applies; if they give it different declared domains, both apply. A domain of the start maps to the

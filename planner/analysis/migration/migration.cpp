@@ -24,7 +24,7 @@ class StepList {
         result_{match_hosts(from, to)},
         workload_(from, to, result_.all),
         target_(to.cluster.topology),
-        standard_(roles::standard_of(result_.all.machines)) {
+        standard_(roles::safety_baseline_of(result_.all.machines)) {
     for (const model::PoolIndex pool : to.cluster.topology.pools.indices())
       for (const auto& [key, value] : target_.of(pool).attributes.labels) keys_.insert(key);
     add_stage(roles::members_before(result_.all.machines));
@@ -202,7 +202,7 @@ class StepList {
   Migration result_;
   Workload workload_;
   NodeStates target_;
-  roles::Standard standard_;
+  roles::SafetyBaseline standard_;
   std::set<std::string> keys_;  // The set has the keys of all labels in the target.
   std::set<std::size_t> joined_;
 };

@@ -75,7 +75,7 @@ bool runs_release(std::string_view version, std::string_view target) {
   return now && wanted && wanted->from <= now->from && now->until <= wanted->until;
 }
 
-Upgrade judge_upgrade(std::span<const model::EngineGroup> engines, const std::string& target) {
+Upgrade evaluate_upgrade(std::span<const model::EngineGroup> engines, const std::string& target) {
   Upgrade upgrade{target};
   int nodes = 0;
   for (const model::EngineGroup& group : engines) nodes += group.nodes;

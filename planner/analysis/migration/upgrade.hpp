@@ -35,7 +35,7 @@ struct Upgrade {
 };
 
 /// Compares the present `engines` (nodes grouped by version) with `target`, which must be a valid version.
-Upgrade judge_upgrade(std::span<const model::EngineGroup> engines, const std::string& target);
+Upgrade evaluate_upgrade(std::span<const model::EngineGroup> engines, const std::string& target);
 
 /// Returns whether an engine of this version certainly runs the target release already: "29.1.3" matches "29".
 bool runs_release(std::string_view version, std::string_view target);

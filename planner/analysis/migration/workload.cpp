@@ -15,8 +15,8 @@ namespace planner::migration {
 namespace {
 
 using application::Cause;
-using application::Kind;
 using application::Part;
+using application::PartKind;
 using application::PartOutcome;
 using application::RestartBlocker;
 using application::State;
@@ -40,11 +40,11 @@ bool becomes_eligible(const std::vector<docker::Constraint>& constraints, const 
 /// Returns whether a task that stops cannot be replaced by one that starts on another node.
 bool is_irreplaceable(const Part& part, bool sealed) {
   if (!part.checked()) return false;
-  if (part.kind == Kind::quorum)
+  if (part.kind == PartKind::quorum)
     return std::ranges::any_of(part.members.groups,
                                [](const auto& each) { return !each.services.empty() && !each.restarts_on; });
   if (part.service.restart_blocker == RestartBlocker::global) return sealed || part.service.data.may_stay_behind();
-  return part.kind == Kind::service && part.service.restart_blocker != RestartBlocker::none;
+  return part.kind == PartKind::service && part.service.restart_blocker != RestartBlocker::none;
 }
 
 /// Returns whether the outcome forbids the step. As in `simulate`, a tool counts only if it is certain to stop. So does
@@ -63,7 +63,7 @@ std::string clause_of(const PartOutcome& hit, const std::string& name) {
   const application::Outcome& outcome = hit.outcome;
   if (outcome.state == State::unknown)
     return fmt::format("it is not known whether {} keeps working: {}", name, application::why_it_stops(hit));
-  if (part.kind == Kind::quorum && outcome.cause == Cause::too_few)
+  if (part.kind == PartKind::quorum && outcome.cause == Cause::too_few)
     return fmt::format("{} {} keep only {} of its {} members and needs {}", name,
                        outcome.by_choice() ? "might" : "would", outcome.left, part.members.total, part.members.needs);
   return fmt::format("{} {} stop: {}", name, outcome.by_choice() ? "may" : "would", application::why_it_stops(hit));
@@ -77,7 +77,7 @@ void add_part_outcome(const PartOutcome& hit, const std::string& name, Effect& e
   std::string words = stranded ? name : clause_of(hit, name);
   if (std::ranges::find(list, words) == list.end()) list.push_back(std::move(words));
   effect.may_be_spared =
-      effect.may_be_spared || (forbids_step && hit.outcome.by_choice() && hit.outcome.cause != Cause::room);
+      effect.may_be_spared || (forbids_step && hit.outcome.by_choice() && hit.outcome.cause != Cause::free_capacity);
 }
 
 }  // namespace
@@ -108,8 +108,8 @@ void Workload::add_services() {
   std::map<std::size_t, std::size_t> part_of_quorum;
   for (std::size_t i = 0; i < start_.parts.size(); ++i) {
     const Part& part = start_.parts[i];
-    if (part.kind == Kind::service) part_of_service.emplace(part.id, i);
-    if (part.kind == Kind::quorum) part_of_quorum.emplace(*part.quorum, i);
+    if (part.kind == PartKind::service) part_of_service.emplace(part.id, i);
+    if (part.kind == PartKind::quorum) part_of_quorum.emplace(*part.quorum, i);
     if (is_irreplaceable(part, sealed.contains(part.id))) lost_.try_emplace(i);
   }
   for (const model::Service& service : base_.stack.services) {
@@ -127,7 +127,7 @@ void Workload::add_services() {
 void Workload::learn_data_of_target() {
   std::map<std::string, std::string> data;
   for (const Part& part : application::find_parts(to_.cluster, to_.stack).parts)
-    if (part.kind == Kind::service && part.service.restart_blocker == RestartBlocker::data &&
+    if (part.kind == PartKind::service && part.service.restart_blocker == RestartBlocker::data &&
         part.optional == model::Optional::no)
       data.emplace(stackfile::deployed_name(to_.stack.name, part.id), part.service.data.what);
   for (TrackedService& running : services_)
@@ -185,7 +185,7 @@ void Workload::add_service(const TrackedService& running, std::size_t host, Effe
         fmt::format("{} would lose its data: {} says that {}", running.name, to_.file, running.data_in_target));
     return;
   }
-  if (hit.outcome.cause == Cause::settings && part.required && part.doubts.if_restarted)
+  if (hit.outcome.cause == Cause::settings && part.required && part.uncertainties.if_restarted)
     effect.sealed.push_back(running.name);
   const bool leaves_data = application::may_leave_data(part);
   if (leaves_data) effect.data.push_back(running.name);
@@ -201,7 +201,7 @@ void Workload::add_service(const TrackedService& running, std::size_t host, Effe
 /// count as pinned.
 void Workload::add_eligible_node(const TrackedService& running, Effect& effect) const {
   const Part& part = start_.parts[running.part];
-  if (&base_ != &from_ || !part.service.held || part.service.restarts_empty || running.service->listed ||
+  if (&base_ != &from_ || !part.service.pinned || part.service.restarts_empty || running.service->listed ||
       !application::may_leave_data(part))
     return;
   const bool pinned = std::ranges::any_of(running.service->constraints, stackfile::picks_nodes);
@@ -221,7 +221,7 @@ void Workload::add_quorums_of_host(std::size_t host, Effect& effect) const {
 void Workload::add_entry(std::size_t host, Effect& effect) const {
   if (model::count_roles(to_.cluster.topology).loadbalancer == 0) return;
   if (docker::label_of(nodes_[host].attributes.labels, "role") != "loadbalancer") return;
-  Part entry = *application::find_part(now(), Kind::entry);
+  Part entry = *application::find_part(now(), PartKind::entry);
   entry.dependencies.includes.clear();
   const application::HostLoss loss{{}, application::united(drained_, runs_of(host))};
   if (const PartOutcome hit{&entry, application::outcome_of(now(), entry, loss)}; hit.outcome.stops())
@@ -251,7 +251,7 @@ void Workload::add_storage_users(std::size_t host, Effect& effect) const {
   };
   for (const Part& part : start_.parts) {
     if (std::ranges::none_of(part.members.groups, is_served)) continue;
-    const bool of_service = part.kind == Kind::service;
+    const bool of_service = part.kind == PartKind::service;
     add_part_outcome({&part, application::outcome_of(start_, part, loss)},
                      of_service ? stackfile::deployed_name(base_.stack.name, part.id) : part.id, effect);
   }
@@ -306,7 +306,7 @@ failure::ApprovedState Workload::approved() const {
   }
   // A step that takes the host of a member is held back, so these members always stay.
   for (failure::ApprovedQuorum& quorum : state.quorums)
-    quorum.keep -=
+    quorum.must_stay_up -=
         static_cast<int>(std::erase_if(quorum.members, [](const auto& member) { return member.service.empty(); }));
   std::erase_if(state.quorums, [](const failure::ApprovedQuorum& quorum) { return quorum.members.empty(); });
   return state;

@@ -144,7 +144,7 @@ void ResidencyJudge::judge_data(model::Service service, const std::vector<model:
     service.image = {};  // a database keeps its data in that volume
   }
   if (is_named(service.name) ||
-      stackfile::DataPlaces(cluster.objects.volumes, {}).shown_by(service).reach != stackfile::Reach::none)
+      stackfile::DataPlaces(cluster.objects.volumes, {}).shown_by(service).reach != stackfile::DataReach::none)
     judge_nodes(Crossing::Holder::service, service, runs_in, allowed_for(service.name, cluster.residency->places));
 }
 

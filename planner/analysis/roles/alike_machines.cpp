@@ -14,7 +14,7 @@ bool may_vote(const Machine& machine) { return votes_now(machine) || machine.aft
 
 /// Returns the domains that are not accepted and lie in no other such domain. Of several domains with the same
 /// machines, only the first is returned.
-std::set<int> outermost_domains(std::span<const Machine> machines, const Standard& baseline) {
+std::set<int> outermost_domains(std::span<const Machine> machines, const SafetyBaseline& baseline) {
   std::set<std::vector<int>> kinds;
   for (const Machine& machine : machines)
     if (may_vote(machine)) kinds.insert(exposed_domains(machine.domains, baseline));
@@ -34,7 +34,7 @@ std::set<int> outermost_domains(std::span<const Machine> machines, const Standar
 
 }  // namespace
 
-std::vector<MachineGroup> group_alike(std::span<const Machine> machines, const Standard& baseline) {
+std::vector<MachineGroup> group_alike(std::span<const Machine> machines, const SafetyBaseline& baseline) {
   const std::set<int> deciding = outermost_domains(machines, baseline);
   std::map<std::tuple<std::vector<int>, WantedRole, bool>, std::size_t> known;
   std::vector<MachineGroup> groups;

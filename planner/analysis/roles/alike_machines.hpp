@@ -27,6 +27,6 @@ struct MachineGroup {
 /// Groups the machines that have the same wanted role and the same domains, and leaves out those that cannot be
 /// managers. The comparison ignores the domains that `baseline` accepts. It also ignores a domain inside another one
 /// that is not accepted, because a rack is never fatal unless its zone is.
-std::vector<MachineGroup> group_alike(std::span<const Machine> machines, const Standard& baseline);
+std::vector<MachineGroup> group_alike(std::span<const Machine> machines, const SafetyBaseline& baseline);
 
 }  // namespace planner::roles

@@ -31,15 +31,15 @@ std::vector<int> fatal_domains(std::span<const Machine> machines, const Members&
   return fatal;
 }
 
-Standard standard_of(std::span<const Machine> machines) {
+SafetyBaseline safety_baseline_of(std::span<const Machine> machines) {
   const Members before = members_before(machines), after = members_after(machines);
-  Standard baseline{{}, std::min({3, before.size(), after.size()})};
+  SafetyBaseline baseline{{}, std::min({3, before.size(), after.size()})};
   std::ranges::set_union(fatal_domains(machines, before), fatal_domains(machines, after),
                          std::back_inserter(baseline.accepted));
   return baseline;
 }
 
-std::vector<int> exposed_domains(const std::vector<int>& fatal, const Standard& baseline) {
+std::vector<int> exposed_domains(const std::vector<int>& fatal, const SafetyBaseline& baseline) {
   std::vector<int> exposed;
   std::ranges::set_difference(fatal, baseline.accepted, std::back_inserter(exposed));
   return exposed;

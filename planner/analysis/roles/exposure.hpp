@@ -36,15 +36,15 @@ Members members_after(std::span<const Machine> machines);
 std::vector<int> fatal_domains(std::span<const Machine> machines, const Members& members);
 
 /// SafetyBaseline defines the level of safety that every intermediate state should keep.
-struct Standard {
+struct SafetyBaseline {
   /// These domains may be fatal, because they are at the start or at the end. The list is sorted.
   std::vector<int> accepted;
   int least = 0;  // A state should have at least this many managers: 3, or fewer if the start or the end has fewer.
 };
 
-Standard standard_of(std::span<const Machine> machines);
+SafetyBaseline safety_baseline_of(std::span<const Machine> machines);
 
 /// Returns the domains of the sorted list `fatal` that the baseline does not accept.
-std::vector<int> exposed_domains(const std::vector<int>& fatal, const Standard& baseline);
+std::vector<int> exposed_domains(const std::vector<int>& fatal, const SafetyBaseline& baseline);
 
 }  // namespace planner::roles

@@ -220,7 +220,7 @@ void append_changes(const std::vector<MachineGroup>& groups, const std::vector<M
 RoleOrder order_roles(std::span<const Machine> machines, Detours detours, std::int64_t steps) {
   RoleOrder order;
   for (const std::size_t machine : members_before(machines).lost) order.changes.push_back({machine, false});
-  const Standard baseline = standard_of(machines);
+  const SafetyBaseline baseline = safety_baseline_of(machines);
   const std::vector<MachineGroup> groups = group_alike(machines, baseline);
   StateGraph graph(groups, baseline.least);
   for (const Proved aim : {Proved::fewest_changes, Proved::fewest_exposed, Proved::nothing}) {
@@ -241,7 +241,7 @@ void change_role(Members& members, const RoleChange& change) {
 }
 
 int count_exposed(std::span<const Machine> machines, std::span<const RoleChange> changes) {
-  const Standard baseline = standard_of(machines);
+  const SafetyBaseline baseline = safety_baseline_of(machines);
   Members members = members_before(machines);
   int count = 0;
   for (const RoleChange& change : changes) {

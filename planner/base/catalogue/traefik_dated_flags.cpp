@@ -1,4 +1,4 @@
-// tests/routes tries each flag on the real Traefik.
+// tests/comparisons/routes tries each flag on the real Traefik.
 #include "planner/base/catalogue/traefik_dated_flags.hpp"
 
 #include <algorithm>

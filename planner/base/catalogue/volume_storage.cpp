@@ -92,13 +92,13 @@ bool lies_under(std::string_view path, std::string_view root) {
          (path.size() == root.size() || root == "/" || path[root.size()] == '/');
 }
 
-Reach reach_of_driver(std::string_view driver) {
-  if (driver.find('$') != std::string_view::npos) return Reach::unknown;
+DataReach reach_of_driver(std::string_view driver) {
+  if (driver.find('$') != std::string_view::npos) return DataReach::unknown;
   if (has_word_of(driver, kFileSystems) || has_word_of(driver, kNetworkDrivers) ||
       driver.find("s3fs") != std::string_view::npos)
-    return Reach::all;
-  if (has_word_of(driver, kBlockDrivers)) return Reach::zone;
-  return driver.empty() || has_word_of(driver, kNodeDrivers) ? Reach::node : Reach::unknown;
+    return DataReach::all;
+  if (has_word_of(driver, kBlockDrivers)) return DataReach::zone;
+  return driver.empty() || has_word_of(driver, kNodeDrivers) ? DataReach::node : DataReach::unknown;
 }
 
 bool is_network_file_system(std::string_view type) {

@@ -7,10 +7,10 @@ namespace planner::catalogue {
 
 /// Says which nodes can access the data of a mount, ordered from the best case to the worst: all nodes, or only those
 /// of one region, those of one zone, or a single node. `none` means that the mount holds no data.
-enum class Reach { none, all, unknown, region, zone, node };
+enum class DataReach { none, all, unknown, region, zone, node };
 
 /// Classifies a volume driver as a stack file names it: "local", "rexray/ebs:0.11". An empty name means "local".
-Reach reach_of_driver(std::string_view driver);
+DataReach reach_of_driver(std::string_view driver);
 
 /// Returns whether a mount type, in lower case, is a network file system such as "nfs4".
 bool is_network_file_system(std::string_view type);

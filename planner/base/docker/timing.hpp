@@ -12,7 +12,7 @@ constexpr double kElectionLeast = 10;
 constexpr double kElectionMost = 19;
 
 // A split vote needs another election. Of 84 losses of the leader, 13 needed two and one needed three, and that one was
-// over after 38.2 s: tests/distance/measured.jsonl. Nothing limits their number, but each further one is rarer.
+// over after 38.2 s: tests/engines/distance/measured.jsonl. Nothing limits their number, but each further one is rarer.
 constexpr double kElectionsAllowed = 2;
 
 // manager/dispatcher/dispatcher.go: DefaultHeartBeatPeriod 5 s, gracePeriodMultiplier 3; period.go: a jitter of 0.5 s,

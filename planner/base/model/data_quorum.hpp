@@ -78,11 +78,11 @@ struct DataQuorum {
   /// This clause states what is assumed because the settings do not show it: "each index has 2 copies".
   std::string assumption = {};
   /// The tolerance depends on `assumption`: with its default settings the system would tolerate no loss.
-  bool rests_on_it = false;
+  bool relies_on_assumption = false;
   /// If every member is needed, this clause says why more members would not help: "each topic has 1 copy".
   std::string needs_all = {};
   /// If not empty, this clause says why nothing can be guaranteed once a member is lost.
-  std::string doubt = {};
+  std::string uncertainty = {};
   /// These services belong to the system but do not count as members, such as observers.
   std::vector<std::string> bystanders = {};
   /// The system does not work without the quorums that have these ids.

@@ -21,8 +21,8 @@ struct Pair {
 struct PortMapping {
   Value<int> target{};
   Value<int> published{};                // missing: Swarm chooses one
-  Text protocol = Text::usually("tcp");  // tcp, udp, sctp
-  Text mode = Text::usually("ingress");  // ingress, host
+  Text protocol = Text::with_default("tcp");  // tcp, udp, sctp
+  Text mode = Text::with_default("ingress");  // ingress, host
   int count = 1;                         // of published ports: more than one for a range, which starts at `published`
   text::SourceRange where{};
 
@@ -34,7 +34,7 @@ struct PortMapping {
 };
 
 struct Mount {
-  Text type = Text::usually("volume");  // volume, bind, tmpfs, npipe, cluster
+  Text type = Text::with_default("volume");  // volume, bind, tmpfs, npipe, cluster
   Text source{};                        // a volume or a path on the node; empty for a tmpfs or an anonymous volume
   Text target{};
   Value<bool> read_only{};
@@ -119,8 +119,8 @@ struct Service {
   yaml::YamlValue other_keys{};
 
   // How Swarm runs it: the keys below `deploy`.
-  Text mode = Text::usually("replicated");  // replicated, global, replicated-job, global-job
-  Count replicas = Count::usually(1);       // has the position of its key
+  Text mode = Text::with_default("replicated");  // replicated, global, replicated-job, global-job
+  Count replicas = Count::with_default(1);       // has the position of its key
   std::vector<Text> constraints{};
   std::vector<Text> preferences{};  // "node.labels.zone", outermost first
   Count max_per_node{};             // 0: no limit

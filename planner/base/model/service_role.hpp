@@ -49,7 +49,7 @@ struct ServiceRole {
   bool makes_backups = false;
   Sealed sealed = Sealed::no;
   /// If not empty, this clause says why the dependencies that the service's labels declare cannot be resolved.
-  std::string doubt = {};
+  std::string uncertainty = {};
 };
 
 }  // namespace planner::model

@@ -33,7 +33,7 @@ class Value {
   Value(const char* value) requires std::is_same_v<T, std::string> : Value(std::string(value)) {}
 
   /// Returns a missing setting for which Swarm's default is `value`.
-  static Value usually(T value) { return {std::move(value), {}, Given::no}; }
+  static Value with_default(T value) { return {std::move(value), {}, Given::no}; }
 
   explicit operator bool() const { return how_ == Given::fixed || how_ == Given::by_default; }
   const T& operator*() const { return value_; }

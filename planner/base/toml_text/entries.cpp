@@ -23,7 +23,7 @@ class EntryWalk {
   }
 
  private:
-  void take(Token token, Stretch where) {
+  void take(Token token, ByteRange where) {
     if (token == Token::header_start) header_at_ = where.begin;
     if (token == Token::name) add_name(where);
     if (token == Token::header_end) add_header(where);
@@ -33,7 +33,7 @@ class EntryWalk {
     open_.pop_back();
   }
 
-  void add_name(Stretch where) {
+  void add_name(ByteRange where) {
     const std::string_view name = text_in(scan_, where);
     names_.emplace_back(name.front() == '"' || name.front() == '\'' ? name.substr(1, name.size() - 2) : name);
     parts_.push_back(where.begin);
@@ -41,13 +41,13 @@ class EntryWalk {
 
   void add_item(Path& list) { list.push_back("#" + std::to_string(items_[list]++)); }
 
-  void add_header(Stretch end) {
+  void add_header(ByteRange end) {
     header_ = std::exchange(names_, {});
     entries_.push_back({Entry::Form::header, header_, header_at_, std::exchange(parts_, {}), {header_at_, end.end}});
     if (end.end - end.begin > 1) add_item(header_);
   }
 
-  void add_value(Stretch where, bool opens) {
+  void add_value(ByteRange where, bool opens) {
     Entry entry{open_.empty() ? Entry::Form::line : Entry::Form::in_braces,
                 open_.empty() ? header_ : entries_[open_.back()].path, parts_.empty() ? where.begin : parts_.front(),
                 std::exchange(parts_, {}), where};

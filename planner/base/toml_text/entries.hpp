@@ -24,7 +24,7 @@ struct Entry {
   /// Each part of the dotted key begins at one of these offsets. The parts are the last names of `path`.
   std::vector<std::size_t> parts;
   /// The range covers the value or, for a header, the header itself.
-  Stretch value;
+  ByteRange value;
 };
 
 /// Returns the entries in the order in which they begin. The text must have no syntax errors.

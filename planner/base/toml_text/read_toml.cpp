@@ -58,7 +58,7 @@ text::Mistake too_deep(const TokenScan& scan) {
 }
 
 // All lines keep their numbers.
-void blank(std::string& toml, const Stretch& stretch) {
+void blank(std::string& toml, const ByteRange& stretch) {
   for (std::size_t i = stretch.begin; i < stretch.end; ++i)
     if (toml[i] != '\n') toml[i] = ' ';
 }

@@ -28,7 +28,7 @@ struct Earlier {
   const toml::node* node = nullptr;
   std::string parent;  // the path of its table
   std::string path;
-  Stretch part;  // of the duplicate's key
+  ByteRange part;  // of the duplicate's key
 };
 
 std::string joined_path(const std::string& parent, std::string_view name) {
@@ -66,7 +66,7 @@ Earlier find_earlier(const TokenScan& scan, NamedTable in, std::size_t at) {
     const toml::key& name = rest->cbegin()->first;
     const auto found = in.table->find(name);
     if (found == in.table->cend()) break;
-    const Stretch part{scan.key.begin + offset_of(key, name.source().begin),
+    const ByteRange part{scan.key.begin + offset_of(key, name.source().begin),
                        scan.key.begin + offset_of(key, name.source().end)};
     earlier = {&found->first, &found->second, in.path, joined_path(in.path, name), part};
     if (part.begin == at) break;
@@ -91,11 +91,11 @@ toml::source_index dotted_line(const toml::table& table, toml::source_index head
   return 0;
 }
 
-text::Mistake mistake_at(const Stretch& where, std::string message, std::string help = "") {
+text::Mistake mistake_at(const ByteRange& where, std::string message, std::string help = "") {
   return {where.begin, where.end - where.begin, std::move(message), std::move(help)};
 }
 
-text::Mistake header_twice(const Stretch& where, std::string_view path, toml::source_index line, bool dots) {
+text::Mistake header_twice(const ByteRange& where, std::string_view path, toml::source_index line, bool dots) {
   return mistake_at(
       where, fmt::format("{} is declared twice: first on line {}{}", path, line, dots ? ", by a key with dots" : ""),
       fmt::format("move the keys below this header up to line {}", line));

@@ -138,7 +138,7 @@ std::string rest_of_line(std::string_view toml, std::size_t at) {
   return std::string(rest);
 }
 
-Stretch underlined(const TokenScan& scan, Underline underline, Stretch here) {
+ByteRange underlined(const TokenScan& scan, Underline underline, ByteRange here) {
   if (underline == Underline::key) return scan.key;
   if (underline == Underline::token) return scan.token;
   if (underline == Underline::bracket) return {scan.open.back().at, scan.open.back().at + 1};
@@ -164,7 +164,7 @@ text::Mistake hinted(const Notation& notation, const TokenScan& scan, SyntaxCont
                        fmt::arg("next", describe_character(scan.text, at + 1)));
   };
   const std::size_t length = context == kWord ? word.size() : context == kEscape ? 2 : 1;
-  const Stretch where = underlined(scan, hint.underline, {at, at + length});
+  const ByteRange where = underlined(scan, hint.underline, {at, at + length});
   return {where.begin, where.end - where.begin, filled(hint.message), filled(hint.help)};
 }
 

@@ -142,7 +142,7 @@ bool expects_name(const TokenScan& scan) {
          scan.last == Token::dot;
 }
 
-std::string_view text_in(const TokenScan& scan, const Stretch& stretch) {
+std::string_view text_in(const TokenScan& scan, const ByteRange& stretch) {
   return scan.text.substr(stretch.begin, stretch.end - stretch.begin);
 }
 

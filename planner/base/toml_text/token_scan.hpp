@@ -9,7 +9,7 @@
 namespace planner::toml_text {
 
 /// Covers the bytes from `begin` up to, but not including, `end`.
-struct Stretch {
+struct ByteRange {
   std::size_t begin = 0;
   std::size_t end = 0;
 };
@@ -35,9 +35,9 @@ struct TokenScan {
   /// The statement's latest token, apart from comments, is of this kind.
   Token last = Token::none;
   /// The range covers that token.
-  Stretch token;
+  ByteRange token;
   /// The range covers the latest key, with all its dotted parts.
-  Stretch key;
+  ByteRange key;
   /// The key a.b has two parts.
   int key_parts = 0;
   /// These lists and inline tables are open. The outermost comes first.
@@ -62,7 +62,7 @@ char open_bracket(const TokenScan& scan);
 /// Returns whether a word or string at this point is part of a key.
 bool expects_name(const TokenScan& scan);
 
-std::string_view text_in(const TokenScan& scan, const Stretch& stretch);
+std::string_view text_in(const TokenScan& scan, const ByteRange& stretch);
 
 /// Returns the end of the value without quotes at `at`, or `at` itself if there is none. A date and a time with one
 /// space between them are one value.

@@ -59,7 +59,8 @@ report::Paragraph prediction_paragraph(const RehearsalPlan& plan, const Rehearsa
   if (const std::size_t wrong = count_differing(plan, seen); wrong > 0)
     return {"", fmt::format("NOT AS PREDICTED: {} of {}.", wrong, drills), "", 0};
   if (tried.empty()) return report::plain("No drill took place, because no service keeps a task running.");
-  if (leaves_doubt(plan, seen)) return report::plain("The rehearsal could not tell whether the report is right.");
+  if (has_inconclusive_drill(plan, seen))
+    return report::plain("The rehearsal could not tell whether the report is right.");
   if (std::ranges::none_of(tried, [](const TriedDrill& each) { return each.drill.application->promised(); }))
     return report::plain(
         fmt::format("The report had promised nothing for {}.", tried.size() == 1 ? "it" : "these drills"));

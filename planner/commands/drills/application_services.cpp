@@ -17,21 +17,21 @@ namespace {
 
 constexpr std::int64_t kMemoryOfTask = std::int64_t{64} << 20;
 
-Sharing sharing_of(stackfile::Reach reach) {
-  if (reach == stackfile::Reach::all) return Sharing::all;
-  if (reach == stackfile::Reach::region) return Sharing::region;
-  return reach == stackfile::Reach::zone ? Sharing::zone : Sharing::node;
+Sharing sharing_of(stackfile::DataReach reach) {
+  if (reach == stackfile::DataReach::all) return Sharing::all;
+  if (reach == stackfile::DataReach::region) return Sharing::region;
+  return reach == stackfile::DataReach::zone ? Sharing::zone : Sharing::node;
 }
 
 std::vector<PlannedMount> planned_mounts(const model::Service& service, const stackfile::DataPlaces& places,
                                          const std::set<std::string>& also_copied) {
   // Data that is disposable stays where its mount puts it.
-  const stackfile::Reach stated = stackfile::stated_reach(service).value_or(stackfile::Reach::none);
+  const stackfile::DataReach stated = stackfile::stated_reach(service).value_or(stackfile::DataReach::none);
   std::vector<PlannedMount> mounts;
   for (const model::Mount& mount : service.volumes) {
     const stackfile::MountData source = places.source_of(service, mount);
     const bool is_stated =
-        stated != stackfile::Reach::none && places.of(service, mount).reach != stackfile::Reach::none;
+        stated != stackfile::DataReach::none && places.of(service, mount).reach != stackfile::DataReach::none;
     const bool copied = source.path.starts_with('.') || also_copied.contains(source.path);
     mounts.push_back(
         {*mount.target, sharing_of(is_stated ? stated : source.reach), copied ? source.path : "", source.server});
@@ -59,7 +59,7 @@ std::vector<ApplicationService> application_services(const stackfile::Stack& sta
   const std::set<std::size_t> quorums = application::required_quorums(application);
   std::map<std::string_view, const application::Part*> parts;
   for (const application::Part& part : application.parts)
-    if (part.kind == application::Kind::service) parts[part.id] = &part;
+    if (part.kind == application::PartKind::service) parts[part.id] = &part;
   const stackfile::DataPlaces places(stack);
   std::vector<ApplicationService> services;
   for (const model::Service& service : stack.services) {
@@ -108,7 +108,7 @@ std::string assume_labels(const model::Cluster& cluster, const stackfile::Stack&
     const stackfile::Eligible& its = eligible.of(service);
     if (its.unseen.empty()) continue;
     std::vector<RehearsedEngine*> candidates;
-    for (const stackfile::NodeRun& run : its.runs)
+    for (const stackfile::NodeRange& run : its.runs)
       for (int i = 0; i < run.count; ++i)
         candidates.push_back(&*std::ranges::find(engines, topology.nodes[run.first + i].id, &RehearsedEngine::name));
     // Nodes that have the labels come first, then those with the fewest others.

@@ -80,7 +80,7 @@ report::Section uncertainties_section(const RehearsalPlan& plan, const Rehearsal
   report::Section section{"What is not known", {}};
   bool busy = seen.too_busy;
   for (const TriedDrill& each : tried) {
-    const std::string uncertainty = doubt_about(plan, each.drill, each.seen);
+    const std::string uncertainty = uncertainty_about(plan, each.drill, each.seen);
     if (uncertainty.empty()) continue;
     section.blocks.emplace_back(report::Paragraph{uncertainty + ".", each.drill.title + ":", "", 0});
     busy = busy || is_inconclusive_by_load(plan, each.drill, each.seen);

@@ -111,7 +111,7 @@ ApplicationPrediction predict_application(const model::Cluster& cluster, const a
   for (std::size_t i = 0; i < application.parts.size(); ++i) {
     const application::Part& part = application.parts[i];
     const std::optional<double>& seconds = simulation.parts[i].seconds;
-    if (seconds && part.required && part.kind == application::Kind::service)
+    if (seconds && part.required && part.kind == application::PartKind::service)
       prediction.restart_s = std::max(prediction.restart_s.value_or(0), *seconds);
   }
   prediction.may_fail_over = std::ranges::any_of(simulation.quorums, [&](const failure::DataQuorumAfter& quorum) {

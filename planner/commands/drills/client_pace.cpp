@@ -44,12 +44,12 @@ bool ClientPace::is_due(double now) const {
   const auto& [request, start, end] = *latest_;
   // A program that is starting needs the processors most.
   if (!last_answer_) return end && now >= *end + std::clamp(*end - start, kBeforeFirstAnswer, kLongestInterval);
-  if (in_flight_.size() >= kMostUnderWay) return false;
+  if (in_flight_.size() >= kMostInFlight) return false;
   if (now < start + std::clamp((start - *last_answer_) * kShareOfPause, kShortestInterval, kLongestInterval))
     return false;
   if (end) return now >= *end + std::min(*end - start, kLongestRest);
   // The routing mesh may have sent the latest request to a lost node. Waiting for its end would look like a pause.
-  return now >= start + std::max(limit_ / kMostUnderWay, 2 * usual_duration());
+  return now >= start + std::max(limit_ / kMostInFlight, 2 * usual_duration());
 }
 
 }  // namespace planner::drills

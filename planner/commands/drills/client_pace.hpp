@@ -11,7 +11,7 @@
 namespace planner::drills {
 
 /// A client has at most this many unfinished requests.
-constexpr std::size_t kMostUnderWay = 5;
+constexpr std::size_t kMostInFlight = 5;
 
 /// ClientPace paces one client. All times are seconds of one monotonic clock, and `request` is an ID that the caller
 /// chooses.

@@ -36,7 +36,7 @@ bool is_inconclusive_by_load(const RehearsalPlan& plan, const Drill& drill, cons
          (may_have_survived && may_only_be_slow(drill, *seen.application));
 }
 
-std::string doubt_about(const RehearsalPlan& plan, const Drill& drill, const DrillSeen& seen) {
+std::string uncertainty_about(const RehearsalPlan& plan, const Drill& drill, const DrillSeen& seen) {
   if (!seen.application || !differences(plan, drill, seen).empty()) return "";
   const ApplicationSeen& own = *seen.application;
   if (!is_inconclusive_by_load(plan, drill, seen)) {
@@ -48,9 +48,9 @@ std::string doubt_about(const RehearsalPlan& plan, const Drill& drill, const Dri
   return fmt::format("{}. This machine was so busy that it may be the cause", fmt::join(unproven, "; "));
 }
 
-bool leaves_doubt(const RehearsalPlan& plan, const RehearsalSeen& seen) {
+bool has_inconclusive_drill(const RehearsalPlan& plan, const RehearsalSeen& seen) {
   for (std::size_t i = 0; i < plan.drills.size() && i < seen.drills.size(); ++i)
-    if (!doubt_about(plan, plan.drills[i], seen.drills[i]).empty()) return true;
+    if (!uncertainty_about(plan, plan.drills[i], seen.drills[i]).empty()) return true;
   return false;
 }
 

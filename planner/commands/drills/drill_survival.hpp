@@ -21,9 +21,9 @@ bool may_only_be_slow(const Drill& drill, const ApplicationSeen& seen);
 bool is_inconclusive_by_load(const RehearsalPlan& plan, const Drill& drill, const DrillSeen& seen);
 
 /// Returns why the drill is inconclusive, or an empty string if it is conclusive.
-std::string doubt_about(const RehearsalPlan& plan, const Drill& drill, const DrillSeen& seen);
+std::string uncertainty_about(const RehearsalPlan& plan, const Drill& drill, const DrillSeen& seen);
 
 /// Returns true if uncertainty_about gives a reason for any drill.
-bool leaves_doubt(const RehearsalPlan& plan, const RehearsalSeen& seen);
+bool has_inconclusive_drill(const RehearsalPlan& plan, const RehearsalSeen& seen);
 
 }  // namespace planner::drills

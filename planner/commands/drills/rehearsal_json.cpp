@@ -154,7 +154,7 @@ Json json_drill(const RehearsalPlan& plan, const Drill& drill, const DrillSeen* 
     if (!drill.mend.empty()) json["observed"]["mended_s"] = time_of(seen->mended);
   }
   json["differences"] = differences(plan, drill, *seen);
-  const std::string doubt = doubt_about(plan, drill, *seen);
+  const std::string doubt = uncertainty_about(plan, drill, *seen);
   if (!doubt.empty()) json["not_known"] = doubt;
   json["right"] = json["differences"].empty() && doubt.empty();
   return json;

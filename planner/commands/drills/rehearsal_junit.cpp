@@ -27,7 +27,7 @@ std::string output_of(const Drill& drill, const DrillSeen& seen) {
 
 std::string output_of(const NetworkDrill&, const NetworkDrillSeen&) { return ""; }
 
-std::string doubt_about(const NetworkPlan&, const NetworkDrill&, const NetworkDrillSeen&) { return ""; }
+std::string uncertainty_about(const NetworkPlan&, const NetworkDrill&, const NetworkDrillSeen&) { return ""; }
 
 template <class Plan, class Seen>
 Xml case_of(const Plan& plan, std::size_t number, const Seen& seen) {
@@ -40,7 +40,7 @@ Xml case_of(const Plan& plan, std::size_t number, const Seen& seen) {
   if (wrong.empty() && output.empty()) return start + "/>\n";
   Xml content;
   if (!wrong.empty()) content += Xml("<failure message=\"{}\">{}</failure>", wrong.front(), Xml::join(wrong, "; "));
-  if (const std::string uncertainty = doubt_about(plan, drill, seen.drills[number]); !uncertainty.empty())
+  if (const std::string uncertainty = uncertainty_about(plan, drill, seen.drills[number]); !uncertainty.empty())
     content += Xml("<error message=\"{}\"/>", uncertainty);
   if (!output.empty()) content += Xml("<system-out>{}</system-out>", output);
   return Xml("{}>{}</testcase>\n", start, content);
@@ -57,7 +57,7 @@ Xml suite_of(const Plan& plan, const Seen& seen, const std::string& broke_off = 
   for (std::size_t i = 0; i < plan.drills.size(); ++i) {
     cases += case_of(plan, i, seen);
     if (i < tried && !differences(plan, plan.drills[i], seen.drills[i]).empty()) ++failures;
-    if (i < tried && !doubt_about(plan, plan.drills[i], seen.drills[i]).empty()) ++errors;
+    if (i < tried && !uncertainty_about(plan, plan.drills[i], seen.drills[i]).empty()) ++errors;
   }
   if (!broke_off.empty()) {
     cases += Xml("  <testcase classname=\"{}\" name=\"all drills can be tried\">", plan.name);

@@ -49,7 +49,7 @@ void choose_folder(const model::InputFiles& files, const edits::WrittenInput& in
   }
 }
 
-std::string why_not_fitting(const pipeline::OrderedRecipe& ordered, const std::string& by_hand) {
+std::string why_not_fitting(const pipeline::PreparedRecipe& ordered, const std::string& by_hand) {
   if (!ordered.findings.empty()) return ordered.findings.front().message;
   if (!ordered.refusal.empty()) return ordered.refusal;
   if (!ordered.written.left_over.empty())
@@ -70,9 +70,9 @@ std::string new_variable(const model::InputFiles& files, const edits::WrittenInp
 }
 
 /// Generates the recipes for `auto_fixes`, which must all replace services of `stack`.
-std::vector<pipeline::OrderedRecipe> order_for_stack(const model::InputFiles& files, const edits::WrittenInput& input,
-                                                     std::string_view stack,
-                                                     const std::vector<edits::AutoFix*>& auto_fixes) {
+std::vector<pipeline::PreparedRecipe> order_for_stack(const model::InputFiles& files, const edits::WrittenInput& input,
+                                                      std::string_view stack,
+                                                      const std::vector<edits::AutoFix*>& auto_fixes) {
   NamedTexts texts, orders;
   for (const int file : input.files_of_stack(stack))
     texts.emplace_back(input.cluster.compose_source.files[at(file)], input.facts.stack_texts[at(file)]);
@@ -81,7 +81,7 @@ std::vector<pipeline::OrderedRecipe> order_for_stack(const model::InputFiles& fi
     orders.emplace_back(model::origin_of(input.cluster, input.cluster.services[replacement.service]).key,
                         replacement.recipe->name);
   }
-  return pipeline::order_recipes(texts, files.read, orders);
+  return pipeline::prepare_recipes(texts, files.read, orders);
 }
 
 }  // namespace
@@ -100,7 +100,7 @@ FittedRecipes fit_recipes(const Project& project, const edits::WrittenInput& inp
   FittedRecipes fitted;
   std::set<std::string> folders;
   for (const auto& [stack, of_stack] : by_stack) {
-    std::vector<pipeline::OrderedRecipe> ordered = order_for_stack(files, input, stack, of_stack);
+    std::vector<pipeline::PreparedRecipe> ordered = order_for_stack(files, input, stack, of_stack);
     for (std::size_t i = 0; i < of_stack.size(); ++i) {
       edits::AutoFix& auto_fix = *of_stack[i];
       // If the service moves to shared storage instead, no later report names this command.

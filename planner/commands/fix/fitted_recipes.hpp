@@ -7,7 +7,7 @@
 #include <string>
 
 #include "planner/commands/fix/project.hpp"
-#include "planner/output/edits/ways.hpp"
+#include "planner/output/edits/auto_fixes.hpp"
 #include "planner/output/recipes/write_recipe.hpp"
 
 namespace planner::fix {

@@ -50,7 +50,7 @@ class FixLoop {
         unwanted_.erase(report_.facts.cluster.quorums[*part.quorum].id);
   }
 
-  Fixed run() {
+  FixResult run() {
     for (int round = 0; round < kMostRounds && make_progress(); ++round) {
     }
     for (auto& [id, auto_fix] : declined_) record_.declined.push_back(std::move(auto_fix));
@@ -198,7 +198,7 @@ std::string refusal_of(const report::Report& report, const FixOptions& options) 
 
 }  // namespace
 
-Fixed fix_project(Project project, const FixOptions& options) {
+FixResult fix_project(Project project, const FixOptions& options) {
   pipeline::Assessed first = evaluate(project, options.linter);
   if (!first.report) return {.errors = std::move(first.errors)};
   if (std::string why = refusal_of(*first.report, options); !why.empty()) return {.refusal = std::move(why)};

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "planner/commands/fix/apply_ways.hpp"
+#include "planner/commands/fix/apply_fixes.hpp"
 
 namespace planner::fix {
 
@@ -22,7 +22,7 @@ struct FixOptions {
 };
 
 /// A result has either `errors`, or a `refusal`, or the other three fields.
-struct Fixed {
+struct FixResult {
   /// These errors make the input invalid.
   std::vector<text::Finding> errors = {};
   /// The message says why a valid input cannot be edited, and what the user has to do first.
@@ -36,6 +36,6 @@ struct Fixed {
 };
 
 /// Applies every automatic fix that makes nothing worse. It writes nothing to the disk.
-Fixed fix_project(Project project, const FixOptions& options);
+FixResult fix_project(Project project, const FixOptions& options);
 
 }  // namespace planner::fix

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "planner/commands/pipeline/assess.hpp"
-#include "planner/output/edits/ways.hpp"
+#include "planner/output/edits/auto_fixes.hpp"
 
 namespace planner::fix {
 

@@ -87,7 +87,7 @@ std::vector<model::AskedLabels> find_asked_labels(const model::Cluster& cluster)
   return all;
 }
 
-void take_labels_for_pins(model::Cluster& cluster) {
+void treat_labels_as_pins(model::Cluster& cluster) {
   if (!cluster.as_written) return;
   for (model::AskedLabels& asked : cluster.as_written->labels) {
     if (cluster.has_layout())

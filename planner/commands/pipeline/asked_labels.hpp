@@ -15,6 +15,6 @@ std::vector<model::AskedLabels> find_asked_labels(const model::Cluster& cluster)
 /// Makes the cautious assumption for a planned stop of nodes, which must be safe unconditionally: if the nodes are
 /// real, every label pins. If the nodes were made up because only stack files were given, they keep their labels, and
 /// the node counts are added to the assumptions that the user is shown.
-void take_labels_for_pins(model::Cluster& cluster);
+void treat_labels_as_pins(model::Cluster& cluster);
 
 }  // namespace planner::pipeline

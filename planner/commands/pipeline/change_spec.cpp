@@ -55,7 +55,8 @@ std::set<std::string> fatal_ids(const rules::Facts& facts) {
   return ids;
 }
 
-void add_harm(const fixes::Judged& before, const fixes::Judged& after, report::Suggestion& suggestion) {
+void add_harm(const fixes::EvaluatedCluster& before, const fixes::EvaluatedCluster& after,
+              report::Suggestion& suggestion) {
   const std::vector<std::string> clauses = fixes::what_gets_worse(fixes::summary_of(before), fixes::summary_of(after));
   suggestion.worse.insert(suggestion.worse.end(), clauses.begin(), clauses.end());
   suggestion.harm += clauses.size();
@@ -211,7 +212,7 @@ class SpecChange {
 
 std::string change_spec(std::string_view spec, const report::Report& before, const model::InputFiles& inputs,
                         const distribution::Arrangement& target, report::Suggestion& suggestion) {
-  if (!before.facts.dump && target.changes == 0 && target.seat_changes == 0) {
+  if (!before.facts.dump && target.changes == 0 && target.bucket_changes == 0) {
     std::string same_managers(spec);
     set_heartbeat(before.facts, same_managers, suggestion);
     return same_managers;

@@ -16,18 +16,18 @@
 namespace planner::pipeline {
 namespace {
 
-bool harms_running_service(const rules::Rule& rule) { return rules::informs_judge(rule) && rule.running; }
+bool harms_running_service(const rules::Rule& rule) { return rules::informs_evaluator(rule) && rule.running; }
 
-bool harms_planned_service(const rules::Rule& rule) { return rules::informs_judge(rule) && !rule.on_layout; }
+bool harms_planned_service(const rules::Rule& rule) { return rules::informs_evaluator(rule) && !rule.on_layout; }
 
 /// A stack that was read from stack files lacks the keys that deploy refuses or ignores, so these rules check the
 /// files.
 bool is_about_written_keys(const rules::Rule& rule) {
-  return rules::informs_judge(rule) && rules::needs_written_file(rule);
+  return rules::informs_evaluator(rule) && rules::needs_written_file(rule);
 }
 
 bool harms_written_service(const rules::Rule& rule) {
-  return rules::informs_judge(rule) && !is_about_written_keys(rule);
+  return rules::informs_evaluator(rule) && !is_about_written_keys(rule);
 }
 
 std::vector<text::Finding> findings_in_stack(const model::Cluster& cluster, stackfile::Stack& stack,
@@ -92,7 +92,7 @@ std::vector<text::Finding> findings_in_spec(model::Cluster& cluster, stackfile::
   rules::Facts facts;
   std::swap(facts.cluster, cluster);
   std::swap(facts.stack, stack);
-  std::vector<text::Finding> findings = rules::run_rules({.facts = &facts}, rules::informs_judge);
+  std::vector<text::Finding> findings = rules::run_rules({.facts = &facts}, rules::informs_evaluator);
   std::swap(facts.cluster, cluster);
   std::swap(facts.stack, stack);
   return findings;
@@ -150,7 +150,7 @@ std::vector<text::Finding> findings_after_deploy(const model::Cluster& cluster) 
 
 void add_hazards_of_tasks(rules::Facts& facts) {
   const auto is_about_tasks = [](const rules::Rule& rule) {
-    return rules::informs_judge(rule) &&
+    return rules::informs_evaluator(rule) &&
            (std::holds_alternative<rules::CheckOf<rules::JudgedStack>>(rule.check) ||
             std::holds_alternative<rules::CheckOf<live::Dump>>(rule.also) || rules::group_of(rule).name == "live");
   };

@@ -35,11 +35,11 @@ std::set<std::string> declare_optional(model::Cluster& running) {
   std::map<std::string, model::Optional> optional;
   const application::Application all = application::find_parts(running, stackfile::make_stack(running));
   for (const application::Part& part : all.parts)
-    if (part.kind == application::Kind::service) optional.emplace(part.id, part.optional);
+    if (part.kind == application::PartKind::service) optional.emplace(part.id, part.optional);
   for (std::size_t i = 0; i < running.roles.size(); ++i) {
     model::Service& service = running.services[i];
     const model::ServiceRole& role = running.roles[i];
-    if (role.sealed != model::Sealed::no || !role.doubt.empty()) doubted.insert(service.name);
+    if (role.sealed != model::Sealed::no || !role.uncertainty.empty()) doubted.insert(service.name);
     const bool by_image = catalogue::is_tool_image(text::lower_case(*service.image));
     const model::Optional own = optional[service.name];
     const bool by_other_signs = !by_image && role.optional == model::Optional::tool;  // the spec may have only some
@@ -48,7 +48,7 @@ std::set<std::string> declare_optional(model::Cluster& running) {
                           {std::string(model::kOptionalLabel), own == model::Optional::no ? "false" : "true"});
   }
   for (const model::DataQuorum& quorum : running.quorums)
-    if (!quorum.doubt.empty()) doubted.insert(quorum.services.begin(), quorum.services.end());
+    if (!quorum.uncertainty.empty()) doubted.insert(quorum.services.begin(), quorum.services.end());
   return doubted;
 }
 
@@ -61,9 +61,9 @@ std::string imported_spec(const live::Dump& dump, model::Cluster running) {
   for (model::Service& service : running.services) {
     const stackfile::KeptData data = places.of(service);
     const auto is_node = [&](const std::string& server) { return nodes.node_named(server).has_value(); };
-    const bool stays = doubted.contains(service.name) || data.held || std::ranges::any_of(data.servers, is_node);
-    const stackfile::Reach reach = stays ? stackfile::Reach::node : data.reach;
-    if (reach == stackfile::Reach::none && stackfile::database_served(service).empty()) continue;
+    const bool stays = doubted.contains(service.name) || data.exclusive_volume || std::ranges::any_of(data.servers, is_node);
+    const stackfile::DataReach reach = stays ? stackfile::DataReach::node : data.reach;
+    if (reach == stackfile::DataReach::none && stackfile::database_served(service).empty()) continue;
     // Where the reach is not known, the spec promises the least.
     constexpr std::string_view kWords[] = {"disposable", "all", "node", "region", "zone", "node"};
     std::erase_if(service.labels, [](const model::Pair& label) { return label.name == model::kDataLabel; });

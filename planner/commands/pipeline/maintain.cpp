@@ -52,7 +52,7 @@ std::vector<text::Finding> without(std::vector<text::Finding> findings, const st
 migration::Upgrade plan_upgrade(const Opened& opened, const std::string& engine, std::string_view file,
                                 const model::InputFiles& inputs) {
   std::vector<model::EngineGroup> engines = opened.cluster->engines;
-  migration::Upgrade upgrade = migration::judge_upgrade(engines, engine);
+  migration::Upgrade upgrade = migration::evaluate_upgrade(engines, engine);
   const std::vector<text::Finding> now = findings_with(opened, engines, file, inputs);
   model::EngineGroup all{engine, 0, 0, engines.front().first, engines.front().where};
   for (const model::EngineGroup& group : engines) {
@@ -74,12 +74,12 @@ void leave_out_upgraded(failure::RebootOrder& order, const model::Topology& topo
   std::erase_if(order.batches, [](const failure::RebootBatch& batch) { return batch.nodes.empty(); });
 }
 
-changes::Maintained plan_order(const migration::Side& layout) {
+changes::PlannedMaintenance plan_order(const migration::Side& layout) {
   const model::Cluster& cluster = layout.cluster;
   failure::ServiceNeeds needs(cluster, layout.stack, failure::read_failure(cluster.topology, {}).failure);
   const std::string leader = layout.dump != nullptr ? live::leader_of(*layout.dump) : "";
-  changes::Maintained maintained{layout, failure::reboot_order(cluster, layout.stack, &needs, leader),
-                                 needs.application()};
+  changes::PlannedMaintenance maintained{layout, failure::reboot_order(cluster, layout.stack, &needs, leader),
+                                         needs.application()};
   for (failure::ForceUpdate& update : maintained.order.spread_again)
     if (layout.dump != nullptr) add_stopped_update(update, *layout.dump);
   maintained.approved = failure::approved_state(cluster, layout.stack, maintained.application);
@@ -116,10 +116,10 @@ StepsAnswer maintain(const NamedText& layout, const std::string& engine, const S
   if (std::optional<text::Finding> refused = refuse_script(opened, layout.name); refused && wanted.format == "sh")
     return {{std::move(*refused)}};
   stackfile::Stack stack = stackfile::make_stack(*opened.cluster);
-  take_labels_for_pins(*opened.cluster);
+  treat_labels_as_pins(*opened.cluster);
   find_hazards_of_stops(*opened.cluster, stack, inputs);
   const migration::Side side{std::string(layout.name), *opened.cluster, stack, opened.dump ? &*opened.dump : nullptr};
-  changes::Maintained maintained = plan_order(side);
+  changes::PlannedMaintenance maintained = plan_order(side);
   maintained.command = wanted.command;
   if (!engine.empty()) {
     maintained.upgrade = plan_upgrade(opened, engine, layout.name, inputs);

@@ -1,6 +1,6 @@
 // The estimate is a sum: the number of each kind of thing, times the bytes that one takes in the command that needs
 // most for it. The bytes were measured as the growth of the release binary's peak memory, and rounded up;
-// tests/cli/memory_limits.py fails when they become too low.
+// tests/comparisons/cli/memory_limits.py fails when they become too low.
 #include "planner/commands/pipeline/memory_needed.hpp"
 
 #include <fmt/format.h>

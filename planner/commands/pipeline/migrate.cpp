@@ -72,13 +72,13 @@ StepsAnswer migrate(const NamedText& from, const NamedText& to, const StepsWante
   const stackfile::Stack planned = stackfile::make_stack(*target.cluster);
   const migration::Side before{std::string(from.name), *start.cluster, running, start.dump ? &*start.dump : nullptr};
   const migration::Side after{std::string(to.name), *target.cluster, planned, target.dump ? &*target.dump : nullptr};
-  if (const std::string why = migration::mistaken_identity(before, after); !why.empty())
+  if (const std::string why = migration::host_identity_conflict(before, after); !why.empty())
     return {{{.rule = "invalid-value",
               .message = why + ": nodes are matched by host name, so the steps would reach the wrong machine",
               .file = std::string(to.name),
               .help = "give each machine that stays the same name and address in both layouts, and each new machine "
                       "a name and an address of its own"}}};
-  const changes::Migrated migrated{before, after, migration::plan_migration(before, after), wanted.command};
+  const changes::PlannedMigration migrated{before, after, migration::plan_migration(before, after), wanted.command};
   return {{},
           wanted.format == "json" ? changes::emit_migration_json(migrated).text()
           : wanted.format == "sh" ? changes::emit_migration_script(migrated).text()

@@ -143,7 +143,7 @@ WhatIfAnswer simulate(std::string_view text, std::string_view file, const WhatIf
   if (!failure.errors.empty()) return {true, {}, model::visible(std::move(failure.errors)), {}, false};
 
   stackfile::Stack stack = stackfile::make_stack(cluster);
-  if (!question.max.empty()) take_labels_for_pins(*opened.cluster);
+  if (!question.max.empty()) treat_labels_as_pins(*opened.cluster);
   find_hazards(*opened.cluster, stack, inputs);
   report::Simulated simulated{
       std::string(file), cluster, failure::simulate_failure(cluster, failure.asked, failure.failure), {}, {}, {}, {}};

@@ -53,7 +53,7 @@ struct UserFiles {
   std::map<std::string, std::vector<std::string>> with_service;  // Maps each service to the files that define it.
 };
 
-UserFiles read_user_files(const RecipeOrder& request) {
+UserFiles read_user_files(const RecipeRequest& request) {
   UserFiles files;
   std::vector<std::string> names;
   for (const auto& [name, text] : request.files) {
@@ -78,7 +78,7 @@ std::vector<std::string> services_fitting(const stackfile::TestedRecipe& recipe,
 }
 
 /// Docker resolves the relative paths of all files from the folder of the first file.
-recipes::ReadEnvFile env_file_reader(const RecipeOrder& request) {
+recipes::ReadEnvFile env_file_reader(const RecipeRequest& request) {
   return [&request](const std::string& path) -> std::optional<std::string> {
     const std::string& first = request.files.front().first;
     return request.read ? request.read(text::path_from(first.substr(0, first.rfind('/') + 1), path)).text
@@ -86,7 +86,7 @@ recipes::ReadEnvFile env_file_reader(const RecipeOrder& request) {
   };
 }
 
-std::string names_of_files(const RecipeOrder& request) {
+std::string names_of_files(const RecipeRequest& request) {
   std::vector<std::string> names;
   names.reserve(request.files.size());
   for (const auto& [name, text] : request.files) names.push_back(name);
@@ -94,8 +94,8 @@ std::string names_of_files(const RecipeOrder& request) {
 }
 
 /// Returns an empty string if the chosen service can be replaced.
-std::string why_not_replaceable(const RecipeOrder& request, const stackfile::TestedRecipe& recipe,
-                                const std::vector<std::string>& fitting, const OrderedRecipe& prepared) {
+std::string why_not_replaceable(const RecipeRequest& request, const stackfile::TestedRecipe& recipe,
+                                const std::vector<std::string>& fitting, const PreparedRecipe& prepared) {
   const std::string service = text::shortened(prepared.service);
   if (!docker::is_object_name(prepared.service))
     return fmt::format("--replace: \"{}\" is not the name of a service", service);
@@ -142,9 +142,9 @@ std::string offer_of_other_product(const stackfile::TestedRecipe& recipe, const 
   return "";
 }
 
-OrderedRecipe prepare_recipe_from_files(const RecipeOrder& request, const UserFiles& files) {
+PreparedRecipe prepare_recipe_from_files(const RecipeRequest& request, const UserFiles& files) {
   const stackfile::TestedRecipe& recipe = *stackfile::find_recipe(request.recipe);
-  OrderedRecipe prepared;
+  PreparedRecipe prepared;
   prepared.findings = files.findings;
   if (!prepared.findings.empty()) return prepared;
   const stackfile::StackFile& stack = files.merged;
@@ -197,17 +197,17 @@ bool needs_active_managers(const std::string& name, const std::string& text) {
   return std::ranges::any_of(services_in(name, text), runs_only_on_managers);
 }
 
-OrderedRecipe order_recipe(const RecipeOrder& request) {
+PreparedRecipe prepare_recipe(const RecipeRequest& request) {
   return prepare_recipe_from_files(request, read_user_files(request));
 }
 
-std::vector<OrderedRecipe> order_recipes(const std::vector<std::pair<std::string, std::string>>& files,
-                                         const model::FileLookup& read,
-                                         const std::vector<std::pair<std::string, std::string>>& services_and_recipes) {
+std::vector<PreparedRecipe> prepare_recipes(
+    const std::vector<std::pair<std::string, std::string>>& files, const model::FileLookup& read,
+    const std::vector<std::pair<std::string, std::string>>& services_and_recipes) {
   if (services_and_recipes.empty()) return {};
-  RecipeOrder request{.recipe = "", .service = "", .files = files, .files_named = true, .read = read};
+  RecipeRequest request{.recipe = "", .service = "", .files = files, .files_named = true, .read = read};
   const UserFiles user_files = read_user_files(request);
-  std::vector<OrderedRecipe> all;
+  std::vector<PreparedRecipe> all;
   all.reserve(services_and_recipes.size());
   for (const auto& [service, recipe] : services_and_recipes) {
     request.service = service;

@@ -32,7 +32,7 @@ bool has_services(const std::string& name, const std::string& text);
 /// Returns true if a constraint lets a service of the file run only on managers.
 bool needs_active_managers(const std::string& name, const std::string& text);
 
-struct RecipeOrder {
+struct RecipeRequest {
   /// The name must be that of an existing recipe.
   std::string recipe;
   /// `service` names the service to replace. An empty name selects the only service that the recipe fits.
@@ -45,7 +45,7 @@ struct RecipeOrder {
   model::FileLookup read = {};
 };
 
-struct OrderedRecipe {
+struct PreparedRecipe {
   /// `findings` lists the errors of files that are not valid YAML.
   std::vector<text::Finding> findings;
   /// `refusal` says why the request cannot be carried out. The text is empty if it can.
@@ -61,12 +61,12 @@ struct OrderedRecipe {
 };
 
 /// Generates the files of the recipe in memory.
-OrderedRecipe order_recipe(const RecipeOrder& request);
+PreparedRecipe prepare_recipe(const RecipeRequest& request);
 
 /// Works like prepare_recipe for each pair of a service name and a recipe name, and returns the results in the same
 /// order. The files must define these services.
-std::vector<OrderedRecipe> order_recipes(const std::vector<std::pair<std::string, std::string>>& files,
-                                         const model::FileLookup& read,
-                                         const std::vector<std::pair<std::string, std::string>>& services_and_recipes);
+std::vector<PreparedRecipe> prepare_recipes(
+    const std::vector<std::pair<std::string, std::string>>& files, const model::FileLookup& read,
+    const std::vector<std::pair<std::string, std::string>>& services_and_recipes);
 
 }  // namespace planner::pipeline

@@ -66,9 +66,9 @@ Proposal best_proposal(std::string_view text, const report::Report& report, cons
   const auto propose = [&](const distribution::MachineHints& hints) {
     Proposal proposal{{facts, {}, request.new_site}, ""};
     report::Suggestion& suggestion = proposal.first;
-    if (target.changes > 0 || target.seat_changes > 0) {
+    if (target.changes > 0 || target.bucket_changes > 0) {
       suggestion.roles =
-          distribution::role_changes(facts.cluster, distribution::manager_seating(facts.cluster), target.counts, hints);
+          distribution::role_changes(facts.cluster, distribution::manager_buckets(facts.cluster), target.counts, hints);
       suggestion.worse = distribution::loss_words({facts.cluster.topology, *advice}, target);
       if (facts.dump) compare_services(suggestion);
     }

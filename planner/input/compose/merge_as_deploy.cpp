@@ -1,7 +1,7 @@
 // The Docker CLI reads each file into structs, and merges the structs. So a later value that is zero cannot be told
 // from a missing one, lists are appended, and a volume, network, secret or config is replaced as a whole. YAML tags
-// mean nothing. Source: github.com/docker/cli cli/compose/loader/merge.go. tests/compose/same_report.py compares both
-// merges.
+// mean nothing. Source: github.com/docker/cli cli/compose/loader/merge.go.
+// tests/comparisons/docker_client/same_report.py compares both merges.
 #include "planner/input/compose/merge_as_deploy.hpp"
 
 #include <fmt/format.h>

@@ -132,7 +132,7 @@ class ManagerEditor {
   bool is_number(const Entry* entry) const {
     return entry != nullptr && value_of(*entry).front() != '[' && value_of(*entry).front() != '{';
   }
-  void replace(toml_text::Stretch where, std::string text) {
+  void replace(toml_text::ByteRange where, std::string text) {
     edits_.push_back({where.begin, where.end - where.begin, std::move(text)});
   }
   void insert(std::size_t where, std::string text) { replace({where, where}, std::move(text)); }

@@ -281,7 +281,7 @@ void add_quorums(const model::Cluster& running, SpecServices& services) {
       members += each.is_global() ? std::ranges::count_if(running.live->tasks, runs_it) : each.count();
     }
     const std::int64_t majority = members / 2 + 1;
-    const std::int64_t needs = quorum.doubt.empty() ? quorum.needed_of(model::bounded(members)) : members;
+    const std::int64_t needs = quorum.uncertainty.empty() ? quorum.needed_of(model::bounded(members)) : members;
     const std::string prefix = services.stack + "_";
     const std::string id = quorum.id.starts_with(prefix) ? quorum.id.substr(prefix.size()) : quorum.id;
     if (names.size() < quorum.services.size() || quorum.unseen > 0 || needs > members || !docker::is_service_name(id) ||
@@ -291,8 +291,8 @@ void add_quorums(const model::Cluster& running, SpecServices& services) {
       continue;
     }
     services.text += Toml("\n") + toml_comment("Assumed from " + quorum.evidence + ".");
-    if (!quorum.doubt.empty())
-      services.text += toml_comment("It needs all members until you know better, because " + quorum.doubt + ".");
+    if (!quorum.uncertainty.empty())
+      services.text += toml_comment("It needs all members until you know better, because " + quorum.uncertainty + ".");
     services.text += Toml("[quorums.{}]\nservices = [{}]\n", toml_text::toml_key(id), Toml::join(names, ", "));
     if (needs != majority) services.text += Toml("needs = {}\n", needs);
   }

@@ -1,6 +1,6 @@
 // A machine that leaves with --force, or is installed again, and then joins as a manager has two entries. The old one
 // stays Reachable, because the new engine answers at its address, but that engine drops all messages for it: swarmkit
-// manager/state/raft/raft.go, ProcessRaftMessage. tests/swarm/trouble_on_engines shows that it has no vote.
+// manager/state/raft/raft.go, ProcessRaftMessage. tests/engines/swarm/trouble_on_engines shows that it has no vote.
 #include "planner/input/live/manager_trouble.hpp"
 
 #include <fmt/format.h>

@@ -8,7 +8,7 @@
 // Example: max_attempts 2, and a slot with two failed tasks and one that runs. No attempt is left.
 //
 // Cost: sorts the tasks of each slot. Source: swarmkit, manager/orchestrator/restart/restart.go and
-// taskreaper/task_reaper.go; tests/swarm/restart_attempts_on_engine.
+// taskreaper/task_reaper.go; tests/engines/swarm/restart_attempts_on_engine.
 #include "planner/input/live/task_slots.hpp"
 
 #include <algorithm>

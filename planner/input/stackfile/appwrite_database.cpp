@@ -28,7 +28,7 @@ bool knows_only_mariadb(const model::Service& service) {
 
 }  // namespace
 
-std::string appwrite_database_doubt(const model::Cluster& cluster) {
+std::string appwrite_database_problem(const model::Cluster& cluster) {
   if (!cluster.database || std::ranges::none_of(cluster.services, is_appwrite)) return "";
   const catalogue::DatabaseEngine& engine = *catalogue::find_database_engine(cluster.database->engine);
   if (!engine.since.empty() && std::ranges::any_of(cluster.services, knows_only_mariadb))

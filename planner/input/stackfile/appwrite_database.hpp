@@ -9,6 +9,6 @@ namespace planner::stackfile {
 
 /// Returns why Appwrite cannot create its tables, or why that is not known, as a sentence without a full stop. Returns
 /// an empty string if Appwrite is tested with the engine, or if there is no [database] or no Appwrite service.
-std::string appwrite_database_doubt(const model::Cluster& cluster);
+std::string appwrite_database_problem(const model::Cluster& cluster);
 
 }  // namespace planner::stackfile

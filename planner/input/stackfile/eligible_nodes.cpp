@@ -44,8 +44,8 @@ docker::NodeAttributes with_name(docker::NodeAttributes attributes, const model:
   return attributes;
 }
 
-void add_eligible(const model::Topology& topology, const NodeRun& among, const docker::NodeAttributes& attributes,
-                  std::span<const docker::Constraint> constraints, std::vector<NodeRun>& runs) {
+void add_eligible(const model::Topology& topology, const NodeRange& among, const docker::NodeAttributes& attributes,
+                  std::span<const docker::Constraint> constraints, std::vector<NodeRange>& runs) {
   if (topology.pools[among.pool].scaling || std::ranges::none_of(constraints, docker::names_node)) {
     if (docker::may_run(attributes, constraints)) runs.push_back(among);
     return;
@@ -72,12 +72,12 @@ EligibleNodes::EligibleNodes(const model::Topology& topology) : topology_(topolo
 }
 
 /// A small stack names few hosts, and a search for each costs less than an index of all.
-const std::vector<NodeRun>& EligibleNodes::hosts_named(const std::string& name) {
+const std::vector<NodeRange>& EligibleNodes::hosts_named(const std::string& name) {
   constexpr std::size_t kMostSearches = 8;
   if (has_all_hosts_ || by_host_.contains(name)) return by_host_[name];
   has_all_hosts_ = by_host_.size() == kMostSearches;
   ByValue found;
-  for (const NodeRun& run : all_)
+  for (const NodeRange& run : all_)
     for (const model::NodeIndex node : model::nodes_of(topology_.pools[run.pool]))
       if (const std::string& id = topology_.nodes[node].id; has_all_hosts_ || text::same_word(id, name))
         found[text::lower_case(id)].push_back({run.pool, node, 1});
@@ -87,11 +87,11 @@ const std::vector<NodeRun>& EligibleNodes::hosts_named(const std::string& name) 
 
 void EligibleNodes::index_labels() {
   auto& index = by_label_.emplace();
-  for (const NodeRun& run : all_)
+  for (const NodeRange& run : all_)
     for (const auto& [key, value] : attributes_[run.pool].labels) index[key][text::lower_case(value)].push_back(run);
 }
 
-const std::vector<NodeRun>& EligibleNodes::candidates(const docker::Constraint& constraint) {
+const std::vector<NodeRange>& EligibleNodes::candidates(const docker::Constraint& constraint) {
   if (asks_for_host(constraint)) return hosts_named(text::lower_case(constraint.value));
   if (!constraint.equal || !constraint.key.starts_with(kNodeLabelPrefix) || constraint.value.empty()) return all_;
   if (!by_label_) index_labels();
@@ -103,7 +103,7 @@ bool EligibleNodes::is_undecided(const docker::Constraint& constraint) {
   if (!constraint.equal) return false;
   const std::string key = text::lower_case(constraint.key);
   if (key.starts_with("engine.labels."))
-    return std::ranges::any_of(all_, [&](const NodeRun& run) { return !attributes_[run.pool].engine_labels; });
+    return std::ranges::any_of(all_, [&](const NodeRange& run) { return !attributes_[run.pool].engine_labels; });
   if (key == "node.ip")
     return !autoscaled_.empty() || std::ranges::any_of(topology_.nodes, [&](const model::Node& node) {
       return node.address.empty() && topology_.pools[node.pool].in_swarm;
@@ -113,7 +113,7 @@ bool EligibleNodes::is_undecided(const docker::Constraint& constraint) {
 
 Eligible EligibleNodes::find(docker::Placement placement) {
   Eligible eligible{{}, placement.unread, placement.unread.empty()};
-  const std::vector<NodeRun>* fewest = &all_;
+  const std::vector<NodeRange>* fewest = &all_;
   bool unnamed = false;  // The flag is set if only an autoscaled machine can get the required host name.
   std::erase_if(placement.constraints, [&](const docker::Constraint& constraint) {
     if (topology_.labels_unknown && is_unseen(constraint)) {
@@ -129,12 +129,12 @@ Eligible EligibleNodes::find(docker::Placement placement) {
       return asks_for_host(constraint);
     }
     eligible.decided.push_back(constraint);
-    if (const std::vector<NodeRun>& some = candidates(constraint);
+    if (const std::vector<NodeRange>& some = candidates(constraint);
         &some != &all_ && (asks_for_host(constraint) || some.size() < fewest->size()))
       fewest = &some;
     return false;
   });
-  for (const NodeRun& run : unnamed ? autoscaled_ : *fewest)
+  for (const NodeRange& run : unnamed ? autoscaled_ : *fewest)
     add_eligible(topology_, run, attributes_[run.pool], placement.constraints, eligible.runs);
   return eligible;
 }

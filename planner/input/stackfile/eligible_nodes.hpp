@@ -16,7 +16,7 @@
 namespace planner::stackfile {
 
 /// Describes a range of consecutive nodes of one pool.
-struct NodeRun {
+struct NodeRange {
   model::PoolIndex pool{};
   /// The index is unused for an autoscaled pool, whose nodes are not known individually.
   model::NodeIndex first{};
@@ -27,7 +27,7 @@ struct NodeRun {
 /// Lists the nodes that meet the constraints of a service, including those that are drained, paused, down or too small.
 struct Eligible {
   /// The ranges are in the order of the pools.
-  std::vector<NodeRun> runs;
+  std::vector<NodeRange> runs;
   /// If a constraint cannot be evaluated from the topology, such as one on node.id, its text is here. `runs` then has
   /// all nodes that may meet it.
   std::string undecided;
@@ -49,8 +49,8 @@ docker::NodeAttributes pool_attributes(const model::Topology& topology, model::P
 docker::NodeAttributes with_name(docker::NodeAttributes attributes, const model::Node& node);
 
 /// Appends to `runs` the nodes of `among` that meet the constraints. `attributes` is pool_attributes of their pool.
-void add_eligible(const model::Topology& topology, const NodeRun& among, const docker::NodeAttributes& attributes,
-                  std::span<const docker::Constraint> constraints, std::vector<NodeRun>& runs);
+void add_eligible(const model::Topology& topology, const NodeRange& among, const docker::NodeAttributes& attributes,
+                  std::span<const docker::Constraint> constraints, std::vector<NodeRange>& runs);
 
 /// Finds and caches eligible nodes. Services with the same constraints share one result.
 class EligibleNodes {
@@ -63,22 +63,22 @@ class EligibleNodes {
   const Eligible& of(const model::Service& service);
 
   /// Returns all nodes of the Swarm, as one range for each pool.
-  const std::vector<NodeRun>& all() const { return all_; }
+  const std::vector<NodeRange>& all() const { return all_; }
   const docker::NodeAttributes& attributes(model::PoolIndex pool) const { return attributes_[pool]; }
 
  private:
   /// The key is a host name or a label value, in lower case.
-  using ByValue = std::map<std::string, std::vector<NodeRun>>;
+  using ByValue = std::map<std::string, std::vector<NodeRange>>;
 
-  const std::vector<NodeRun>& hosts_named(const std::string& name);
+  const std::vector<NodeRange>& hosts_named(const std::string& name);
   void index_labels();
   /// Narrows the search to the nodes that may meet the constraint, or returns all nodes if no index applies.
-  const std::vector<NodeRun>& candidates(const docker::Constraint& constraint);
+  const std::vector<NodeRange>& candidates(const docker::Constraint& constraint);
   bool is_undecided(const docker::Constraint& constraint);
   Eligible find(docker::Placement placement);
 
   const model::Topology& topology_;
-  std::vector<NodeRun> all_, autoscaled_;
+  std::vector<NodeRange> all_, autoscaled_;
   IndexedVector<model::PoolIndex, docker::NodeAttributes> attributes_;
   ByValue by_host_;
   /// The flag is true once `by_host_` indexes every host, and not only those that were looked up.

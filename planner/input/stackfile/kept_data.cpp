@@ -76,8 +76,8 @@ MountData on_network(const StackObject& volume, const std::string& name, std::st
   };
   std::string server = storage_server(volume);
   if (server.empty() && std::ranges::any_of(kServerOptions, is_left_out))
-    return {Reach::unknown, name, "", fmt::format("the input does not show the server of {}", name)};
-  MountData data{Reach::all, name, "", std::move(basis), std::move(server)};
+    return {DataReach::unknown, name, "", fmt::format("the input does not show the server of {}", name)};
+  MountData data{DataReach::all, name, "", std::move(basis), std::move(server)};
   const std::string type = option_text(volume, "type");
   data.system = data.server;
   if (const std::string servers = remote_device(volume); data.system.empty())
@@ -87,15 +87,15 @@ MountData on_network(const StackObject& volume, const std::string& name, std::st
 }
 
 /// Returns the narrowest level among the keys of the topology segments that a cluster volume requires.
-Reach reach_of_topology(const yaml::YamlValue& value) {
-  Reach reach = Reach::none;
+DataReach reach_of_topology(const yaml::YamlValue& value) {
+  DataReach reach = DataReach::none;
   for (const yaml::YamlValue& item : value.items) reach = std::max(reach, reach_of_topology(item));
   for (const yaml::YamlField& entry : value.entries) {
     const std::string key = text::lower_case(entry.key);
-    const Reach own = key.ends_with("node") || key.ends_with("hostname")   ? Reach::node
-                      : key.ends_with("zone") || key.ends_with("location") ? Reach::zone
-                      : key.ends_with("region")                            ? Reach::region
-                                                                           : reach_of_topology(entry.value);
+    const DataReach own = key.ends_with("node") || key.ends_with("hostname")   ? DataReach::node
+                          : key.ends_with("zone") || key.ends_with("location") ? DataReach::zone
+                          : key.ends_with("region")                            ? DataReach::region
+                                                                               : reach_of_topology(entry.value);
     if (key != "preferred") reach = std::max(reach, own);
   }
   return reach;
@@ -126,16 +126,16 @@ bool follow_data_folder(const model::Service& service, KeptData& kept) {
   DataFolder folder = data_folder_of(service);
   kept.condition = std::move(folder.condition);
   if (folder.mounted == DataFolder::Mounted::no) {
-    kept.reach = Reach::node;
+    kept.reach = DataReach::node;
     kept.what = std::move(folder.why);
     kept.path.clear();
     kept.storage.clear();
     kept.assumed.clear();
     kept.unmounted = true;
     kept.missing_mount = std::move(folder.mount_at);
-  } else if (folder.mounted == DataFolder::Mounted::unknown && kept.reach == Reach::all) {
-    kept.reach = Reach::unknown;
-    kept.doubt = std::move(folder.why);
+  } else if (folder.mounted == DataFolder::Mounted::unknown && kept.reach == DataReach::all) {
+    kept.reach = DataReach::unknown;
+    kept.uncertainty = std::move(folder.why);
   }
   return folder.mounted == DataFolder::Mounted::yes && !folder.path.empty();
 }
@@ -146,19 +146,20 @@ bool is_bind(const model::Mount& mount) {
   return mount.type == "bind" || (!mount.source && mount.source->find('/') != std::string::npos);
 }
 
-std::optional<Reach> stated_reach(const model::Service& service) {
-  constexpr Reach kStated[] = {Reach::node, Reach::zone, Reach::region, Reach::all, Reach::none};
+std::optional<DataReach> stated_reach(const model::Service& service) {
+  constexpr DataReach kStated[] = {DataReach::node, DataReach::zone, DataReach::region, DataReach::all,
+                                   DataReach::none};
   const std::string value = text::lower_case(service.label(model::kDataLabel));
   if (value.empty()) return std::nullopt;
   const auto* const found = std::ranges::find(model::kDataValues, value);
-  return found == std::end(model::kDataValues) ? Reach::unknown : kStated[found - std::begin(model::kDataValues)];
+  return found == std::end(model::kDataValues) ? DataReach::unknown : kStated[found - std::begin(model::kDataValues)];
 }
 
 std::string left_behind_words(const KeptData& data) {
-  if (data.reach == Reach::unknown) return data.doubt;
-  if (data.reach == Reach::node) return data.what + ", and its data stays on the node where it ran";
+  if (data.reach == DataReach::unknown) return data.uncertainty;
+  if (data.reach == DataReach::node) return data.what + ", and its data stays on the node where it ran";
   return fmt::format("{}, whose data stays in its {}, and Swarm may restart it in another", data.what,
-                     data.reach == Reach::zone ? "zone" : "region");
+                     data.reach == DataReach::zone ? "zone" : "region");
 }
 
 std::optional<model::NodeIndex> StorageServers::node_named(const std::string& server) {
@@ -182,14 +183,14 @@ DataPlaces::DataPlaces(std::span<const yaml::YamlField> volumes, std::span<const
 }
 
 MountData DataPlaces::of_path(const std::string& path) const {
-  MountData data{Reach::node, "the path " + text::shortened(path), path};
+  MountData data{DataReach::node, "the path " + text::shortened(path), path};
   const auto holds_path = [&](const std::string& root) { return catalogue::lies_under(path, root); };
   if (const auto root = std::ranges::find_if(shared_, holds_path); root != shared_.end()) {
-    data.reach = Reach::all;
+    data.reach = DataReach::all;
     data.shared_root = text::shortened(*root);
     data.system = data.shared_root;
   } else if (catalogue::names_network_storage(path)) {
-    data.reach = Reach::all;
+    data.reach = DataReach::all;
     data.basis = "its name";
     data.system = mount_point_of(path);
   }
@@ -201,45 +202,46 @@ const yaml::YamlValue* DataPlaces::cluster_spec_of(const model::Mount& mount) co
   return found == volumes_.end() ? nullptr : found->second->value.get(kClusterSpecKey);
 }
 
-std::optional<HeldVolume> DataPlaces::exclusive_volume_of(const model::Service& service) const {
+std::optional<ExclusiveVolume> DataPlaces::exclusive_volume_of(const model::Service& service) const {
   for (const model::Mount& mount : service.volumes) {
     if (mount.type != "cluster") continue;
     const yaml::YamlValue* spec = cluster_spec_of(mount);
     const yaml::YamlValue* access = spec == nullptr ? nullptr : spec->get("access_mode");
     if (access != nullptr && allows_second_task(*access, *mount.read_only)) continue;
     const bool one_each = mount.source->starts_with("group:") || mount.source->find("{{") != std::string::npos;
-    return HeldVolume{text::shortened(*mount.source), access != nullptr, !one_each};
+    return ExclusiveVolume{text::shortened(*mount.source), access != nullptr, !one_each};
   }
   return std::nullopt;
 }
 
 MountData DataPlaces::of_volume(const model::Mount& mount) const {
-  if (mount.source->empty()) return {Reach::node, std::string(kAnonymousVolume)};
+  if (mount.source->empty()) return {DataReach::node, std::string(kAnonymousVolume)};
   const std::string name = "the volume " + text::shortened(*mount.source);
   const auto found = volumes_.find(*mount.source);
   const StackObject volume = found == volumes_.end() ? StackObject() : read_object(*found->second);
   const yaml::YamlValue* cluster = cluster_spec_of(mount);
-  if (const Reach reach = cluster == nullptr ? Reach::none : reach_of_topology(*cluster); reach != Reach::none)
+  if (const DataReach reach = cluster == nullptr ? DataReach::none : reach_of_topology(*cluster);
+      reach != DataReach::none)
     return {reach, name};
   const std::string driver = text::shortened(*volume.driver), type = text::lower_case(option_text(volume, "type"));
   if (driver.empty() && mount.type == "cluster")
-    return {Reach::unknown, name, "", fmt::format("the input does not show which nodes reach {}", name)};
+    return {DataReach::unknown, name, "", fmt::format("the input does not show which nodes reach {}", name)};
   if (catalogue::is_network_file_system(type)) return on_network(volume, name, "its type " + type);
-  if (const Reach reach = catalogue::reach_of_driver(*volume.driver); reach == Reach::unknown)
+  if (const DataReach reach = catalogue::reach_of_driver(*volume.driver); reach == DataReach::unknown)
     return {.reach = reach,
             .name = name,
             .basis = fmt::format("swarmplan does not know the driver {} of {}", driver, name),
             .system = "the driver " + driver};
-  else if (reach != Reach::node)
-    return reach == Reach::all ? on_network(volume, name, "its driver " + driver) : MountData{reach, name};
+  else if (reach != DataReach::node)
+    return reach == DataReach::all ? on_network(volume, name, "its driver " + driver) : MountData{reach, name};
   if (type == "tmpfs") return {};
   const std::string device = option_text(volume, "device") + option_text(volume, "mountpoint");
   const bool has_type = option_of(volume, "type") != nullptr;
   if (has_type && (type.empty() ? device.empty() : !*option_of(volume, "type")))
-    return {Reach::unknown, name, "", fmt::format("the input does not show the type of {}", name)};
+    return {DataReach::unknown, name, "", fmt::format("the input does not show the type of {}", name)};
   const std::vector<std::string> options = docker::split_options(option_text(volume, "o"));
   const bool binds = std::ranges::count(options, "bind") + std::ranges::count(options, "rbind") > 0;
-  MountData data = binds || !option_text(volume, "mountpoint").empty() ? of_path(device) : MountData{Reach::node};
+  MountData data = binds || !option_text(volume, "mountpoint").empty() ? of_path(device) : MountData{DataReach::node};
   data.name = name;
   return data;
 }
@@ -248,7 +250,7 @@ MountData DataPlaces::source_of(const model::Service& service, const model::Moun
   if (mount.type == "tmpfs" || mount.type == "npipe") return {};
   MountData data = is_bind(mount) ? of_path(*mount.source) : of_volume(mount);
   if (!data.path.empty() && !data.basis.empty() && catalogue::serves_network_storage(*service.image))
-    data = {Reach::node, data.name, data.path};
+    data = {DataReach::node, data.name, data.path};
   return data;
 }
 
@@ -272,30 +274,31 @@ MountData DataPlaces::of(const model::Service& service, const model::Mount& moun
   const bool has_sockets =
       !is_bind(mount) && mount.source->find("sock") != std::string::npos &&
       (catalogue::lies_under(*mount.target, "/run") || catalogue::lies_under(*mount.target, "/var/run"));
-  if (*mount.read_only || has_sockets || catalogue::holds_no_data(data.path, *mount.target)) data.reach = Reach::none;
-  data.certificates = data.reach > Reach::all && holds_only_certificates(service, mount);
-  if (data.certificates) data.reach = Reach::none;
+  if (*mount.read_only || has_sockets || catalogue::holds_no_data(data.path, *mount.target))
+    data.reach = DataReach::none;
+  data.certificates = data.reach > DataReach::all && holds_only_certificates(service, mount);
+  if (data.certificates) data.reach = DataReach::none;
   return data;
 }
 
 KeptData DataPlaces::shown_by(const model::Service& service) const {
   KeptData kept;
-  if (service.listed) return {Reach::unknown, "", "a table of tasks does not show volumes and constraints"};
-  kept.held = exclusive_volume_of(service);
+  if (service.listed) return {DataReach::unknown, "", "a table of tasks does not show volumes and constraints"};
+  kept.exclusive_volume = exclusive_volume_of(service);
   bool has_place = false;  // The flag is set if some mount could hold the files of a database.
   for (const model::Mount& mount : service.volumes) {
     MountData data = of(service, mount);
     const bool in_memory = mount.type == "tmpfs" || (data.name.empty() && mount.type == "volume");
     has_place = has_place || (in_memory ? !mount.target->starts_with("/dev") && !mount.target->starts_with("/tmp") &&
                                               !catalogue::holds_no_data("", *mount.target)
-                                        : data.reach != Reach::none && !is_beside_database(mount));
+                                        : data.reach != DataReach::none && !is_beside_database(mount));
     kept.certificates = kept.certificates || data.certificates;
-    if (data.reach > Reach::all) kept.staying.push_back(data);
-    if (data.reach == Reach::all) kept.storage.push_back(data.shared_root.empty() ? data.name : data.shared_root);
+    if (data.reach > DataReach::all) kept.staying.push_back(data);
+    if (data.reach == DataReach::all) kept.storage.push_back(data.shared_root.empty() ? data.name : data.shared_root);
     if (!data.system.empty()) kept.systems.push_back(std::move(data.system));
     if (!data.server.empty()) kept.servers.push_back(std::move(data.server));
-    if (data.reach == Reach::unknown && kept.doubt.empty()) kept.doubt = data.basis;
-    if (data.reach == Reach::all && !data.basis.empty())
+    if (data.reach == DataReach::unknown && kept.uncertainty.empty()) kept.uncertainty = data.basis;
+    if (data.reach == DataReach::all && !data.basis.empty())
       kept.assumed.push_back(fmt::format("all nodes reach {}, going by {}", data.name, data.basis));
     if (data.reach <= kept.reach) continue;
     kept.reach = data.reach;
@@ -305,9 +308,10 @@ KeptData DataPlaces::shown_by(const model::Service& service) const {
   const auto is_anonymous = [](const MountData& mount) { return mount.name == kAnonymousVolume; };
   kept.unmounted = !kept.staying.empty() && std::ranges::all_of(kept.staying, is_anonymous);
   const std::string_view database = has_place ? "" : database_served(service);
-  if (kept.reach != Reach::none && (has_place || !database.empty()) && follow_data_folder(service, kept)) return kept;
-  if (!database.empty() && kept.reach != Reach::node) {
-    kept.reach = Reach::node;
+  if (kept.reach != DataReach::none && (has_place || !database.empty()) && follow_data_folder(service, kept))
+    return kept;
+  if (!database.empty() && kept.reach != DataReach::node) {
+    kept.reach = DataReach::node;
     kept.what = fmt::format("its image is the database {}", database);
     kept.unmounted = true;
   }
@@ -315,21 +319,21 @@ KeptData DataPlaces::shown_by(const model::Service& service) const {
 }
 
 KeptData DataPlaces::of(const model::Service& service) const {
-  const std::optional<Reach> stated = stated_reach(service);
+  const std::optional<DataReach> stated = stated_reach(service);
   if (!stated) return shown_by(service);
-  if (*stated == Reach::unknown)
+  if (*stated == DataReach::unknown)
     return {*stated, "",
             fmt::format("its label {} is \"{}\", which is not one of {}", model::kDataLabel,
                         text::shortened(service.label(model::kDataLabel)), fmt::join(model::kDataValues, ", "))};
   KeptData shown = shown_by(service);
   // The label describes only the mounts, and the data is in none of them.
-  if (!shown.missing_mount.empty() && *stated != Reach::none) return shown;
+  if (!shown.missing_mount.empty() && *stated != DataReach::none) return shown;
   KeptData kept{
       *stated, shown.what.empty() ? "it is declared to keep data" : shown.what, "", {}, std::move(shown.servers)};
-  kept.held = std::move(shown.held);
+  kept.exclusive_volume = std::move(shown.exclusive_volume);
   kept.systems = std::move(shown.systems);
-  if (*stated == Reach::all && kept.systems.empty()) kept.systems = {std::string(model::kDataLabel) + "=all"};
-  if (*stated == Reach::all) kept.storage = {"the data of " + service.declared_name()};
+  if (*stated == DataReach::all && kept.systems.empty()) kept.systems = {std::string(model::kDataLabel) + "=all"};
+  if (*stated == DataReach::all) kept.storage = {"the data of " + service.declared_name()};
   if (kept.may_stay_behind()) kept.staying = std::move(shown.staying);
   return kept;
 }

@@ -16,19 +16,19 @@ namespace planner::stackfile {
 
 /// A Reach says which nodes can access some data. From best to worst, the values are `none` (there is no data), `all`
 /// (shared storage), `unknown`, and the nodes of one `region`, those of one `zone`, or one `node`.
-using catalogue::Reach;
+using catalogue::DataReach;
 
 /// An anonymous volume has this text as its MountData::name.
 inline constexpr std::string_view kAnonymousVolume = "a volume";
 
 /// Describes the storage behind one mount.
 struct MountData {
-  Reach reach = Reach::none;
+  DataReach reach = DataReach::none;
   /// Messages use this name, such as "the volume db" or "the path /srv/db".
   std::string name = {};
   /// A bind mount, or a volume that binds a directory, has this path on the node.
   std::string path = {};
-  /// With Reach::unknown, this clause says why. With Reach::all, it names the evidence, such as "its type nfs".
+  /// With DataReach::unknown, this clause says why. With DataReach::all, it names the evidence, such as "its type nfs".
   std::string basis = {};
   /// The volume names this network storage server, if any. The field is also set for a read-only mount.
   std::string server = {};
@@ -42,7 +42,7 @@ struct MountData {
 
 /// Describes a cluster volume (CSI) that Swarm gives to no other node while a task uses it. A task on a dead node keeps
 /// the volume for a day.
-struct HeldVolume {
+struct ExclusiveVolume {
   std::string name = {};
   /// The input shows the access mode. Otherwise Docker's defaults are assumed: scope "single" and sharing "none".
   bool access_known = false;
@@ -53,11 +53,11 @@ struct HeldVolume {
 /// Summarises the data of one service over all of its mounts.
 struct KeptData {
   /// The mount with the worst reach decides this value.
-  Reach reach = Reach::none;
+  DataReach reach = DataReach::none;
   /// This clause describes the mount with the worst reach: "it has the volume db".
   std::string what = {};
   /// If the reach of some mount is not known, this clause says why.
-  std::string doubt = {};
+  std::string uncertainty = {};
   /// These clauses state the assumptions: "all nodes reach the volume db, going by its type nfs".
   std::vector<std::string> assumed = {};
   /// The network storage servers have these host names or addresses.
@@ -73,7 +73,7 @@ struct KeptData {
   /// The service is a proxy that keeps TLS certificates on its node, and requests them again on another node.
   bool certificates = false;
   /// The service mounts this cluster volume, which only one node can use at a time.
-  std::optional<HeldVolume> held = {};
+  std::optional<ExclusiveVolume> exclusive_volume = {};
   /// If a database, cache or queue has mounts and none covers its data folder, it needs a volume at this path.
   std::string missing_mount = {};
   /// If a mount covers the data folder only in some versions of the program, this clause states the assumed version.
@@ -82,7 +82,7 @@ struct KeptData {
   std::vector<std::string> systems = {};
 
   /// Returns true if a task that moves to another node may find its data missing.
-  bool may_stay_behind() const { return reach > Reach::all; }
+  bool may_stay_behind() const { return reach > DataReach::all; }
 };
 
 /// Returns a clause such as "it has the volume db, and its data stays on the node where it ran".
@@ -114,7 +114,7 @@ class DataPlaces {
 
   MountSource identity_of(const model::Mount& mount) const;
 
-  /// Works like source_of, but gives Reach::none to a mount that keeps no data of the service, such as a read-only
+  /// Works like source_of, but gives DataReach::none to a mount that keeps no data of the service, such as a read-only
   /// mount or a socket. The label swarmplan.data is ignored.
   MountData of(const model::Service& service, const model::Mount& mount) const;
 
@@ -128,7 +128,7 @@ class DataPlaces {
   MountData of_path(const std::string& path) const;
   MountData of_volume(const model::Mount& mount) const;
   const yaml::YamlValue* cluster_spec_of(const model::Mount& mount) const;
-  std::optional<HeldVolume> exclusive_volume_of(const model::Service& service) const;
+  std::optional<ExclusiveVolume> exclusive_volume_of(const model::Service& service) const;
 
   std::map<std::string_view, const yaml::YamlField*> volumes_;
   std::span<const std::string> shared_;
@@ -153,7 +153,7 @@ class StorageServers {
 bool is_bind(const model::Mount& mount);
 
 /// Returns the reach that the user declares with the service label swarmplan.data, or nullopt without that label. The
-/// value "disposable" gives Reach::none, and an invalid value gives Reach::unknown.
-std::optional<Reach> stated_reach(const model::Service& service);
+/// value "disposable" gives DataReach::none, and an invalid value gives DataReach::unknown.
+std::optional<DataReach> stated_reach(const model::Service& service);
 
 }  // namespace planner::stackfile

@@ -131,7 +131,7 @@ std::vector<model::PoolIndex> eligible_pools(const model::Topology& topology, co
   model::Service deployed;
   deployed.constraints = constraints_of(service, nodes);
   std::vector<model::PoolIndex> pools;
-  for (const NodeRun& run : nodes.eligible->of(deployed).runs)
+  for (const NodeRange& run : nodes.eligible->of(deployed).runs)
     if (const model::Pool& pool = topology.pools[run.pool];
         pool.availability == model::Availability::active && contains(service.on, pool.role))
       pools.push_back(run.pool);

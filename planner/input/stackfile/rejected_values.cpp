@@ -1,4 +1,4 @@
-// Each was seen on engines: tests/swarm/deploy_rows/tasks.yaml.
+// Each was seen on engines: tests/engines/swarm/deploy_rows/tasks.yaml.
 #include <fmt/format.h>
 
 #include <algorithm>

@@ -163,13 +163,13 @@ bool is_network_mount(const model::Service& service, const model::Mount& mount, 
   const MountData data = places.of(service, mount);
   // One node at a time attaches a block device, and has an ordinary file system on it.
   if (mount.type == "cluster" || has_any_part(data.basis, {"rbd"})) return false;
-  return data.reach == Reach::all || (data.reach != Reach::none && stated_reach(service) == Reach::all);
+  return data.reach == DataReach::all || (data.reach != DataReach::none && stated_reach(service) == DataReach::all);
 }
 
 }  // namespace
 
 std::optional<SqliteFile> find_sqlite(const model::Service& service) {
-  if (stated_reach(service) == Reach::none) return std::nullopt;
+  if (stated_reach(service) == DataReach::none) return std::nullopt;
   const SqliteSigns signs = sqlite_signs_of(service);
   std::optional<SqliteFile> file = sqlite_in_settings(service, signs);
   if (!file) file = sqlite_of_image(service, signs);

@@ -60,7 +60,7 @@ int limit_losses(const Copies& rule, const StatedCopies& stated, const Tally& ho
   if (shards && !holders.size_unknown) tolerates = std::min(tolerates, (holders.members() / fewest - 1) / 2);
   quorum.assumption += (quorum.assumption.empty() ? "" : ", and ") + assumption_on_copies(rule, stated, usual, fewest);
   quorum.copies = fewest;
-  quorum.rests_on_it = stated.copies == 0 && !rule.by_default && fewest > 1;
+  quorum.relies_on_assumption = stated.copies == 0 && !rule.by_default && fewest > 1;
   quorum.tolerates = std::max(0, tolerates);
   if (tolerates <= 0)
     quorum.needs_all = fewest == 1 ? "it keeps only one copy of some of its data"

@@ -85,7 +85,7 @@ void count_votes(const System& system, const std::vector<Member>& group, Voting 
   if (voting == Voting::majority) return count_majority(system, voters);
   if (voting == Voting::half) return count_half(voters);
   quorum.has_primary = voting == Voting::primary || voting == Voting::standbys;
-  quorum.rests_on_it = voting == Voting::any_one && !quorum.assumption.empty();
+  quorum.relies_on_assumption = voting == Voting::any_one && !quorum.assumption.empty();
   if (voting != Voting::standbys || !voters.size_unknown) quorum.needs = 1;
   if (voting == Voting::standbys && !voters.size_unknown) tolerate_at_most(voters.members() / 2, quorum);
 }
@@ -99,14 +99,14 @@ bool count_synchronous(const std::vector<Member>& group, Tally& voters) {
   if (fewest == nullptr) return false;
   model::DataQuorum& quorum = voters.quorum;
   quorum.assumption = fewest->assumption;
-  quorum.rests_on_it = fewest->configuration_hidden;
+  quorum.relies_on_assumption = fewest->configuration_hidden;
   if (quorum.needs) quorum.needs = std::max(*quorum.needs, quorum.at_least.value_or(1));
   quorum.may_be_spared =
       voters.size_unknown || voters.members() - *fewest->synchronous > quorum.needed_of(voters.members());
   tolerate_at_most(*fewest->synchronous, quorum);
   for (const auto& [named, config] : group)
     if (!config.may_lead && config.may_confirm)
-      quorum.doubt =
+      quorum.uncertainty =
           "a member with the tag nofailover and without nosync may become the synchronous standby, and then none "
           "takes over";
   return true;
@@ -133,7 +133,8 @@ std::optional<ClusterQuorum> count_beside_arbiters(const System& system, const s
   if (system.majority_confirms) {
     quorum.has_primary = true;
     quorum.assumption = "writes have the default write concern, which arbiters do not confirm";
-    if (voters.size_unknown) quorum.doubt = "it has arbiters, and the input does not show how many members it has";
+    if (voters.size_unknown)
+      quorum.uncertainty = "it has arbiters, and the input does not show how many members it has";
   } else {
     quorum.tolerates = holders.size_unknown ? std::numeric_limits<int>::max() : holders.tasks() - 1;
   }
@@ -146,7 +147,7 @@ void assume_no_majority_writes(const std::vector<Member>& group, Tally& voters) 
   const auto is_arbiter = [](const Member& each) { return each.config.weight > 0 && !each.config.holds_data; };
   if (std::ranges::none_of(group, is_arbiter)) return;
   voters.quorum.assumption = "no client asks for the write concern majority, which an arbiter does not confirm";
-  voters.quorum.rests_on_it = true;
+  voters.quorum.relies_on_assumption = true;
 }
 
 /// Returns the quorum of the voters that may become the primary, if a loss may leave only the other voters.

@@ -244,7 +244,7 @@ void Recogniser::add(const System& system, std::vector<Member> group, const std:
     quorum.evidence = evidence_of(*shown);
     quorum.id = new_id(quorum, group, &quorum == &counted[0].quorum ? std::string() : suffix);
     quorum.uses = used;
-    if (quorum.doubt.empty()) quorum.doubt = uncertainty;
+    if (quorum.uncertainty.empty()) quorum.uncertainty = uncertainty;
   }
   for (std::size_t i = 0; counted.size() > 1 && i < counted.size(); ++i)
     counted[i].quorum.uses.push_back(counted[(i + 1) % counted.size()].quorum.id);

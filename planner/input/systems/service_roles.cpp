@@ -141,7 +141,7 @@ void RoleFinder::mark_turned_off() {
     const model::Service& service = *services_[i].service;
     model::ServiceRole& role = roles_.of[i];
     if (has_no_replicas(service) && role.optional == model::Optional::no && !role.published && !role.routed &&
-        role.doubt.empty() && !used.contains(service.declared_name()) && !members_.contains(service.name) &&
+        role.uncertainty.empty() && !used.contains(service.declared_name()) && !members_.contains(service.name) &&
         label_named(service, model::kOptionalLabel) == nullptr)
       role.optional = model::Optional::off;
   }
@@ -160,7 +160,7 @@ void RoleFinder::check_labels(std::size_t service) {
   for (UnusableLabel& label : unusable_labels(named, declared_.contains(named.service->name))) {
     if (!label.finding.message.empty()) roles_.in_label.push_back(std::move(label.finding));
     if (label.uncertainty.empty()) continue;
-    role.doubt = std::move(label.uncertainty);
+    role.uncertainty = std::move(label.uncertainty);
     if (role.optional != model::Optional::declared) role.optional = model::Optional::no;
   }
 }
@@ -188,7 +188,8 @@ void RoleFinder::follow_uses(std::size_t user, const std::vector<model::Text>& n
       role.uses.push_back(quorums_.contains(in_stack) ? in_stack : *name);
       continue;
     }
-    role.doubt = fmt::format("it is declared to use {}, which is not a service or a quorum", text::shortened(*name));
+    role.uncertainty =
+        fmt::format("it is declared to use {}, which is not a service or a quorum", text::shortened(*name));
     if (name->starts_with('$')) continue;
     const std::string near = nearest_name(*name);
     errors.push_back(

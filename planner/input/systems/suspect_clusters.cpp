@@ -24,7 +24,7 @@ using Siblings = std::vector<const NamedService*>;
 
 bool has_mount_of_slot(const model::Service& service, const stackfile::DataPlaces& places) {
   return std::ranges::any_of(service.volumes, [&](const model::Mount& mount) {
-    return contains_any(*mount.source, {"{{"}) && places.of(service, mount).reach != stackfile::Reach::none;
+    return contains_any(*mount.source, {"{{"}) && places.of(service, mount).reach != stackfile::DataReach::none;
   });
 }
 
@@ -34,8 +34,8 @@ bool keeps_own_data(const model::Service& service, const stackfile::DataPlaces& 
   if (catalogue::is_proxy_image(stackfile::plain_image(service)) &&
       !has_word(image_word(service), {"nginx", "openresty"}))
     return false;  // Each task gets its own certificates.
-  if (const std::optional<stackfile::Reach> stated = stackfile::stated_reach(service))
-    return *stated > stackfile::Reach::all || (*stated == stackfile::Reach::all && is_store(service));
+  if (const std::optional<stackfile::DataReach> stated = stackfile::stated_reach(service))
+    return *stated > stackfile::DataReach::all || (*stated == stackfile::DataReach::all && is_store(service));
   return places.of(service).may_stay_behind() || has_mount_of_slot(service, places) || is_store(service);
 }
 
@@ -144,7 +144,7 @@ class Suspects {
     const auto shares = [&](const NamedService* each) {
       return keeps_own_data(*each->service, data_) && !is_web_application(*each->service) &&
              !is_lone_database(*each->service) && !is_unjoined(*each) &&
-             stackfile::stated_reach(*each->service) != stackfile::Reach::node;
+             stackfile::stated_reach(*each->service) != stackfile::DataReach::node;
     };
     if (!named && std::ranges::count_if(siblings, shares) < 2) return;
     std::vector<std::string> names;
@@ -167,7 +167,7 @@ class Suspects {
     add(service, service.name, {service.name}, "each task keeps data");
     quorums_.back().by_data = !named_peers && rests_on_mounts(service);
     quorums_.back().separate = !named_peers && !has_mount_of_slot(service, data_) && works_alone(named) &&
-                               (data_.of(service).reach == stackfile::Reach::node || is_lone_database(service));
+                               (data_.of(service).reach == stackfile::DataReach::node || is_lone_database(service));
   }
 
  private:

@@ -11,7 +11,7 @@ Tally tally_of(const std::vector<Member>& group, const std::function<bool(const 
   for (const Member& member : group) {
     const model::Service& service = *member.named->service;
     if (quorum.assumption.empty()) quorum.assumption = member.config.assumption;
-    if (quorum.doubt.empty()) quorum.doubt = member.config.uncertainty;
+    if (quorum.uncertainty.empty()) quorum.uncertainty = member.config.uncertainty;
     if (!counts(member)) continue;
     if (!service.is_global() && service.count() == 0) {
       ++tally.stopped;

@@ -31,7 +31,7 @@ bool may_hide_settings(const model::Service& service) {
 /// With `needs = 1` the user says that any one is enough. That can hold for caches and queues, but the clients of a
 /// database would each see other data.
 bool claims_a_cluster(const model::DataQuorum& quorum, const model::Service& member) {
-  if (stackfile::stated_reach(member) == stackfile::Reach::none && quorum.needs == 1) return false;
+  if (stackfile::stated_reach(member) == stackfile::DataReach::none && quorum.needs == 1) return false;
   return quorum.needs != 1 || !stackfile::database_served(member).empty();
 }
 

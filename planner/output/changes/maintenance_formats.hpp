@@ -16,7 +16,7 @@
 namespace planner::changes {
 
 /// Bundles the computed order with the inputs that are needed to print it.
-struct Maintained {
+struct PlannedMaintenance {
   /// The layout consists of the cluster, its stack and the name of the input file.
   const migration::Side& layout;
   /// In an upgrade, the batches omit the nodes that already run the target release.
@@ -36,28 +36,28 @@ struct Maintained {
 
 /// Returns the plan as a Story, a document of sections and paragraphs that is wrapped at `columns`. With
 /// `only_warnings`, the document omits the steps that the script performs by itself.
-report::Story maintenance_story(const Maintained& maintained, int columns, bool only_warnings);
+report::Story maintenance_story(const PlannedMaintenance& maintained, int columns, bool only_warnings);
 
-Terminal emit_maintenance_text(const Maintained& maintained, int columns);
-JsonText emit_maintenance_json(const Maintained& maintained);
+Terminal emit_maintenance_text(const PlannedMaintenance& maintained, int columns);
+JsonText emit_maintenance_json(const PlannedMaintenance& maintained);
 /// Returns maintain.sh, which works through the batches and checks the Swarm before each one.
-Shell emit_maintenance_script(const Maintained& maintained);
+Shell emit_maintenance_script(const PlannedMaintenance& maintained);
 
 /// Returns the name of the node that runs `part`, a service with one replica. The result is empty if the input does not
 /// determine the node.
-std::string only_node_of(const Maintained& maintained, const application::Part& part);
+std::string only_node_of(const PlannedMaintenance& maintained, const application::Part& part);
 
 /// Returns manual steps to reboot or upgrade each node on which a service with one replica keeps its data.
-report::Section single_copy_section(const Maintained& maintained);
+report::Section single_copy_section(const PlannedMaintenance& maintained);
 
 /// Returns the cautions and advice that accompany the order, as whole sentences.
-std::vector<std::string> maintenance_notes(const Maintained& maintained);
+std::vector<std::string> maintenance_notes(const PlannedMaintenance& maintained);
 
 /// Returns the ids of the data quorums (replicated stores such as etcd) for which Swarm does not show when a member
 /// works again after a reboot. For those quorums, the user must give the script a test command with --check.
-std::vector<std::string> unwatched_quorums(const Maintained& maintained);
+std::vector<std::string> unwatched_quorums(const PlannedMaintenance& maintained);
 
 /// Returns the names of the nodes in the batch.
-std::vector<std::string> names_in(const Maintained& maintained, const failure::RebootBatch& batch);
+std::vector<std::string> names_in(const PlannedMaintenance& maintained, const failure::RebootBatch& batch);
 
 }  // namespace planner::changes

@@ -27,7 +27,7 @@ Json risks_json(const std::vector<migration::EngineRisk>& risks, const std::vect
 
 }  // namespace
 
-JsonText emit_maintenance_json(const Maintained& maintained) {
+JsonText emit_maintenance_json(const PlannedMaintenance& maintained) {
   Json json{{"batches", Json::array()}, {"after_each", Json::array()}, {"upgrade", nullptr}};
   for (const failure::RebootBatch& batch : maintained.order.batches)
     json["batches"].push_back({{"nodes", names_in(maintained, batch)},

@@ -16,7 +16,7 @@ bool breaks_any(const std::vector<text::Finding>& findings) {
 
 /// Returns a `risk` line for each outage that the evaluator predicts for the batch and that the script cannot detect
 /// from the running tasks. A batch with such a risk has only one node.
-Shell risk_lines(const Maintained& maintained, const failure::RebootBatch& batch) {
+Shell risk_lines(const PlannedMaintenance& maintained, const failure::RebootBatch& batch) {
   const std::string node = names_in(maintained, batch).front();
   Shell lines;
   const auto add = [&](const Shell& option, const std::string& what) {
@@ -25,18 +25,18 @@ Shell risk_lines(const Maintained& maintained, const failure::RebootBatch& batch
   if (!batch.quorum) add("quorum:swarm", "the managers would have no quorum without " + node);
   for (const auto& [index, outcome] : batch.needs.parts) {
     const application::Part& part = maintained.application.parts[index];
-    const bool of_tasks = part.kind == application::Kind::service || part.kind == application::Kind::quorum;
+    const bool of_tasks = part.kind == application::PartKind::service || part.kind == application::PartKind::quorum;
     if (of_tasks && outcome.cause != application::Cause::server && outcome.cause != application::Cause::partition)
       continue;
     if (!of_tasks && !outcome.stops()) continue;
-    add(part.kind == application::Kind::service ? name_in_swarm(maintained.layout, part.id)
-                                                : Shell::of((of_tasks ? "quorum:" : "") + part.id),
+    add(part.kind == application::PartKind::service ? name_in_swarm(maintained.layout, part.id)
+                                                    : Shell::of((of_tasks ? "quorum:" : "") + part.id),
         application::part_name(part) + " would stop: " + application::why_it_stops({&part, outcome}));
   }
   return lines;
 }
 
-Shell steps_function(const Maintained& maintained) {
+Shell steps_function(const PlannedMaintenance& maintained) {
   Shell lines = "\n# The leader is taken last of the managers. A risk stops the script, unless --allow accepts it.\n";
   lines += "steps() {\n";
   for (const failure::RebootBatch& batch : maintained.order.batches)
@@ -64,7 +64,7 @@ Shell maintained_machines(const model::Cluster& cluster) {
 
 /// Returns the shell function `approved_services`. If the stack's name is unknown, `written` lists the services by
 /// which the script finds the stack.
-Shell services_function(const Maintained& maintained, const std::vector<std::string>& written) {
+Shell services_function(const PlannedMaintenance& maintained, const std::vector<std::string>& written) {
   Shell lines = "approved_services() {\n";
   if (!written.empty()) lines += Shell("  find_stack {}\n", Shell::join(written, " "));
   std::set<std::string> spread;
@@ -76,7 +76,7 @@ Shell services_function(const Maintained& maintained, const std::vector<std::str
 
 }  // namespace
 
-Shell emit_maintenance_script(const Maintained& maintained) {
+Shell emit_maintenance_script(const PlannedMaintenance& maintained) {
   const migration::Side& layout = maintained.layout;
   std::vector<std::string> written;
   if (layout.cluster.as_written && layout.stack.name == model::kUnknownStack)

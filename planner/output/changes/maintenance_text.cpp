@@ -49,7 +49,7 @@ Section risks_section(std::string title, const std::vector<migration::EngineRisk
   return section;
 }
 
-Section upgrade_verdict(const Maintained& maintained) {
+Section upgrade_verdict(const PlannedMaintenance& maintained) {
   const migration::Upgrade& upgrade = *maintained.upgrade;
   std::vector<std::string> engines;
   for (const model::EngineGroup& group : maintained.layout.cluster.engines)
@@ -70,7 +70,7 @@ Section upgrade_verdict(const Maintained& maintained) {
 
 /// Returns the deployed names of the services that may have all their replicas on the nodes of the batch, and that a
 /// forced update can move.
-std::vector<std::string> gathered_on(const Maintained& maintained, const failure::RebootBatch& batch) {
+std::vector<std::string> gathered_on(const PlannedMaintenance& maintained, const failure::RebootBatch& batch) {
   std::vector<std::string> names;
   if (batch.needs.interrupted.empty()) return names;
   for (const failure::ApprovedService& service : maintained.approved.services)
@@ -79,7 +79,7 @@ std::vector<std::string> gathered_on(const Maintained& maintained, const failure
   return names;
 }
 
-Section batches_section(const Maintained& maintained, bool only_warnings) {
+Section batches_section(const PlannedMaintenance& maintained, bool only_warnings) {
   const model::Topology& topology = maintained.layout.cluster.topology;
   Section section{"Order", {}};
   int number = 0;
@@ -110,7 +110,8 @@ Section batches_section(const Maintained& maintained, bool only_warnings) {
 }
 
 /// Returns the deployed names of the services that satisfy the predicate `is`.
-std::vector<std::string> services_where(const Maintained& maintained, bool (*is)(const failure::ApprovedService&)) {
+std::vector<std::string> services_where(const PlannedMaintenance& maintained,
+                                        bool (*is)(const failure::ApprovedService&)) {
   std::vector<std::string> names;
   for (const failure::ApprovedService& service : maintained.approved.services)
     if (is(service)) names.push_back(stackfile::deployed_name(maintained.layout.stack.name, service.name));
@@ -121,7 +122,7 @@ bool moves_without_gap(const failure::ApprovedService& service) {
   return service.starts_first && service.waits_for_tasks();
 }
 
-void add_spreading(const Maintained& maintained, Section& section) {
+void add_spreading(const PlannedMaintenance& maintained, Section& section) {
   for (const failure::ForceUpdate& update : maintained.order.spread_again)
     section.blocks.emplace_back(report::Command{failure::command_of(update), 1});
   if (std::ranges::any_of(maintained.order.spread_again,
@@ -138,7 +139,7 @@ void add_spreading(const Maintained& maintained, Section& section) {
         1});
 }
 
-Section routine_section(const Maintained& maintained) {
+Section routine_section(const PlannedMaintenance& maintained) {
   Section section{"For each batch", {}};
   char letter = 'a';
   const auto add = [&](std::string words) {
@@ -171,15 +172,15 @@ void add_note(const std::vector<std::string>& names, std::string_view words, std
 }
 
 bool is_interrupted(const failure::ApprovedService& service) {
-  return service.replicas == 1 && service.requirement == failure::ServiceRequirement::needed && !service.strays() &&
-         !service.starts_first;
+  return service.replicas == 1 && service.requirement == failure::ServiceRequirement::needed &&
+         !service.may_be_misplaced() && !service.starts_first;
 }
 
 /// Lists the services that a drain interrupts, each with its node if that is known: "shop_db (on wrk-1)".
-std::vector<std::string> interrupted_services(const Maintained& maintained) {
+std::vector<std::string> interrupted_services(const PlannedMaintenance& maintained) {
   std::map<std::string_view, const application::Part*> parts;
   for (const application::Part& part : maintained.application.parts)
-    if (part.kind == application::Kind::service) parts.emplace(part.id, &part);
+    if (part.kind == application::PartKind::service) parts.emplace(part.id, &part);
   std::vector<std::string> names;
   for (const failure::ApprovedService& service : maintained.approved.services) {
     if (!is_interrupted(service)) continue;
@@ -192,7 +193,7 @@ std::vector<std::string> interrupted_services(const Maintained& maintained) {
 }
 
 /// Returns the services that are known only from their replica counts in `docker service ls`.
-std::vector<std::string> only_counted(const Maintained& maintained) {
+std::vector<std::string> only_counted(const PlannedMaintenance& maintained) {
   std::vector<std::string> names;
   const stackfile::Stack& stack = maintained.layout.stack;
   if (maintained.layout.dump == nullptr || !maintained.knows_services()) return names;
@@ -204,7 +205,7 @@ std::vector<std::string> only_counted(const Maintained& maintained) {
   return names;
 }
 
-void add_service_notes(const Maintained& maintained, std::vector<std::string>& notes) {
+void add_service_notes(const PlannedMaintenance& maintained, std::vector<std::string>& notes) {
   using Service = failure::ApprovedService;
   const auto add = [&](bool (*is)(const Service&), std::string_view words) {
     add_note(services_where(maintained, is), words, notes);
@@ -224,9 +225,9 @@ void add_service_notes(const Maintained& maintained, std::vector<std::string>& n
       "The script forces no update of {}, not even to spread or move tasks: without a health check or an update delay, "
       "Swarm stops the next task before the new one serves. Add one of them. If the image has a health check, give "
       "the script --allow update:SERVICE.");
-  add([](const Service& each) { return each.strays() && each.has_data; },
+  add([](const Service& each) { return each.may_be_misplaced() && each.has_data; },
       "Tasks of {} start on another node without their data. First constrain them to the nodes that have it.");
-  add([](const Service& each) { return each.strays() && !each.has_data; },
+  add([](const Service& each) { return each.may_be_misplaced() && !each.has_data; },
       "A task of {} that starts on another node is not a member of its quorum. First constrain each to its node.");
   add([](const Service& each) { return each.few_restarts; },
       "A drain counts as a restart, and the restart policy of {} limits restarts. If a task does not come back, run "
@@ -238,13 +239,13 @@ void add_service_notes(const Maintained& maintained, std::vector<std::string>& n
 
 }  // namespace
 
-std::vector<std::string> names_in(const Maintained& maintained, const failure::RebootBatch& batch) {
+std::vector<std::string> names_in(const PlannedMaintenance& maintained, const failure::RebootBatch& batch) {
   std::vector<std::string> names;
   for (const model::NodeIndex node : batch.nodes) names.push_back(maintained.layout.cluster.topology.nodes[node].id);
   return names;
 }
 
-std::vector<std::string> maintenance_notes(const Maintained& maintained) {
+std::vector<std::string> maintenance_notes(const PlannedMaintenance& maintained) {
   const model::Cluster& cluster = maintained.layout.cluster;
   std::vector<std::string> notes = maintained.upgrade ? maintained.upgrade->notes : std::vector<std::string>();
   add_note(nodes_where(cluster.topology, [](const model::Pool& pool) { return pool.down; }),
@@ -282,14 +283,14 @@ std::vector<std::string> maintenance_notes(const Maintained& maintained) {
   return notes;
 }
 
-std::vector<std::string> unwatched_quorums(const Maintained& maintained) {
+std::vector<std::string> unwatched_quorums(const PlannedMaintenance& maintained) {
   std::vector<std::string> ids;
   for (const failure::ApprovedQuorum& quorum : maintained.approved.quorums)
     if (quorum.unwatched) ids.push_back(quorum.id);
   return ids;
 }
 
-report::Story maintenance_story(const Maintained& maintained, int columns, bool only_warnings) {
+report::Story maintenance_story(const PlannedMaintenance& maintained, int columns, bool only_warnings) {
   const std::optional<migration::Upgrade>& upgrade = maintained.upgrade;
   const std::size_t batches = maintained.order.batches.size();
   report::Story story{maintained.layout.cluster.name,
@@ -331,7 +332,7 @@ report::Story maintenance_story(const Maintained& maintained, int columns, bool 
   return story;
 }
 
-Terminal emit_maintenance_text(const Maintained& maintained, int columns) {
+Terminal emit_maintenance_text(const PlannedMaintenance& maintained, int columns) {
   return terminal_lines(report::story_text(maintenance_story(maintained, columns, false)));
 }
 

@@ -11,7 +11,7 @@
 namespace planner::changes {
 
 /// Bundles the computed steps with the cluster and stack before (`from`) and after (`to`) the migration.
-struct Migrated {
+struct PlannedMigration {
   const migration::Side& from;
   const migration::Side& to;
   migration::Migration plan;
@@ -21,12 +21,12 @@ struct Migrated {
 
 /// Returns the plan as a Story, a document of sections and paragraphs that is wrapped at `columns`. With
 /// `only_warnings`, the document omits the steps that have no warning.
-report::Story migration_story(const Migrated& migrated, int columns, bool only_warnings);
+report::Story migration_story(const PlannedMigration& migrated, int columns, bool only_warnings);
 
-Terminal emit_migration_text(const Migrated& migrated, int columns);
-JsonText emit_migration_json(const Migrated& migrated);
+Terminal emit_migration_text(const PlannedMigration& migrated, int columns);
+JsonText emit_migration_json(const PlannedMigration& migrated);
 /// Returns migrate.sh, which runs the steps and checks the Swarm before each one.
-Shell emit_migration_script(const Migrated& migrated);
+Shell emit_migration_script(const PlannedMigration& migrated);
 
 /// Returns a one-line description of the step, such as "Promote nbg1-2 (eu.nbg1) for a while".
 std::string title_of(const migration::Migration& plan, const migration::MigrationStep& step);

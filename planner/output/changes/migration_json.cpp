@@ -34,7 +34,7 @@ Json step_json(const migration::Migration& plan, const migration::MigrationStep&
 
 }  // namespace
 
-JsonText emit_migration_json(const Migrated& migrated) {
+JsonText emit_migration_json(const PlannedMigration& migrated) {
   const migration::Migration& plan = migrated.plan;
   Json steps = Json::array(), held_back = Json::array();
   for (const migration::MigrationStep& step : plan.steps) steps.push_back(step_json(plan, step));

@@ -27,7 +27,7 @@ std::vector<std::size_t> managers_to_ask(const migration::Migration& plan) {
 }
 
 /// A node that joins or is drained by a step is expected to be Ready while it is in the Swarm.
-Shell machines_of(const Migrated& migrated) {
+Shell machines_of(const PlannedMigration& migrated) {
   const migration::Migration& plan = migrated.plan;
   const model::Topology& start = migrated.from.cluster.topology;
   std::vector<std::string> names;
@@ -37,7 +37,7 @@ Shell machines_of(const Migrated& migrated) {
     const bool active =
         host.from && start.pools[start.nodes[*host.from].pool].availability == model::Availability::active;
     const char* state = host.down || host.scaled ? "any" : active ? "active" : "ready";
-    lines += machine_line(host.known_as, state, host.address, host.way_in);
+    lines += machine_line(host.known_as, state, host.address, host.public_address);
   }
   return lines;
 }
@@ -90,7 +90,7 @@ Shell risks_of(const migration::Migration& plan) {
 
 /// Returns the lines for the approved services. If the initial layout lists no services, their nodes are unknown, so no
 /// step may stop a member of any quorum of the target layout.
-Shell services_of(const Migrated& migrated) {
+Shell services_of(const PlannedMigration& migrated) {
   if (!migrated.plan.approved.services.empty()) return service_lines(migrated.from, migrated.plan.approved);
   const migration::Side& to = migrated.to;
   failure::ApprovedState state =
@@ -105,7 +105,7 @@ Shell services_of(const Migrated& migrated) {
 
 }  // namespace
 
-Shell emit_migration_script(const Migrated& migrated) {
+Shell emit_migration_script(const PlannedMigration& migrated) {
   const migration::Migration& plan = migrated.plan;
   Shell script("#!/usr/bin/env bash\n# Changes the Swarm from {} to {}.\n", shell_comment(migrated.from.file),
                shell_comment(migrated.to.file));

@@ -50,7 +50,7 @@ std::string label_title(const MigrationStep& step, const migration::Host& host, 
 }
 
 /// Returns the deployed names of the services that the script moves before a drain without being asked.
-std::set<std::string> moved_first(const Migrated& migrated) {
+std::set<std::string> moved_first(const PlannedMigration& migrated) {
   std::set<std::string> names;
   for (const failure::ApprovedService& service : migrated.plan.approved.services)
     if (service.starts_first && service.waits_for_tasks())
@@ -76,7 +76,7 @@ std::vector<Paragraph> cautions_of(const MigrationStep& step, const std::set<std
   return cautions;
 }
 
-Section verdict_of(const Migrated& migrated) {
+Section verdict_of(const PlannedMigration& migrated) {
   const Migration& plan = migrated.plan;
   std::vector<std::string> exposed;
   for (std::size_t i = 0; i < plan.steps.size(); ++i)
@@ -117,7 +117,7 @@ Section verdict_of(const Migrated& migrated) {
 }
 
 /// Steps that change no role share one line on what the Swarm tolerates.
-Section steps_of(const Migrated& migrated, bool only_warnings) {
+Section steps_of(const PlannedMigration& migrated, bool only_warnings) {
   const Migration& plan = migrated.plan;
   const std::set<std::string> moved = moved_first(migrated);
   Section section{"Steps", {}};
@@ -142,7 +142,7 @@ Section steps_of(const Migrated& migrated, bool only_warnings) {
   return section;
 }
 
-Section held_back_of(const Migrated& migrated) {
+Section held_back_of(const PlannedMigration& migrated) {
   const Migration& plan = migrated.plan;
   Section section{"Not in the steps", {}};
   for (const migration::HeldBack& skipped : plan.held_back)
@@ -238,7 +238,7 @@ std::string reason_of(const Migration& plan, const migration::HeldBack& skipped)
   return fmt::format("{} is not {}, because {}.", plan.all.hosts[skipped.host].name, done, fmt::join(reasons, "; "));
 }
 
-report::Story migration_story(const Migrated& migrated, int columns, bool only_warnings) {
+report::Story migration_story(const PlannedMigration& migrated, int columns, bool only_warnings) {
   const Migration& plan = migrated.plan;
   report::Story story{migrated.to.cluster.name,
                       text::counted(static_cast<int>(plan.steps.size()), "step"),
@@ -256,7 +256,7 @@ report::Story migration_story(const Migrated& migrated, int columns, bool only_w
   return story;
 }
 
-Terminal emit_migration_text(const Migrated& migrated, int columns) {
+Terminal emit_migration_text(const PlannedMigration& migrated, int columns) {
   return terminal_lines(report::story_text(migration_story(migrated, columns, false)));
 }
 

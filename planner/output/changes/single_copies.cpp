@@ -41,10 +41,10 @@ bool is_pinned(const failure::ApprovedService& service, const model::Topology& t
 }
 
 /// Returns the required services that have one replica and local data. Databases come first.
-std::vector<SingleCopy> single_copies(const Maintained& maintained) {
+std::vector<SingleCopy> single_copies(const PlannedMaintenance& maintained) {
   std::map<std::string_view, const Part*> parts;
   for (const Part& part : maintained.application.parts)
-    if (part.kind == application::Kind::service && part.checked() && part.members.total == 1)
+    if (part.kind == application::PartKind::service && part.checked() && part.members.total == 1)
       parts.emplace(part.id, &part);
   std::set<std::string_view> listed;
   for (const model::Service& service : maintained.layout.stack.services)
@@ -63,7 +63,7 @@ std::vector<SingleCopy> single_copies(const Maintained& maintained) {
   return copies;
 }
 
-std::vector<OnNode> by_node(const Maintained& maintained) {
+std::vector<OnNode> by_node(const PlannedMaintenance& maintained) {
   std::vector<OnNode> nodes;
   std::map<std::string, std::size_t> numbers;
   for (SingleCopy& copy : single_copies(maintained)) {
@@ -83,7 +83,7 @@ std::vector<std::string> names_of(const OnNode& here) {
 }
 
 /// Says which services stop, and for how long.
-std::string outage_words(const Maintained& maintained, const application::Users& all, const OnNode& here) {
+std::string outage_words(const PlannedMaintenance& maintained, const application::Users& all, const OnNode& here) {
   const bool one = here.copies.size() == 1;
   std::string words = fmt::format("{} {} one replica{}. {} down from the drain until the node is active again.",
                                   text::enumerate(names_of(here)), one ? "has" : "have",
@@ -126,7 +126,7 @@ void add_pins(const OnNode& here, Steps& steps) {
       steps.add_command({"docker", "service", "update", "--constraint-add", "node.hostname==" + here.node, copy.name});
 }
 
-void add_reboot_steps(const Maintained& maintained, const application::Users& users, const OnNode& here,
+void add_reboot_steps(const PlannedMaintenance& maintained, const application::Users& users, const OnNode& here,
                       Section& section) {
   const std::vector<std::string> names = names_of(here);
   const bool known = here.node != kSomeNode;
@@ -153,7 +153,7 @@ void add_reboot_steps(const Maintained& maintained, const application::Users& us
 
 }  // namespace
 
-std::string only_node_of(const Maintained& maintained, const Part& part) {
+std::string only_node_of(const PlannedMaintenance& maintained, const Part& part) {
   const application::Application& application = maintained.application;
   if (!maintained.layout.cluster.has_layout() || part.members.up != 1 || !part.checked()) return "";
   if (!application::is_determined(application, part)) return "";
@@ -161,7 +161,7 @@ std::string only_node_of(const Maintained& maintained, const Part& part) {
   return node ? maintained.layout.cluster.topology.nodes[*node].id : "";
 }
 
-Section single_copy_section(const Maintained& maintained) {
+Section single_copy_section(const PlannedMaintenance& maintained) {
   std::vector<OnNode> nodes = by_node(maintained);
   std::set<std::string> in_order{kSomeNode};
   for (const failure::RebootBatch& batch : maintained.order.batches)

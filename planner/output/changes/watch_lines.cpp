@@ -90,7 +90,7 @@ Shell service_lines(const migration::Side& layout, const failure::ApprovedState&
       lines += line_of("updates " + name, when);
   }
   for (const failure::ApprovedQuorum& quorum : state.quorums) {
-    lines += Shell("  quorum {} {}", quorum.id, quorum.keep);
+    lines += Shell("  quorum {} {}", quorum.id, quorum.must_stay_up);
     for (const failure::ApprovedMember& member : quorum.members) lines += " " + member_word(layout, member);
     lines += "\n";
   }

@@ -89,7 +89,7 @@ std::string stopped_words(const application::Application& application, std::span
   for (std::size_t i = 0; i < outcomes.size(); ++i) {
     const application::Part& part = application.parts[i];
     const application::Outcome& outcome = outcomes[i];
-    if (part.kind == application::Kind::swarm || !part.required) continue;
+    if (part.kind == application::PartKind::swarm || !part.required) continue;
     if (!outcome.promised() && (part.checked() || outcome.stops()))
       (outcome.by_choice() ? may_stop : outcome.stops() ? stop : unknown).push_back(application::part_name(part));
   }

@@ -130,11 +130,11 @@ void draw_dot_parts(DotDrawing& drawing, bool apart) {
   for (std::size_t i = 0; i < boxes.size(); ++i) {
     const PartBox& box = boxes[i];
     if (box.apart != apart) continue;
-    std::vector<std::string> lines{box.name, box.detail, fate_words(box)};
+    std::vector<std::string> lines{box.name, box.detail, state_caption(box)};
     std::erase(lines, "");
     drawing.text += Dot("{:{}}part{} [label={}{}{}]\n", "", apart ? 6 : 4, i, dot_label(lines),
-                        dashed_if(box.fate == Fate::blocked || box.fate == Fate::may_be_blocked),
-                        box.fate == Fate::stops || box.fate == Fate::may_stop ? Dot(" penwidth=3") : Dot());
+                        dashed_if(box.state == PartState::blocked || box.state == PartState::may_be_blocked),
+                        box.state == PartState::stops || box.state == PartState::may_stop ? Dot(" penwidth=3") : Dot());
   }
 }
 

@@ -127,7 +127,7 @@ Mermaid mermaid_parts(const PartGraph& graph, bool apart) {
     if (const PartBox& box = graph.boxes[i]; box.apart == apart)
       text += Mermaid("{}part{}[{}]\n", indented(apart ? 2 : 1), i,
                       mermaid_label(box.detail.empty() ? box.name : fmt::format("{} ({})", box.name, box.detail),
-                                    fate_words(box)));
+                                    state_caption(box)));
   return text;
 }
 

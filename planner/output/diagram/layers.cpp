@@ -67,7 +67,7 @@ class Layering {
   void add_lanes();
   double packed_width(std::size_t row) const;
   void settle(std::size_t row, std::size_t beside);
-  std::vector<Passage> crossings(std::size_t arrow) const;
+  std::vector<RowCrossing> crossings(std::size_t arrow) const;
 
   const PartGraph& graph_;
   double height_, width_ = 0;
@@ -148,10 +148,10 @@ void Layering::settle(std::size_t row, std::size_t beside) {
   }
 }
 
-std::vector<Passage> Layering::crossings(std::size_t arrow) const {
+std::vector<RowCrossing> Layering::crossings(std::size_t arrow) const {
   const std::vector<std::size_t>& route = routes_[arrow];
   const bool down = slots_[route.front()].row < slots_[route.back()].row;
-  std::vector<Passage> all;
+  std::vector<RowCrossing> all;
   for (const std::size_t slot : route) {
     const double top = tops_[slots_[slot].row];
     all.push_back({slots_[slot].x, down ? top : top + height_, down ? top + height_ : top});

@@ -11,10 +11,10 @@ namespace planner::diagram {
 
 /// An arrow crosses a row vertically at `x`: it enters at the y coordinate `in` and leaves at `out`. In the rows where
 /// the arrow starts and ends, `in` equals `out`.
-struct Passage {
+struct RowCrossing {
   double x = 0, in = 0, out = 0;
 
-  friend auto operator<=>(const Passage&, const Passage&) = default;
+  friend auto operator<=>(const RowCrossing&, const RowCrossing&) = default;
 };
 
 /// Holds the finished layout and its total size.
@@ -22,7 +22,7 @@ struct Layers {
   /// The rectangles are in the order of PartGraph::boxes.
   std::vector<Box> boxes;
   /// Each arrow of PartGraph::arrows has its crossings here, from its tail to its head.
-  std::vector<std::vector<Passage>> arrows;
+  std::vector<std::vector<RowCrossing>> arrows;
   double width = 0, height = 0;
 };
 

@@ -16,8 +16,8 @@
 namespace planner::diagram {
 namespace {
 
-using application::Kind;
 using application::Part;
+using application::PartKind;
 using PartSet = std::vector<std::size_t>;
 
 constexpr std::size_t kUnfoldedAtMost = 16;
@@ -39,36 +39,37 @@ constexpr auto kStateCaptions = std::to_array<StateCaption>({
     {"stops", "stops", "stop"},
 });
 
-std::vector<Fate> part_states_of(const application::Application& application,
-                                 std::span<const application::Outcome> outcomes) {
-  constexpr std::array kOwn{Fate::works, Fate::recovers, Fate::unknown, Fate::may_stop, Fate::stops};
+std::vector<PartState> part_states_of(const application::Application& application,
+                                      std::span<const application::Outcome> outcomes) {
+  constexpr std::array kOwn{PartState::works, PartState::recovers, PartState::unknown, PartState::may_stop,
+                            PartState::stops};
   const std::vector<std::vector<const Part*>> blocked = application::Users(application).blocked_by(outcomes);
   const auto is_certain = [&](const Part* part) {
     return !outcomes[static_cast<std::size_t>(part - application.parts.data())].by_choice();
   };
-  std::vector<Fate> states;
+  std::vector<PartState> states;
   for (std::size_t i = 0; i < outcomes.size(); ++i)
     if (outcomes[i].stops() || blocked[i].empty())
       states.push_back(kOwn[static_cast<std::size_t>(outcomes[i].state)]);
     else
-      states.push_back(std::ranges::any_of(blocked[i], is_certain) ? Fate::blocked : Fate::may_be_blocked);
+      states.push_back(std::ranges::any_of(blocked[i], is_certain) ? PartState::blocked : PartState::may_be_blocked);
   return states;
 }
 
 std::string part_title(const Part& part) {
-  if (part.kind == Kind::service || part.kind == Kind::quorum) return part.id;
+  if (part.kind == PartKind::service || part.kind == PartKind::quorum) return part.id;
   return text::upper(part.id.substr(0, 1)) + part.id.substr(1);
 }
 
 std::string part_detail(const Part& part) {
   if (!part.checked()) return part.basis.coverage == application::Coverage::idle ? "nothing runs" : "not checked";
-  if (part.kind == Kind::entry)
+  if (part.kind == PartKind::entry)
     return part.members.total == 0 ? "published ports" : text::counted(part.members.total, "load balancer");
-  if (part.kind == Kind::quorum)
-    return part.doubts.suspected
+  if (part.kind == PartKind::quorum)
+    return part.uncertainties.suspected
                ? "perhaps a cluster"
                : fmt::format("{}, {} needed", text::counted(part.members.total, "member"), part.members.needs);
-  if (part.kind != Kind::service) return "";
+  if (part.kind != PartKind::service) return "";
   if (part.optional == model::Optional::job) return "runs once";
   return (part.dependencies.routes.empty() ? "" : "proxy, ") + text::counted(part.members.total, "task");
 }
@@ -106,7 +107,7 @@ class PartGrapher {
   void add_the_rest(const PartSet& rest);
 
   const std::vector<Part>& parts_;
-  std::vector<Fate> states_;
+  std::vector<PartState> states_;
   std::vector<PartSet> before_;  // Element i lists the parts with an arrow to part i.
   PartGraph graph_;
 };
@@ -114,16 +115,16 @@ class PartGrapher {
 std::vector<PartSet> PartGrapher::own_boxes() const {
   std::vector<PartSet> sets;
   for (std::size_t i = 0; i < parts_.size(); ++i)
-    if (const Part& part = parts_[i]; part.kind != Kind::swarm && !part.is_member() && !part.stands_for_all &&
+    if (const Part& part = parts_[i]; part.kind != PartKind::swarm && !part.is_member() && !part.stands_for_all &&
                                       (part.basis.coverage != application::Coverage::absent || !before_[i].empty()))
       sets.push_back({i});
   return sets;
 }
 
 void PartGrapher::fold_alike(std::vector<PartSet>& sets) const {
-  std::map<std::tuple<PartSet, PartSet, PartSet, model::Optional, Fate>, PartSet> alike;
+  std::map<std::tuple<PartSet, PartSet, PartSet, model::Optional, PartState>, PartSet> alike;
   for (const PartSet& set : std::exchange(sets, {}))
-    if (const std::size_t i = set.front(); parts_[i].kind == Kind::service)
+    if (const std::size_t i = set.front(); parts_[i].kind == PartKind::service)
       alike[{parts_[i].dependencies.uses, parts_[i].dependencies.routes, before_[i], parts_[i].optional, states_[i]}]
           .push_back(i);
     else
@@ -140,9 +141,10 @@ void PartGrapher::fold_alike(std::vector<PartSet>& sets) const {
 PartSet PartGrapher::take_the_rest(std::vector<PartSet>& sets) const {
   const auto weight = [&](const PartSet& set) {
     const std::size_t i = set.front();
-    const bool included = !before_[i].empty() && parts_[before_[i].front()].kind == Kind::entry;
-    return std::tuple(parts_[i].kind == Kind::entry, included, !is_apart(i),
-                      states_[i] == Fate::stops || states_[i] == Fate::may_stop, before_[i].size(), parts_.size() - i);
+    const bool included = !before_[i].empty() && parts_[before_[i].front()].kind == PartKind::entry;
+    return std::tuple(parts_[i].kind == PartKind::entry, included, !is_apart(i),
+                      states_[i] == PartState::stops || states_[i] == PartState::may_stop, before_[i].size(),
+                      parts_.size() - i);
   };
   std::ranges::sort(sets, std::greater(), weight);
   PartSet rest;
@@ -154,14 +156,14 @@ PartSet PartGrapher::take_the_rest(std::vector<PartSet>& sets) const {
 
 PartBox& PartGrapher::add_box(const PartSet& set) {
   const Part& first = parts_[set.front()];
-  PartBox box{set, part_title(first), part_detail(first), first.kind == Kind::entry, is_apart(set.front())};
+  PartBox box{set, part_title(first), part_detail(first), first.kind == PartKind::entry, is_apart(set.front())};
   if (set.size() > 1) {
     box.name = fmt::format("{} services", set.size());
     box.detail = "such as " + first.id;
   }
   const auto state_of_part = [&](std::size_t part) { return states_[part]; };
-  box.fate = state_of_part(std::ranges::max(set, {}, state_of_part));
-  box.parts_in_state = static_cast<int>(std::ranges::count(set, box.fate, state_of_part));
+  box.state = state_of_part(std::ranges::max(set, {}, state_of_part));
+  box.parts_in_state = static_cast<int>(std::ranges::count(set, box.state, state_of_part));
   return graph_.boxes.emplace_back(std::move(box));
 }
 
@@ -204,16 +206,16 @@ void PartGrapher::add_the_rest(const PartSet& rest) {
 
 }  // namespace
 
-std::string_view name_of(Fate fate) { return kStateCaptions[static_cast<std::size_t>(fate)].name; }
+std::string_view name_of(PartState state) { return kStateCaptions[static_cast<std::size_t>(state)].name; }
 
-std::string fate_words(const PartBox& box) {
-  const StateCaption& words = kStateCaptions[static_cast<std::size_t>(box.fate)];
+std::string state_caption(const PartBox& box) {
+  const StateCaption& words = kStateCaptions[static_cast<std::size_t>(box.state)];
   if (box.parts.size() == 1) return std::string(words.one);
   return fmt::format("{} {}", box.parts_in_state, box.parts_in_state == 1 ? words.one : words.many);
 }
 
 PartGraph part_graph(const application::Application& application, std::span<const application::Outcome> outcomes) {
-  const auto is_service = [](const Part& part) { return part.kind == Kind::service && !part.stands_for_all; };
+  const auto is_service = [](const Part& part) { return part.kind == PartKind::service && !part.stands_for_all; };
   return std::ranges::any_of(application.parts, is_service) ? PartGrapher(application, outcomes).graph() : PartGraph();
 }
 

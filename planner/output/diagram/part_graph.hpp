@@ -15,10 +15,10 @@ namespace planner::diagram {
 /// Says how a part fares after a failure. A part `recovers` if it works again by itself after an interruption. It is
 /// `blocked` if it runs but depends on a part that stops. The `may_` values depend on where Swarm has placed the tasks.
 /// The order is from best to worst, and page/word_parts.js has the same list.
-enum class Fate { works, recovers, unknown, may_be_blocked, may_stop, blocked, stops };
+enum class PartState { works, recovers, unknown, may_be_blocked, may_stop, blocked, stops };
 
 /// Returns the name that the style sheet uses for the state, such as "may-stop".
-std::string_view name_of(Fate fate);
+std::string_view name_of(PartState state);
 
 struct PartBox {
   /// The indices refer to Application::parts. In a large graph, several parts share a box.
@@ -32,13 +32,13 @@ struct PartBox {
   /// The application works without these parts, so the box is drawn apart from the required ones.
   bool apart = false;
   /// The box shows the worst state among its parts.
-  Fate fate = Fate::works;
+  PartState state = PartState::works;
   /// This many of the box's parts are in `state`.
   int parts_in_state = 1;
 };
 
 /// Returns the caption for the box's state, such as "runs, but cannot work", or "3 stop" for several parts.
-std::string fate_words(const PartBox& box);
+std::string state_caption(const PartBox& box);
 
 enum class Dependency {
   uses,      // The source of the arrow cannot work without the target.

@@ -17,10 +17,10 @@ constexpr Look kStateLook{"p fate", 12, false};
 
 /// Returns a width that fits the longest caption that the page's script may put into the box.
 double part_width(PartBox box) {
-  box.fate = Fate::may_be_blocked;
+  box.state = PartState::may_be_blocked;
   box.parts_in_state = static_cast<int>(box.parts.size());
-  const double words = std::max(
-      {text_width(box.name, kHeadLook), text_width(box.detail, kSmallLook), text_width(fate_words(box), kStateLook)});
+  const double words = std::max({text_width(box.name, kHeadLook), text_width(box.detail, kSmallLook),
+                                 text_width(state_caption(box), kStateLook)});
   return std::min(words + 1, kPartWordsAtMost) + 2 * kPartPadding;
 }
 
@@ -29,10 +29,10 @@ void draw_arrows_to(Sheet& sheet, const PartGraph& graph, const Layers& layers, 
   std::set<std::string> pieces, heads;
   for (std::size_t i = 0; i < graph.arrows.size(); ++i) {
     if (graph.arrows[i].to != box || (graph.arrows[i].dependency == Dependency::uses) != solid) continue;
-    const std::vector<Passage>& route = layers.arrows[i];
+    const std::vector<RowCrossing>& route = layers.arrows[i];
     const int forward = route.back().in > route.front().out ? 1 : -1;
     for (std::size_t step = 1; step < route.size(); ++step) {
-      const Passage &from = route[step - 1], &to = route[step];
+      const RowCrossing &from = route[step - 1], &to = route[step];
       const double end = to.in - 8 * forward;  // The arrowhead needs a straight piece.
       pieces.insert(fmt::format("M{0:.0f} {1:.0f}C{0:.0f} {2:.0f} {3:.0f} {2:.0f} {3:.0f} {4:.0f}V{5:.0f}", from.x,
                                 from.out, (from.out + end) / 2, to.x, end, to.out));
@@ -49,7 +49,7 @@ void draw_part(Sheet& sheet, const PartBox& part, const Box& box) {
   sheet.box(box, "part");
   sheet.words(x, box.y + 13, fitted(part.name, inner_width, kHeadLook), kHeadLook);
   if (!part.detail.empty()) sheet.words(x, box.y + 29, fitted(part.detail, inner_width, kSmallLook), kSmallLook);
-  sheet.words(x, box.y + 45, fate_words(part), kStateLook);
+  sheet.words(x, box.y + 45, state_caption(part), kStateLook);
 }
 
 /// Draws the frame around the optional parts, with its title at the bottom, where no arrow passes. Returns the bounding
@@ -68,8 +68,8 @@ Box draw_apart_band(Sheet& sheet, const PartGraph& graph, const Layers& layers, 
 
 void shift_layers(Layers& layers, double right, double down) {
   for (Box& box : layers.boxes) box = {box.x + right, box.y + down, box.width, box.height};
-  for (std::vector<Passage>& route : layers.arrows)
-    for (Passage& each : route) each = {each.x + right, each.in + down, each.out + down};
+  for (std::vector<RowCrossing>& route : layers.arrows)
+    for (RowCrossing& each : route) each = {each.x + right, each.in + down, each.out + down};
 }
 
 }  // namespace
@@ -84,7 +84,7 @@ Box draw_part_graph(Sheet& sheet, const PartGraph& graph, double x, double y, do
   for (std::size_t i = 0; i < graph.boxes.size(); ++i) {
     const PartBox& part = graph.boxes[i];
     sheet.text += Xml("<g data-parts=\"{}\" data-fate=\"{}\"><title>{}</title>\n",
-                      fmt::to_string(fmt::join(part.parts, " ")), name_of(part.fate), part.name);
+                      fmt::to_string(fmt::join(part.parts, " ")), name_of(part.state), part.name);
     for (const bool solid : {false, true}) draw_arrows_to(sheet, graph, layers, i, solid);
     draw_part(sheet, part, layers.boxes[i]);
     sheet.close_group();

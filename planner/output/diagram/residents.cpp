@@ -45,13 +45,13 @@ struct ResidentFinder {
     std::map<application::HostIndex, int> counts;
     for (const application::HostIndex host : hosts) counts[host] += each;
     for (const auto& [index, count] : counts)
-      found.push_back({part.id, part.kind == application::Kind::quorum, application.hosts[index].place,
+      found.push_back({part.id, part.kind == application::PartKind::quorum, application.hosts[index].place,
                        application.hosts[index].node, count});
   }
 
   /// A task that Swarm has put on a node is pinned only if it cannot leave that node or place.
   bool is_pinned(const application::Part& part, const application::Group& group) const {
-    if (part.kind == application::Kind::quorum || part.service.restart_blocker == application::RestartBlocker::data)
+    if (part.kind == application::PartKind::quorum || part.service.restart_blocker == application::RestartBlocker::data)
       return true;
     const Hosts& allowed = group.restarts_on ? application.sets[*group.restarts_on] : group.fixed;
     return !allowed.empty() && topology.nodes.size() > 1 &&
@@ -63,7 +63,7 @@ struct ResidentFinder {
       if (is_pinned(part, group)) add_on(part, group.fixed, 1);
       return;
     }
-    const bool member = part.kind == application::Kind::quorum;
+    const bool member = part.kind == application::PartKind::quorum;
     const bool has_data = member || part.service.restart_blocker == application::RestartBlocker::data;
     Hosts hosts;
     for (const application::Branch& branch : group.branches)
@@ -88,10 +88,10 @@ std::vector<Resident> residents_of(const model::Topology& topology, const applic
   std::map<std::size_t, std::size_t> quorums;
   for (const application::Part& part : application.parts) {
     const bool votes = part.is_member() && application.parts[quorums.at(*part.quorum)].members.needs != 1;
-    const bool service = part.kind == application::Kind::service && !votes &&
+    const bool service = part.kind == application::PartKind::service && !votes &&
                          part.service.restart_blocker != application::RestartBlocker::no_swarm;
-    if (part.kind == application::Kind::quorum) quorums.emplace(*part.quorum, &part - application.parts.data());
-    if (!service && (part.kind != application::Kind::quorum || part.members.needs == 1)) continue;
+    if (part.kind == application::PartKind::quorum) quorums.emplace(*part.quorum, &part - application.parts.data());
+    if (!service && (part.kind != application::PartKind::quorum || part.members.needs == 1)) continue;
     for (const application::Group& group : part.members.groups) finder.add(part, group);
   }
   std::ranges::stable_sort(finder.found, {}, &Resident::place);

@@ -58,7 +58,7 @@ std::string other_answer(const model::Topology& topology, const AnswersTo& asked
   if (!answer.serves)
     return "includes load balancers that are down: the file lists only the first few regions for these clients";
   const std::string& region = topology.places[*answer.serves].id;
-  if (answer.other_check)
+  if (answer.health_check_differs)
     return fmt::format("is {}: only some health checks notice an edge that reaches no home", region);
   return fmt::format(
       "is {}: the file has one order for {} {}", region,

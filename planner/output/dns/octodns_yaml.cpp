@@ -40,7 +40,7 @@ struct Chains {
   std::map<PoolKey, std::string> pools = {};  // names, of all chains and their ends
 
   PoolKey first_pool(std::size_t rule) const {
-    const bool shared = rules[rule].reach == geodns::Reach::country || rules[rule].reach == geodns::Reach::everyone;
+    const bool shared = rules[rule].scope == geodns::ClientScope::country || rules[rule].scope == geodns::ClientScope::everyone;
     return {shared ? 0 : rule + 1, rules[rule].chain};
   }
   std::string pool_of(const PoolKey& key) const { return key.second.empty() ? "" : pools.at(key); }
@@ -89,7 +89,7 @@ yaml::YamlValue pools_tree(const Chains& chains) {
 yaml::YamlValue rules_tree(const Chains& chains) {
   yaml::YamlValue rules = yaml::new_sequence();
   for (std::size_t i = 0; i < chains.rules.size(); ++i) {
-    const bool network = chains.rules[i].reach == geodns::Reach::network;
+    const bool network = chains.rules[i].scope == geodns::ClientScope::network;
     yaml::YamlValue clients = yaml::new_sequence();
     for (const std::string& each : chains.rules[i].clients) clients.items.push_back(yaml::new_text(each));
     yaml::YamlValue rule = yaml::new_mapping();

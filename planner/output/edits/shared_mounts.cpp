@@ -41,13 +41,13 @@ std::string why_data_must_stay_local(const WrittenInput& input, std::size_t inde
   const model::Service& service = input.cluster.services[index];
   const model::ServiceRole& role = input.cluster.roles[index];
   const application::Part* part = input.part_of(service);
-  if (part != nullptr && (part->is_member() || part->doubts.suspected))
+  if (part != nullptr && (part->is_member() || part->uncertainties.suspected))
     return fmt::format("{} may be a member of a cluster, which needs a folder of its own", service.name);
   if (std::string why = fixes::why_not_on_network(service); !why.empty()) return why;
   if (!systems::must_write_alone(service)) return "";
   if (service.is_global() || service.per_zone || service.count() > 1)
     return fmt::format("the tasks of {} would damage each other's files", service.name);
-  if (fixes::makers_terms(service) == nullptr && (role.store || role.server))
+  if (fixes::vendor_terms(service) == nullptr && (role.store || role.server))
     return fmt::format("swarmplan does not know that the program of {} is safe on network storage", service.name);
   return "";
 }
@@ -56,7 +56,7 @@ SharedMount SharedMounts::with_writers(SharedMount shared, const ServiceMounts& 
   std::set<std::size_t> writers;
   for (const ServiceMount* user : users)
     if (input_.index.data_places().of(input_.cluster.services[user->service], *user->mount).reach !=
-        stackfile::Reach::none)
+        stackfile::DataReach::none)
       writers.insert(user->service);
   for (const std::size_t writer : writers) {
     if (std::string why = why_data_must_stay_local(input_, writer); !why.empty()) return {std::move(why)};
@@ -113,7 +113,7 @@ SharedMount SharedMounts::of(const ServiceMount& mount) {
   const model::Service& service = input_.cluster.services[mount.service];
   const stackfile::MountData data = input_.index.data_places().of(service, *mount.mount);
   if (data.name == stackfile::kAnonymousVolume) return {fmt::format("{} has a volume without a name", service.name)};
-  if (data.reach != stackfile::Reach::node || mount.mount->type == "cluster")
+  if (data.reach != stackfile::DataReach::node || mount.mount->type == "cluster")
     return {fmt::format("{} has a volume driver of its own", data.name)};
   if (mount.is_bind && mount.path.empty()) return {fmt::format("a variable of a mount of {} is empty", service.name)};
 

@@ -22,14 +22,15 @@ void free_from_node(const WrittenInput& input, std::size_t index, fixes::Edit& e
   own.stop_first = systems::must_write_alone(service) && service.update_order() == "start-first";
   const auto is_socket = [](const model::Mount& mount) { return mount.source->ends_with("docker.sock"); };
   // The search for fixes in the next report decides whether a service with Docker's socket needs a manager.
-  if (input.part_of(service)->service.held && !service.is_global() && std::ranges::none_of(service.volumes, is_socket))
+  if (input.part_of(service)->service.pinned && !service.is_global() &&
+      std::ranges::none_of(service.volumes, is_socket))
     std::ranges::copy_if(service.constraints, std::back_inserter(own.dropped), keeps_it_with_data);
   if (own.stop_first || !own.dropped.empty()) edit.services.emplace(index, std::move(own));
 }
 
 void add_risk(const model::Service& service, StorageMove& storage_move) {
   if (!systems::must_write_alone(service)) return;
-  const catalogue::StoreOnNetwork* terms = fixes::makers_terms(service);
+  const catalogue::StoreOnNetwork* terms = fixes::vendor_terms(service);
   storage_move.may_corrupt = terms == nullptr || !terms->locks;
   storage_move.risk = fmt::format(
       "{}If the node of {} is cut off from the managers, Swarm starts a second task while the first still runs. {}",
@@ -64,7 +65,7 @@ StorageMove SharedStorage::plan_move(std::size_t index) {
   StorageMove storage_move;
   storage_move.change.sharing.root = root_;
   for (const ServiceMount& mount : input_.mounts().of_service(index)) {
-    if (input_.index.data_places().of(service, *mount.mount).reach <= stackfile::Reach::all) continue;
+    if (input_.index.data_places().of(service, *mount.mount).reach <= stackfile::DataReach::all) continue;
     SharedMount shared = mounts_.of(mount);
     if (!shared.obstacle.empty()) return {.obstacle = std::move(shared.obstacle)};
     if (shared.owner && *shared.owner != index)

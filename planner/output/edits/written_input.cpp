@@ -66,7 +66,7 @@ const MountIndex& WrittenInput::mounts() const {
 const application::Part* WrittenInput::part_of(const model::Service& service) const {
   if (parts_.empty())
     for (const application::Part& part : facts.application.parts)
-      if (part.kind == application::Kind::service) parts_.emplace(part.id, &part);
+      if (part.kind == application::PartKind::service) parts_.emplace(part.id, &part);
   const auto found = parts_.find(service.name);
   return found == parts_.end() ? nullptr : found->second;
 }

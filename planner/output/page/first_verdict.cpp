@@ -3,7 +3,7 @@
 
 #include "planner/analysis/quorum/unplaced_managers.hpp"
 #include "planner/output/page/page_parts.hpp"
-#include "planner/output/report/loss_survey.hpp"
+#include "planner/output/report/verdict_sections.hpp"
 #include "planner/rules/down_together.hpp"
 
 namespace planner::page {
@@ -11,9 +11,9 @@ namespace {
 
 /// The verdict has no level for these losses: the only node, the only zone, a link.
 bool one_loss_stops_all(const rules::Facts& facts) {
-  const report::Survey survey(facts, report::Length::page);
-  return model::count_roles(facts.cluster.topology).total() == 1 || report::only_zone(survey) != nullptr ||
-         !report::fatal_links(survey).empty();
+  const report::ReportContext context(facts, report::Length::page);
+  return model::count_roles(facts.cluster.topology).total() == 1 || report::only_zone(context) != nullptr ||
+         !report::fatal_links(context).empty();
 }
 
 }  // namespace

@@ -1,5 +1,5 @@
 // Evaluates a failure for the managers, each part of the application, the edges and the users. It follows
-// failure/application_after.cpp, and tests/page compares the results with those of `simulate`.
+// failure/application_after.cpp, and tests/comparisons/page compares the results with those of `simulate`.
 /* global partitionAfter, edgesAfter, sharesAfter, lossOf, withUnplaced, mostReached, placesLeft, sidesOf, outcomeOf,
    stops, blockersOf */
 /* exported judgeFailure, judgeSuggestion */

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "planner/analysis/distribution/seats.hpp"
+#include "planner/analysis/distribution/buckets.hpp"
 #include "planner/output/diagram/diagram.hpp"
 #include "planner/output/languages/json_text.hpp"
 #include "planner/output/report/story.hpp"

@@ -5,8 +5,8 @@
 
 #include "planner/output/page/page_parts.hpp"
 #include "planner/output/report/application_words.hpp"
-#include "planner/output/report/loss_survey.hpp"
 #include "planner/output/report/outlook.hpp"
+#include "planner/output/report/verdict_sections.hpp"
 
 namespace planner::page {
 namespace {
@@ -30,13 +30,14 @@ Json group_facts(const application::Group& group) {
   Json branches = Json::array();
   for (const application::Branch& branch : group.branches)
     branches.push_back(std::vector{branch.hosts.value(), branch.per_host, branch.least, branch.most});
-  const std::optional<application::Room>& room = group.room;
+  const std::optional<application::FreeCapacity>& free_capacity = group.free_capacity;
   return {{"count", group.count},
           {"fixed", runs_of(group.fixed)},
           {"branches", std::move(branches)},
           {"restartsOn", number_or_none(group.restarts_on)},
-          {"room", room ? Json(std::vector{room->open.value(), room->safe.value(), room->full, room->at_deploy ? 1 : 0})
-                        : Json(nullptr)},
+          {"room", free_capacity ? Json(std::vector{free_capacity->open.value(), free_capacity->safe.value(),
+                                                    free_capacity->full, free_capacity->at_deploy ? 1 : 0})
+                                 : Json(nullptr)},
           {"attempts", group.attempts},
           {"waits", std::vector{group.waits.after(1, false), group.waits.after(2, false)}},
           {"holdsVolume", group.holds_volume},
@@ -47,7 +48,7 @@ Json group_facts(const application::Group& group) {
 std::string why_it_stays_down(const application::Part& part) {
   if (!part.checked()) return part.basis.not_checked;
   if (part.members.failover == model::Failover::manual) return "no standby takes over from its primary by itself";
-  if (part.kind != application::Kind::service) return "";
+  if (part.kind != application::PartKind::service) return "";
   const bool movable = part.service.restart_blocker == application::RestartBlocker::none ||
                        part.service.restart_blocker == application::RestartBlocker::global ||
                        part.service.restart_blocker == application::RestartBlocker::label;
@@ -61,7 +62,7 @@ std::string why_it_stays_down(const application::Part& part) {
 Json part_facts(const application::Part& part) {
   constexpr const char* kWhyUnchecked[] = {"", "absent", "idle", "unknown"};
   constexpr const char* kOptional[] = {"", "tool", "job", "off", "declared"};
-  const auto why = [](const std::optional<application::Doubt>& uncertainty) {
+  const auto why = [](const std::optional<application::Uncertainty>& uncertainty) {
     return uncertainty ? uncertainty->why : "";
   };
   Json groups = Json::array();
@@ -83,12 +84,12 @@ Json part_facts(const application::Part& part) {
           {"needsAtBest", part.members.needs_at_best > 0 ? part.members.needs_at_best : part.members.needs},
           {"failsOver", part.fails_over()},
           {"unseen", part.members.unseen},
-          {"unsure", number_or_none(part.doubts.unsure)},
-          {"always", why(part.doubts.always)},
-          {"ifLost", why(part.doubts.if_lost)},
-          {"ifRestarted", why(part.doubts.if_restarted)},
+          {"unsure", number_or_none(part.uncertainties.unsure)},
+          {"always", why(part.uncertainties.always)},
+          {"ifLost", why(part.uncertainties.if_lost)},
+          {"ifRestarted", why(part.uncertainties.if_restarted)},
           {"nearData", part.service.restart_blocker == application::RestartBlocker::data &&
-                           part.service.data.reach != stackfile::Reach::node},
+                           part.service.data.reach != stackfile::DataReach::node},
           {"note", part.basis.note},
           {"why", why_it_stays_down(part)},
           {"groups", std::move(groups)}};

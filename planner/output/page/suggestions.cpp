@@ -12,23 +12,23 @@ namespace planner::page {
 namespace {
 
 /// Lists the managers for `counts`. If a location has more managers than it should, the first ones stay.
-std::vector<SuggestedManager> managers_in(const model::Topology& topology, const distribution::Seating& seating,
+std::vector<SuggestedManager> managers_in(const model::Topology& topology, const distribution::BucketedLayout& bucketed,
                                           const distribution::Counts& counts) {
   std::vector<SuggestedManager> managers;
   std::vector<int> open(counts.begin(), counts.end());
   for (const model::NodeIndex node : model::managers_up(topology))
-    if (const int seat = seating.seat_of[node]; seat >= 0 && open[at(seat)] > 0) {
-      --open[at(seat)];
+    if (const int bucket = bucketed.bucket_of[node]; bucket >= 0 && open[at(bucket)] > 0) {
+      --open[at(bucket)];
       managers.push_back({node, model::place_of(topology, node), {}});
     }
-  for (std::size_t seat = 0; seat < open.size(); ++seat) {
+  for (std::size_t bucket = 0; bucket < open.size(); ++bucket) {
     SuggestedManager added;
-    if (seat < seating.places.size()) {
-      added.place = seating.places[seat].place;
-      for (const int domain : seating.problem.seats[seat].domains)
+    if (bucket < bucketed.places.size()) {
+      added.place = bucketed.places[bucket].place;
+      for (const int domain : bucketed.problem.buckets[bucket].domains)
         if (!topology.domains[model::DomainIndex(domain)].place) added.declared.push_back(domain);
     }
-    managers.insert(managers.end(), at(open[seat]), added);
+    managers.insert(managers.end(), at(open[bucket]), added);
   }
   return managers;
 }
@@ -39,8 +39,8 @@ std::vector<Suggestion> suggestions_of(const rules::Facts& facts) {
   const model::Cluster& cluster = facts.cluster;
   const std::optional<distribution::Advice>& advice = facts.advice.managers;
   if (!advice || !facts.quorum) return {};
-  const distribution::Seating seating = distribution::manager_seating(cluster);
-  const distribution::Advised advised{cluster.topology, *advice};
+  const distribution::BucketedLayout bucketed = distribution::manager_buckets(cluster);
+  const distribution::AdviceContext advised{cluster.topology, *advice};
   std::vector<Suggestion> suggestions;
   const auto add = [&](std::string title, const distribution::Arrangement& target) {
     const std::string change = distribution::change_words(advised, target);
@@ -49,7 +49,7 @@ std::vector<Suggestion> suggestions_of(const rules::Facts& facts) {
     suggestions.push_back(
         {std::move(title),
          text::upper(change.substr(0, 1)) + change.substr(1) + (gain.empty() ? "." : "; " + gain + "."),
-         target.size.needs, managers_in(cluster.topology, seating, target.counts)});
+         target.size.needs, managers_in(cluster.topology, bucketed, target.counts)});
   };
   add("Suggested", advice->best);
   if (advice->with_new_site)

@@ -8,10 +8,10 @@
 
 #include "planner/analysis/application/conditions.hpp"
 #include "planner/analysis/application/heartbeat_risk.hpp"
-#include "planner/analysis/application/settle_doubt.hpp"
+#include "planner/analysis/application/resolve_uncertainty.hpp"
 #include "planner/analysis/distribution/manager_advice.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/output/edits/ways.hpp"
+#include "planner/output/edits/auto_fixes.hpp"
 #include "planner/output/report/availability_section.hpp"
 #include "planner/output/report/label_steps.hpp"
 #include "planner/output/report/short_steps.hpp"
@@ -35,10 +35,10 @@ AdviceStep fix_of_managers(const rules::Facts& facts) {
   if (!facts.quorum || !distribution::needs_advice(facts.cluster, *facts.quorum, facts.limits)) return {};
   const std::string words = as_sentence(rules::managers_fix(facts));
   const std::optional<distribution::Advice>& advice = facts.advice.managers;
-  if (!advice || (advice->best.seat_changes == 0 && !advice->with_new_site))
+  if (!advice || (advice->best.bucket_changes == 0 && !advice->with_new_site))
     return {.words = words, .in_short = {first_sentences(words, 2)}};
   const std::string gain =
-      advice->best.seat_changes > 0 ? downtime_gain_words(facts, application::Kind::swarm, {"swarm"}) : "";
+      advice->best.bucket_changes > 0 ? downtime_gain_words(facts, application::PartKind::swarm, {"swarm"}) : "";
   const std::string more = fmt::format(" `swarmplan suggest {}` shows that layout.", input_words(facts));
   return {.words = words + gain + more, .in_short = {first_sentences(words, 1) + more}};
 }
@@ -49,7 +49,7 @@ AdviceStep pinning_advice(const rules::Facts& facts, const std::vector<const app
   AdviceStep advice;
   std::vector<std::string> names;
   for (const application::Part* part : parts)
-    if (const fixes::Fix* fix = rules::fix_of(facts, *part); fix != nullptr && fix->only_holds) {
+    if (const fixes::Fix* fix = rules::fix_of(facts, *part); fix != nullptr && fix->only_pins) {
       names.push_back(part->id);
       fixes::merge(advice.change.placement, fix->edit);
     }
@@ -62,7 +62,7 @@ AdviceStep pinning_advice(const rules::Facts& facts, const std::vector<const app
 /// Returns the advice for one part. It omits an edit that only pins the part, because pinning_advice covers that.
 AdviceStep advice_of(const rules::Facts& facts, const application::Part& part, const fixes::Fix& fix,
                      const std::string& finding) {
-  const bool tried = !fix.only_holds;
+  const bool tried = !fix.only_pins;
   const bool changes_part = !fix.gain.empty() || fix.replacement;
   std::string words = fixes::then(tried ? fix.tried() : "", fixes::then(finding, fix.rest));
   if (fix.replacement) words = fixes::then(words, fix.replacement->words);
@@ -77,7 +77,7 @@ AdviceStep advice_of(const rules::Facts& facts, const application::Part& part, c
 AdviceStep shared_storage_advice(const rules::Facts& facts, const std::vector<const application::Part*>& parts) {
   const std::vector<std::string> names = part_names(parts);
   return {.words = as_sentence(fixes::shared_storage_words(facts.cluster, names)) +
-                   downtime_gain_words(facts, application::Kind::service, names),
+                   downtime_gain_words(facts, application::PartKind::service, names),
           .sharing = names,
           .in_short = short_words_on_storage(facts, parts)};
 }
@@ -90,15 +90,15 @@ class ProxyAdvice {
         replacement_(fixes::replacement_of_proxy({facts.cluster, facts.stack, facts.application, facts.verdict})) {}
 
   bool covers(const model::Hazard& hazard) const {
-    return replacement_ && fixes::goes_with_proxy(facts_.cluster, *replacement_, hazard);
+    return replacement_ && fixes::fixed_by_proxy_recipe(facts_.cluster, *replacement_, hazard);
   }
 
   void add_to(std::vector<AdviceStep>& advice) const {
     if (!replacement_) return;
     AdviceStep own = short_step(as_sentence(replacement_->words));
     own.replacement = replacement_;
-    own.words +=
-        downtime_gain_words(facts_, application::Kind::service, {facts_.cluster.services[replacement_->service].name});
+    own.words += downtime_gain_words(facts_, application::PartKind::service,
+                                     {facts_.cluster.services[replacement_->service].name});
     const model::Hazard* worst = nullptr;
     for (const model::Hazard& hazard : facts_.cluster.hazards)
       if (covers(hazard) && !hazard.fix.empty() && (worst == nullptr || hazard.kind > worst->kind)) worst = &hazard;
@@ -133,7 +133,7 @@ ServicesByFix hindered_services(const application::Application& all, const Proxy
   const std::set<std::size_t> quorums = application::required_quorums(all);
   ServicesByFix by_fix;
   for (const application::Part& part : all.parts)
-    if (part.kind == application::Kind::service && part.basis.hazard && !part.basis.hazard->fix.empty() &&
+    if (part.kind == application::PartKind::service && part.basis.hazard && !part.basis.hazard->fix.empty() &&
         !proxy.covers(*part.basis.hazard) && (part.hindered() || part.is_member()) &&
         application::counts_for_verdict(part, quorums))
       by_fix[part.basis.hazard->fix].push_back(part.id);
@@ -161,10 +161,10 @@ ServicesByFix services_with_conditions(const rules::Facts& facts, const ProxyAdv
 }
 
 /// A service that no node may run has an error of `lint`, unless the input is a table of nodes.
-void add_idle_services(const Survey& survey, std::vector<AdviceStep>& advice) {
-  if (!survey.facts.cluster.topology.labels_unknown) return;
+void add_idle_services(const ReportContext& context, std::vector<AdviceStep>& advice) {
+  if (!context.facts.cluster.topology.labels_unknown) return;
   std::vector<std::string> names;
-  for (const application::Part* part : survey.verdict.stopped)
+  for (const application::Part* part : context.verdict.stopped)
     if (part->basis.coverage == application::Coverage::idle && !part->hindered()) names.push_back(part->id);
   if (!names.empty())
     advice.push_back(
@@ -172,8 +172,8 @@ void add_idle_services(const Survey& survey, std::vector<AdviceStep>& advice) {
                                text::enumerate(names))));
 }
 
-std::vector<AdviceStep> fixes_of_parts(const Survey& survey, const ProxyAdvice& proxy) {
-  const rules::Facts& facts = survey.facts;
+std::vector<AdviceStep> fixes_of_parts(const ReportContext& context, const ProxyAdvice& proxy) {
+  const rules::Facts& facts = context.facts;
   std::vector<const application::Part*> only_copies;
   int left_out = 0;
   const std::vector<const application::Part*> parts = edits::parts_with_advice(facts);
@@ -185,23 +185,23 @@ std::vector<AdviceStep> fixes_of_parts(const Survey& survey, const ProxyAdvice& 
   std::vector<AdviceStep> advice, following;
   add_hazard_fixes(hindered_services(facts.application, proxy), "", advice);
   add_lines_of_hazards(facts, advice);
-  add_idle_services(survey, advice);
+  add_idle_services(context, advice);
   for (const application::Part* part : parts) {
     const fixes::Fix* fix = rules::fix_of(facts, *part);
-    if (part->kind == application::Kind::swarm) advice.push_back(std::exchange(managers, {}));
+    if (part->kind == application::PartKind::swarm) advice.push_back(std::exchange(managers, {}));
     if (fix == nullptr || part->hindered()) continue;
-    if (fix->only_holds && !pinning.words.empty()) advice.push_back(std::exchange(pinning, {}));
+    if (fix->only_pins && !pinning.words.empty()) advice.push_back(std::exchange(pinning, {}));
     const std::string finding = part->basis.hazard && proxy.covers(*part->basis.hazard) ? "" : fix->finding;
     if (fix->only_copy && !finding.empty()) advice.push_back(short_step(as_sentence(finding)));
     if (fix->only_copy && part != only_copies.front()) continue;
     const bool follows_others = !fix->gain.empty() && fixes::is_empty(fix->edit);
     if (follows_others && fix->rest.empty() && fix->words == fixes::kAsOtherParts) continue;
-    if (survey.length == Length::page && advice.size() + following.size() >= kFixesAtMost)
+    if (context.length == Length::page && advice.size() + following.size() >= kFixesAtMost)
       ++left_out;
     else if (fix->only_copy)
       advice.push_back(shared_storage_advice(facts, only_copies));
     else
-      (follows_others && !fix->only_holds ? following : advice).push_back(advice_of(facts, *part, *fix, finding));
+      (follows_others && !fix->only_pins ? following : advice).push_back(advice_of(facts, *part, *fix, finding));
   }
   proxy.add_to(advice);
   std::ranges::move(following, std::back_inserter(advice));
@@ -209,7 +209,7 @@ std::vector<AdviceStep> fixes_of_parts(const Survey& survey, const ProxyAdvice& 
     advice.push_back({fmt::format("For the advice on {}, run `swarmplan report {} --details`.",
                                   text::counted(left_out, "more part"), input_words(facts))});
   advice.push_back(std::move(managers));
-  if (std::ranges::any_of(survey.verdict.whole,
+  if (std::ranges::any_of(context.verdict.whole,
                           [&](auto each) { return facts.cluster.topology.domains[each].level == "zone"; }))
     advice.push_back(short_step("To survive the loss of a zone, spread the nodes over three zones."));
   std::erase_if(advice, [](const AdviceStep& each) { return each.words.empty(); });
@@ -237,19 +237,19 @@ void add_heartbeat_fix(const rules::Facts& facts, std::vector<AdviceStep>& advic
 }
 
 /// Adds steps that say how to remove the uncertainty about the first few parts whose state is not known.
-void add_settling(const Survey& survey, const ProxyAdvice& proxy, std::vector<AdviceStep>& advice) {
-  const model::Cluster& cluster = survey.facts.cluster;
+void add_settling(const ReportContext& context, const ProxyAdvice& proxy, std::vector<AdviceStep>& advice) {
+  const model::Cluster& cluster = context.facts.cluster;
   std::set<std::string> said;
   const auto add = [&](const application::Part& part, application::Cause cause) {
     if (said.size() == kSettledAtMost) return;
     if (cause == application::Cause::settings && part.basis.hazard && proxy.covers(*part.basis.hazard)) return;
-    std::string words = as_sentence(application::words_to_settle(cluster, part, cause));
+    std::string words = as_sentence(application::words_to_resolve(cluster, part, cause));
     if (!said.insert(words).second) return;
     ShortWords in_short{.alone = first_sentences(words, 2), .names = {part.id}};
     if (cause == application::Cause::cluster)
       in_short.together = "If {} are clusters, declare for each how many of its members must stay up.";
-    std::vector<std::string> lines = application::lines_to_settle(cluster, part, cause);
-    if (!lines.empty() && part.kind == application::Kind::database)
+    std::vector<std::string> lines = application::lines_to_resolve(cluster, part, cause);
+    if (!lines.empty() && part.kind == application::PartKind::database)
       words += " Add this line to the spec:";
     else if (!lines.empty())
       words += cluster.as_written ? " To declare it, adapt this and add it to deploy.labels of each of its services:"
@@ -257,10 +257,10 @@ void add_settling(const Survey& survey, const ProxyAdvice& proxy, std::vector<Ad
                                   : " To declare it, adapt this and add it to the spec:";
     advice.push_back({.words = std::move(words), .lines = std::move(lines), .in_short = std::move(in_short)});
   };
-  for (const Weakness& weak : survey.verdict.weaknesses)
-    if (!weak.hit.outcome.stops() && weak.hit.part->kind != application::Kind::swarm)
+  for (const Weakness& weak : context.verdict.weaknesses)
+    if (!weak.hit.outcome.stops() && weak.hit.part->kind != application::PartKind::swarm)
       add(*weak.hit.part, weak.hit.outcome.cause);
-  for (const application::Part* part : survey.verdict.unchecked)
+  for (const application::Part* part : context.verdict.unchecked)
     if (!part->stands_for_all || part->is_hosts()) add(*part, application::Cause::not_checked);
 }
 
@@ -271,7 +271,7 @@ std::set<std::string> services_given_nodes(const rules::Facts& facts) {
     const fixes::Fix* fix = rules::fix_of(facts, *part);
     if (fix == nullptr || fix->gain.empty()) continue;
     services.insert(part->id);
-    if (part->kind != application::Kind::quorum) continue;
+    if (part->kind != application::PartKind::quorum) continue;
     const std::vector<std::string>& members = facts.cluster.quorums[*part->quorum].services;
     services.insert(members.begin(), members.end());
   }
@@ -331,9 +331,10 @@ class OpenErrors {
 };
 
 /// Adds a step for one error of each rule. Services that no node can run get a step for each distinct reason.
-void add_errors(const Survey& survey, const std::vector<text::Finding>& findings, std::vector<AdviceStep>& advice) {
+void add_errors(const ReportContext& context, const std::vector<text::Finding>& findings,
+                std::vector<AdviceStep>& advice) {
   std::vector<text::Finding> errors;
-  std::ranges::copy_if(findings, std::back_inserter(errors), OpenErrors(survey.facts));
+  std::ranges::copy_if(findings, std::back_inserter(errors), OpenErrors(context.facts));
   std::ptrdiff_t in_front = 0;
   std::set<std::pair<std::string, std::string>> shown;
   for (const rules::JoinedFinding& error : rules::join_findings(errors)) {
@@ -341,10 +342,10 @@ void add_errors(const Survey& survey, const std::vector<text::Finding>& findings
     const rules::Rule* rule = rules::find_rule(finding.rule);
     // An error that keeps a service from starting comes before the advice that would make it survive.
     const bool first =
-        rule != nullptr && rule->harm == model::Harm::start && !survey.verdict.stopped.empty() && !survey.facts.now;
+        rule != nullptr && rule->harm == model::Harm::start && !context.verdict.stopped.empty() && !context.facts.now;
     if (shown.size() < kErrorsAtMost &&
         shown.emplace(finding.rule, runs_nowhere(finding) ? finding.message : "").second)
-      advice.insert(first ? advice.begin() + in_front++ : advice.end(), error_step(survey.facts, error));
+      advice.insert(first ? advice.begin() + in_front++ : advice.end(), error_step(context.facts, error));
   }
 }
 
@@ -354,19 +355,19 @@ std::string as_sentence(const std::string& words) {
   return words.empty() ? "" : text::upper(words.substr(0, 1)) + words.substr(1) + ".";
 }
 
-std::vector<AdviceStep> advice_steps(const Survey& survey, const std::vector<text::Finding>& findings) {
-  if (const rules::ServiceNow* stranded = edits::stranded_service(survey.facts))
+std::vector<AdviceStep> advice_steps(const ReportContext& context, const std::vector<text::Finding>& findings) {
+  if (const rules::ServiceNow* stranded = edits::stranded_service(context.facts))
     return {short_step(as_sentence(rules::wait_words(*stranded)))};
-  const ProxyAdvice proxy(survey.facts);
-  std::vector<AdviceStep> advice = fixes_of_parts(survey, proxy);
-  add_settling(survey, proxy, advice);
-  add_heartbeat_fix(survey.facts, advice);
-  if (survey.verdict.weakest == nullptr) {
-    add_label_step(survey.facts, advice);
-    add_hazard_fixes(services_with_conditions(survey.facts, proxy), " That removes a condition of the verdict.",
+  const ProxyAdvice proxy(context.facts);
+  std::vector<AdviceStep> advice = fixes_of_parts(context, proxy);
+  add_settling(context, proxy, advice);
+  add_heartbeat_fix(context.facts, advice);
+  if (context.verdict.weakest == nullptr) {
+    add_label_step(context.facts, advice);
+    add_hazard_fixes(services_with_conditions(context.facts, proxy), " That removes a condition of the verdict.",
                      advice);
   }
-  add_errors(survey, findings, advice);
+  add_errors(context, findings, advice);
   label_zones_once(advice);
   return advice;
 }

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "planner/output/report/fix_lines.hpp"
-#include "planner/output/report/loss_survey.hpp"
+#include "planner/output/report/verdict_sections.hpp"
 
 namespace planner::report {
 
@@ -46,7 +46,7 @@ struct AdviceStep {
 
 /// Returns the steps in the order of printing. If the data of a service may be on a node that is down now, the only
 /// step is to start that node.
-std::vector<AdviceStep> advice_steps(const Survey& survey, const std::vector<text::Finding>& findings);
+std::vector<AdviceStep> advice_steps(const ReportContext& context, const std::vector<text::Finding>& findings);
 
 /// Returns `words` with a capital letter and a full stop. An empty string stays empty.
 std::string as_sentence(const std::string& words);

@@ -14,8 +14,8 @@ namespace planner::report {
 namespace {
 
 using application::Application;
-using application::Kind;
 using application::Part;
+using application::PartKind;
 
 constexpr std::size_t kUsesTold = 4;  // At most this many sentences describe dependencies.
 
@@ -43,7 +43,7 @@ std::string all_of_names(std::vector<std::string> names) {
 /// Returns true for two quorums that use each other, such as the voters of a cluster and the members with its data.
 bool are_one_cluster(const Application& application, const Part& one, const Part& other) {
   const auto uses = [&](const Part& user, const Part& used) {
-    return user.kind == Kind::quorum &&
+    return user.kind == PartKind::quorum &&
            std::ranges::binary_search(user.dependencies.uses,
                                       static_cast<std::size_t>(&used - application.parts.data()));
   };
@@ -51,7 +51,7 @@ bool are_one_cluster(const Application& application, const Part& one, const Part
 }
 
 std::string requests_words(const Application& application) {
-  const Part* entry = application::find_part(application, Kind::entry);
+  const Part* entry = application::find_part(application, PartKind::entry);
   if (entry == nullptr || entry->dependencies.includes.empty()) return "";
   std::set<std::size_t> behind;
   for (const std::size_t proxy : entry->dependencies.includes)
@@ -78,12 +78,12 @@ std::vector<std::string> part_names(const std::vector<const Part*>& parts) {
 }
 
 std::string outside_name(const model::Cluster& cluster, const Part& part) {
-  if (!has_application(cluster) || part.kind < Kind::database) return part_name(part);
-  return part.kind == Kind::database ? "external databases" : "external storage";
+  if (!has_application(cluster) || part.kind < PartKind::database) return part_name(part);
+  return part.kind == PartKind::database ? "external databases" : "external storage";
 }
 
 std::string why_it_matters(const Application& application, const Part& part) {
-  const Part* entry = application::find_part(application, Kind::entry);
+  const Part* entry = application::find_part(application, PartKind::entry);
   const auto index = static_cast<std::size_t>(&part - application.parts.data());
   if (entry != nullptr && std::ranges::binary_search(entry->dependencies.includes, index)) {
     const std::vector<std::string> routed = required_names(application, part.dependencies.routes);
@@ -127,7 +127,7 @@ std::string flow_words(const Application& application) {
       const auto is_required = [&](std::size_t used) {
         return application.parts[used].required && !are_one_cluster(application, part, application.parts[used]);
       };
-      if (!part.required || part.kind != (services ? Kind::service : Kind::quorum) ||
+      if (!part.required || part.kind != (services ? PartKind::service : PartKind::quorum) ||
           std::ranges::none_of(part.dependencies.uses, is_required))
         continue;
       const auto [found, fresh] = known.try_emplace(part.dependencies.uses, groups.size());

@@ -25,7 +25,7 @@ bool has_schedulers_by_hand(const model::Cluster& cluster) {
 /// Returns true for the worker of certificates, unless all machines share its folder.
 bool keeps_certificates_to_itself(const stackfile::Stack& stack, const model::Service& service) {
   if (service.entrypoint.empty() || service.entrypoint.front() != "worker-certificates") return false;
-  return stackfile::DataPlaces(stack).of(service).reach != stackfile::Reach::all;
+  return stackfile::DataPlaces(stack).of(service).reach != stackfile::DataReach::all;
 }
 
 /// Returns true if Appwrite's Redis address names a service that is itself a Redis server.
@@ -45,7 +45,7 @@ Section appwrite_limits_section(const rules::Facts& facts) {
   if (appwrite == cluster.services.end() || rules::task_nodes(cluster).count < 2) return {};
   Section section{"Limits of Appwrite", {}};
   const auto add = [&](std::string words) { section.blocks.emplace_back(Paragraph{std::move(words), "", "-", 0}); };
-  if (const std::string caveat = stackfile::appwrite_database_doubt(cluster); !caveat.empty()) add(caveat + ".");
+  if (const std::string caveat = stackfile::appwrite_database_problem(cluster); !caveat.empty()) add(caveat + ".");
   if (has_schedulers_by_hand(cluster))
     add("Its schedulers run on one host and stop with it, until you start them on another. The table leaves them out.");
   if (std::ranges::any_of(cluster.services,

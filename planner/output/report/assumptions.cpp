@@ -10,7 +10,7 @@
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/systems/known_systems.hpp"
-#include "planner/output/report/loss_survey.hpp"
+#include "planner/output/report/verdict_sections.hpp"
 #include "planner/rules/service_constraints.hpp"
 
 namespace planner::report {
@@ -26,21 +26,21 @@ bool lacks_values(const model::Cluster& cluster) {
   return some;
 }
 
-std::string declared_data_words(stackfile::Reach reach, const std::string& services) {
-  if (reach == stackfile::Reach::none) return fmt::format("the data of {} may be lost", services);
-  if (reach == stackfile::Reach::all) return fmt::format("all nodes reach the data of {}", services);
-  const bool in_zone = reach == stackfile::Reach::zone;
+std::string declared_data_words(stackfile::DataReach reach, const std::string& services) {
+  if (reach == stackfile::DataReach::none) return fmt::format("the data of {} may be lost", services);
+  if (reach == stackfile::DataReach::all) return fmt::format("all nodes reach the data of {}", services);
+  const bool in_zone = reach == stackfile::DataReach::zone;
   return fmt::format("the data of {} stays {}", services,
-                     reach == stackfile::Reach::node ? "on its node"
-                     : in_zone                       ? "in its zone"
-                                                     : "in its region");
+                     reach == stackfile::DataReach::node ? "on its node"
+                     : in_zone                           ? "in its zone"
+                                                         : "in its region");
 }
 
 std::vector<std::string> declared_data_clauses(const model::Cluster& cluster) {
-  std::map<stackfile::Reach, std::vector<std::string>> by_reach;
+  std::map<stackfile::DataReach, std::vector<std::string>> by_reach;
   for (const model::Service& service : cluster.services)
     if (const auto reach = stackfile::stated_reach(service);
-        !service.placeholder && reach && *reach != stackfile::Reach::unknown)
+        !service.placeholder && reach && *reach != stackfile::DataReach::unknown)
       by_reach[*reach].push_back(service.name);
   std::vector<std::string> clauses;
   clauses.reserve(by_reach.size());
@@ -53,7 +53,7 @@ std::vector<std::string> declared_data_clauses(const model::Cluster& cluster) {
 std::string in_memory_clause(const application::Application& application) {
   std::vector<std::string> names;
   for (const application::Part& part : application.parts)
-    if (part.required && part.keeps_data_in_memory() && part.checked() && !part.doubts.suspected &&
+    if (part.required && part.keeps_data_in_memory() && part.checked() && !part.uncertainties.suspected &&
         part.service.restart_blocker == application::RestartBlocker::none)
       names.push_back(part.id);
   if (names.empty()) return "";
@@ -75,9 +75,9 @@ std::vector<std::string> cluster_assumptions(const model::DataQuorum& quorum) {
 std::string reservations_on(const model::DataQuorum& quorum, const application::Part& part) {
   if (!part.basis.assumed) return ", as declared";
   std::vector<std::string> assumed = cluster_assumptions(quorum);
-  if (quorum.rests_on_it) std::erase(assumed, quorum.assumption);
+  if (quorum.relies_on_assumption) std::erase(assumed, quorum.assumption);
   return (assumed.empty() ? "" : fmt::format(", if {}", fmt::join(assumed, ", and if "))) +
-         (quorum.doubt.empty() ? "" : fmt::format(", although {}", quorum.doubt));
+         (quorum.uncertainty.empty() ? "" : fmt::format(", although {}", quorum.uncertainty));
 }
 
 /// Returns clauses such as "etcd and db each work with 2 of their 3 members".
@@ -119,7 +119,7 @@ std::string declared_words(const model::Cluster& cluster) {
 }  // namespace
 
 std::string assumed_words(const model::Cluster& cluster, const application::Part& part) {
-  if (part.kind != application::Kind::quorum || !part.checked() || part.doubts.suspected) return "";
+  if (part.kind != application::PartKind::quorum || !part.checked() || part.uncertainties.suspected) return "";
   const model::DataQuorum& quorum = cluster.quorums[*part.quorum];
   if (quorum.separate) return "";
   if (!part.basis.assumed)
@@ -129,7 +129,7 @@ std::string assumed_words(const model::Cluster& cluster, const application::Part
   return fmt::format("{} is a cluster that needs {} of its {}, judging from {}.{}{}", part.id, part.members.needs,
                      text::counted(part.members.total, "member"), quorum.evidence,
                      assumed.empty() ? "" : fmt::format(" This assumes that {}.", fmt::join(assumed, ", and that ")),
-                     quorum.doubt.empty() ? "" : fmt::format(" That may be wrong: {}.", quorum.doubt));
+                     quorum.uncertainty.empty() ? "" : fmt::format(" That may be wrong: {}.", quorum.uncertainty));
 }
 
 std::vector<std::string> assumed_storage(const application::Application& application) {
@@ -162,9 +162,9 @@ Section assumed_section(const model::Cluster& cluster, const application::Applic
                               "enough.");
   if (std::string declared = declared_words(cluster); !declared.empty()) sentences.push_back(std::move(declared));
   for (const application::Part& part : application.parts) {
-    if (part.checked() && !part.basis.note.empty() && !part.doubts.unsure && part.members.unseen == 0)
+    if (part.checked() && !part.basis.note.empty() && !part.uncertainties.unsure && part.members.unseen == 0)
       sentences.push_back(text::upper(part.basis.note.substr(0, 1)) + part.basis.note.substr(1) + ".");
-    if (part.required && part.service.data.certificates && !part.service.held && !part.service.data.may_stay_behind())
+    if (part.required && part.service.data.certificates && !part.service.pinned && !part.service.data.may_stay_behind())
       proxies.push_back(part.id);
   }
   if (!proxies.empty())

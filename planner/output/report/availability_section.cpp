@@ -100,7 +100,7 @@ std::vector<Block> availability_blocks(const rules::Facts& facts, Length length)
   if (!facts.availability) return {};
   const availability::Availability& found = *facts.availability;
   std::string words = figure_words(found) + left_out_words(facts);
-  if (!found.never_promised.empty())
+  if (!found.never_guaranteed.empty())
     words = fmt::format("nothing is promised for {}, even without a failure. Apart from that, it is {}",
                         rules::never_promised_words(found), words);
   if (!has_services(facts.cluster))
@@ -127,7 +127,7 @@ Section missing_rates_section(const rules::Facts& facts, bool details) {
            std::move(rates)}};
 }
 
-std::string downtime_gain_words(const rules::Facts& facts, application::Kind kind,
+std::string downtime_gain_words(const rules::Facts& facts, application::PartKind kind,
                                 const std::vector<std::string>& ids) {
   if (!facts.after_fixes) return "";
   const fixes::AvailabilityAfter& after = *facts.after_fixes;
@@ -153,11 +153,11 @@ std::string downtime_gain_words(const rules::Facts& facts, application::Kind kin
 }
 
 std::string availability_after_words(const rules::Facts& facts) {
-  if (!facts.after_fixes || !facts.after_fixes->availability.never_promised.empty()) return "";
+  if (!facts.after_fixes || !facts.after_fixes->availability.never_guaranteed.empty()) return "";
   const availability::Availability& after = facts.after_fixes->availability;
   // The downtime grows if some part is not known to work after the fixes.
-  if (after.minutes_per_year > facts.availability->promised_minutes()) return "";
-  if (text::downtime(after.minutes_per_year) == text::downtime(facts.availability->promised_minutes())) return "";
+  if (after.minutes_per_year > facts.availability->guaranteed_minutes()) return "";
+  if (text::downtime(after.minutes_per_year) == text::downtime(facts.availability->guaranteed_minutes())) return "";
   const bool adds_storage =
       !facts.cluster.shared_storage_p && after.shared_storage != facts.availability->shared_storage;
   return fmt::format("After all changes, the availability is {}, which leaves out the same{}.", figure_words(after),

@@ -17,7 +17,8 @@ Section missing_rates_section(const rules::Facts& facts, bool details);
 
 /// Returns a sentence, with a leading space, on how the advised fixes change the downtime of the services or other
 /// components with this `kind` and these `ids`. The result is empty if there is no figure for them.
-std::string downtime_gain_words(const rules::Facts& facts, application::Kind kind, const std::vector<std::string>& ids);
+std::string downtime_gain_words(const rules::Facts& facts, application::PartKind kind,
+                                const std::vector<std::string>& ids);
 
 /// Returns a sentence on the availability after all advised fixes, or an empty string if it is unknown or no better.
 std::string availability_after_words(const rules::Facts& facts);

@@ -5,7 +5,7 @@
 
 #include "planner/analysis/capacity/capacity_words.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/output/report/loss_survey.hpp"
+#include "planner/output/report/verdict_sections.hpp"
 
 namespace planner::report {
 namespace {

@@ -56,20 +56,20 @@ bool knows_main_service(const rules::Facts& facts) {
     return part.required && !part.service.store && !proxies.contains(part.id);
   };
   return std::ranges::any_of(
-      application::find_part(all, application::Kind::entry)->dependencies.includes, [&](std::size_t index) {
+      application::find_part(all, application::PartKind::entry)->dependencies.includes, [&](std::size_t index) {
         return is_main(index) || std::ranges::any_of(all.parts[index].dependencies.routes, is_main);
       });
 }
 
 /// Suggests declaring a weak service optional, because only the user knows which services matter. It never suggests a
 /// service that may get requests, even from another stack.
-std::string optional_hint(const Survey& survey) {
-  const model::Cluster& cluster = survey.facts.cluster;
-  const auto weak = std::ranges::find_if(survey.verdict.weaknesses, [&](const Weakness& each) {
-    return each.hit.part->kind == application::Kind::service && !each.hit.part->stands_for_all &&
+std::string optional_hint(const ReportContext& context) {
+  const model::Cluster& cluster = context.facts.cluster;
+  const auto weak = std::ranges::find_if(context.verdict.weaknesses, [&](const Weakness& each) {
+    return each.hit.part->kind == application::PartKind::service && !each.hit.part->stands_for_all &&
            !each.hit.part->service.store;
   });
-  if (weak == survey.verdict.weaknesses.end() || !knows_main_service(survey.facts)) return "";
+  if (weak == context.verdict.weaknesses.end() || !knows_main_service(context.facts)) return "";
   const application::Part& part = *weak->hit.part;
   const auto service = std::ranges::find(cluster.services, part.id, &model::Service::name);
   const model::ServiceRole& role = cluster.roles[static_cast<std::size_t>(service - cluster.services.begin())];
@@ -79,11 +79,11 @@ std::string optional_hint(const Survey& survey) {
   };
   const auto routes_to_it = [&](const application::Part& proxy) {
     return std::ranges::binary_search(proxy.dependencies.routes,
-                                      static_cast<std::size_t>(&part - survey.facts.application.parts.data()));
+                                      static_cast<std::size_t>(&part - context.facts.application.parts.data()));
   };
   if (role.published || role.routed || role.proxy || std::ranges::any_of(service->networks, is_external) ||
-      std::ranges::any_of(survey.facts.application.parts, routes_to_it) ||
-      !why_it_matters(survey.facts.application, part).empty())
+      std::ranges::any_of(context.facts.application.parts, routes_to_it) ||
+      !why_it_matters(context.facts.application, part).empty())
     return "";
   return fmt::format("If the application works without {}, say so with {}.", part.id,
                      cluster.live || cluster.as_written ? "the label swarmplan.optional=true" : "`optional = true`");
@@ -95,11 +95,11 @@ void add_lines(std::vector<FixLines> lines, int depth, Section& section) {
   StepPrinter(section).add(std::move(lines), depth);
 }
 
-Section changes_section(const Survey& survey, const std::vector<text::Finding>& findings) {
-  const std::vector<AdviceStep> steps = advice_steps(survey, findings);
+Section changes_section(const ReportContext& context, const std::vector<text::Finding>& findings) {
+  const std::vector<AdviceStep> steps = advice_steps(context, findings);
   const int depth = steps.size() == 1 ? 0 : 1;
   Section section{"What to change", {}, Purpose::changes};
-  const edits::WrittenInput input(survey.facts);
+  const edits::WrittenInput input(context.facts);
   ReplacementSteps replacements(input);
   StepPrinter printer(section);
   int number = 0;
@@ -111,9 +111,9 @@ Section changes_section(const Survey& survey, const std::vector<text::Finding>& 
     if (!step.sharing.empty()) printer.add(replacements.sharing_data_of(step.sharing), depth);
     printer.add(step.after, depth);
   }
-  if (const std::string after = availability_after_words(survey.facts); !after.empty() && !steps.empty())
+  if (const std::string after = availability_after_words(context.facts); !after.empty() && !steps.empty())
     section.blocks.emplace_back(plain(after));
-  if (const std::string hint = optional_hint(survey); !hint.empty()) section.blocks.emplace_back(plain(hint));
+  if (const std::string hint = optional_hint(context); !hint.empty()) section.blocks.emplace_back(plain(hint));
   return section;
 }
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "planner/output/edits/ways.hpp"
+#include "planner/output/edits/auto_fixes.hpp"
 #include "planner/output/report/fix_lines.hpp"
 
 namespace planner::report {

@@ -7,7 +7,7 @@
 
 #include "planner/base/text/wording.hpp"
 #include "planner/output/report/before_deploy.hpp"
-#include "planner/output/report/loss_survey.hpp"
+#include "planner/output/report/verdict_sections.hpp"
 
 namespace planner::report {
 namespace {
@@ -66,11 +66,11 @@ Section left_alone_section(const rules::Facts& facts, const FixRecord& record) {
   return section;
 }
 
-Section next_commands_section(const Report& report, const Survey& survey) {
+Section next_commands_section(const Report& report, const ReportContext& context) {
   const std::string input = input_words(report.facts);
   Pointers pointers;
   pointers.lines.emplace_back("The report", "swarmplan report " + input);
-  if (survey.verdict.weakest == nullptr && report.facts.cluster.has_layout() && !report.facts.cluster.live)
+  if (context.verdict.weakest == nullptr && report.facts.cluster.has_layout() && !report.facts.cluster.live)
     pointers.lines.emplace_back("See it happen", "sudo swarmplan rehearse " + input);
   return {"", {std::move(pointers)}, Purpose::pointers};
 }
@@ -79,9 +79,9 @@ Section next_commands_section(const Report& report, const Survey& survey) {
 
 Story fixed_story(const Report& report, const FixRecord& record, bool written) {
   Story story = report_story(report, Length::screen);
-  const Survey survey(report.facts, Length::screen);
+  const ReportContext context(report.facts, Length::screen);
   const bool has_errors = !count_findings(report.findings, text::Severity::error).empty();
-  const bool needs_more = survey.verdict.weakest != nullptr || has_errors || record.files.empty();
+  const bool needs_more = context.verdict.weakest != nullptr || has_errors || record.files.empty();
   const auto repeats = [&](const Section& section) {
     return section.purpose == Purpose::losses || section.purpose == Purpose::pointers ||
            section.purpose == Purpose::limits || (section.purpose == Purpose::changes && !needs_more);
@@ -92,7 +92,7 @@ Story fixed_story(const Report& report, const FixRecord& record, bool written) {
   if (!record.files.empty() || !record.labels.empty()) first.push_back(before_deploy_section(report.facts, record));
   if (Section left = left_alone_section(report.facts, record); !left.blocks.empty()) first.push_back(std::move(left));
   story.sections.insert(story.sections.begin(), first.begin(), first.end());
-  if (written) story.sections.push_back(next_commands_section(report, survey));
+  if (written) story.sections.push_back(next_commands_section(report, context));
   story.name.clear();
   story.file.clear();
   return story;

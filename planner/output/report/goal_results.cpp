@@ -5,7 +5,7 @@
 
 #include "planner/analysis/capacity/capacity_words.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/output/report/loss_survey.hpp"
+#include "planner/output/report/verdict_sections.hpp"
 
 namespace planner::report {
 namespace {
@@ -88,7 +88,7 @@ GoalResult availability_result(const rules::Facts& facts, const model::Availabil
   else if (!availability::meets(facts.availability, goal))
     result.missed = fmt::format("That allows {} of downtime a year, and the application may have {}",
                                 text::downtime(availability::minutes_allowed_by(goal.percent)),
-                                text::downtime(facts.availability->promised_minutes()));
+                                text::downtime(facts.availability->guaranteed_minutes()));
   return result;
 }
 

@@ -51,10 +51,10 @@ class LabelSetter {
     const model::Topology& topology = cluster_.topology;
     std::map<model::PlaceIndex, int> turns;
     std::multimap<int, std::string> by_turn;
-    std::vector<stackfile::NodeRun> runs = eligible_.of(service).runs;
+    std::vector<stackfile::NodeRange> runs = eligible_.of(service).runs;
     std::ranges::stable_sort(runs, {},
                              [&](const auto& run) { return topology.pools[run.pool].role == model::Role::manager; });
-    for (const stackfile::NodeRun& run : runs) {
+    for (const stackfile::NodeRange& run : runs) {
       const model::Pool& pool = topology.pools[run.pool];
       if (pool.down || pool.availability != model::Availability::active) continue;
       for (const model::NodeIndex node : IndexRange(run.first, run.count))
@@ -82,7 +82,7 @@ std::vector<std::string> label_commands(const rules::Facts& facts, const std::se
   const std::set<std::size_t> quorums = application::required_quorums(facts.application);
   std::map<std::string_view, const application::Part*> needed;
   for (const application::Part& part : facts.application.parts)
-    if (part.kind == application::Kind::service && application::counts_for_verdict(part, quorums))
+    if (part.kind == application::PartKind::service && application::counts_for_verdict(part, quorums))
       needed.emplace(part.id, &part);
   LabelSetter setter(cluster);
   for (const model::AskedLabels& asked : cluster.as_written->labels) {

@@ -4,7 +4,7 @@
 
 #include "planner/base/model/input_files.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/output/report/loss_survey.hpp"
+#include "planner/output/report/verdict_sections.hpp"
 #include "planner/output/report/outlook.hpp"
 #include "planner/output/report/story.hpp"
 #include "planner/rules/return_words.hpp"

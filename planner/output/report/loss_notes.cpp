@@ -8,7 +8,7 @@
 
 #include "planner/analysis/application/member_hosts.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/output/report/loss_survey.hpp"
+#include "planner/output/report/verdict_sections.hpp"
 
 namespace planner::report {
 namespace {
@@ -41,7 +41,7 @@ std::string spare_note(const Outlook& outlook) {
 /// Computes the longest time that the settings of a part add to its restart after any single loss.
 class LongestWait {
  public:
-  explicit LongestWait(const Survey& survey) : survey_(survey) {}
+  explicit LongestWait(const ReportContext& context) : survey_(context) {}
 
   double of(const application::Part& part) {
     double longest = 0;
@@ -61,40 +61,41 @@ class LongestWait {
     return known->second;
   }
 
-  const Survey& survey_;
+  const ReportContext& survey_;
   std::map<application::SetIndex, int> most_lost_;
 };
 
-std::string restart_note(const Survey& survey) {
-  if (survey.facts.cluster.control == model::Control::decentralized)
+std::string restart_note(const ReportContext& context) {
+  if (context.facts.cluster.control == model::Control::decentralized)
     return "Nothing is restarted elsewhere: the remaining hosts carry the load.";
   std::vector<std::string> restarted, interrupted;
-  const std::map<const application::Part*, double> recover = interrupted_parts(survey.verdict);
+  const std::map<const application::Part*, double> recover = interrupted_parts(context.verdict);
   std::set<const application::Part*> uncertain;  // These parts are not guaranteed to survive even the loss of a node.
-  LongestWait waits(survey);
+  LongestWait waits(context);
   double wait_s = 0;
-  for (const PartOutcome& hit : survey.verdict.any_node)
+  for (const PartOutcome& hit : context.verdict.any_node)
     if (!hit.outcome.promised()) uncertain.insert(hit.part);
   std::set<std::string> crowded;  // Some tasks of these services may stay pending.
-  if (survey.facts.capacity)
-    for (const capacity::LevelCapacity& level : survey.facts.capacity->levels)
+  if (context.facts.capacity)
+    for (const capacity::LevelCapacity& level : context.facts.capacity->levels)
       if (level.most_crowded)
         for (const capacity::Bottleneck& each : level.most_crowded->bottlenecks)
           crowded.insert(each.services.begin(), each.services.end());
-  for (const application::Part* part : survey.verdict.parts) {
+  for (const application::Part* part : context.verdict.parts) {
     if (crowded.contains(part->id)) uncertain.insert(part);
     const auto restarts = [&](const application::Group& group) {
-      return group.restarts_on && survey.facts.application.sets[*group.restarts_on].size() > 1;
+      return group.restarts_on && context.facts.application.sets[*group.restarts_on].size() > 1;
     };
     if (recover.contains(part)) interrupted.push_back(part->id);
-    if (!recover.contains(part) && (uncertain.contains(part) || part->doubts.if_restarted || part->doubts.if_lost ||
-                                    std::ranges::none_of(part->members.groups, restarts)))
+    if (!recover.contains(part) &&
+        (uncertain.contains(part) || part->uncertainties.if_restarted || part->uncertainties.if_lost ||
+         std::ranges::none_of(part->members.groups, restarts)))
       continue;
     restarted.push_back(part->id);
     wait_s = std::max(wait_s, waits.of(*part));
   }
   if (restarted.empty()) return "";
-  const application::Application& app = survey.facts.application;
+  const application::Application& app = context.facts.application;
   std::string note = fmt::format(
       "Swarm restarts the lost tasks of {} on other nodes within {:.0f} s, or {:.0f} s if the leader is lost too.",
       restarted.size() > kServicesNamed ? fmt::format("{} services", restarted.size()) : text::join(restarted, " and "),
@@ -105,10 +106,10 @@ std::string restart_note(const Survey& survey) {
 
 /// Returns a note on partitions if a loss cuts nodes off, or if a service is pinned to a region, whose link may fail
 /// while the region is up.
-std::string cut_off_note(const Survey& survey) {
+std::string cut_off_note(const ReportContext& context) {
   const auto is_parted = [](const PartOutcome& hit) { return hit.outcome.cause == application::Cause::partition; };
-  bool applies = std::ranges::any_of(survey.verdict.any_node, is_parted);
-  for (const LevelLosses& level : survey.verdict.levels)
+  bool applies = std::ranges::any_of(context.verdict.any_node, is_parted);
+  for (const LevelLosses& level : context.verdict.levels)
     for (const auto& [domain, hits] : level.domains)
       for (const PartOutcome& hit : hits)
         applies =
@@ -120,22 +121,22 @@ std::string cut_off_note(const Survey& survey) {
 
 }  // namespace
 
-std::vector<std::string> loss_notes(const Survey& survey, const Table& table) {
-  const rules::Facts& facts = survey.facts;
+std::vector<std::string> loss_notes(const ReportContext& context, const Table& table) {
+  const rules::Facts& facts = context.facts;
   std::vector<std::string> notes;
   std::vector<std::string_view> legend;
   const auto has_numbers = [](const application::Part* part) {
-    return part->kind < application::Kind::service || part->is_hosts();
+    return part->kind < application::PartKind::service || part->is_hosts();
   };
   // The cell of the managers is skipped, because it counts the cases.
   const auto may_stop = [&](const std::vector<State>& row) {
-    return std::count(row.begin() + (survey.managers && !row.empty() ? 1 : 0), row.end(), State::may_stop) > 0;
+    return std::count(row.begin() + (context.managers && !row.empty() ? 1 : 0), row.end(), State::may_stop) > 0;
   };
-  const bool by_node = has_application(facts.cluster) && survey.verdict.levels.empty();
-  const application::Part* entry = application::find_part(facts.application, application::Kind::entry);
-  if (!by_node && table.rows.size() > 1 && std::ranges::any_of(survey.verdict.parts, has_numbers))
+  const bool by_node = has_application(facts.cluster) && context.verdict.levels.empty();
+  const application::Part* entry = application::find_part(facts.application, application::PartKind::entry);
+  if (!by_node && table.rows.size() > 1 && std::ranges::any_of(context.verdict.parts, has_numbers))
     legend.emplace_back("The numbers say how many managers, members or load balancers are still up.");
-  if (!by_node && std::ranges::count(survey.verdict.parts, entry) > 0 && entry->members.total > 0)
+  if (!by_node && std::ranges::count(context.verdict.parts, entry) > 0 && entry->members.total > 0)
     legend.emplace_back(entry->dependencies.includes.empty()
                             ? "The column \"entry\" is for the load balancers."
                             : "The column \"entry\" is for the load balancers and the services behind them.");
@@ -145,7 +146,7 @@ std::vector<std::string> loss_notes(const Survey& survey, const Table& table) {
   notes.push_back(flow_words(facts.application));
   notes.push_back(unneeded_words(facts.cluster, facts.application));
   std::vector<std::string> whole;
-  for (const model::DomainIndex index : survey.verdict.whole)
+  for (const model::DomainIndex index : context.verdict.whole)
     if (const model::FailureDomain& domain = facts.cluster.topology.domains[index]; domain.level == "region")
       whole.push_back("the region " + domain.id);
     else if (is_declared(domain))
@@ -153,17 +154,17 @@ std::vector<std::string> loss_notes(const Survey& survey, const Table& table) {
   if (!whole.empty())
     notes.push_back(fmt::format("All nodes are in {}: losing {} stops everything.", text::join(whole, " and in "),
                                 whole.size() == 1 ? "it" : "one of them"));
-  if (survey.managers) notes.push_back(spare_note(*survey.managers));
-  if (survey.managers && (!survey.managers->cases.empty() || !survey.managers->parting.empty()))
+  if (context.managers) notes.push_back(spare_note(*context.managers));
+  if (context.managers && (!context.managers->cases.empty() || !context.managers->parting.empty()))
     notes.emplace_back(
         "When the managers stop, the containers keep serving, but Swarm restarts, moves and deploys nothing.");
-  notes.push_back(cut_off_note(survey));
-  const std::string restarts = by_node ? "" : restart_note(survey);
-  const bool interrupts = !interrupted_parts(survey.verdict).empty();
+  notes.push_back(cut_off_note(context));
+  const std::string restarts = by_node ? "" : restart_note(context);
+  const bool interrupts = !interrupted_parts(context.verdict).empty();
   notes.push_back(restarts);
   if (interrupts) notes.emplace_back(kTimeOnTop);
   if (interrupts || !restarts.empty()) notes.push_back(heartbeat_note(facts.cluster));
-  if (application::database_fails_over(survey.verdict))
+  if (application::database_fails_over(context.verdict))
     notes.emplace_back(
         "The time of a failover of the database depends on who runs it, and no figure here includes it. With "
         "asynchronous replication, the last writes may be lost.");

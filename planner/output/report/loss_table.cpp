@@ -9,7 +9,7 @@
 #include <tuple>
 
 #include "planner/base/text/wording.hpp"
-#include "planner/output/report/loss_survey.hpp"
+#include "planner/output/report/verdict_sections.hpp"
 #include "planner/output/report/lost_data_words.hpp"
 
 namespace planner::report {
@@ -22,34 +22,34 @@ constexpr std::size_t kDigitsOfCases = 6;
 
 struct PartColumn {
   std::string head;
-  application::Kind kind = application::Kind::service;
+  application::PartKind kind = application::PartKind::service;
   const application::Part* part = nullptr;  // null: all parts of the kind
 };
 
-bool sums_up(const Survey& survey) { return survey.is_short() && has_application(survey.facts.cluster); }
+bool sums_up(const ReportContext& survey) { return survey.is_short() && has_application(survey.facts.cluster); }
 
 /// No note below a short table says what its numbers are.
-std::string head_of(const Survey& survey, const application::Part& part) {
+std::string head_of(const ReportContext& survey, const application::Part& part) {
   const std::string_view left = survey.is_short() && !sums_up(survey) ? " left" : "";
-  if (part.kind == application::Kind::swarm) return fmt::format("managers{}", left);
-  if (part.kind == application::Kind::entry && !left.empty()) return "load balancers left";
+  if (part.kind == application::PartKind::swarm) return fmt::format("managers{}", left);
+  if (part.kind == application::PartKind::entry && !left.empty()) return "load balancers left";
   return part.is_hosts() ? fmt::format("{}{}", part.id, left) : part.id;
 }
 
-std::vector<PartColumn> part_columns(const Survey& survey) {
+std::vector<PartColumn> part_columns(const ReportContext& survey) {
   std::size_t quorums = 0;
   bool short_names = true;
   for (const application::Part* part : survey.verdict.parts)
-    if (part->kind == application::Kind::quorum) {
+    if (part->kind == application::PartKind::quorum) {
       ++quorums;
       short_names = short_names && text::width_of(part->id) <= kNamesInACell;
     }
   const bool own_columns = short_names && quorums <= kOwnColumnsAtMost;
   std::vector<PartColumn> columns;
   for (const application::Part* part : survey.verdict.parts) {
-    const bool quorum = part->kind == application::Kind::quorum;
-    if (part->kind == application::Kind::entry && part->members.total == 0) continue;  // it is only its proxies
-    if (quorum ? own_columns : part->kind != application::Kind::service || part->is_hosts())
+    const bool quorum = part->kind == application::PartKind::quorum;
+    if (part->kind == application::PartKind::entry && part->members.total == 0) continue;  // it is only its proxies
+    if (quorum ? own_columns : part->kind != application::PartKind::service || part->is_hosts())
       columns.push_back({head_of(survey, *part), part->kind, part});
     else if (columns.empty() || columns.back().kind != part->kind)
       columns.push_back({quorum ? "data quorums" : "services", part->kind});
@@ -59,7 +59,7 @@ std::vector<PartColumn> part_columns(const Survey& survey) {
 
 /// The managers and the service hosts are many.
 std::string stop_word(const application::Part& part) {
-  return part.kind == application::Kind::swarm || part.kind == application::Kind::service ? "STOP" : "STOPS";
+  return part.kind == application::PartKind::swarm || part.kind == application::PartKind::service ? "STOP" : "STOPS";
 }
 
 /// "ok, 2 of 3"
@@ -68,7 +68,7 @@ std::string cell_of_one(const PartOutcome& hit, bool numbers) {
   const application::Outcome& outcome = hit.outcome;
   if (outcome.through != nullptr && outcome.stops())
     return fmt::format("{} with {}", word_for(outcome.state), outcome.through->id);
-  numbers = numbers && part.kind != application::Kind::database && part.kind != application::Kind::storage;
+  numbers = numbers && part.kind != application::PartKind::database && part.kind != application::PartKind::storage;
   switch (hit.outcome.state) {
     case State::works:
       if (!numbers) return "ok";
@@ -117,7 +117,7 @@ void add_row(std::string loss, const PartOutcomes& hits, const std::vector<PartC
     std::map<State, std::vector<std::string>> names{{State::works, {}}};
     for (const PartOutcome& hit : hits)
       if (hit.part->kind == column.kind) names[hit.outcome.state].push_back(hit.part->id);
-    cells.push_back(cell_of_many(names, column.kind == application::Kind::quorum ? "quorum" : "service"));
+    cells.push_back(cell_of_many(names, column.kind == application::PartKind::quorum ? "quorum" : "service"));
     fates.push_back(names.rbegin()->first);
   }
 }
@@ -130,19 +130,19 @@ struct EqualLosses {
 
 using LossEffect = std::vector<std::tuple<const application::Part*, State, application::Cause>>;
 
-LossEffect effect_of(const Survey& survey, const PartOutcomes& hits) {
+LossEffect effect_of(const ReportContext& survey, const PartOutcomes& hits) {
   LossEffect effect;
   State worst = State::works;
   for (const PartOutcome& hit : hits) {
     worst = std::max(worst, hit.outcome.state);
-    if (!sums_up(survey) || hit.part->kind == application::Kind::swarm)
+    if (!sums_up(survey) || hit.part->kind == application::PartKind::swarm)
       effect.emplace_back(hit.part, hit.outcome.state, hit.outcome.cause);
   }
   effect.emplace_back(nullptr, worst, application::Cause::none);
   return effect;
 }
 
-std::vector<EqualLosses> equal_losses(const Survey& survey, const LevelLosses& level) {
+std::vector<EqualLosses> equal_losses(const ReportContext& survey, const LevelLosses& level) {
   std::vector<EqualLosses> groups;
   std::map<LossEffect, std::size_t> known;
   for (const auto& [domain, hits] : level.domains) {
@@ -160,7 +160,7 @@ std::vector<EqualLosses> equal_losses(const Survey& survey, const LevelLosses& l
   return groups;
 }
 
-void add_single_losses(const Survey& survey, const LevelLosses& level, const std::vector<PartColumn>& columns,
+void add_single_losses(const ReportContext& survey, const LevelLosses& level, const std::vector<PartColumn>& columns,
                        Table& table) {
   std::vector<EqualLosses> groups = equal_losses(survey, level);
   const auto most = std::ranges::max_element(groups, {}, [](const auto& each) { return each.domains.size(); });
@@ -198,7 +198,7 @@ void correct_managers(const quorum::LevelQuorum& level, const quorum::LossOfSome
 }
 
 /// The most domains that the managers always survive, and the fewest that can stop them.
-void add_joint_losses(const Survey& survey, const LevelLosses& level, const std::vector<PartColumn>& columns,
+void add_joint_losses(const ReportContext& survey, const LevelLosses& level, const std::vector<PartColumn>& columns,
                       Table& table) {
   const quorum::LevelQuorum* counted =
       survey.managers ? quorum::find_level(survey.managers->quorum, level.level) : nullptr;
@@ -228,7 +228,7 @@ bool repeats(const LevelLosses& inner, const LevelLosses& outer, const model::To
 }
 
 /// In the row of nodes, "STOPS with db-1" says more than "may stop".
-void name_fatal_nodes(const Survey& survey, const std::vector<PartColumn>& columns, Table& table) {
+void name_fatal_nodes(const ReportContext& survey, const std::vector<PartColumn>& columns, Table& table) {
   for (const Weakness& weak : survey.verdict.weaknesses) {
     const auto column = std::ranges::find(columns, weak.hit.part, &PartColumn::part);
     const std::string nodes = text::join(weak.lost, " or ");
@@ -242,7 +242,7 @@ void name_fatal_nodes(const Survey& survey, const std::vector<PartColumn>& colum
   }
 }
 
-Table loss_table(const Survey& survey) {
+Table loss_table(const ReportContext& survey) {
   const std::vector<PartColumn> columns = part_columns(survey);
   Table table{{survey.facts.now ? "if you also lose" : "if you lose"}, {}};
   for (const PartColumn& column : columns) table.head.push_back(column.head);
@@ -259,7 +259,7 @@ Table loss_table(const Survey& survey) {
 }
 
 /// The worst of each row, and of the parts that have no column.
-void add_application_column(const Survey& survey, Table& table) {
+void add_application_column(const ReportContext& survey, Table& table) {
   const application::Verdict& verdict = survey.verdict;
   table.head.insert(table.head.begin() + 1, "application");
   for (std::size_t row = 0; row < table.rows.size(); ++row) {
@@ -284,8 +284,8 @@ void add_application_column(const Survey& survey, Table& table) {
 }
 
 /// Keeps the application, the managers, and the data if any may be lost.
-void drop_columns_of_parts(const Survey& survey, Table& table) {
-  const auto is_swarm = [](const application::Part* part) { return part->kind == application::Kind::swarm; };
+void drop_columns_of_parts(const ReportContext& survey, Table& table) {
+  const auto is_swarm = [](const application::Part* part) { return part->kind == application::PartKind::swarm; };
   const std::ptrdiff_t kept = 2 + std::ranges::count_if(survey.verdict.parts, is_swarm);
   const auto is_at_risk = [&](const auto& level) { return !parts_at_risk(survey.facts, level.first).empty(); };
   const std::ptrdiff_t data = std::ranges::any_of(survey.verdict.states, is_at_risk) ? 1 : 0;
@@ -300,14 +300,14 @@ void drop_columns_of_parts(const Survey& survey, Table& table) {
 }
 
 /// The conditions of a verdict that is a promise stand right below it, and not here.
-std::vector<Block> conditions_of_rows(const Survey& survey) {
+std::vector<Block> conditions_of_rows(const ReportContext& survey) {
   if (survey.has_no_weak_part() || !survey.facts.unless_shared.paths.empty()) return {};
   return condition_blocks(has_application(survey.facts.cluster) ? "In the rows above, the application survives only if"
                                                                 : "In the rows above, \"ok\" holds only if",
                           condition_clauses(survey.facts.cluster, survey.facts.application));
 }
 
-Section short_losses_section(const Survey& survey) {
+Section short_losses_section(const ReportContext& survey) {
   Table table = loss_table(survey);
   if (sums_up(survey)) {
     add_application_column(survey, table);
@@ -324,7 +324,7 @@ Section short_losses_section(const Survey& survey) {
 
 }  // namespace
 
-Section losses_section(const Survey& survey) {
+Section losses_section(const ReportContext& survey) {
   if (survey.verdict.parts.empty() || model::count_roles(survey.facts.cluster.topology).total() == 1) return {};
   if (survey.is_short()) return short_losses_section(survey);
   const bool whole = has_application(survey.facts.cluster), by_node = whole && survey.verdict.levels.empty();

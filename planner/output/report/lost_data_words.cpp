@@ -34,7 +34,7 @@ Clause clause_for(const Part& part, DataLost lost) {
   const bool has_server =
       std::ranges::any_of(part.members.groups, [](const auto& group) { return !group.servers.empty(); });
   const bool several_tasks = part.members.total > 1 && !has_server &&
-                             (part.kind == application::Kind::service || !part.members.needs_all.empty());
+                             (part.kind == application::PartKind::service || !part.members.needs_all.empty());
   if (lost == DataLost::all) return several_tasks ? kAllOfTasks : kAll;
   if (lost == DataLost::none) return part.service.data.storage.empty() || has_server ? kNone : kAsStorage;
   return lost == DataLost::recent ? kRecent : kUnknown;

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "planner/base/text/wording.hpp"
-#include "planner/output/report/loss_survey.hpp"
+#include "planner/output/report/verdict_sections.hpp"
 #include "planner/output/report/simulation_report.hpp"
 
 namespace planner::report {
@@ -115,7 +115,7 @@ Section reasons_section(const Simulated& simulated) {
     if (!has_stopped(simulated, id)) add(id + " MAY STOP:", "too many of its members may run on these nodes.");
   for (const auto& [index, outcome] : stop.needs.parts)
     if (const PartOutcome hit{&simulated.application.parts[index], outcome}; outcome.state == State::unknown)
-      add(fmt::format("IT IS NOT KNOWN WHETHER {} KEEPS WORKING:", loud_name(*hit.part)), why_it_stops(hit) + ".");
+      add(fmt::format("IT IS NOT KNOWN WHETHER {} KEEPS WORKING:", headline_name(*hit.part)), why_it_stops(hit) + ".");
   if (stop.needs.room) add("NO ROOM:", "the remaining nodes cannot run every task.");
   std::vector<std::string> interrupted = stop.needs.interrupted;
   for (const failure::PartAtRisk& each : stop.needs.parts)
@@ -230,7 +230,7 @@ Section largest_section(const Simulated& simulated) {
         simulated.stop && !simulated.stop->allowed() ? "NOT MET AFTERWARDS:" : "NOT MET EVEN NOW:", "", 0});
   std::vector<std::string> kept{quorums_kept(simulated)};
   if (most.with_services &&
-      application::find_part(simulated.application, application::Kind::entry)->members.total > 0 &&
+      application::find_part(simulated.application, application::PartKind::entry)->members.total > 0 &&
       !has_stopped(simulated, "entry"))
     kept.emplace_back("a load balancer is left");
   if (most.services && most.room) kept.emplace_back("every task has a node");

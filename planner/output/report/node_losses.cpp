@@ -8,7 +8,7 @@
 
 #include "planner/analysis/application/member_hosts.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/output/report/loss_survey.hpp"
+#include "planner/output/report/verdict_sections.hpp"
 
 namespace planner::report {
 namespace {
@@ -27,12 +27,12 @@ bool hits_only_managers(const model::Topology& topology, const application::Part
 }
 
 /// Returns the name of the loss that affects the part, or an empty string if the loss is that of the part's own node.
-std::string name_of_loss(const Survey& survey, const Weakness& weak) {
-  const model::Topology& topology = survey.facts.cluster.topology;
+std::string name_of_loss(const ReportContext& context, const Weakness& weak) {
+  const model::Topology& topology = context.facts.cluster.topology;
   const application::Part& part = *weak.hit.part;
   if (!weak.hit.outcome.stops()) return "any one node";
   const bool certain = !weak.hit.outcome.by_choice();
-  const bool named = certain && weak.lost.size() <= kNodesInARow && has_node_names(survey, weak);
+  const bool named = certain && weak.lost.size() <= kNodesInARow && has_node_names(context, weak);
   if (!named && stops_with_its_node(weak)) return "";
   if (certain && weak.lost.size() > 1 && hits_only_managers(topology, part)) return "any one manager";
   if (named) return text::join(weak.lost, " or ");
@@ -52,11 +52,11 @@ std::pair<std::string, std::string> common_effect(const PartOutcome& hit) {
   return {"has its data there", "have their data there"};
 }
 
-Rows weak_rows(const Survey& survey) {
+Rows weak_rows(const ReportContext& context) {
   Rows rows;
   std::map<std::string, std::size_t> known;
-  for (const Weakness& weak : survey.verdict.weaknesses) {
-    std::string loss = name_of_loss(survey, weak);
+  for (const Weakness& weak : context.verdict.weaknesses) {
+    std::string loss = name_of_loss(context, weak);
     // The leading space keeps this key apart from all names of losses.
     const std::string key = loss.empty() ? " " + common_effect(weak.hit).first : loss;
     const bool overflows =
@@ -100,28 +100,28 @@ void add_row(std::string loss, State state, std::string word, std::string why, T
 }
 
 /// Adds the row for the nodes whose loss affects no weak part.
-void add_other_nodes(const Survey& survey, Table& table) {
-  const application::Application& all = survey.facts.application;
+void add_other_nodes(const ReportContext& context, Table& table) {
+  const application::Application& all = context.facts.application;
   std::set<model::NodeIndex> fatal;
-  for (const Weakness& weak : survey.verdict.weaknesses)
+  for (const Weakness& weak : context.verdict.weaknesses)
     if (!weak.hit.outcome.by_choice())
       fatal.insert(weak.hit.part->fatal.nodes.begin(), weak.hit.part->fatal.nodes.end());
-  if (fatal.size() == survey.facts.cluster.topology.nodes.size()) return;
+  if (fatal.size() == context.facts.cluster.topology.nodes.size()) return;
   const auto is_other = [&](const std::pair<application::HostIndex, int>& each) {
     return !all.hosts[each.first].node || !fatal.contains(*all.hosts[each.first].node);
   };
   std::vector<std::string> names;
   double seconds = 0;
-  for (const auto& [part, longest] : interrupted_parts(survey.verdict)) {
+  for (const auto& [part, longest] : interrupted_parts(context.verdict)) {
     if (!fatal.empty() && std::ranges::none_of(application::most_on_hosts(all, *part), is_other)) continue;
     names.push_back(part->id);
     seconds = std::max(seconds, longest);
   }
   const std::string loss = table.rows.empty() ? "any one node" : "any other node";
-  if (!survey.verdict.stopped.empty())
-    add_row(loss, State::stops, "STOPS", survey.verdict.stopped.front()->id + " does not work even now", table);
-  else if (!survey.verdict.unchecked.empty())
-    add_row(loss, State::unknown, "not known", part_name(*survey.verdict.unchecked.front()) + " could not be checked",
+  if (!context.verdict.stopped.empty())
+    add_row(loss, State::stops, "STOPS", context.verdict.stopped.front()->id + " does not work even now", table);
+  else if (!context.verdict.unchecked.empty())
+    add_row(loss, State::unknown, "not known", part_name(*context.verdict.unchecked.front()) + " could not be checked",
             table);
   else if (names.empty())
     add_row(loss, State::works, "works", "every part has enough tasks elsewhere", table);
@@ -137,10 +137,10 @@ std::string_view word_for(State state) {
   return kWords[static_cast<std::size_t>(state)];
 }
 
-Table node_loss_table(const Survey& survey) {
-  Table table{{survey.facts.now ? "if you also lose" : "if you lose", "application", "why"}, {}};
+Table node_loss_table(const ReportContext& context) {
+  Table table{{context.facts.now ? "if you also lose" : "if you lose", "application", "why"}, {}};
   bool all_nodes = false;
-  for (const auto& [loss, hits] : weak_rows(survey)) {
+  for (const auto& [loss, hits] : weak_rows(context)) {
     const bool own_nodes = loss.empty();
     const State state =
         own_nodes ? State::stops
@@ -149,9 +149,9 @@ Table node_loss_table(const Survey& survey) {
             std::string(word_for(state)), reasons_of(hits, own_nodes), table);
     all_nodes = all_nodes || loss == "any one node";
   }
-  if (!all_nodes) add_other_nodes(survey, table);
-  if (!survey.managers || survey.managers->quorum.tolerated == 0) return table;
-  const quorum::Quorum& quorum = survey.managers->quorum;
+  if (!all_nodes) add_other_nodes(context, table);
+  if (!context.managers || context.managers->quorum.tolerated == 0) return table;
+  const quorum::Quorum& quorum = context.managers->quorum;
   add_row(fmt::format("any {} managers", text::number_word(quorum.tolerated + 1)), State::stops, "STOPS",
           fmt::format("the Swarm needs {} of its {} managers", quorum.majority, quorum.managers), table);
   return table;

@@ -6,8 +6,8 @@
 
 #include "planner/analysis/links/tunnel_ways.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/output/report/loss_survey.hpp"
 #include "planner/output/report/not_judged.hpp"
+#include "planner/output/report/verdict_sections.hpp"
 
 namespace planner::report {
 namespace {
@@ -17,9 +17,9 @@ constexpr std::string_view kWithoutLayout = "the managers, zones, and whatever r
 
 /// Returns true if the input does not describe the part at all.
 bool is_absent(const model::Cluster& cluster, const application::Part& part) {
-  return (part.kind == application::Kind::entry && part.basis.coverage == application::Coverage::absent) ||
-         (part.kind == application::Kind::database && !cluster.database && !cluster.written.database) ||
-         (part.kind == application::Kind::storage && !cluster.storage && !cluster.written.storage);
+  return (part.kind == application::PartKind::entry && part.basis.coverage == application::Coverage::absent) ||
+         (part.kind == application::PartKind::database && !cluster.database && !cluster.written.database) ||
+         (part.kind == application::PartKind::storage && !cluster.storage && !cluster.written.storage);
 }
 
 struct Unchecked {
@@ -32,9 +32,9 @@ void add_unchecked_parts(const rules::Facts& facts, Unchecked& list) {
     list.absent.emplace_back("services");
   for (const application::Part& part : facts.application.parts) {
     if (is_absent(facts.cluster, part))
-      list.absent.emplace_back(part.kind == application::Kind::entry ? "load balancers"
-                               : has_application(facts.cluster)      ? outside_name(facts.cluster, part)
-                                                                     : part.id);
+      list.absent.emplace_back(part.kind == application::PartKind::entry ? "load balancers"
+                               : has_application(facts.cluster)          ? outside_name(facts.cluster, part)
+                                                                         : part.id);
     else if (!part.checked() && part.basis.coverage != application::Coverage::idle &&
              (!part.required || part.stands_for_all))
       list.why[part.basis.not_checked].push_back(part_name(part));

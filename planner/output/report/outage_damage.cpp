@@ -104,9 +104,10 @@ void add_stopped_parts(Damage& damage) {
   const rules::Facts& facts = damage.facts;
   for (const application::Part* part : facts.verdict.stopped) {
     if (part->hindered()) continue;
-    if (part->kind == application::Kind::service && facts.cluster.as_written && is_pinned_to_down_node(facts, part->id))
+    if (part->kind == application::PartKind::service && facts.cluster.as_written &&
+        is_pinned_to_down_node(facts, part->id))
       add_stopped_service(part->id, damage);
-    if (part->kind == application::Kind::quorum && part->checked() &&
+    if (part->kind == application::PartKind::quorum && part->checked() &&
         has_member_for_down_node(facts, facts.cluster.quorums[*part->quorum]))
       damage.stopped_quorums.push_back(part);
   }

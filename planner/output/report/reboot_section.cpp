@@ -8,8 +8,8 @@
 
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/output/report/loss_survey.hpp"
 #include "planner/output/report/simulation_report.hpp"
+#include "planner/output/report/verdict_sections.hpp"
 
 namespace planner::report {
 namespace {
@@ -48,7 +48,7 @@ void add_batches(const model::Topology& topology, const application::Application
 /// Returns true if all tasks of the service are known to run on the nodes of the batch.
 bool is_all_in(const application::Application& application, const application::Part& part,
                const failure::RebootBatch& batch) {
-  if (part.kind != application::Kind::service || !part.checked() || !application::is_determined(application, part))
+  if (part.kind != application::PartKind::service || !part.checked() || !application::is_determined(application, part))
     return false;
   return std::ranges::all_of(application::member_hosts(application, part), [&](application::HostIndex host) {
     const std::optional<model::NodeIndex>& node = application.hosts[host].node;
@@ -64,7 +64,7 @@ std::vector<std::string> members_that_stay_away(const application::Application& 
     return node && std::ranges::count(batch.nodes, *node) > 0;
   };
   std::vector<std::string> names;
-  if (application::find_part(application, application::Kind::quorum) == nullptr) return names;
+  if (application::find_part(application, application::PartKind::quorum) == nullptr) return names;
   for (const application::Part& part : application.parts)
     if (part.is_member() && part.basis.hazard && part.basis.hazard->harm == model::Harm::comeback &&
         std::ranges::any_of(application::most_on_hosts(application, part), is_in_batch))
@@ -83,7 +83,7 @@ std::vector<std::string> batch_effects(const application::Application& applicati
     if (outcome.state == State::unknown && is_all_in(application, part, batch))
       emptied.push_back(part.id);
     else if (outcome.state == State::unknown ||
-             (part.kind != application::Kind::quorum && part.kind != application::Kind::entry))
+             (part.kind != application::PartKind::quorum && part.kind != application::PartKind::entry))
       names[outcome.state].push_back(part_name(part));
   }
   for (const application::Part& part : interrupted.empty() ? std::span<const application::Part>() : application.parts)
@@ -156,7 +156,7 @@ Section reboot_section(const model::Cluster& cluster, const application::Applica
             "manager, and `docker service ls` must show all replicas, such as 3/3."));
   std::vector<std::string> quorums;
   for (const application::Part& part : application.parts)
-    if (part.kind == application::Kind::quorum && part.checked()) quorums.push_back(part.id);
+    if (part.kind == application::PartKind::quorum && part.checked()) quorums.push_back(part.id);
   if (!quorums.empty())
     section.blocks.emplace_back(plain(fmt::format(
         "Also wait until every member of {} has caught up: Swarm does not see that.", text::enumerate(quorums))));

@@ -8,7 +8,7 @@
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/output/edits/ways.hpp"
+#include "planner/output/edits/auto_fixes.hpp"
 
 namespace planner::report {
 namespace {
@@ -111,7 +111,7 @@ void ReplacementSteps::add_single_task(const fixes::Replacement& replacement, st
     steps.push_back(
         {fmt::format("As one pinned task, {0} {1} its data, but the application stops with its node. If "
                      "that node never returns, only a backup has the data.",
-                     service.name, part.service.held ? "keeps" : "would keep")});
+                     service.name, part.service.pinned ? "keeps" : "would keep")});
   if (cluster_.live && !cluster_.as_written) return;
   const edits::StorageMove storage_move = storage_.plan_move(replacement.service);
   if (!storage_move.obstacle.empty() && is_last_option)

@@ -63,19 +63,19 @@ void add_lost_data(const model::Cluster& cluster, const application::DataLostByL
 Json json_availability(const rules::Facts& facts) {
   const availability::Availability& found = *facts.availability;
   Json by_part = Json::array();
-  std::set<std::pair<application::Kind, std::string_view>> listed;
-  for (const std::vector<availability::PartDowntime>* parts : {&found.never_promised, &found.by_part})
+  std::set<std::pair<application::PartKind, std::string_view>> listed;
+  for (const std::vector<availability::PartDowntime>* parts : {&found.never_guaranteed, &found.by_part})
     for (const availability::PartDowntime& part : *parts)
       if (listed.emplace(part.kind, part.id).second)
         by_part.push_back({{"id", part.id}, {"kind", name_of(part.kind)}, {"minutes_per_year", part.minutes_per_year}});
-  Json json = {{"percent", availability::percent_without(found.promised_minutes())},
-               {"minutes_per_year", found.promised_minutes()},
+  Json json = {{"percent", availability::percent_without(found.guaranteed_minutes())},
+               {"minutes_per_year", found.guaranteed_minutes()},
                {"by_part", std::move(by_part)}};
   for (const AvailabilityGap& gap : availability_gaps(facts))
     json["leaves_out"].push_back({{"kind", gap.kind}, {"subject", gap.subject}});
   for (const model::StatedRate& rate : facts.cluster.rates)
     if (!rate.of.empty()) json["rates"].push_back({{"of", rate.of}, {"p", rate.p}});
-  if (facts.after_fixes) json["minutes_per_year_after_fixes"] = facts.after_fixes->availability.promised_minutes();
+  if (facts.after_fixes) json["minutes_per_year_after_fixes"] = facts.after_fixes->availability.guaranteed_minutes();
   return json;
 }
 
@@ -126,7 +126,7 @@ Json json_application(const rules::Facts& facts) {
   std::map<const application::Part*, Json> reasons = json_reasons(facts);
   auto lost = facts.lost_data.begin();
   for (const application::Part& part : all.parts) {
-    if (part.kind == application::Kind::swarm && !facts.cluster.has_layout()) {
+    if (part.kind == application::PartKind::swarm && !facts.cluster.has_layout()) {
       not_checked.push_back({{"id", part.id}, {"kind", "swarm"}, {"why", "stack files do not show the managers"}});
       continue;
     }

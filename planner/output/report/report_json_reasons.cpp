@@ -59,7 +59,7 @@ Json json_reason(const WorstLoss& worst) {
 }
 
 std::string why_a_quorum_loses_data(const model::DataQuorum& quorum, const application::Part& part) {
-  if (part.doubts.if_lost) return part.doubts.if_lost->why;
+  if (part.uncertainties.if_lost) return part.uncertainties.if_lost->why;
   if (quorum.copies == 1) return "some of its data has only one copy";
   const std::string together = "one loss can take too many of its members";
   if (!part.fatal.nodes.empty()) return together;
@@ -92,8 +92,8 @@ std::map<const application::Part*, Json> json_reasons(const rules::Facts& facts)
 }
 
 std::string why_data_is_lost(const model::Cluster& cluster, const application::Part& part) {
-  if (part.kind == application::Kind::quorum) return why_a_quorum_loses_data(cluster.quorums[*part.quorum], part);
-  if (part.kind != application::Kind::service) return "nothing shows that another place has each write";
+  if (part.kind == application::PartKind::quorum) return why_a_quorum_loses_data(cluster.quorums[*part.quorum], part);
+  if (part.kind != application::PartKind::service) return "nothing shows that another place has each write";
   const stackfile::KeptData& data = part.service.data;
   if (part.keeps_data_in_memory() || data.unmounted) return "no named volume has its data";
   if (data.may_stay_behind()) return stackfile::left_behind_words(data);

@@ -34,13 +34,13 @@ std::string with_service_name(std::string name, const std::string& service) {
   return name;
 }
 
-std::string_view reach_in_json(stackfile::Reach reach) {
+std::string_view reach_in_json(stackfile::DataReach reach) {
   switch (reach) {
-    case stackfile::Reach::none: return "none";
-    case stackfile::Reach::all: return "all";
-    case stackfile::Reach::unknown: return "unknown";
-    case stackfile::Reach::region: return "region";
-    case stackfile::Reach::zone: return "zone";
+    case stackfile::DataReach::none: return "none";
+    case stackfile::DataReach::all: return "all";
+    case stackfile::DataReach::unknown: return "unknown";
+    case stackfile::DataReach::region: return "region";
+    case stackfile::DataReach::zone: return "zone";
     default: return "node";
   }
 }
@@ -49,7 +49,7 @@ class StoredDataWriter {
  public:
   explicit StoredDataWriter(const rules::Facts& facts) : facts_(facts), places_(facts.stack) {
     for (const application::Part& part : facts.application.parts)
-      if (part.kind == application::Kind::service) parts_.emplace(part.id, &part);
+      if (part.kind == application::PartKind::service) parts_.emplace(part.id, &part);
   }
 
   Json services() const {
@@ -59,7 +59,7 @@ class StoredDataWriter {
       const auto part = parts_.find(service.declared_name());
       if (part == parts_.end() || !written.insert(service.declared_name()).second) continue;
       Json mounts = mounts_of(service);
-      const bool disposable = stackfile::stated_reach(service) == stackfile::Reach::none;
+      const bool disposable = stackfile::stated_reach(service) == stackfile::DataReach::none;
       if (mounts.empty() && !disposable) continue;
       Json& json = all.emplace_back(Json{{"service", service.declared_name()},
                                          {"mounts", std::move(mounts)},
@@ -77,9 +77,9 @@ class StoredDataWriter {
     Json mounts = Json::array();
     for (model::Mount mount : service.volumes) {
       const bool read_only = *std::exchange(mount.read_only, {});
-      stackfile::Reach reach = places_.of(service, mount).reach;
-      if (reach == stackfile::Reach::none || mount.source->empty()) continue;
-      reach = read_only ? stackfile::Reach::none : stackfile::stated_reach(service).value_or(reach);
+      stackfile::DataReach reach = places_.of(service, mount).reach;
+      if (reach == stackfile::DataReach::none || mount.source->empty()) continue;
+      reach = read_only ? stackfile::DataReach::none : stackfile::stated_reach(service).value_or(reach);
       const stackfile::MountSource source = places_.identity_of(mount);
       Json& json =
           mounts.emplace_back(Json{{"target", comparable_path(*mount.target)}, {"reach", reach_in_json(reach)}});
@@ -101,7 +101,7 @@ class StoredDataWriter {
     if (hosts > kMostNodesOfData) return;
     std::set<std::string> nodes;
     std::set<std::string> places;
-    const bool by_region = part.service.data.reach == stackfile::Reach::region;
+    const bool by_region = part.service.data.reach == stackfile::DataReach::region;
     for (const auto& [index, tasks] : application::most_on_hosts(facts_.application, part)) {
       const application::MemberHost& host = facts_.application.hosts[index];
       nodes.insert(application::id_of(facts_.application, topology, {std::nullopt, index}));
@@ -110,7 +110,7 @@ class StoredDataWriter {
     }
     json["nodes"] = nodes;
     json["on_each_node"] = application::is_determined(facts_.application, part);
-    if (by_region || part.service.data.reach == stackfile::Reach::zone) json["places"] = places;
+    if (by_region || part.service.data.reach == stackfile::DataReach::zone) json["places"] = places;
   }
 
   const rules::Facts& facts_;

@@ -8,7 +8,7 @@
 #include "planner/base/text/terminal_text.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/output/report/availability_section.hpp"
-#include "planner/output/report/loss_survey.hpp"
+#include "planner/output/report/verdict_sections.hpp"
 #include "planner/output/report/lost_data_words.hpp"
 #include "planner/output/report/not_judged.hpp"
 #include "planner/output/report/outage_story.hpp"
@@ -64,7 +64,7 @@ Section figures_section(const rules::Facts& facts) {
   return section;
 }
 
-std::vector<Section> main_sections(const Report& report, const Survey& survey) {
+std::vector<Section> main_sections(const Report& report, const ReportContext& survey) {
   const rules::Facts& facts = report.facts;
   if (lacks_managers(facts)) return no_managers_sections(facts);
   std::vector<Section> sections{verdict_section(survey)};
@@ -120,7 +120,7 @@ void put_outage_first(const Outage& outage, std::vector<Section>& sections) {
   sections.insert(sections.begin(), outage.sections.begin(), outage.sections.end() - 1);
 }
 
-std::vector<Section> long_sections(const Report& report, const Survey& survey, const std::optional<Outage>& outage) {
+std::vector<Section> long_sections(const Report& report, const ReportContext& survey, const std::optional<Outage>& outage) {
   const rules::Facts& facts = report.facts;
   const bool details = survey.length == Length::details;
   std::vector<Section> sections = main_sections(report, survey);
@@ -145,7 +145,7 @@ std::vector<Section> long_sections(const Report& report, const Survey& survey, c
   return sections;
 }
 
-std::vector<Section> screen_sections(const Report& report, const Survey& survey, const std::optional<Outage>& outage) {
+std::vector<Section> screen_sections(const Report& report, const ReportContext& survey, const std::optional<Outage>& outage) {
   if (outage) {
     std::vector<Section> sections = outage->sections;
     sections.insert(sections.begin(), unread_section(report.facts, Length::screen));
@@ -159,7 +159,7 @@ std::vector<Section> screen_sections(const Report& report, const Survey& survey,
 }
 
 /// "may stop with one node; 1 of 2 goals missed"
-std::string verdict_and_goals(const Survey& survey) {
+std::string verdict_and_goals(const ReportContext& survey) {
   const rules::Facts& facts = survey.facts;
   if (lacks_managers(facts)) return facts.cluster.live ? "the quorum was not checked" : "there are no managers";
   const std::string goals = count_missed_goals(facts);
@@ -236,7 +236,7 @@ std::string layout_sentence(const model::Topology& topology) {
 
 Story report_story(const Report& report, Length length) {
   const rules::Facts& facts = report.facts;
-  const Survey survey(facts, length);
+  const ReportContext survey(facts, length);
   const std::optional<Outage> outage = outage_of(report);
   std::vector<Section> sections =
       survey.is_short() ? screen_sections(report, survey, outage) : long_sections(report, survey, outage);

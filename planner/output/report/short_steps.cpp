@@ -72,7 +72,7 @@ std::optional<ShortWords> on_setting(const Part& part, const fixes::Edit& edit) 
     return words("Let Swarm always replace the tasks of " + part.id + how,
                  "Let Swarm always replace the tasks of {}" + how);
   }
-  if (change.dropped.empty() || change.restarts || part.kind != application::Kind::service) return std::nullopt;
+  if (change.dropped.empty() || change.restarts || part.kind != application::PartKind::service) return std::nullopt;
   if (!change.added.empty())
     return ShortWords{fmt::format("Let {} run on any manager: replace the constraint that pins it with {}.", part.id,
                                   text::enumerate(change.added))};
@@ -83,7 +83,7 @@ std::optional<ShortWords> on_setting(const Part& part, const fixes::Edit& edit) 
 /// Returns true if the edit may move a task away from its data.
 bool may_move_data(const Part& part, const fixes::Fix& fix) {
   return !fix.pins && !fix.edit.services.empty() &&
-         (part.kind == application::Kind::quorum || part.service.data.may_stay_behind());
+         (part.kind == application::PartKind::quorum || part.service.data.may_stay_behind());
 }
 
 }  // namespace
@@ -92,7 +92,7 @@ ShortWords short_words_of(const rules::Facts& facts, const Part& part, const fix
                           const std::string& finding) {
   if (fix.replacement) return on_replacing(facts, part, fix, finding);
   if (const std::optional<ShortWords> words = on_setting(part, fix.edit)) return *words;
-  const bool tried = !fix.only_holds && !fix.words.empty();
+  const bool tried = !fix.only_pins && !fix.words.empty();
   const std::string advice = as_sentence(tried ? fix.words : fixes::then(finding, fix.rest));
   if (!tried && fix.pins) return {fmt::format("{} Also {}.", first_sentences(advice, 1), pin_clause({part.id}))};
   if (!tried || !may_move_data(part, fix)) return {first_sentences(advice, 2)};
@@ -111,7 +111,7 @@ ShortWords short_words_on_storage(const rules::Facts& facts, const std::vector<c
   words.names = part_names(parts);
   for (const Part* part : parts)
     if (rules::fix_of(facts, *part)->pins) words.pinned.push_back(part->id);
-  const auto is_pinned = [](const Part* part) { return part->service.held; };
+  const auto is_pinned = [](const Part* part) { return part->service.pinned; };
   if (std::ranges::all_of(parts, is_pinned))
     words.alone += parts.size() == 1 ? " Then let it run on other nodes." : " Then let them run on other nodes.";
   return words;

@@ -8,7 +8,7 @@
 
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/output/edits/ways.hpp"
+#include "planner/output/edits/auto_fixes.hpp"
 #include "planner/output/report/availability_section.hpp"
 #include "planner/output/report/lost_data_words.hpp"
 #include "planner/output/report/short_steps.hpp"
@@ -54,10 +54,10 @@ std::string words_of(const JoinedStep& step) {
 }
 
 /// Returns one step for the case that the mounted folders are network storage, and one for local disks.
-std::vector<std::string> answers_on_storage(const Survey& survey) {
+std::vector<std::string> answers_on_storage(const ReportContext& context) {
   std::vector<std::string> option, names;
-  for (const std::string& path : survey.facts.unless_shared.paths) option.insert(option.end(), {"--shared", path});
-  for (const Weakness& weak : survey.verdict.weaknesses) names.push_back(weak.hit.part->id);
+  for (const std::string& path : context.facts.unless_shared.paths) option.insert(option.end(), {"--shared", path});
+  for (const Weakness& weak : context.verdict.weaknesses) names.push_back(weak.hit.part->id);
   return {fmt::format("If it is network storage, add {} to this command.", text::shell_command(option)),
           fmt::format("If it is a local disk, {}.", pin_clause(names))};
 }
@@ -69,14 +69,14 @@ struct ChosenSteps {
 
 /// Chooses the steps that fit on the screen. If the application survives, they are the steps that a deploy needs, and
 /// the one change that helps most.
-ChosenSteps choose_steps(const Survey& survey, const std::vector<text::Finding>& findings) {
-  std::vector<AdviceStep> all = advice_steps(survey, findings);
-  const bool asks = !survey.facts.unless_shared.paths.empty();
-  const bool survives = survey.verdict.weakest == nullptr;
+ChosenSteps choose_steps(const ReportContext& context, const std::vector<text::Finding>& findings) {
+  std::vector<AdviceStep> all = advice_steps(context, findings);
+  const bool asks = !context.facts.unless_shared.paths.empty();
+  const bool survives = context.verdict.weakest == nullptr;
   std::stable_partition(all.begin(), all.end(), [](const AdviceStep& each) { return each.starts_part; });
   if (survives)
     std::stable_partition(all.begin(), all.end(), [](const AdviceStep& each) { return each.before_deploy; });
-  ChosenSteps chosen{asks ? answers_on_storage(survey) : std::vector<std::string>()};
+  ChosenSteps chosen{asks ? answers_on_storage(context) : std::vector<std::string>()};
   bool has_change = asks;
   for (const JoinedStep& step : joined_steps(all)) {
     const bool optional = (survives || asks) && !step.first->before_deploy;
@@ -106,13 +106,13 @@ Section figures_on_screen(const rules::Facts& facts) {
   return section;
 }
 
-Section limits_on_screen(const Report& report, const Survey& survey) {
+Section limits_on_screen(const Report& report, const ReportContext& context) {
   const rules::Facts& facts = report.facts;
   Section section{"", {}, Purpose::limits};
   if (facts.dump) section.blocks = not_shown_section(*facts.dump).blocks;
   const model::Cluster& cluster = facts.cluster;
   const bool guesses_tasks = cluster.live && cluster.as_written && !cluster.as_written->assumed.empty();
-  if ((is_all_clear(survey) && survey.verdict.stopped.empty()) || guesses_tasks)
+  if ((is_all_clear(context) && context.verdict.stopped.empty()) || guesses_tasks)
     std::ranges::move(assumed_in_short(facts.cluster, facts.application), std::back_inserter(section.blocks));
   std::ranges::move(undecided_goals(facts), std::back_inserter(section.blocks));
   std::ranges::move(not_checked_in_short(report), std::back_inserter(section.blocks));
@@ -148,20 +148,20 @@ Section details_pointer(const Report& report, int more_steps) {
   return {"", {std::move(pointers)}, Purpose::pointers};
 }
 
-std::vector<Section> short_sections(const Report& report, const Survey& survey) {
+std::vector<Section> short_sections(const Report& report, const ReportContext& context) {
   const rules::Facts& facts = report.facts;
-  std::vector<Section> sections{unread_section(facts, Length::screen), verdict_section(survey)};
+  std::vector<Section> sections{unread_section(facts, Length::screen), verdict_section(context)};
   if (facts.dump) {
     sections.insert(sections.begin(), repair_section(report));
     sections.push_back(remarks_section(*facts.dump));
   }
   sections.push_back(figures_on_screen(facts));
-  if (facts.unless_shared.paths.empty()) sections.push_back(losses_section(survey));
+  if (facts.unless_shared.paths.empty()) sections.push_back(losses_section(context));
   const bool repair_first = facts.dump && !repair_section(report).blocks.empty();
-  const ChosenSteps steps = repair_first ? ChosenSteps() : choose_steps(survey, report.findings);
+  const ChosenSteps steps = repair_first ? ChosenSteps() : choose_steps(context, report.findings);
   sections.push_back(steps_on_screen(steps.shown));
   sections.push_back(details_pointer(report, steps.others));
-  sections.push_back(limits_on_screen(report, survey));
+  sections.push_back(limits_on_screen(report, context));
   return sections;
 }
 

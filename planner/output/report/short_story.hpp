@@ -4,12 +4,12 @@
 // what was not checked.
 #include <vector>
 
-#include "planner/output/report/loss_survey.hpp"
+#include "planner/output/report/verdict_sections.hpp"
 
 namespace planner::report {
 
 /// Returns all sections between the title and the last line. The input must be a Swarm in which nothing is down now.
-std::vector<Section> short_sections(const Report& report, const Survey& survey);
+std::vector<Section> short_sections(const Report& report, const ReportContext& context);
 
 /// Returns the section that lists the commands for seeing more, such as `report --details` and `lint`. `more_steps` is
 /// the number of advised changes that did not fit on the screen.

@@ -18,7 +18,7 @@ void add_cut_off_parts(const PartOutcomes& hits, std::vector<Block>& blocks) {
   for (const bool certain : {true, false}) {
     std::vector<std::string> names;
     for (const PartOutcome& hit : hits)
-      if (is_cut_off(hit) && hit.outcome.by_choice() != certain) names.push_back(loud_name(*hit.part));
+      if (is_cut_off(hit) && hit.outcome.by_choice() != certain) names.push_back(headline_name(*hit.part));
     if (const bool one = names.size() == 1; !names.empty())
       blocks.emplace_back(Paragraph{
           .text = fmt::format("{} serving those who reach {}, but nothing takes {} place on the side of the managers.",

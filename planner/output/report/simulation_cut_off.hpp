@@ -4,8 +4,8 @@
 // it.
 #include <vector>
 
-#include "planner/output/report/loss_survey.hpp"
 #include "planner/output/report/simulation_report.hpp"
+#include "planner/output/report/verdict_sections.hpp"
 
 namespace planner::report {
 
@@ -17,7 +17,7 @@ Paragraph split_headline(const PartOutcome& hit);
 void add_cut_off_parts(const PartOutcomes& hits, std::vector<Block>& blocks);
 
 /// Appends what happens to the cut-off tasks during the partition and when the link returns, provided that the managers
-/// keep their quorum. tests/swarm/cut_off_on_engines checks this behaviour on real engines.
+/// keep their quorum. tests/engines/swarm/cut_off_on_engines checks this behaviour on real engines.
 void add_cut_off_tasks(const Simulated& simulated, std::vector<Block>& blocks);
 
 }  // namespace planner::report

@@ -64,7 +64,7 @@ Json json_stop_judged(const application::Application& application, const failure
   Json parts = Json::array();
   for (const auto& [index, outcome] : stop.needs.parts) {
     const application::Part& part = application.parts[index];
-    if (part.kind == application::Kind::service && outcome.stops()) gone.push_back(part.id);
+    if (part.kind == application::PartKind::service && outcome.stops()) gone.push_back(part.id);
     parts.push_back({{"id", part.id}, {"state", std::string(name_of(outcome.state))}});
   }
   std::vector<std::string> goals = stop.goals;
@@ -177,7 +177,7 @@ Json json_parts_after(const Simulated& simulated) {
     std::ranges::set_union(part.dependencies.uses, part.dependencies.routes, std::back_inserter(uses));
     std::vector<std::string> blocked_by;
     for (const application::Part* each : simulated.simulation.blocked_by[i]) blocked_by.push_back(each->id);
-    if (!part.checked() || (part.kind == application::Kind::swarm && !simulated.cluster.has_layout())) continue;
+    if (!part.checked() || (part.kind == application::PartKind::swarm && !simulated.cluster.has_layout())) continue;
     json.push_back({{"id", part.id},
                     {"kind", std::string(name_of(part.kind))},
                     {"state", std::string(name_of(outcome.state))},

@@ -6,7 +6,7 @@
 #include <set>
 
 #include "planner/base/text/wording.hpp"
-#include "planner/output/report/loss_survey.hpp"
+#include "planner/output/report/verdict_sections.hpp"
 #include "planner/output/report/lost_data_words.hpp"
 #include "planner/output/report/simulation_report.hpp"
 
@@ -159,7 +159,7 @@ Section replacement_section(const Simulated& simulated) {
         replaced.insert(service.name);
   for (std::size_t i = 0; i < simulation.parts.size(); ++i) {
     const application::Part& part = simulated.application.parts[i];
-    if (part.kind != application::Kind::service || part.optional == model::Optional::job) continue;
+    if (part.kind != application::PartKind::service || part.optional == model::Optional::job) continue;
     if (const std::optional<double> own = simulation.parts[i].seconds; own && replaced.contains(part.id)) {
       names.push_back(part.id);
       seconds = std::max(seconds, *own);

@@ -7,12 +7,12 @@
 #include <set>
 
 #include "planner/analysis/application/conditions.hpp"
-#include "planner/analysis/application/settle_doubt.hpp"
+#include "planner/analysis/application/resolve_uncertainty.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/systems/known_systems.hpp"
-#include "planner/output/report/loss_survey.hpp"
 #include "planner/output/report/simulation_cut_off.hpp"
 #include "planner/output/report/simulation_report.hpp"
+#include "planner/output/report/verdict_sections.hpp"
 
 namespace planner::report {
 namespace {
@@ -100,7 +100,7 @@ PartOutcomes hits_after(const Simulated& simulated) {
   PartOutcomes hits;
   for (std::size_t i = 0; i < simulated.simulation.parts.size(); ++i) {
     const application::Part& part = simulated.application.parts[i];
-    if (part.required && part.kind != application::Kind::swarm && simulated.simulation.parts[i].through == nullptr)
+    if (part.required && part.kind != application::PartKind::swarm && simulated.simulation.parts[i].through == nullptr)
       hits.push_back({&part, simulated.simulation.parts[i]});
   }
   return hits;
@@ -113,7 +113,7 @@ std::string stop_lead(const std::vector<std::string>& names, bool certain) {
 void add_stopped_services(const PartOutcomes& hits, std::vector<Block>& blocks) {
   std::map<std::pair<bool, application::Cause>, PartOutcomes> groups;
   for (const PartOutcome& hit : hits)
-    if (hit.part->kind == application::Kind::service && hit.outcome.stops() && !is_cut_off(hit))
+    if (hit.part->kind == application::PartKind::service && hit.outcome.stops() && !is_cut_off(hit))
       groups[{hit.outcome.by_choice(), hit.outcome.cause}].push_back(hit);
   for (const auto& [key, group] : groups) {
     std::vector<std::string> names;
@@ -128,7 +128,7 @@ void add_stopped_services(const PartOutcomes& hits, std::vector<Block>& blocks) 
 }
 
 std::string why_unknown(const PartOutcome& hit) {
-  if (hit.outcome.cause != application::Cause::settings || !application::has_doubted_rule(*hit.part))
+  if (hit.outcome.cause != application::Cause::settings || !application::has_uncertain_quorum_size(*hit.part))
     return why_it_stops(hit);
   return why_it_stops(hit) +
          ". Declare how many members must stay up with these settings; `swarmplan report --details` prints the lines";
@@ -137,7 +137,7 @@ std::string why_unknown(const PartOutcome& hit) {
 void add_unknown(const PartOutcomes& hits, std::vector<Block>& blocks) {
   std::map<std::string, std::vector<std::string>> by_reason;
   for (const PartOutcome& hit : hits)
-    if (hit.outcome.state == State::unknown) by_reason[why_unknown(hit)].push_back(loud_name(*hit.part));
+    if (hit.outcome.state == State::unknown) by_reason[why_unknown(hit)].push_back(headline_name(*hit.part));
   for (const auto& [why, names] : by_reason)
     tell(blocks,
          fmt::format("IT IS NOT KNOWN WHETHER {} {} WORKING:", any_of_names(names, " and "),
@@ -170,7 +170,7 @@ void add_interrupted(const Simulated& simulated, const PartOutcomes& hits, std::
 void add_failover(const PartOutcomes& hits, std::vector<Block>& blocks) {
   for (const PartOutcome& hit : hits)
     if (hit.part->fails_over() && hit.outcome.state == State::recovers)
-      tell(blocks, loud_name(*hit.part) + " MAY BE INTERRUPTED:",
+      tell(blocks, headline_name(*hit.part) + " MAY BE INTERRUPTED:",
            "if its primary is lost, a standby takes over by itself. It is not known how long that takes");
 }
 
@@ -221,7 +221,7 @@ void add_blocked(const Simulated& simulated, std::vector<Block>& blocks) {
   std::map<std::vector<const application::Part*>, std::vector<std::string>> groups;
   for (std::size_t i = 0; i < parts.size(); ++i)
     if (!simulation.blocked_by[i].empty() && !simulation.parts[i].stops() && !parts[i].is_member() &&
-        parts[i].kind != application::Kind::entry && parts[i].optional != model::Optional::job)
+        parts[i].kind != application::PartKind::entry && parts[i].optional != model::Optional::job)
       groups[simulation.blocked_by[i]].push_back(parts[i].id);
   std::vector<std::string> others;
   std::size_t told = 0;
@@ -274,8 +274,8 @@ void add_running_twice(const Simulated& simulated, std::vector<Block>& blocks) {
   std::vector<std::string> names;
   for (std::size_t i = 0; i < simulated.simulation.parts.size() && !simulated.simulation.asked.cut.empty(); ++i)
     if (const application::Part& part = simulated.application.parts[i];
-        part.kind == application::Kind::service && part.members.total == 1 &&
-        part.service.data.reach == stackfile::Reach::all && simulated.simulation.parts[i].state == State::recovers)
+        part.kind == application::PartKind::service && part.members.total == 1 &&
+        part.service.data.reach == stackfile::DataReach::all && simulated.simulation.parts[i].state == State::recovers)
       names.push_back(part.id);
   if (!names.empty())
     tell(blocks, text::enumerate(names) + " MAY RUN TWICE:",
@@ -290,7 +290,7 @@ void add_working(const model::Cluster& cluster, const PartOutcomes& hits, std::v
                        hit.outcome.left < hit.outcome.left_at_best ? "at least " : "",
                        left_and_needed(hit.outcome.left, hit.part->members.total, hit.part->members.needs, "members")));
     const bool loses_member = hit.outcome.state == State::works && hit.outcome.left < hit.part->members.up;
-    if (hit.part->kind != application::Kind::quorum || !loses_member) continue;
+    if (hit.part->kind != application::PartKind::quorum || !loses_member) continue;
     const model::DataQuorum& quorum = cluster.quorums[*hit.part->quorum];
     if (quorum.has_primary) tell(blocks, "", fmt::format("Writes pause if {} has to fail over", hit.part->id));
     if (systems::waits_for_all_members(quorum))
@@ -306,8 +306,8 @@ std::vector<Block> stopped_parts(const Simulated& simulated) {
   if (managers && !managers->kept) tell(blocks, "THE QUORUM IS LOST:", managers_left(*managers));
   const PartOutcomes hits = hits_after(simulated);
   for (const PartOutcome& hit : hits)
-    if (hit.part->kind != application::Kind::service && hit.outcome.stops() && !is_cut_off(hit))
-      tell(blocks, stop_lead({loud_name(*hit.part)}, !hit.outcome.by_choice()), why_it_stops(hit));
+    if (hit.part->kind != application::PartKind::service && hit.outcome.stops() && !is_cut_off(hit))
+      tell(blocks, stop_lead({headline_name(*hit.part)}, !hit.outcome.by_choice()), why_it_stops(hit));
   add_stopped_services(hits, blocks);
   add_cut_off_parts(hits, blocks);
   return blocks;

@@ -94,7 +94,7 @@ struct SplitReport {
 };
 SplitReport split_off_result(std::string_view text);
 
-// The parts of a report. Those that need the parts of the application are in loss_survey.hpp.
+// The parts of a report. Those that need the parts of the application are in verdict_sections.hpp.
 struct Outlook;
 std::vector<Section> runbook_sections(const Outlook& outlook);
 Section managers_section(const Outlook& outlook);

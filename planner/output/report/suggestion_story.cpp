@@ -7,14 +7,14 @@
 #include "planner/analysis/distribution/advice_words.hpp"
 #include "planner/base/docker/heartbeat.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/output/report/loss_survey.hpp"
 #include "planner/output/report/suggestion.hpp"
+#include "planner/output/report/verdict_sections.hpp"
 #include "planner/rules/placement_fix.hpp"
 
 namespace planner::report {
 namespace {
 
-using distribution::Advised;
+using distribution::AdviceContext;
 using distribution::Arrangement;
 
 constexpr std::size_t kFatalInCell = 6;
@@ -24,7 +24,7 @@ Paragraph advice_sentence(std::string words) {
   return plain(std::move(words) + ".");
 }
 
-bool changes_something(const Arrangement& best) { return best.changes > 0 || best.seat_changes > 0; }
+bool changes_something(const Arrangement& best) { return best.changes > 0 || best.bucket_changes > 0; }
 
 /// Returns "a new site", or "more machines" for a layout without places.
 std::string one_more(const model::Topology& topology) {
@@ -33,7 +33,7 @@ std::string one_more(const model::Topology& topology) {
 
 /// Builds a table with a column for today, one for the best layout if it differs, and one for the layout with a new
 /// site.
-Table arrangements_table(const Advised& advised) {
+Table arrangements_table(const AdviceContext& advised) {
   const distribution::Advice& advice = advised.advice;
   const bool has_zones = !distribution::has_no_places(advised.topology);
   const std::string members = advised.quorum.empty() ? "managers" : "members";
@@ -100,7 +100,7 @@ std::string new_site_words(const model::Topology& topology, const Arrangement& w
 std::vector<Section> managers_advice_sections(const Suggestion& suggestion) {
   const rules::Facts& facts = suggestion.facts;
   const model::Topology& topology = facts.cluster.topology;
-  const Advised advised{topology, *facts.advice.managers, "", suggestion.new_site};
+  const AdviceContext advised{topology, *facts.advice.managers, "", suggestion.new_site};
   Section verdict, section;
   if (!changes_something(advised.advice.best) && !advised.advice.with_new_site)
     verdict.blocks.emplace_back(
@@ -175,7 +175,7 @@ Section quorum_advice_section(const rules::Facts& facts, const application::Part
     section.blocks.emplace_back(plain("Not checked: the places of its members are not all known."));
     return section;
   }
-  const Advised advised{facts.cluster.topology, found->second, part.id};
+  const AdviceContext advised{facts.cluster.topology, found->second, part.id};
   const fixes::Fix* fix = rules::fix_of(facts, part);
   const bool said = facts.cluster.as_written && part.required;  // "What to change" already has the fix.
   if (fix == nullptr)
@@ -252,8 +252,8 @@ Story suggestion_story(const Suggestion& suggestion) {
   Story story{facts.cluster.name, "", files_words(facts.cluster, facts.file), {}};
   story.capital_titles = false;
   if (facts.cluster.as_written) {
-    const Survey survey(facts, Length::details);
-    story.sections = {unread_section(facts, survey.length), verdict_section(survey), changes_section(survey, {})};
+    const ReportContext context(facts, Length::details);
+    story.sections = {unread_section(facts, context.length), verdict_section(context), changes_section(context, {})};
   }
   if (!facts.cluster.has_layout()) {
     story.sections.push_back(assumed_section(facts.cluster, facts.application));
@@ -269,7 +269,7 @@ Story suggestion_story(const Suggestion& suggestion) {
     story.sections.push_back({"", {plain("A decentralized layout has no managers, so there are none to place.")}});
   }
   for (const application::Part& part : facts.application.parts)
-    if (part.kind == application::Kind::quorum && part.members.needs > 1 && facts.cluster.has_layout())
+    if (part.kind == application::PartKind::quorum && part.members.needs > 1 && facts.cluster.has_layout())
       story.sections.push_back(quorum_advice_section(facts, part));
   if (facts.cluster.as_written && facts.cluster.has_layout())
     story.sections.push_back(assumed_section(facts.cluster, facts.application));

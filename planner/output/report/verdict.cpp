@@ -10,7 +10,7 @@
 #include "planner/analysis/quorum/unplaced_managers.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/systems/known_systems.hpp"
-#include "planner/output/report/loss_survey.hpp"
+#include "planner/output/report/verdict_sections.hpp"
 
 namespace planner::report {
 namespace {
@@ -40,7 +40,7 @@ void add_hindered(const std::map<std::pair<model::Harm, std::string>, std::vecto
 }
 
 /// Parts that do not work even before a loss.
-void add_stopped(const Survey& survey, Section& section) {
+void add_stopped(const ReportContext& survey, Section& section) {
   const rules::Facts& facts = survey.facts;
   std::vector<const application::Part*> idle;
   std::map<std::pair<model::Harm, std::string>, std::vector<std::string>> hindered;  // by the reason
@@ -49,8 +49,8 @@ void add_stopped(const Survey& survey, Section& section) {
       hindered[{part->basis.hazard->harm, part->basis.hazard->why}].push_back(part->id);
     else if (!part->checked())
       idle.push_back(part);
-    else if (part->kind != application::Kind::swarm)
-      say(section, loud_name(*part) + (facts.cluster.live ? " HAS STOPPED:" : " CANNOT WORK:"),
+    else if (part->kind != application::PartKind::swarm)
+      say(section, headline_name(*part) + (facts.cluster.live ? " HAS STOPPED:" : " CANNOT WORK:"),
           application::why_it_stops({part, {State::stops, application::Cause::already, part->members.up}}));
   }
   add_hindered(hindered, section);
@@ -64,7 +64,7 @@ void add_stopped(const Survey& survey, Section& section) {
     say(section, "SOME TASKS DO NOT FIT:", capacity::bottlenecks_words(facts.capacity->now));
 }
 
-void add_fatal_links(const Survey& survey, Section& section) {
+void add_fatal_links(const ReportContext& survey, Section& section) {
   const std::vector<std::string> links = fatal_links(survey);
   if (links.empty()) return;
   const quorum::Quorum& quorum = survey.managers->quorum;
@@ -73,7 +73,7 @@ void add_fatal_links(const Survey& survey, Section& section) {
 }
 
 /// Parts that are not promised to work, although no loss is known to stop them. Those with one reason share a sentence.
-void add_unknown_parts(const Survey& survey, Section& section) {
+void add_unknown_parts(const ReportContext& survey, Section& section) {
   const application::Verdict& verdict = survey.verdict;
   std::vector<std::pair<std::string, std::vector<const application::Part*>>> groups;  // by the reason
   std::map<std::string, std::size_t> known;
@@ -83,7 +83,7 @@ void add_unknown_parts(const Survey& survey, Section& section) {
     groups[found->second].second.push_back(&part);
   };
   for (const Weakness& each : verdict.weaknesses)
-    if (!each.hit.outcome.stops() && each.hit.part->kind != application::Kind::swarm)
+    if (!each.hit.outcome.stops() && each.hit.part->kind != application::PartKind::swarm)
       add(*each.hit.part, why_it_stops(each.hit));
   for (const application::Part* part : verdict.unchecked)
     if (!part->stands_for_all || part->is_hosts()) add(*part, part->basis.not_checked);
@@ -94,7 +94,7 @@ void add_unknown_parts(const Survey& survey, Section& section) {
   for (std::size_t i = 0; i < groups.size(); ++i) {
     const auto& [why, parts] = groups[i];
     std::vector<std::string> names;
-    for (const application::Part* part : parts) names.push_back(i < with_reason ? loud_name(*part) : part_name(*part));
+    for (const application::Part* part : parts) names.push_back(i < with_reason ? headline_name(*part) : part_name(*part));
     const bool one = names.size() == 1 && !parts.front()->stands_for_all;
     if (i < with_reason)
       say(section,
@@ -107,12 +107,12 @@ void add_unknown_parts(const Survey& survey, Section& section) {
                    any_of_names(others, " and "));
 }
 
-bool managers_in_doubt(const Survey& survey) {
+bool managers_in_doubt(const ReportContext& survey) {
   return survey.managers &&
          (!survey.managers->quorum.parting_proved || quorum::find_doubt(survey.facts.cluster, survey.managers->quorum));
 }
 
-void add_doubts(const Survey& survey, Section& section) {
+void add_doubts(const ReportContext& survey, Section& section) {
   if (survey.facts.unless_shared.paths.empty()) add_unknown_parts(survey, section);
   if (!survey.managers) return;
   const quorum::Quorum& quorum = survey.managers->quorum;
@@ -125,10 +125,10 @@ void add_doubts(const Survey& survey, Section& section) {
                     text::counted(doubt->losses, doubt->level)));
 }
 
-std::string failover_words(const Survey& survey) {
+std::string failover_words(const ReportContext& survey) {
   std::vector<std::string> with_primary, waiting, causes;
   for (const application::Part* part : survey.verdict.parts) {
-    if (part->kind != application::Kind::quorum) continue;
+    if (part->kind != application::PartKind::quorum) continue;
     const model::DataQuorum& quorum = survey.facts.cluster.quorums[*part->quorum];
     if (quorum.has_primary) with_primary.push_back(part->id);
     if (systems::waits_for_all_members(quorum)) waiting.push_back(part->id);
@@ -139,7 +139,7 @@ std::string failover_words(const Survey& survey) {
 }
 
 /// "it may be down for up to 57 s while Swarm restarts web"; empty if no single loss interrupts a part.
-std::string interruption_words(const Survey& survey) {
+std::string interruption_words(const ReportContext& survey) {
   std::vector<const application::Part*> interrupted;
   double seconds = 0;
   for (const auto& [part, longest] : interrupted_parts(survey.verdict)) {
@@ -156,25 +156,25 @@ std::string interruption_words(const Survey& survey) {
   return fmt::format("it may be down {}{}", restarts, matters.empty() ? "" : "; " + matters);
 }
 
-std::string keeps_working_words(const Survey& survey) {
+std::string keeps_working_words(const ReportContext& survey) {
   if (survey.is_short()) return "it keeps working";
   return "it keeps working. This was checked for " + parts_in_short(survey.verdict.parts);
 }
 
 /// "THE MANAGERS AND THE LOAD BALANCERS SURVIVE", of a layout without an application in a Swarm.
-std::string loud_survivors(const Survey& survey) {
+std::string loud_survivors(const ReportContext& survey) {
   const std::vector<const application::Part*>& parts = survey.verdict.parts;
   std::vector<std::string> names;
   for (const application::Part* part : parts) {
     const std::string name = application::parts_in_short({part});
     if (!name.empty()) names.push_back(name == part->id ? name : text::upper(name));
   }
-  const bool one = parts.size() == 1 && parts.front()->kind > application::Kind::entry && !parts.front()->is_hosts();
+  const bool one = parts.size() == 1 && parts.front()->kind > application::PartKind::entry && !parts.front()->is_hosts();
   return any_of_names(names, " AND ") + (one ? " SURVIVES" : " SURVIVE");
 }
 
 /// Groups have their names, which say more than the word "group".
-std::string loud_largest_losses(const Survey& survey) {
+std::string loud_largest_losses(const ReportContext& survey) {
   constexpr std::size_t kGroupsNamed = 3;
   const std::vector<LevelLosses>& levels = survey.verdict.levels;
   if (levels.empty() || levels.back().level != "group" || levels.back().domains.size() > kGroupsNamed)
@@ -186,7 +186,7 @@ std::string loud_largest_losses(const Survey& survey) {
 }
 
 /// No single loss stops any part.
-void add_all_clear(const Survey& survey, bool first, Section& section) {
+void add_all_clear(const ReportContext& survey, bool first, Section& section) {
   const std::string loss = largest_losses(survey), down = interruption_words(survey);
   const bool only_managers = survey.verdict.parts.size() == 1 && survey.managers;
   if (!first)
@@ -214,10 +214,10 @@ void add_all_clear(const Survey& survey, bool first, Section& section) {
     say(section, "The managers survive the loss of " + survived.words);
 }
 
-void add_managers(const Survey& survey, Section& section) {
+void add_managers(const ReportContext& survey, Section& section) {
   const std::string survived = managers_survive(*survey.managers).words;
   const bool weak = std::ranges::any_of(
-      survey.verdict.weaknesses, [](const Weakness& each) { return each.hit.part->kind == application::Kind::swarm; });
+      survey.verdict.weaknesses, [](const Weakness& each) { return each.hit.part->kind == application::PartKind::swarm; });
   if (survey.is_short() && !weak) return;  // the table shows it
   if (survived.empty() || (weak && survey.verdict.weaknesses.size() > 1)) return;
   say(section, fmt::format("{} survives the loss of {}", weak ? "The Swarm" : "The Swarm itself", survived));
@@ -235,7 +235,7 @@ void add_lack_of_room(const rules::Facts& facts, Section& section) {
       fmt::format("After the loss of {}, some tasks stay pending: {}", lost, capacity::bottlenecks_words(*worst)));
 }
 
-void add_losses(const Survey& survey, Section& section) {
+void add_losses(const ReportContext& survey, Section& section) {
   const model::Topology& topology = survey.facts.cluster.topology;
   if (model::count_roles(topology).total() == 1 && !topology.nodes.empty())
     return say(section, fmt::format("LOSING {} STOPS EVERYTHING:", topology.nodes.front().id), "it is the only node");
@@ -254,7 +254,7 @@ void add_losses(const Survey& survey, Section& section) {
 
 }  // namespace
 
-std::vector<std::string> fatal_links(const Survey& survey) {
+std::vector<std::string> fatal_links(const ReportContext& survey) {
   if (!survey.facts.partitions || !survey.managers) return {};
   std::vector<std::string> links;
   for (const std::vector<links::RoutingElement>& set : survey.facts.partitions->found.link_cuts.sets)
@@ -265,16 +265,16 @@ std::vector<std::string> fatal_links(const Survey& survey) {
   return links;
 }
 
-const model::FailureDomain* only_zone(const Survey& survey) {
+const model::FailureDomain* only_zone(const ReportContext& survey) {
   for (const model::DomainIndex index : survey.verdict.whole)
     if (const model::FailureDomain& domain = survey.facts.cluster.topology.domains[index]; domain.level == "zone")
       return &domain;
   return nullptr;
 }
 
-bool is_all_clear(const Survey& survey) {
+bool is_all_clear(const ReportContext& survey) {
   const application::Verdict& verdict = survey.verdict;
-  const auto has_tasks = [](const application::Part* part) { return part->kind > application::Kind::entry; };
+  const auto has_tasks = [](const application::Part* part) { return part->kind > application::PartKind::entry; };
   const bool all_stopped =
       !verdict.stopped.empty() && std::ranges::none_of(verdict.parts, has_tasks) && !survey.managers;
   return survey.has_no_weak_part() && !all_stopped && !verdict.parts.empty() && !managers_in_doubt(survey) &&
@@ -311,7 +311,7 @@ Survived managers_survive(const Outlook& outlook) {
   return {fmt::to_string(fmt::join(losses, ", or of ")), most};
 }
 
-Section verdict_section(const Survey& survey) {
+Section verdict_section(const ReportContext& survey) {
   const rules::Facts& facts = survey.facts;
   const bool leaderless = facts.now && facts.now->up < facts.now->majority;
   Section section{"", {}, Purpose::verdict};

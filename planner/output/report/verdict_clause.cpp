@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "planner/base/text/wording.hpp"
-#include "planner/output/report/loss_survey.hpp"
+#include "planner/output/report/verdict_sections.hpp"
 
 namespace planner::report {
 namespace {
@@ -24,44 +24,45 @@ std::string stopped_clause(const application::Verdict& verdict) {
                      count == 1 ? "does" : "do");
 }
 
-std::string weakness_clause(const Survey& survey, const Weakness& weak) {
-  const bool managers = weak.hit.part->kind == application::Kind::swarm;
+std::string weakness_clause(const ReportContext& context, const Weakness& weak) {
+  const bool managers = weak.hit.part->kind == application::PartKind::swarm;
   const std::string any = "one " + weak.level;
   if (!weak.hit.outcome.stops()) return "it is not known whether it survives the loss of " + any;
-  if (weak.level == "node" && every_node_is_fatal(survey)) return "stops if any one node fails";
+  if (weak.level == "node" && every_node_is_fatal(context)) return "stops if any one node fails";
   const auto has_other_losses = [&](const Weakness& each) {
     return !managers && each.hit.outcome.stops() && each.level == weak.level && each.lost != weak.lost;
   };
-  const bool named = names_the_loss(survey, weak) && std::ranges::none_of(survey.verdict.weaknesses, has_other_losses);
+  const bool named =
+      names_the_loss(context, weak) && std::ranges::none_of(context.verdict.weaknesses, has_other_losses);
   const std::string lost = named ? names_or(weak.lost, " or ", any) : any;
   const std::string_view verb = lost == any ? "may stop" : managers ? "stop" : "stops";
   return fmt::format("{}{} if {} fails", managers ? "the managers " : "", verb, lost);
 }
 
-std::string guarantee_clause(const Survey& survey) {
-  const rules::Facts& facts = survey.facts;
-  const bool only_managers = survey.verdict.parts.size() == 1 && survey.managers;
+std::string guarantee_clause(const ReportContext& context) {
+  const rules::Facts& facts = context.facts;
+  const bool only_managers = context.verdict.parts.size() == 1 && context.managers;
   const int conditions = static_cast<int>(condition_clauses(facts.cluster, facts.application).size());
-  return fmt::format("{} the loss of {}{}", only_managers ? "the managers survive" : "survives", largest_losses(survey),
-                     conditions == 0 ? "" : ", on " + text::counted(conditions, "condition"));
+  return fmt::format("{} the loss of {}{}", only_managers ? "the managers survive" : "survives",
+                     largest_losses(context), conditions == 0 ? "" : ", on " + text::counted(conditions, "condition"));
 }
 
 }  // namespace
 
-std::string verdict_in_a_clause(const Survey& survey) {
-  const rules::Facts& facts = survey.facts;
-  const application::Verdict& verdict = survey.verdict;
+std::string verdict_in_a_clause(const ReportContext& context) {
+  const rules::Facts& facts = context.facts;
+  const application::Verdict& verdict = context.verdict;
   if (!facts.compose_errors.empty()) return "the services could not be read";
   if (!verdict.stopped.empty()) return stopped_clause(verdict);
   if (facts.capacity && facts.capacity->now.fits == capacity::Fits::no) return "some tasks do not fit on the nodes";
   if (model::count_roles(facts.cluster.topology).total() == 1) return "stops if its only node fails";
   if (!facts.unless_shared.paths.empty()) return "survives only if all nodes share its storage";
   const bool stops = !verdict.weaknesses.empty() && verdict.weaknesses.front().hit.outcome.stops();
-  if (!stops && !fatal_links(survey).empty()) return "the managers may stop if one link fails";
-  if (!verdict.weaknesses.empty()) return weakness_clause(survey, verdict.weaknesses.front());
+  if (!stops && !fatal_links(context).empty()) return "the managers may stop if one link fails";
+  if (!verdict.weaknesses.empty()) return weakness_clause(context, verdict.weaknesses.front());
   if (verdict.parts.empty() && verdict.unchecked.empty()) return "no service was checked";
-  if (!is_all_clear(survey)) return "it is not known what it survives";
-  return guarantee_clause(survey) + (only_zone(survey) == nullptr ? "" : ", but not of its only zone");
+  if (!is_all_clear(context)) return "it is not known what it survives";
+  return guarantee_clause(context) + (only_zone(context) == nullptr ? "" : ", but not of its only zone");
 }
 
 }  // namespace planner::report

@@ -7,7 +7,7 @@
 #include <map>
 
 #include "planner/base/text/wording.hpp"
-#include "planner/output/report/loss_survey.hpp"
+#include "planner/output/report/verdict_sections.hpp"
 
 namespace planner::report {
 namespace {
@@ -28,19 +28,19 @@ enum class StopReason : std::uint8_t {
   other
 };
 
-StopReason stop_reason_of(const Survey& survey, const Weakness& weak) {
+StopReason stop_reason_of(const ReportContext& context, const Weakness& weak) {
   const application::Part& part = *weak.hit.part;
   const Cause cause = weak.hit.outcome.cause;
-  if (part.kind != application::Kind::service) return StopReason::other;
+  if (part.kind != application::PartKind::service) return StopReason::other;
   if (part.is_member()) return StopReason::only_named;
   const stackfile::KeptData& data = part.service.data;
   if (comes_back_empty(weak))
     return data.unmounted || !data.missing_mount.empty() ? StopReason::no_volume : StopReason::empty;
   if (cause == Cause::data && part.service.separate_data) return StopReason::own_data;
-  if (cause == Cause::data && part.service.held && part.service.data.reach == stackfile::Reach::node)
+  if (cause == Cause::data && part.service.pinned && part.service.data.reach == stackfile::DataReach::node)
     return StopReason::waits;
-  if (cause != Cause::pinned || part.service.data.held) return StopReason::other;
-  return guesses_labels(survey, weak) ? StopReason::no_known_node : StopReason::no_other_node;
+  if (cause != Cause::pinned || part.service.data.exclusive_volume) return StopReason::other;
+  return guesses_labels(context, weak) ? StopReason::no_known_node : StopReason::no_other_node;
 }
 
 std::string names_of_weak(const WeakParts& parts, std::string_view last) {
@@ -85,11 +85,11 @@ std::string stop_reason_sentence(StopReason reason, const WeakParts& parts) {
 
 /// Parts of StopReason::other share a sentence if they have the same reason. The weakest part comes first, unless
 /// another comes back empty.
-std::vector<std::pair<StopReason, WeakParts>> by_stop_reason(const Survey& survey, const WeakParts& parts) {
+std::vector<std::pair<StopReason, WeakParts>> by_stop_reason(const ReportContext& context, const WeakParts& parts) {
   std::vector<std::pair<StopReason, WeakParts>> groups;
   std::map<std::pair<StopReason, std::string>, std::size_t> known;
   for (const Weakness* each : parts) {
-    const StopReason reason = stop_reason_of(survey, *each);
+    const StopReason reason = stop_reason_of(context, *each);
     const std::string why = reason == StopReason::other ? why_it_stops(each->hit, same_place(*each)) : "";
     const auto [found, fresh] = known.try_emplace({reason, why}, groups.size());
     if (fresh) groups.emplace_back(reason, WeakParts());
@@ -102,22 +102,24 @@ std::vector<std::pair<StopReason, WeakParts>> by_stop_reason(const Survey& surve
 
 /// Returns a text like "us OR eu STOPS" if the same named losses stop all these parts, and else like "ONE ZONE CAN
 /// STOP".
-std::string loud_loss(const Survey& survey, const WeakParts& parts) {
+std::string loud_loss(const ReportContext& context, const WeakParts& parts) {
   const Weakness& first = *parts.front();
-  const auto is_named = [&](const Weakness* each) { return names_the_loss(survey, *each) && each->lost == first.lost; };
+  const auto is_named = [&](const Weakness* each) {
+    return names_the_loss(context, *each) && each->lost == first.lost;
+  };
   if (std::ranges::all_of(parts, is_named)) return any_of_names(first.lost, " OR ") + " STOPS";
-  if (first.level == "node" && every_node_is_fatal(survey)) return "ANY ONE NODE STOPS";
+  if (first.level == "node" && every_node_is_fatal(context)) return "ANY ONE NODE STOPS";
   return fmt::format("ONE {} CAN STOP", text::upper(first.level));
 }
 
 }  // namespace
 
-Paragraph weak_parts_in_short(const Survey& survey, const WeakParts& weak) {
+Paragraph weak_parts_in_short(const ReportContext& context, const WeakParts& weak) {
   WeakParts of_smallest_loss, of_larger_losses, untold;
   for (const Weakness* each : weak)
     (each->level == weak.front()->level ? of_smallest_loss : of_larger_losses).push_back(each);
   std::vector<std::string> sentences;
-  for (const auto& [reason, parts] : by_stop_reason(survey, of_smallest_loss)) {
+  for (const auto& [reason, parts] : by_stop_reason(context, of_smallest_loss)) {
     if (sentences.size() < kStopReasonsShown)
       sentences.push_back(stop_reason_sentence(reason, parts));
     else
@@ -127,7 +129,7 @@ Paragraph weak_parts_in_short(const Survey& survey, const WeakParts& weak) {
   if (!of_larger_losses.empty())
     sentences.push_back(fmt::format("A larger loss can also stop {}.", names_of_weak(of_larger_losses, " or ")));
   return {fmt::to_string(fmt::join(sentences, " ")),
-          fmt::format("LOSING {} THE APPLICATION.", loud_loss(survey, of_smallest_loss)), "", 0};
+          fmt::format("LOSING {} THE APPLICATION.", loud_loss(context, of_smallest_loss)), "", 0};
 }
 
 }  // namespace planner::report

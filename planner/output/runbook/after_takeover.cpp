@@ -56,7 +56,7 @@ Markdown services(const rules::Facts& facts, const report::Outlook& outlook) {
   std::vector<std::string> local;
   const stackfile::DataPlaces places(facts.stack);
   for (const model::Service& service : facts.stack.services)
-    if (places.of(service).reach == stackfile::Reach::node) local.push_back(service.name);
+    if (places.of(service).reach == stackfile::DataReach::node) local.push_back(service.name);
   RunbookSteps steps;
   steps.add("Do all replicas run?", " Each line must show as many as it wants, such as 3/3:",
             on_leader("docker stack services " + Shell::of(facts.cluster.name)));

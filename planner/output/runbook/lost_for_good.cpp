@@ -225,7 +225,7 @@ Markdown mend_others() {
   return Markdown(
              "### 3. {1} `{0}`\n\nOne host after another, each until it prints `{0}`. HOST is the "
              "address of that manager, NAME its host name, LEADER the host that took over.\n\n",
-             docker::kWorkingManager, kMendManager) +
+             docker::kWorkingManager, kFixManager) +
          steps.text();
 }
 

@@ -13,7 +13,7 @@ inline constexpr std::string_view kAnyLoss = "After any loss: fill in the hosts"
 /// This section applies if an autolocked Swarm has lost its quorum permanently.
 inline constexpr std::string_view kLockedLoss = "Only if they never come back: a new Swarm";
 /// This section fixes a manager that has not rejoined. The heading continues with the expected output of a check.
-inline constexpr std::string_view kMendManager = "A manager does not print";
+inline constexpr std::string_view kFixManager = "A manager does not print";
 inline constexpr std::string_view kReplaceDead = "Replace the dead managers";
 inline constexpr std::string_view kNewHosts = "When new hosts of the same names are there";
 inline constexpr std::string_view kUnlock = "Swarm is encrypted and needs to be unlocked";

@@ -1,5 +1,5 @@
 // Writes the sections of the runbook that back up the state of the Swarm, and restore it when no manager is left.
-// tests/swarm/locked_on_engines runs both as printed.
+// tests/engines/swarm/locked_on_engines runs both as printed.
 // Source: https://docs.docker.com/engine/swarm/admin_guide/#back-up-the-swarm
 #include <fmt/format.h>
 

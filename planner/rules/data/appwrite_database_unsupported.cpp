@@ -7,7 +7,7 @@ namespace planner::rules::appwrite_database_unsupported {
 namespace {
 
 std::vector<text::Finding> check(const Facts& facts) {
-  std::string uncertainty = stackfile::appwrite_database_doubt(facts.cluster);
+  std::string uncertainty = stackfile::appwrite_database_problem(facts.cluster);
   if (uncertainty.empty()) return {};
   const model::Database& database = *facts.cluster.database;
   return {{.severity = text::Severity::warning,

@@ -112,7 +112,7 @@ text::Finding stopped_already(const Facts& facts, const application::Part& part)
 std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
   for (const application::Part& part : facts.application.parts) {
-    if (part.kind != application::Kind::quorum || !part.checked() || part.members.needs == 1) continue;
+    if (part.kind != application::PartKind::quorum || !part.checked() || part.members.needs == 1) continue;
     if (part.members.up < part.members.needs)
       findings.push_back(stopped_already(facts, part));
     else

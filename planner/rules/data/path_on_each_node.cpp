@@ -40,13 +40,13 @@ enum class Kind { relative_device, relative, relative_pinned, with_data, needed,
 
 /// A path that begins with a variable without a default may be anywhere, also where network storage is mounted.
 std::optional<Kind> kind_of(const model::Service& service, const model::Mount& mount, const std::string& source,
-                            stackfile::Reach reach) {
+                            stackfile::DataReach reach) {
   const bool of_windows = source.find('\\') != std::string::npos || source.find(":/") == 1;
   if ((mount.type != "bind" && mount.type != "device") || source.empty() || of_windows) return std::nullopt;
   const bool anywhere = source.starts_with('$');
   if (!source.starts_with('/') && !anywhere) return mount.type == "bind" ? Kind::relative : Kind::relative_device;
-  if (catalogue::is_on_every_host(source) || reach == stackfile::Reach::all) return std::nullopt;
-  const bool stays = service.mode == "replicated" && reach > stackfile::Reach::all && !anywhere;
+  if (catalogue::is_on_every_host(source) || reach == stackfile::DataReach::all) return std::nullopt;
+  const bool stays = service.mode == "replicated" && reach > stackfile::DataReach::all && !anywhere;
   return stays ? Kind::with_data : Kind::needed;
 }
 
@@ -124,7 +124,7 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
       writable.read_only = {};
       const stackfile::MountData data = places.of(service, writable);
       const bool on_network = !data.path.empty() && !(data.basis.empty() && data.shared_root.empty());
-      const stackfile::Reach reach = on_network ? stackfile::Reach::all : data.reach;
+      const stackfile::DataReach reach = on_network ? stackfile::DataReach::all : data.reach;
       std::optional<Kind> kind = kind_of(service, mount, source, reach);
       const bool has_no_data = is_only_read(mount) || states_no_data_stays(in, service);
       if (kind == Kind::with_data && has_no_data) kind = Kind::needed;
@@ -133,7 +133,7 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
       if (!kind || (stays && (kind == Kind::relative || kind == Kind::with_data || kind == Kind::needed))) continue;
       paths[*kind].push_back(text::shortened(source));
       first.try_emplace(*kind, mount.where);
-      if (reach <= stackfile::Reach::all || has_no_data)
+      if (reach <= stackfile::DataReach::all || has_no_data)
         without_data[*kind].push_back(text::shortened(source));
     }
     for (const auto& [kind, where] : first) {

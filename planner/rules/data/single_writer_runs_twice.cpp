@@ -18,19 +18,19 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
   for (std::size_t i = 0; i < in.stack.services.size(); ++i) {
     const model::Service& service = in.stack.services[i];
     if (!(service.mode == "replicated") || service.replicas.value_or(1) != 1 || service.replicas.has_variable() ||
-        service.restart_condition() == "none" || stackfile::stated_reach(service) == stackfile::Reach::none)
+        service.restart_condition() == "none" || stackfile::stated_reach(service) == stackfile::DataReach::none)
       continue;
     const capacity::StackRoom* eligible = in.judged == nullptr ? nullptr : &in.judged->rooms[i];
     if (eligible != nullptr && eligible->known ? eligible->nodes <= 1 && !eligible->may_grow : is_pinned(service))
       continue;
-    const bool stated = stackfile::stated_reach(service) == stackfile::Reach::all;
+    const bool stated = stackfile::stated_reach(service) == stackfile::DataReach::all;
     const bool alone = systems::must_write_alone(service);
     // The rule sqlite-on-network-storage reports this case.
     if (!alone && stackfile::find_sqlite_on_network(service, places)) continue;
     const auto shared = std::ranges::find_if(service.volumes, [&](const model::Mount& mount) {
       if (!alone && systems::holds_uploads(mount)) return false;
-      const stackfile::Reach reach = places.of(service, mount).reach;
-      return reach == stackfile::Reach::all || (stated && reach != stackfile::Reach::none);
+      const stackfile::DataReach reach = places.of(service, mount).reach;
+      return reach == stackfile::DataReach::all || (stated && reach != stackfile::DataReach::none);
     });
     if (shared == service.volumes.end()) continue;
     findings.push_back(

@@ -16,7 +16,7 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
     if (!file) continue;
     const stackfile::MountData data = places.of(service, *file->mount);
     // An env file may name a server, and the label swarmplan.data may stand for a block device or for replication.
-    const bool is_certain = file->certain && data.reach == stackfile::Reach::all &&
+    const bool is_certain = file->certain && data.reach == stackfile::DataReach::all &&
                             stackfile::written_services(in.stack)[i].value.find("env_file") == nullptr;
     findings.push_back(
         {.severity = is_certain ? text::Severity::warning : text::Severity::info,

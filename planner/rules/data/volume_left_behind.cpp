@@ -17,14 +17,14 @@ namespace planner::rules::volume_left_behind {
 namespace {
 
 /// True if the nodes that may run the service are all in one zone or region, whichever reaches the volume.
-bool stays_near(const FileAndLayout& in, std::size_t service, stackfile::Reach reach) {
-  if (reach == stackfile::Reach::node) return false;
+bool stays_near(const FileAndLayout& in, std::size_t service, stackfile::DataReach reach) {
+  if (reach == stackfile::DataReach::node) return false;
   if (in.judged == nullptr || !in.judged->rooms[service].known) return true;  // only a layout tells
   const model::Topology& topology = in.layout.topology;
   std::set<std::optional<model::PlaceIndex>> places;
   for (const capacity::RoomRun& run : in.judged->rooms[service].runs)
     places.insert(model::ancestor(topology, topology.pools[run.pool].place,
-                                  reach == stackfile::Reach::zone ? model::Level::zone : model::Level::region));
+                                  reach == stackfile::DataReach::zone ? model::Level::zone : model::Level::region));
   return places.size() < 2;
 }
 
@@ -42,13 +42,13 @@ void check_service(const FileAndLayout& in, std::size_t index, const stackfile::
   std::vector<std::string> volumes;
   bool external = false;
   text::SourceRange first;
-  stackfile::Reach reach = stackfile::Reach::none;
+  stackfile::DataReach reach = stackfile::DataReach::none;
   for (const model::Mount& mount : service.volumes) {
     const stackfile::MountData data = places.of(service, mount);
-    if (data.reach <= stackfile::Reach::unknown || !data.path.empty()) continue;
+    if (data.reach <= stackfile::DataReach::unknown || !data.path.empty()) continue;
     const auto volume = defined.find(*mount.source);
     if (volume == defined.end() || (volume->second && !is_database)) continue;
-    const stackfile::Reach stated = stackfile::stated_reach(service).value_or(data.reach);
+    const stackfile::DataReach stated = stackfile::stated_reach(service).value_or(data.reach);
     if (stays_near(in, index, stated)) continue;
     if (volumes.empty()) first = mount.where;
     volumes.push_back(*mount.source);
@@ -56,8 +56,8 @@ void check_service(const FileAndLayout& in, std::size_t index, const stackfile::
     reach = std::max(reach, stated);
   }
   if (volumes.empty()) return;
-  if (reach != stackfile::Reach::node) {
-    const std::string_view level = reach == stackfile::Reach::zone ? "zone" : "region";
+  if (reach != stackfile::DataReach::node) {
+    const std::string_view level = reach == stackfile::DataReach::zone ? "zone" : "region";
     return findings.push_back(
         {.severity = text::Severity::warning,
          .message = fmt::format("services.{0} has its data in {1}, which only one {2} reaches: Swarm may start it in "

@@ -27,7 +27,7 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
     for (const model::Mount& mount : service.volumes) {
       if (mount.type != "volume" || mount.source->empty() || written.contains(*mount.source)) continue;
       const stackfile::MountData data = places.source_of(service, mount);
-      if (data.reach != stackfile::Reach::node || !data.path.empty() || is_pinned(service)) continue;
+      if (data.reach != stackfile::DataReach::node || !data.path.empty() || is_pinned(service)) continue;
       const std::string volume = text::shortened(*mount.source);
       findings.push_back(
           {.severity = text::Severity::info,

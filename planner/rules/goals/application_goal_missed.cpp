@@ -14,8 +14,8 @@ std::vector<text::Finding> findings_of(const Facts& facts, bool of_file) {
   std::vector<text::Finding> findings;
   const PartFindings parts(facts);
   for (const application::MissedGoal& missed : facts.verdict.missed_application) {
-    const application::Kind kind = missed.hit.part->kind;
-    if (of_file && kind != application::Kind::service && kind != application::Kind::quorum) continue;
+    const application::PartKind kind = missed.hit.part->kind;
+    if (of_file && kind != application::PartKind::service && kind != application::PartKind::quorum) continue;
     const model::SurvivalGoal& goal = facts.cluster.goals.application[missed.goal];
     const application::Losable worst = missed.witness.empty() ? application::Losable() : missed.witness.front();
     text::Finding& finding = findings.emplace_back(parts.of(missed.hit, worst, text::enumerate(missed.lost)));

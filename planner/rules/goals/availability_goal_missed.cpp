@@ -50,10 +50,10 @@ std::vector<text::Finding> check_file(const FileAndLayout& in) {
   std::vector<text::Finding> findings = check(*in.facts);
   const availability::Availability& found = *in.facts->availability;
   for (const availability::PartDowntime& downtime :
-       found.never_promised.empty() ? found.by_part : found.never_promised) {
+       found.never_guaranteed.empty() ? found.by_part : found.never_guaranteed) {
     const application::Part& part = part_of(*in.facts, downtime);
-    const bool is_quorum = part.kind == application::Kind::quorum;
-    if (findings.empty() || (!is_quorum && part.kind != application::Kind::service)) continue;
+    const bool is_quorum = part.kind == application::PartKind::quorum;
+    if (findings.empty() || (!is_quorum && part.kind != application::PartKind::service)) continue;
     const std::string& name = is_quorum ? in.facts->cluster.quorums[*part.quorum].services.front() : part.id;
     const auto service = std::ranges::find(in.stack.services, name, &model::Service::name);
     if (service == in.stack.services.end()) continue;

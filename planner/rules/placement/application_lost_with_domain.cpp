@@ -10,7 +10,7 @@ namespace planner::rules::application_lost_with_domain {
 namespace {
 
 using application::Cause;
-using application::Kind;
+using application::PartKind;
 
 /// Returns the rules that may have said the same about the part.
 std::span<const std::string_view> same_rules(const application::PartOutcome& hit) {
@@ -22,15 +22,15 @@ std::span<const std::string_view> same_rules(const application::PartOutcome& hit
   static const Names kPinned{"stack-unplaceable", "hostname-pinned", "spread-single-value"};
   static const Names kRestart{"replica-not-replaced"};
   static const Names kCapacity{"replicas-do-not-fit-after-loss", "replicas-do-not-fit", "capacity-goal-missed"};
-  if (hit.part->kind == Kind::entry) return kEntry;
-  if (hit.part->kind == Kind::database) return kDatabase;
-  if (hit.part->kind == Kind::storage) return kStorage;
+  if (hit.part->kind == PartKind::entry) return kEntry;
+  if (hit.part->kind == PartKind::database) return kDatabase;
+  if (hit.part->kind == PartKind::storage) return kStorage;
   if (hit.part->service.restart_blocker == application::RestartBlocker::used_up)
     return {};  // No other rule says that no restart attempt is left.
   switch (hit.outcome.cause) {
     case Cause::data: return kData;
     case Cause::pinned: return kPinned;
-    case Cause::room: return kCapacity;
+    case Cause::free_capacity: return kCapacity;
     case Cause::too_few:
     case Cause::attempts: return kRestart;
     default: return {};
@@ -39,7 +39,7 @@ std::span<const std::string_view> same_rules(const application::PartOutcome& hit
 
 /// Returns true if a finding on a lack of capacity names the part. Such a finding points only to its first service.
 bool is_named_for_capacity(const Facts& facts, const application::PartOutcome& hit) {
-  if (hit.outcome.cause != Cause::room || !facts.capacity) return false;
+  if (hit.outcome.cause != Cause::free_capacity || !facts.capacity) return false;
   const std::string_view asked = model::count_places(facts.cluster.topology, model::Level::zone) > 1 ? "zone" : "node";
   const auto level = std::ranges::find(facts.capacity->levels, asked, &capacity::LevelCapacity::level);
   return level != facts.capacity->levels.end() && level->most_crowded &&
@@ -58,7 +58,7 @@ std::vector<text::Finding> findings_of(const Facts& facts, bool only_tasks) {
   for (const application::Weakness& weak : facts.verdict.weaknesses) {
     const application::Part& part = *weak.hit.part;
     if (!weak.hit.outcome.stops() || part.votes() || missed.contains(&part)) continue;
-    if (only_tasks && part.kind != Kind::service && part.kind != Kind::quorum) continue;
+    if (only_tasks && part.kind != PartKind::service && part.kind != PartKind::quorum) continue;
     text::Finding& finding =
         findings.emplace_back(parts.of(weak.hit, weak.worst, application::any_of_names(weak.lost, " or ")));
     finding.severity = text::Severity::warning;

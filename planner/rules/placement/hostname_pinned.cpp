@@ -30,11 +30,11 @@ text::Finding finding_of(const model::Service& service, const model::Text& entry
 bool belongs_on_one_node(const FileAndLayout& in, const stackfile::DataPlaces& places, const model::Service& service) {
   if (may_be_member(service, in.layout)) return true;
   const stackfile::KeptData data = places.of(service);
-  if (data.may_stay_behind() || (data.reach == stackfile::Reach::all && systems::must_write_alone(service)))
+  if (data.may_stay_behind() || (data.reach == stackfile::DataReach::all && systems::must_write_alone(service)))
     return true;
   return !states_no_data_stays(in, service) && std::ranges::any_of(service.volumes, [&](model::Mount mount) {
     mount.read_only = {};
-    return places.of(service, mount).reach > stackfile::Reach::all;
+    return places.of(service, mount).reach > stackfile::DataReach::all;
   });
 }
 

@@ -24,7 +24,7 @@ bool keeps_images_in_bucket(const model::Service& registry) {
 /// Returns true if the registry has several tasks, and all of them have the same images.
 bool outlives_a_node(const model::Service& registry, const stackfile::DataPlaces& places) {
   if (!registry.is_global() && registry.count() < 2) return false;
-  return keeps_images_in_bucket(registry) || places.of(registry).reach == stackfile::Reach::all;
+  return keeps_images_in_bucket(registry) || places.of(registry).reach == stackfile::DataReach::all;
 }
 
 std::string source_words(const stackfile::OwnRegistry& registry) {

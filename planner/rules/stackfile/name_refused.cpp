@@ -1,4 +1,4 @@
-// Names that Swarm refuses. Seen on engines: tests/swarm/deploy_rows/objects.yaml.
+// Names that Swarm refuses. Seen on engines: tests/engines/swarm/deploy_rows/objects.yaml.
 #include <fmt/format.h>
 
 #include <algorithm>

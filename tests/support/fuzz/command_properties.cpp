@@ -10,8 +10,8 @@
 #include "planner/input/intake/large_dump.hpp"
 #include "planner/input/intake/take_in.hpp"
 #include "planner/input/live/read_dump.hpp"
-#include "tests/support/outcome.hpp"
 #include "tests/support/fuzz/stack_text_properties.hpp"
+#include "tests/support/outcome.hpp"
 
 namespace planner::test {
 namespace {

@@ -1,5 +1,5 @@
-// When a route that a proxy does not serve stops the application, and when it is a condition. tests/comparisons/routes has the
-// mistakes themselves, on a real Traefik.
+// When a route that a proxy does not serve stops the application, and when it is a condition. tests/comparisons/routes
+// has the mistakes themselves, on a real Traefik.
 #include <doctest/doctest.h>
 
 #include "tests/support/given_stack.hpp"

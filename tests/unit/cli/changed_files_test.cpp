@@ -1,4 +1,5 @@
-// Several of the user's files, written together or printed as a patch. tests/unit/cli/output_failures.cpp injects failures.
+// Several of the user's files, written together or printed as a patch. tests/unit/cli/output_failures.cpp injects
+// failures.
 #include "cli/changed_files.hpp"
 
 #include <doctest/doctest.h>

@@ -1,5 +1,5 @@
-// A restart needs its image and its cluster volume. tests/engines/swarm/images_on_engines and cluster_volume_on_engines show
-// the same on real engines.
+// A restart needs its image and its cluster volume. tests/engines/swarm/images_on_engines and cluster_volume_on_engines
+// show the same on real engines.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 

@@ -1,5 +1,5 @@
-// "Within N seconds": what it counts, and that every command has the same figure. tests/engines/swarm/times_on_engines holds it
-// against real engines.
+// "Within N seconds": what it counts, and that every command has the same figure. tests/engines/swarm/times_on_engines
+// holds it against real engines.
 #include <doctest/doctest.h>
 
 #include "tests/support/given_stack.hpp"

@@ -4,8 +4,8 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "tests/support/outcome.hpp"
 #include "tests/support/dumps.hpp"
+#include "tests/support/outcome.hpp"
 
 namespace cli::test::same_from_any_folder_test {
 namespace {

@@ -3,8 +3,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "tests/support/outcome.hpp"
 #include "tests/support/judge.hpp"
+#include "tests/support/outcome.hpp"
 
 namespace planner::test::database_password_test {
 namespace {

@@ -4,8 +4,8 @@
 #include "planner/commands/lint/lint.hpp"
 #include "planner/commands/pipeline/assess.hpp"
 #include "planner/output/deployment/service_files.hpp"
-#include "tests/support/repository.hpp"
 #include "tests/support/judge.hpp"
+#include "tests/support/repository.hpp"
 
 namespace planner::test::update_rules_test {
 namespace {

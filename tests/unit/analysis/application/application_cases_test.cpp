@@ -8,9 +8,9 @@
 #include "planner/analysis/application/member_hosts.hpp"
 #include "planner/analysis/failure/application_after.hpp"
 #include "planner/commands/pipeline/simulate.hpp"
-#include "tests/support/random_application.hpp"
 #include "tests/support/dumps.hpp"
 #include "tests/support/judge.hpp"
+#include "tests/support/random_application.hpp"
 
 namespace planner::test::application_cases_test {
 namespace {
@@ -206,7 +206,7 @@ replicas = 1
 [quorums.db]
 members = ["eu.a", "eu.b", "eu.b"]
 )");
-  CHECK(application::find_part(judged.parts, application::Kind::swarm) == nullptr);
+  CHECK(application::find_part(judged.parts, application::PartKind::swarm) == nullptr);
   CHECK(judged.after("entry", "eu.a").stops());
   CHECK(judged.after("web", "eu.b").left == 1);
   CHECK(judged.after("db", "eu.b").stops());

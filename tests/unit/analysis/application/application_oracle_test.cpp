@@ -114,8 +114,8 @@ TEST_CASE("the loss of any domains of some levels is judged as brute force judge
       }
       const application::AnyOutcome outcome = judged("q");
       REQUIRE(outcome.least_left == least);
-      REQUIRE((outcome.stops == application::Often::never) == (fatal == 0));
-      if (any.size() == 1) REQUIRE((outcome.stops == application::Often::always) == (fatal == losses.size()));
+      REQUIRE((outcome.stops == application::Frequency::never) == (fatal == 0));
+      if (any.size() == 1) REQUIRE((outcome.stops == application::Frequency::always) == (fatal == losses.size()));
       for (const DrawnService& service : drawn.services) {
         INFO(service.name);
         if (!takes_any_placement(service) || all_placements(drawn, service).front().empty()) continue;

@@ -12,9 +12,9 @@
 #include "planner/commands/pipeline/simulate.hpp"
 #include "planner/commands/pipeline/swarm_steps.hpp"
 #include "planner/output/report/report_formats.hpp"
-#include "tests/unit/analysis/application/busy_application.hpp"
-#include "tests/support/random_cases.hpp"
 #include "tests/support/judge.hpp"
+#include "tests/support/random_cases.hpp"
+#include "tests/unit/analysis/application/busy_application.hpp"
 
 namespace planner::test::one_answer_test {
 namespace {
@@ -112,10 +112,10 @@ void check_with_scheduler(const Drawn& drawn, const std::string& lost, Seen& see
     for (std::size_t i = 0; i < simulation.parts.size(); ++i) {
       const application::Part& part = facts.application.parts[i];
       const application::Outcome& outcome = simulation.parts[i];
-      if (part.kind != application::Kind::service) continue;
+      if (part.kind != application::PartKind::service) continue;
       INFO(lost, " ", part.id, " ", std::string(name_of(outcome.state)));
       ++seen[std::string(name_of(outcome.state))];
-      seen["no room"] += outcome.cause == application::Cause::room ? 1 : 0;
+      seen["no room"] += outcome.cause == application::Cause::free_capacity ? 1 : 0;
       if (outcome.promised()) check_promise(drawn, lost, part, outcome.state, run);
       if (outcome.state == State::stops && outcome.cause == application::Cause::pinned)
         REQUIRE(run.later[part.id] == 0);

@@ -10,8 +10,8 @@
 #include <sstream>
 
 #include "planner/analysis/failure/application_after.hpp"
-#include "tests/support/random_application.hpp"
 #include "tests/support/outcome.hpp"
+#include "tests/support/random_application.hpp"
 #include "tests/support/random_cases.hpp"
 
 namespace planner::test::outside_stores_test {

@@ -8,9 +8,9 @@
 #include <tuple>
 
 #include "planner/commands/pipeline/assess.hpp"
-#include "tests/unit/analysis/application/busy_application.hpp"
-#include "tests/support/random_cases.hpp"
 #include "tests/support/judge.hpp"
+#include "tests/support/random_cases.hpp"
+#include "tests/unit/analysis/application/busy_application.hpp"
 
 namespace planner::test::touched_parts_test {
 namespace {

@@ -4,8 +4,8 @@
 #include "planner/analysis/availability/availability.hpp"
 #include "planner/analysis/failure/application_after.hpp"
 #include "tests/support/random_application.hpp"
-#include "tests/unit/analysis/availability/small_application.hpp"
 #include "tests/support/random_cases.hpp"
+#include "tests/unit/analysis/availability/small_application.hpp"
 
 namespace planner::test::availability_oracle_test {
 namespace {
@@ -20,7 +20,7 @@ TEST_CASE("the downtime is never less than the truth, equal to it with pinned ta
     const model::Cluster cluster = open_application(drawn.spec);
     const application::Application parts = failure::find_application(cluster, stackfile::make_stack(cluster));
     const double truth = minutes_by_force(drawn, {parts.restart_s, parts.restart_new_leader_s});
-    const double found = availability::find_availability(cluster, parts).promised_minutes();
+    const double found = availability::find_availability(cluster, parts).guaranteed_minutes();
 
     CHECK(found >= truth * (1 - kRounding));
     if (drawn.pinned) CHECK(found <= truth * (1 + 1e-6));

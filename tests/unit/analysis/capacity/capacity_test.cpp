@@ -62,7 +62,7 @@ Tried try_level(const model::Cluster& cluster, const capacity::CapacityModel& mo
     bool usable = false;
     for (const model::NodeIndex node : dead) {
       down[node] = true;
-      usable = usable || std::ranges::any_of(model.runs, [&](const capacity::NodeRun& run) {
+      usable = usable || std::ranges::any_of(model.runs, [&](const capacity::NodeRange& run) {
                  return node >= run.first && node < run.first + run.count;
                });
     }

@@ -8,8 +8,8 @@
 #include "planner/analysis/placement/map_order.hpp"
 #include "planner/commands/pipeline/simulate.hpp"
 #include "planner/commands/pipeline/swarm_steps.hpp"
-#include "tests/support/random_cases.hpp"
 #include "tests/support/judge.hpp"
+#include "tests/support/random_cases.hpp"
 
 namespace planner::test::random_replacements_test {
 namespace {

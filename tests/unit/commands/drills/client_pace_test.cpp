@@ -87,7 +87,7 @@ TEST_CASE("a page of any cost gets one request at a time, and leaves a processor
 
 TEST_CASE("a page that becomes slow is not overloaded") {
   const Run run = run_for(120, [](std::int64_t, double now) { return Service{now < 10 ? 0.05 : 3}; });
-  CHECK(run.most_under_way <= drills::kMostUnderWay);
+  CHECK(run.most_under_way <= drills::kMostInFlight);
   CHECK(run.seen(60, 120).sent > 5);
   CHECK(run.seen(60, 120).failed == 0);
 }
@@ -100,7 +100,7 @@ TEST_CASE("before the first answer, requests are rare") {
 TEST_CASE("requests that hang at a lost task do not keep the others from being answered") {
   const Run run =
       run_for(40, [](std::int64_t number, double now) { return Service{.hangs = now > 5 && number % 2 == 0}; });
-  CHECK(run.most_under_way <= drills::kMostUnderWay);
+  CHECK(run.most_under_way <= drills::kMostInFlight);
   CHECK(run.seen(5, 40).failed > 20);
   CHECK(run.seen(5, 40).longest_gap_s < 1.5);
 }
@@ -114,7 +114,7 @@ TEST_CASE("a pause is measured as finely as the result says") {
       });
       const drills::ClientSeen seen = run.seen(0, 120);
       CAPTURE(pause);
-      CHECK(run.most_under_way <= drills::kMostUnderWay);
+      CHECK(run.most_under_way <= drills::kMostInFlight);
       CHECK(seen.longest_gap_s >= pause);
       CHECK(seen.longest_gap_s <= pause + seen.resolution_s + 0.15);
       CHECK(seen.resolution_s <= std::max(1.0, pause / 10) + 0.05);

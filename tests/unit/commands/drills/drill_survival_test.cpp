@@ -47,7 +47,7 @@ struct Rehearsal {
   bool begins(const std::string& words) const { return printed().find("\n\n" + words) == printed().find("\n\n"); }
   nlohmann::json first_drill() const { return nlohmann::json::parse(printed("json")).at("drills").at(0); }
   std::size_t wrong() const { return pipeline::wrong_predictions(plan, seen); }
-  bool in_doubt() const { return drills::leaves_doubt(plan, seen); }
+  bool in_doubt() const { return drills::has_inconclusive_drill(plan, seen); }
 };
 
 }  // namespace

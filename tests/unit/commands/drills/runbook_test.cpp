@@ -57,11 +57,11 @@ TEST_CASE("who copies one block of the runbook restarts one host") {
 TEST_CASE("every section that a rehearsal follows is in the runbook") {
   const std::string open = runbook(false), locked = runbook(true);
   for (const std::string_view heading :
-       {runbook::kAnyLoss, runbook::kMendManager, runbook::kReplaceDead, runbook::kNewHosts}) {
+       {runbook::kAnyLoss, runbook::kFixManager, runbook::kReplaceDead, runbook::kNewHosts}) {
     INFO(heading);
     CHECK_FALSE(read_steps(open, heading).empty());
   }
-  CHECK(step_with(read_steps(open, runbook::kMendManager), "join-token").hands_over);
+  CHECK(step_with(read_steps(open, runbook::kFixManager), "join-token").hands_over);
   CHECK(step_with(read_steps(open, runbook::kNewHosts), "./bootstrap.sh").commands.size() == 1);
   CHECK(step_with(read_steps(locked, runbook::kLockedLoss), "./bootstrap.sh").commands.size() == 1);
   CHECK(step_with(read_steps(locked, runbook::kUnlock), "docker swarm unlock").hangs);

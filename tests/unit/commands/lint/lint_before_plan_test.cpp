@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "tests/support/outcome.hpp"
 #include "tests/support/fuzz/made_compose.hpp"
 #include "tests/support/fuzz/made_spec.hpp"
+#include "tests/support/outcome.hpp"
 
 namespace cli::test::lint_before_plan_test {
 namespace {

@@ -1,8 +1,8 @@
 // Tables of places as spreadsheets save them, and places that are spelled in several ways.
 #include <doctest/doctest.h>
 
-#include "tests/support/outcome.hpp"
 #include "tests/support/dumps.hpp"
+#include "tests/support/outcome.hpp"
 
 namespace cli::test::place_tables_test {
 namespace {

@@ -1,9 +1,9 @@
 // Every kind of input gives the same result however it was saved or pasted, and loses nothing when it is rewritten.
 #include <doctest/doctest.h>
 
+#include "tests/support/dumps.hpp"
 #include "tests/support/outcome.hpp"
 #include "tests/support/saved_forms.hpp"
-#include "tests/support/dumps.hpp"
 
 namespace cli::test::saved_inputs_test {
 namespace {

@@ -3,8 +3,8 @@
 
 #include <array>
 
-#include "tests/support/outcome.hpp"
 #include "tests/support/dumps.hpp"
+#include "tests/support/outcome.hpp"
 
 namespace cli::test::wrong_kinds_test {
 namespace {

@@ -1,10 +1,11 @@
-// Nodes that are up and do not reach the managers. The right values are those of tests/engines/swarm/cut_off_on_engines.
+// Nodes that are up and do not reach the managers. The right values are those of
+// tests/engines/swarm/cut_off_on_engines.
 #include <doctest/doctest.h>
 
 #include <nlohmann/json.hpp>
 
-#include "tests/support/given_stack.hpp"
 #include "tests/support/dumps.hpp"
+#include "tests/support/given_stack.hpp"
 
 namespace planner::test::cut_off_test {
 namespace {

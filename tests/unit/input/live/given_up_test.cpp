@@ -6,8 +6,8 @@
 #include <nlohmann/json.hpp>
 
 #include "planner/output/report/snapshot_json.hpp"
-#include "tests/support/given_stack.hpp"
 #include "tests/support/dumps.hpp"
+#include "tests/support/given_stack.hpp"
 
 namespace planner::test::given_up_test {
 namespace {

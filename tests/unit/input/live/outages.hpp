@@ -6,8 +6,8 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
-#include "tests/support/given_stack.hpp"
 #include "tests/support/dumps.hpp"
+#include "tests/support/given_stack.hpp"
 
 namespace planner::test::outages {
 

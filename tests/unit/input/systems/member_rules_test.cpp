@@ -4,8 +4,8 @@
 
 #include "planner/commands/lint/lint.hpp"
 #include "planner/input/systems/known_systems.hpp"
-#include "tests/support/repository.hpp"
 #include "tests/support/judge.hpp"
+#include "tests/support/repository.hpp"
 
 namespace planner::test::member_rules_test {
 namespace {

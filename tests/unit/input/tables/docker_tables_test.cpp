@@ -1,5 +1,5 @@
-// Docker's tables, `docker info` and its errors as input. tests/data/docker_output has what the clients of three engines
-// printed for tests/engines/swarm/trouble_on_engines: three managers and a worker.
+// Docker's tables, `docker info` and its errors as input. tests/data/docker_output has what the clients of three
+// engines printed for tests/engines/swarm/trouble_on_engines: three managers and a worker.
 #include <doctest/doctest.h>
 
 #include <nlohmann/json.hpp>

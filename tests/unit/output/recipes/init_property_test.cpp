@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "tests/support/outcome.hpp"
-#include "tests/unit/output/recipes/written_recipe.hpp"
 #include "tests/support/random_cases.hpp"
+#include "tests/unit/output/recipes/written_recipe.hpp"
 
 namespace cli::test::init_property_test {
 namespace {

@@ -41,7 +41,7 @@ WrittenRecipe written_for(const std::string& recipe, const std::string& keys, co
     return file;
   };
   const std::string stack = "services: {old: {" + keys + "}}\n";
-  const auto ordered = planner::pipeline::order_recipes({{"stack.yml", stack}}, read, {{"old", recipe}});
+  const auto ordered = planner::pipeline::prepare_recipes({{"stack.yml", stack}}, read, {{"old", recipe}});
   REQUIRE(ordered.at(0).refusal == "");
   return ordered[0].written;
 }
@@ -237,8 +237,8 @@ TEST_CASE("several recipes are ordered at once, each with its label, its left-ov
   const std::string text =
       "version: '3.3'\nservices: {My_DB: {image: 'postgres:16', user: a}, cache: {image: 'redis:7'}, "
       "proxy: {image: traefik}}\nnetworks: {cache-cluster: {}}\n";
-  const auto ordered = planner::pipeline::order_recipes({{"stack.yml", text}}, {},
-                                                        {{"My_DB", "postgres"}, {"cache", "redis"}, {"gone", "redis"}});
+  const auto ordered = planner::pipeline::prepare_recipes(
+      {{"stack.yml", text}}, {}, {{"My_DB", "postgres"}, {"cache", "redis"}, {"gone", "redis"}});
   REQUIRE(ordered.size() == 3);
   CHECK(ordered[0].written.left_over == std::vector<std::string>{"user"});
   CHECK(ordered[0].written.notes.size() == 4);  // also of the patch release, the version and the left-overs

@@ -26,7 +26,7 @@ using application::State;
 using application::Weakness;
 
 /// Bundles the inputs of these sections. It refers to the results of the analysis (`facts`), which must outlive it.
-struct Survey {
+struct ReportContext {
   const rules::Facts& facts;
   const application::Verdict& verdict;
   /// The length says how detailed the report is.
@@ -35,7 +35,7 @@ struct Survey {
   /// allows for the managers that are down now.
   std::optional<Outlook> managers;
 
-  Survey(const rules::Facts& all, Length wanted) : facts(all), verdict(all.verdict), length(wanted) {
+  ReportContext(const rules::Facts& all, Length wanted) : facts(all), verdict(all.verdict), length(wanted) {
     if (all.quorum) managers.emplace(outlook_of(all.cluster, all.now ? *all.now : *all.quorum));
   }
 
@@ -46,14 +46,14 @@ struct Survey {
 };
 
 /// Returns true if the report can name the nodes or domains whose loss is certain to stop the part.
-bool names_the_loss(const Survey& survey, const Weakness& weak);
+bool names_the_loss(const ReportContext& context, const Weakness& weak);
 
 /// Returns true if the part stops with a node that the report cannot name, and the input does not show the node labels.
 /// It is then unknown how many nodes meet the part's constraints.
-bool guesses_labels(const Survey& survey, const Weakness& weak);
+bool guesses_labels(const ReportContext& context, const Weakness& weak);
 
 /// Returns true if the loss of any one node stops some part, whichever node it is.
-bool every_node_is_fatal(const Survey& survey);
+bool every_node_is_fatal(const ReportContext& context);
 
 /// Returns true if Swarm restarts the service after the loss, but without its data.
 bool comes_back_empty(const Weakness& weak);
@@ -66,48 +66,48 @@ bool stops_with_its_node(const Weakness& weak);
 
 /// Returns false if the names of the lost nodes mean nothing to the user, because swarmplan made them up or the
 /// machines have none.
-bool has_node_names(const Survey& survey, const Weakness& weak);
+bool has_node_names(const ReportContext& context, const Weakness& weak);
 
 /// Names the largest kinds of loss that were checked, such as "one region or provider": the largest kind of place, and
 /// each kind of failure domain that the user has declared.
-std::string largest_losses(const Survey& survey);
+std::string largest_losses(const ReportContext& context);
 
 /// Appends the headlines on the parts that a single loss stops, such as "LOSING fra.a STOPS db".
-void add_weaknesses(const Survey& survey, Section& section);
+void add_weaknesses(const ReportContext& context, Section& section);
 
 /// Returns one paragraph of the short report for all parts in `weak`, which must be sorted with the weakest first.
-Paragraph weak_parts_in_short(const Survey& survey, const std::vector<const Weakness*>& weak);
+Paragraph weak_parts_in_short(const ReportContext& context, const std::vector<const Weakness*>& weak);
 
 /// Returns true if the report says that every checked part survives every single loss.
-bool is_all_clear(const Survey& survey);
+bool is_all_clear(const ReportContext& context);
 
 /// Returns the network links, such as "fra - ams", whose failure alone takes the quorum of the managers.
-std::vector<std::string> fatal_links(const Survey& survey);
+std::vector<std::string> fatal_links(const ReportContext& context);
 
 /// Returns the zone that contains all nodes, or null if there is none.
-const model::FailureDomain* only_zone(const Survey& survey);
+const model::FailureDomain* only_zone(const ReportContext& context);
 
 /// Returns the verdict in a few words for the last line of the report, such as "may stop if one node fails".
-std::string verdict_in_a_clause(const Survey& survey);
+std::string verdict_in_a_clause(const ReportContext& context);
 
 /// Returns the opening section, which says what stops first and what survives.
-Section verdict_section(const Survey& survey);
+Section verdict_section(const ReportContext& context);
 
 /// Returns the sentences that explain the table of losses, and that say what recovers by itself and after how long.
-std::vector<std::string> loss_notes(const Survey& survey, const Table& table);
+std::vector<std::string> loss_notes(const ReportContext& context, const Table& table);
 
 /// Returns the text of a table cell for the state, such as "may stop".
 std::string_view word_for(State state);
 
 /// Returns the table of losses for a cluster without zones or regions. It says what the loss of each node does, and
 /// why.
-Table node_loss_table(const Survey& survey);
+Table node_loss_table(const ReportContext& context);
 
 /// Returns the section with the table of what each loss does to each part, and the notes on that table.
-Section losses_section(const Survey& survey);
+Section losses_section(const ReportContext& context);
 
 /// Returns the section "What to change", with the lines to paste into the user's files.
-Section changes_section(const Survey& survey, const std::vector<text::Finding>& findings);
+Section changes_section(const ReportContext& context, const std::vector<text::Finding>& findings);
 
 /// Appends snippets to `section`, each below its introductory sentence. A `depth` of 1 indents them under a step.
 void add_lines(std::vector<FixLines> lines, int depth, Section& section);

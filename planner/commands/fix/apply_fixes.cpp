@@ -1,4 +1,4 @@
-#include "planner/commands/fix/apply_ways.hpp"
+#include "planner/commands/fix/apply_fixes.hpp"
 
 #include <fmt/format.h>
 

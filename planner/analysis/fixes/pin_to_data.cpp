@@ -27,7 +27,7 @@ std::vector<std::string> readers_of_volumes(const ProposalContext& context, cons
   const stackfile::DataPlaces& places = context.index.data_places();
   std::set<std::string> volumes;
   for (const model::Mount& mount : writer.volumes)
-    if (mount.type == "volume" && places.of(writer, mount).reach == stackfile::Reach::node)
+    if (mount.type == "volume" && places.of(writer, mount).reach == stackfile::DataReach::node)
       volumes.insert(*mount.source);
   const auto reads = [&](const model::Mount& mount) { return *mount.read_only && volumes.contains(*mount.source); };
   std::vector<std::string> names;
@@ -40,7 +40,7 @@ std::vector<std::string> readers_of_volumes(const ProposalContext& context, cons
 
 bool pin_to_data(const ProposalContext& context, std::map<std::string, NodeLabel>& labels, Fix& fix) {
   const application::Part& part = context.part;
-  if (!context.service || !part.service.restarts_empty || part.service.held || part.members.total != 1 ||
+  if (!context.service || !part.service.restarts_empty || part.service.pinned || part.members.total != 1 ||
       part.is_member() || (part.service.data.staying.empty() && !part.service.data.unmounted && part.basis.hazard))
     return false;
   // A service whose mounts are all shared needs no pin.
@@ -74,7 +74,7 @@ bool pin_to_data(const ProposalContext& context, std::map<std::string, NodeLabel
   if (part.service.data.unmounted)
     fix.words =
         fmt::format("{}, because each new task starts empty without one. Then {}", volume_words(part), fix.words);
-  fix.only_holds = fix.readers.empty() && !part.service.data.unmounted;
+  fix.only_pins = fix.readers.empty() && !part.service.data.unmounted;
   return true;
 }
 

@@ -1,4 +1,4 @@
-#include "planner/analysis/application/settle_doubt.hpp"
+#include "planner/analysis/application/resolve_uncertainty.hpp"
 
 #include <fmt/format.h>
 
@@ -25,7 +25,8 @@ std::string label_command(const std::string& service, const std::vector<std::str
 }
 
 std::vector<std::string> quorum_lines(const model::Cluster& cluster, const Part& part) {
-  const model::DataQuorum& suspected = cluster.quorums[part.doubts.suspected ? *part.doubts.suspected : *part.quorum];
+  const model::DataQuorum& suspected =
+      cluster.quorums[part.uncertainties.suspected ? *part.uncertainties.suspected : *part.quorum];
   const int needs = std::max(quorum::majority_of(part.members.total), part.members.needs);
   if (cluster.as_written)
     return {fmt::format("- {}={}", model::kQuorumLabel, suspected.id),
@@ -45,7 +46,7 @@ std::vector<std::string> quorum_lines(const model::Cluster& cluster, const Part&
 bool has_open_constraint(const model::Cluster& cluster, const Part& part) {
   if (cluster.live && !cluster.as_written) return false;  // A running service has no variables.
   const std::vector<std::string> names =
-      part.kind == Kind::quorum ? cluster.quorums[*part.quorum].services : std::vector{part.id};
+      part.kind == PartKind::quorum ? cluster.quorums[*part.quorum].services : std::vector{part.id};
   return std::ranges::any_of(cluster.services, [&](const model::Service& service) {
     return std::ranges::count(names, service.name) > 0 &&
            std::ranges::count(service.constraints, model::Given::at_deploy, &model::Text::how) > 0;
@@ -54,7 +55,8 @@ bool has_open_constraint(const model::Cluster& cluster, const Part& part) {
 
 /// Returns true for a database with a primary, of which the spec does not say how it fails over.
 bool lacks_failover(const Part& part, Cause cause) {
-  return part.kind == Kind::database && cause == Cause::place && part.doubts.unsure && part.members.needs == 1;
+  return part.kind == PartKind::database && cause == Cause::place && part.uncertainties.unsure &&
+         part.members.needs == 1;
 }
 
 std::string storage_words(const model::Cluster& cluster, const Part& part) {
@@ -63,32 +65,32 @@ std::string storage_words(const model::Cluster& cluster, const Part& part) {
   const auto service = std::ranges::find(cluster.services, part.id, &model::Service::name);
   if (service == cluster.services.end()) return words;
   const stackfile::DataFolder folder = stackfile::data_folder_of(*service);
-  if (folder.why.empty() || folder.why != part.service.data.doubt) return words;
+  if (folder.why.empty() || folder.why != part.service.data.uncertainty) return words;
   return fmt::format("mount its volume at {}. If it keeps its data in one of its mounts already, {}", folder.mount_at,
                      words);
 }
 
 }  // namespace
 
-bool has_doubted_rule(const Part& part) {
-  return part.kind == Kind::quorum && part.doubts.if_lost && part.doubts.if_lost->cause == Cause::settings &&
-         !part.doubts.always && !part.basis.hazard;
+bool has_uncertain_quorum_size(const Part& part) {
+  return part.kind == PartKind::quorum && part.uncertainties.if_lost &&
+         part.uncertainties.if_lost->cause == Cause::settings && !part.uncertainties.always && !part.basis.hazard;
 }
 
-std::string words_to_settle(const model::Cluster& cluster, const Part& part, Cause cause) {
+std::string words_to_resolve(const model::Cluster& cluster, const Part& part, Cause cause) {
   if (cause == Cause::limit) return "ask for fewer domains at once";
   if (cause == Cause::settings && part.basis.hazard && !part.basis.hazard->fix.empty()) return part.basis.hazard->fix;
-  if (part.kind == Kind::entry)
+  if (part.kind == PartKind::entry)
     return cause == Cause::place ? "label every node with its zone"
                                  : "give an autoscaled pool of load balancers a minimum of at least 1";
   if (lacks_failover(part, cause))
     return "add `failover = \"automatic\"` to [database] if a standby in another zone or region takes over by itself. "
            "Otherwise the value is \"manual\"";
-  if ((part.kind == Kind::database || part.kind == Kind::storage) && !part.checked())
+  if ((part.kind == PartKind::database || part.kind == PartKind::storage) && !part.checked())
     return fmt::format("in `regions` of [{}], write the names that the spec gives its zones or regions", part.id);
-  if (part.kind == Kind::database && cause == Cause::place)
+  if (part.kind == PartKind::database && cause == Cause::place)
     return "name at least three zones or regions of its servers in `regions` of [database]";
-  if (part.kind == Kind::swarm) return "add the whole output of docker node ls";
+  if (part.kind == PartKind::swarm) return "add the whole output of docker node ls";
   if (part.stands_for_all) return part.is_hosts() ? "add a service host" : "fix the errors in the compose files";
   switch (cause) {
     case Cause::cluster:
@@ -99,7 +101,7 @@ std::string words_to_settle(const model::Cluster& cluster, const Part& part, Cau
           cluster.live || cluster.as_written ? "the label swarmplan.data=disposable" : "data = \"disposable\"");
     case Cause::storage: return storage_words(cluster, part);
     case Cause::settings:
-      if (has_doubted_rule(part))
+      if (has_uncertain_quorum_size(part))
         return fmt::format(
             "find out how many members of {} must stay up with these settings. Once you declare that, swarmplan "
             "counts with your number",
@@ -110,7 +112,7 @@ std::string words_to_settle(const model::Cluster& cluster, const Part& part, Cau
           "give {} a named volume, and pin it to the node that has that volume, so that it never starts empty",
           text::enumerate(cluster.quorums[*part.quorum].first_primaries));
     case Cause::addresses: return "give the network a larger subnet, or divide its services among several networks";
-    case Cause::room: return fmt::format("add nodes that may run {}, or lower the reservations", part.id);
+    case Cause::free_capacity: return fmt::format("add nodes that may run {}, or lower the reservations", part.id);
     case Cause::partition: return "add a link, so that the members and the managers stay on the same side";
     case Cause::place:
       return part.members.unseen > 0
@@ -128,11 +130,11 @@ std::string words_to_settle(const model::Cluster& cluster, const Part& part, Cau
   }
 }
 
-std::vector<std::string> lines_to_settle(const model::Cluster& cluster, const Part& part, Cause cause) {
-  if (cause == Cause::cluster || (cause == Cause::settings && has_doubted_rule(part)))
+std::vector<std::string> lines_to_resolve(const model::Cluster& cluster, const Part& part, Cause cause) {
+  if (cause == Cause::cluster || (cause == Cause::settings && has_uncertain_quorum_size(part)))
     return quorum_lines(cluster, part);
   if (lacks_failover(part, cause)) return {"failover = \"automatic\"    # under [database]"};
-  if (cause != Cause::storage || part.kind != Kind::service) return {};
+  if (cause != Cause::storage || part.kind != PartKind::service) return {};
   if (cluster.as_written) return {fmt::format("- {}=all", model::kDataLabel)};
   if (cluster.live) return {label_command(part.id, {fmt::format("{}=all", model::kDataLabel)})};
   return {fmt::format("[services.{}]", toml_key(part.id)), "data = \"all\""};

@@ -11,13 +11,13 @@
 namespace planner::application {
 
 /// Returns true for a recognised replicated store whose settings may change how many of its members must stay up.
-bool has_doubted_rule(const Part& part);
+bool has_uncertain_quorum_size(const Part& part);
 
 /// Returns the advice that resolves the uncertainty, starting in lower case: "label every node with its zone".
-std::string words_to_settle(const model::Cluster& cluster, const Part& part, Cause cause);
+std::string words_to_resolve(const model::Cluster& cluster, const Part& part, Cause cause);
 
 /// Returns lines that the user can copy to follow that advice, with the most likely values. Depending on the input,
 /// they are TOML for the spec, labels for a stack file, or commands for a running Swarm. The list may be empty.
-std::vector<std::string> lines_to_settle(const model::Cluster& cluster, const Part& part, Cause cause);
+std::vector<std::string> lines_to_resolve(const model::Cluster& cluster, const Part& part, Cause cause);
 
 }  // namespace planner::application

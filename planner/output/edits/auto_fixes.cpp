@@ -1,4 +1,4 @@
-#include "planner/output/edits/ways.hpp"
+#include "planner/output/edits/auto_fixes.hpp"
 
 #include <fmt/format.h>
 
@@ -125,7 +125,7 @@ class AutoFixFinder {
   void add_fixes_of(const Part& part, const fixes::Fix& fix) {
     if (fix.replacement && fix.replacement->recipe != nullptr) add(recipe_fix(input_, *fix.replacement));
     const std::optional<std::size_t> service =
-        part.kind == application::Kind::service ? input_.index.service(part.id) : std::nullopt;
+        part.kind == application::PartKind::service ? input_.index.service(part.id) : std::nullopt;
     if (service && !storage_.root().empty() && !fix.rest.empty() && part.service.data.may_stay_behind() &&
         !part.is_member())
       add_shared_storage(part, *service);
@@ -147,7 +147,7 @@ class AutoFixFinder {
       const fixes::ServiceEdit& edit = service.second;
       return edit.one_per_node || !edit.spread.empty() || !edit.added.empty() || !edit.dropped.empty();
     };
-    const bool has_local_data = part.kind == application::Kind::quorum || part.service.data.may_stay_behind();
+    const bool has_local_data = part.kind == application::PartKind::quorum || part.service.data.may_stay_behind();
     if (has_local_data && (!fix.edit.labels.empty() || std::ranges::any_of(fix.edit.services, places_it)))
       auto_fix.data_risks.push_back(
           {"A task of ", part.id,

@@ -1,4 +1,4 @@
-#include "planner/analysis/distribution/seats.hpp"
+#include "planner/analysis/distribution/buckets.hpp"
 
 #include <algorithm>
 #include <map>
@@ -89,8 +89,8 @@ bool has_links(const model::Cluster& cluster) {
 
 class PartitionFinder {
  public:
-  PartitionFinder(const Seating& seating, const model::Cluster& cluster)
-      : bucketed_(seating), topology_(cluster.topology), map_(links::map_sites(cluster, {})), sides_(map_.routing) {}
+  PartitionFinder(const BucketedLayout& bucketed, const model::Cluster& cluster)
+      : bucketed_(bucketed), topology_(cluster.topology), map_(links::map_sites(cluster, {})), sides_(map_.routing) {}
 
   /// Adds the partition that the loss causes, if any. `second` may be -1.
   void add(int first, int second, std::vector<Partition>& partitions) {
@@ -105,7 +105,7 @@ class PartitionFinder {
     if (partition.sides < 2) return;
     for (std::size_t bucket = 0; bucket < bucketed_.places.size(); ++bucket) {
       const int site = map_.site_of_place[bucketed_.places[bucket].place];
-      const std::vector<int>& domains = bucketed_.problem.seats[bucket].domains;
+      const std::vector<int>& domains = bucketed_.problem.buckets[bucket].domains;
       const bool lost =
           site < 0 || std::ranges::binary_search(domains, first) || std::ranges::binary_search(domains, second);
       partition.side_of_bucket.push_back(lost ? Partition::kLost : side_of_site[at(site)]);
@@ -114,7 +114,7 @@ class PartitionFinder {
   }
 
  private:
-  const Seating& bucketed_;
+  const BucketedLayout& bucketed_;
   const model::Topology& topology_;
   links::SiteMap map_;
   links::Sides sides_;
@@ -134,7 +134,7 @@ int largest_side(const Partition& partition, const Counts& counts) {
 std::vector<int> left_after_each(const Problem& problem, const Counts& counts) {
   std::vector<int> left(problem.level_of.size(), std::accumulate(counts.begin(), counts.end(), 0));
   for (std::size_t bucket = 0; bucket < counts.size(); ++bucket)
-    for (const int domain : problem.seats[bucket].domains) left[at(domain)] -= counts[bucket];
+    for (const int domain : problem.buckets[bucket].domains) left[at(domain)] -= counts[bucket];
   for (const Partition& partition : problem.partitions) left[at(partition.domain)] = largest_side(partition, counts);
   return left;
 }
@@ -159,44 +159,44 @@ Goal goal_of(const model::Topology& topology, const model::SurvivalGoal& stated)
   return goal;
 }
 
-Seating buckets_of(const model::Cluster& cluster, const std::function<bool(const model::Pool&)>& usable,
-                   std::span<const model::PlaceIndex> outside) {
+BucketedLayout buckets_of(const model::Cluster& cluster, const std::function<bool(const model::Pool&)>& usable,
+                          std::span<const model::PlaceIndex> outside) {
   const model::Topology& topology = cluster.topology;
   const Memberships in = memberships_of(topology);
   std::map<BucketKey, BucketNodes> found = find_buckets(topology, in, usable, outside);
-  Seating seating;
-  seating.seat_of.assign(topology.nodes.size(), -1);
-  Problem& problem = seating.problem;
+  BucketedLayout bucketed;
+  bucketed.bucket_of.assign(topology.nodes.size(), -1);
+  Problem& problem = bucketed.problem;
   for (auto& [key, here] : found) {
     const auto& [zone, place, declared] = key;
-    if (seating.zones.empty() || seating.zones.back() != zone) seating.zones.emplace_back(zone);
-    Bucket bucket{static_cast<int>(seating.zones.size()) - 1, 0, kMostMembers, in.of_place[place],
+    if (bucketed.zones.empty() || bucketed.zones.back() != zone) bucketed.zones.emplace_back(zone);
+    Bucket bucket{static_cast<int>(bucketed.zones.size()) - 1, 0, kMostMembers, in.of_place[place],
                   places_around(topology, place)};
     bucket.domains.insert(bucket.domains.end(), declared.begin(), declared.end());
-    if (here.outside) seating.seat_outside[place] = static_cast<int>(problem.seats.size());
-    for (const model::NodeIndex node : here.nodes) seating.seat_of[node] = static_cast<int>(problem.seats.size());
-    problem.seats.push_back(std::move(bucket));
-    seating.places.push_back({place, std::move(here.nodes)});
+    if (here.outside) bucketed.bucket_outside[place] = static_cast<int>(problem.buckets.size());
+    for (const model::NodeIndex node : here.nodes) bucketed.bucket_of[node] = static_cast<int>(problem.buckets.size());
+    problem.buckets.push_back(std::move(bucket));
+    bucketed.places.push_back({place, std::move(here.nodes)});
   }
-  problem.zone_now.resize(seating.zones.size(), 0);
+  problem.zone_now.resize(bucketed.zones.size(), 0);
   for (const model::FailureDomain& domain : topology.domains)
     problem.level_of.push_back(level_number(topology, domain.level));
   for (const model::SurvivalGoal& goal : cluster.goals.survive) problem.goals.push_back(goal_of(topology, goal));
-  if (!has_links(cluster)) return seating;
-  PartitionFinder finder(seating, cluster);
+  if (!has_links(cluster)) return bucketed;
+  PartitionFinder finder(bucketed, cluster);
   for (const model::DomainIndex domain : topology.domains.indices()) finder.add(domain.value(), -1, problem.partitions);
-  return seating;
+  return bucketed;
 }
 
-void add_member(Seating& seating, int bucket, bool up) {
-  Bucket& here = seating.problem.seats[at(bucket)];
-  ++seating.problem.zone_now[at(here.zone)];
+void add_member(BucketedLayout& bucketed, int bucket, bool up) {
+  Bucket& here = bucketed.problem.buckets[at(bucket)];
+  ++bucketed.problem.zone_now[at(here.zone)];
   if (up) ++here.now;
 }
 
-void add_new_site(Seating& seating, const model::Topology& topology) {
-  Problem& problem = seating.problem;
-  Bucket bucket{static_cast<int>(seating.zones.size()), 0, 0, {}, {-1, -1, -1}};
+void add_new_site(BucketedLayout& bucketed, const model::Topology& topology) {
+  Problem& problem = bucketed.problem;
+  Bucket bucket{static_cast<int>(bucketed.zones.size()), 0, 0, {}, {-1, -1, -1}};
   for (std::size_t level = 0; level < topology.levels.size(); ++level) {
     if (topology.levels[level] == model::name_of(model::Level::node)) continue;
     bucket.domains.push_back(static_cast<int>(problem.level_of.size()));
@@ -211,50 +211,50 @@ void add_new_site(Seating& seating, const model::Topology& topology) {
     partition.side_of_bucket.push_back(Partition::kLost);
     problem.double_partitions.push_back(std::move(partition));
   }
-  problem.seats.push_back(std::move(bucket));
+  problem.buckets.push_back(std::move(bucket));
   problem.zone_now.push_back(0);
-  seating.zones.emplace_back(kNewSite);
+  bucketed.zones.emplace_back(kNewSite);
   for (Partition& partition : problem.partitions) partition.side_of_bucket.push_back(Partition::kEverySide);
   problem.ms.clear();
   problem.commit_goal_ms.reset();
   problem.missed = nullptr;
 }
 
-ByZone by_zone(const Seating& seating, const Counts& counts) {
+ByZone by_zone(const BucketedLayout& bucketed, const Counts& counts) {
   ByZone zones;
   for (std::size_t bucket = 0; bucket < counts.size(); ++bucket) {
     if (counts[bucket] == 0) continue;
-    const std::string& id = seating.zones[at(seating.problem.seats[bucket].zone)];
+    const std::string& id = bucketed.zones[at(bucketed.problem.buckets[bucket].zone)];
     if (zones.empty() || zones.back().first != id) zones.emplace_back(id, 0);
     zones.back().second += counts[bucket];
   }
   return zones;
 }
 
-ByZone by_zone_today(const Seating& seating) {
+ByZone by_zone_today(const BucketedLayout& bucketed) {
   ByZone zones;
-  for (std::size_t zone = 0; zone < seating.zones.size(); ++zone)
-    if (seating.problem.zone_now[zone] > 0) zones.emplace_back(seating.zones[zone], seating.problem.zone_now[zone]);
+  for (std::size_t zone = 0; zone < bucketed.zones.size(); ++zone)
+    if (bucketed.problem.zone_now[zone] > 0) zones.emplace_back(bucketed.zones[zone], bucketed.problem.zone_now[zone]);
   return zones;
 }
 
-std::vector<model::DomainIndex> fatal_domains(const Seating& seating, const model::Topology& topology,
+std::vector<model::DomainIndex> fatal_domains(const BucketedLayout& bucketed, const model::Topology& topology,
                                               const Counts& counts, int needs) {
-  const std::vector<int> left = left_after_each(seating.problem, counts);
+  const std::vector<int> left = left_after_each(bucketed.problem, counts);
   std::vector<model::DomainIndex> fatal;
   for (std::size_t i = 0; i < topology.domains.size(); ++i)
     if (left[i] < needs) fatal.emplace_back(i);
   return fatal;
 }
 
-std::vector<Tolerance> tolerances_of(const Seating& seating, const model::Topology& topology, const Counts& counts,
-                                     int needs) {
-  const Problem& problem = seating.problem;
+std::vector<Tolerance> tolerances_of(const BucketedLayout& bucketed, const model::Topology& topology,
+                                     const Counts& counts, int needs) {
+  const Problem& problem = bucketed.problem;
   const int all = std::accumulate(counts.begin(), counts.end(), 0);
   const std::vector<int> left = left_after_each(problem, counts);
   std::vector<int> inside(left.size(), 0);
   for (std::size_t bucket = 0; bucket < counts.size(); ++bucket)
-    for (const int domain : problem.seats[bucket].domains) inside[at(domain)] += counts[bucket];
+    for (const int domain : problem.buckets[bucket].domains) inside[at(domain)] += counts[bucket];
   std::vector<Tolerance> tolerances;
   for (const char* name : {"group", "region", "zone", "rack"}) {
     const int level = level_number(topology, name);
@@ -276,9 +276,9 @@ std::vector<Tolerance> tolerances_of(const Seating& seating, const model::Topolo
   return tolerances;
 }
 
-bool record_current_tolerances(Seating& seating, const model::Cluster& cluster, int needs) {
-  Problem& problem = seating.problem;
-  const auto today = [&] { return tolerances_of(seating, cluster.topology, counts_today(seating), needs); };
+bool record_current_tolerances(BucketedLayout& bucketed, const model::Cluster& cluster, int needs) {
+  Problem& problem = bucketed.problem;
+  const auto today = [&] { return tolerances_of(bucketed, cluster.topology, counts_today(bucketed), needs); };
   bool exact = true;
   for (const Tolerance& tolerance : today()) {
     if (tolerance.losses < 2 || !has_links(cluster)) continue;
@@ -288,7 +288,7 @@ bool record_current_tolerances(Seating& seating, const model::Cluster& cluster, 
     const bool few =
         domains.size() * domains.size() / 2 * (cluster.topology.places.size() + cluster.links.size()) <= kMostPairSteps;
     exact = exact && few;
-    PartitionFinder finder(seating, cluster);
+    PartitionFinder finder(bucketed, cluster);
     for (std::size_t first = 0; few && first < domains.size(); ++first)
       for (std::size_t second = 0; second < first; ++second)
         finder.add(domains[first], domains[second], problem.double_partitions);
@@ -302,9 +302,9 @@ bool record_current_tolerances(Seating& seating, const model::Cluster& cluster, 
   return exact;
 }
 
-Counts counts_today(const Seating& seating) {
+Counts counts_today(const BucketedLayout& bucketed) {
   Counts counts;
-  for (const Bucket& bucket : seating.problem.seats) counts.push_back(bucket.now);
+  for (const Bucket& bucket : bucketed.problem.buckets) counts.push_back(bucket.now);
   return counts;
 }
 

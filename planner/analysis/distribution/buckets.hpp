@@ -18,46 +18,46 @@ namespace planner::distribution {
 constexpr std::string_view kNewSite = "new site";
 
 /// BucketPlace gives the place and the nodes that a bucket stands for.
-struct SeatPlace {
+struct BucketPlace {
   model::PlaceIndex place{};            // The place is a zone or a rack.
   std::vector<model::NodeIndex> nodes;  // The list is empty if the bucket has only autoscaled or unlisted machines.
 };
 
 /// BucketedLayout pairs a search problem with the tables that map its indices back to the cluster. The problem's domain
 /// indices refer to Topology::domains, and its level indices to Topology::levels.
-struct Seating {
+struct BucketedLayout {
   Problem problem;  // At first the problem has no sizes, and every bucket is empty and can take kMostMembers.
-  std::vector<SeatPlace> places;                 // Each bucket has an entry, except that of the new site.
-  std::vector<std::string> zones;                // `zones` maps each zone index to the zone's id.
-  IndexedVector<model::NodeIndex, int> seat_of;  // A node that is in no bucket has -1.
+  std::vector<BucketPlace> places;                 // Each bucket has an entry, except that of the new site.
+  std::vector<std::string> zones;                  // `zones` maps each zone index to the zone's id.
+  IndexedVector<model::NodeIndex, int> bucket_of;  // A node that is in no bucket has -1.
   /// `bucket_outside` maps each `outside` place of buckets_of to its bucket.
-  std::map<model::PlaceIndex, int> seat_outside;
+  std::map<model::PlaceIndex, int> bucket_outside;
 };
 
 /// Makes buckets for the nodes of the `usable` pools, including the future nodes of autoscaled ones. Each place in
 /// `outside` also gets a bucket, for machines that the layout does not list.
-Seating buckets_of(const model::Cluster& cluster, const std::function<bool(const model::Pool&)>& usable,
-                   std::span<const model::PlaceIndex> outside = {});
+BucketedLayout buckets_of(const model::Cluster& cluster, const std::function<bool(const model::Pool&)>& usable,
+                          std::span<const model::PlaceIndex> outside = {});
 
 /// Converts a survival goal that the user has stated into the form that the search takes.
 Goal goal_of(const model::Topology& topology, const model::SurvivalGoal& stated);
 
 /// Records an existing member in `bucket`. A member that is not `up` counts only in the total of its zone.
-void add_member(Seating& seating, int bucket, bool up);
+void add_member(BucketedLayout& bucketed, int bucket, bool up);
 
 /// Appends a bucket for a hypothetical site that shares no domain with the others and reaches each of them directly.
 /// Its capacity starts at 0. Its round trips and failure rates are unknown, so the goals that need them are dropped.
-void add_new_site(Seating& seating, const model::Topology& topology);
+void add_new_site(BucketedLayout& bucketed, const model::Topology& topology);
 
 /// ByZone lists zone ids with their numbers of members, in the order of the ids. Empty zones are left out.
 using ByZone = std::vector<std::pair<std::string, int>>;
 /// Sums `counts` for each zone.
-ByZone by_zone(const Seating& seating, const Counts& counts);
+ByZone by_zone(const BucketedLayout& bucketed, const Counts& counts);
 /// Returns the existing members of each zone, including those that are down.
-ByZone by_zone_today(const Seating& seating);
+ByZone by_zone_today(const BucketedLayout& bucketed);
 
 /// Returns the domains whose loss leaves fewer than `needs` members that reach each other, in topology order.
-std::vector<model::DomainIndex> fatal_domains(const Seating& seating, const model::Topology& topology,
+std::vector<model::DomainIndex> fatal_domains(const BucketedLayout& bucketed, const model::Topology& topology,
                                               const Counts& counts, int needs);
 
 /// Tolerance says which losses a placement survives at one of the levels group (of regions), region, zone and rack.
@@ -69,14 +69,14 @@ struct Tolerance {
 };
 
 /// Returns a Tolerance for each of those four levels that the layout has.
-std::vector<Tolerance> tolerances_of(const Seating& seating, const model::Topology& topology, const Counts& counts,
-                                     int needs);
+std::vector<Tolerance> tolerances_of(const BucketedLayout& bucketed, const model::Topology& topology,
+                                     const Counts& counts, int needs);
 
 /// Records in Problem::kept which losses today's members survive, so that the search prefers placements that do no
 /// worse. Returns false if there are too many pairs of domains to check whether each pair's loss splits the network.
-bool record_current_tolerances(Seating& seating, const model::Cluster& cluster, int needs);
+bool record_current_tolerances(BucketedLayout& bucketed, const model::Cluster& cluster, int needs);
 
 /// Returns the number of members that are up today in each bucket.
-Counts counts_today(const Seating& seating);
+Counts counts_today(const BucketedLayout& bucketed);
 
 }  // namespace planner::distribution
