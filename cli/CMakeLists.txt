@@ -1,11 +1,11 @@
-# What several commands need is in rooms below them, so that nothing in a folder includes a header of the folder around it.
+# What several commands need is in modules below them, so that nothing in a folder includes a header of the folder around it.
 add_library(cli STATIC)
 end_unit()
-room(cli/console USES model)
-room(cli/process USES console)
-room(cli/rehearse USES process pipeline)
+module(cli/console USES model)
+module(cli/process USES console)
+module(cli/rehearse USES process pipeline)
 end_unit()  # the namespaces above are inline in cli, so their names would collide with its own
-room(cli USES rehearse lint fix comparison)
+module(cli USES rehearse lint fix comparison)
 embed(cli cli/completion)
 check_includes(cli)
 
