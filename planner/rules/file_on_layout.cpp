@@ -4,6 +4,7 @@
 #include <set>
 
 #include "planner/analysis/failure/application_after.hpp"
+#include "planner/base/model/derived_cluster.hpp"
 #include "planner/input/systems/recognise_quorums.hpp"
 #include "planner/input/systems/service_roles.hpp"
 #include "planner/input/systems/suspect_clusters.hpp"
@@ -50,12 +51,7 @@ std::optional<Facts> facts_of_file(const FileAndLayout& in, bool with_fixes) {
   if (in.judged == nullptr || in.stack.planned || in.judged->stack.services.empty()) return std::nullopt;
   Facts facts;
   model::Cluster& cluster = facts.cluster;
-  cluster.topology = in.layout.topology;
-  cluster.links = in.layout.links;
-  cluster.network = in.layout.network;
-  cluster.node_p = in.layout.node_p;
-  cluster.node_failures_per_year = in.layout.node_failures_per_year;
-  cluster.shared_storage_p = in.layout.shared_storage_p;
+  cluster = model::infrastructure_of(in.layout);
   cluster.goals.availability = in.layout.goals.availability;
   cluster.goals.application = in.layout.goals.application;
   cluster.quorums = quorums_of(in.stack, in.layout.quorums);

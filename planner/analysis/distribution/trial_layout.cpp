@@ -7,19 +7,14 @@
 #include "planner/analysis/failure/promise.hpp"
 #include "planner/analysis/links/analyse_quorum.hpp"
 #include "planner/analysis/links/latency.hpp"
+#include "planner/base/model/derived_cluster.hpp"
 #include "planner/base/text/index.hpp"
 
 namespace planner::distribution {
 
 TrialLayout::TrialLayout(const model::Cluster& cluster, const BucketedLayout& bucketed) : bucketed_(bucketed) {
-  cluster_.topology.places = cluster.topology.places;
-  cluster_.topology.domains = cluster.topology.domains;
-  cluster_.topology.levels = cluster.topology.levels;
+  cluster_ = model::infrastructure_of(cluster);
   cluster_.goals = cluster.goals;
-  cluster_.network = cluster.network;
-  cluster_.links = cluster.links;
-  cluster_.measured_rtts = cluster.measured_rtts;
-  cluster_.node_p = cluster.node_p;
 }
 
 void TrialLayout::place_managers(const Counts& counts) {

@@ -212,7 +212,7 @@ std::string what_it_needs(const ProposalContext& context) {
   const std::vector<model::NodeIndex> nodes = nodes_of(context);
   const auto is_manager = [&](model::NodeIndex node) { return model::role_of(topology, node) == model::Role::manager; };
   const std::string name = application::part_name(context.part);
-  if (context.cause == Cause::candidates)
+  if (context.cause == Cause::free_capacity)
     return fmt::format("add nodes for {}, or lower the reservations, because the nodes that are left may be full",
                        name);
   if (context.service && context.part.service.data.may_stay_behind())

@@ -368,7 +368,7 @@ std::string Fix::advice(const model::Cluster& cluster) const {
   std::string all = then(tried(), then(finding, rest));
   if (!replacement) return all;
   all = then(all, replacement->words);
-  return replacement->strategy == nullptr ? all : fmt::format("{}: `{}`", all, command_for(cluster, *replacement).line);
+  return replacement->recipe == nullptr ? all : fmt::format("{}: `{}`", all, command_for(cluster, *replacement).line);
 }
 
 Fixes find_fixes(const EvaluatedCluster& evaluated, MakeUpNodes make_up_nodes, Scope scope) {

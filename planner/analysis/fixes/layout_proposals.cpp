@@ -10,6 +10,7 @@
 #include "planner/analysis/links/sides.hpp"
 #include "planner/analysis/links/site_map.hpp"
 #include "planner/base/docker/node_match.hpp"
+#include "planner/base/model/derived_cluster.hpp"
 #include "planner/base/model/edit_topology.hpp"
 #include "planner/base/text/wording.hpp"
 
@@ -181,9 +182,7 @@ bool add_links(const ProposalContext& context, Fix& fix) {
     return application::loss_of(context.now.application, domain).partition != nullptr;
   };
   if (std::ranges::none_of(context.part.fatal.domains, cuts)) return false;
-  model::Cluster linked;
-  linked.topology = context.topology();
-  linked.links = context.cluster().links;
+  model::Cluster linked = model::infrastructure_of(context.cluster());
   std::vector<std::string> words;
   for (const model::DomainIndex domain : context.part.fatal.domains) {
     if (!cuts(domain)) continue;

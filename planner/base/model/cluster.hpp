@@ -166,19 +166,25 @@ struct AsWritten {
   std::vector<AskedLabels> labels = {};
 };
 
-struct Cluster {
-  std::string name;
-  Control control = Control::centralized;
+/// These fields hold whichever services run. derived_cluster.hpp copies them together.
+struct Infrastructure {
   std::vector<EngineGroup> engines;  // of the members of the Swarm, by version
   bool autolock = false;             // managers ask for the unlock key after a restart
-  text::SourceRange where;           // [cluster], else line 1
   Topology topology;
-  Goals goals;
   Network network;
   std::vector<Link> links;                 // in the order of the spec; empty: every place reaches every other
   std::vector<MeasuredRtt> measured_rtts;  // [latency], in the order of the spec
   std::optional<double> node_p;            // unavailability of each node alone; nullopt: not stated
   double node_failures_per_year = 0;       // 0: the spec gives no mtbf
+  std::optional<double> shared_storage_p = {};  // nullopt: not stated
+  std::vector<StatedRate> rates = {};           // for messages; the analysis reads those of nodes, domains and links
+};
+
+struct Cluster : Infrastructure {
+  std::string name;
+  Control control = Control::centralized;
+  text::SourceRange where;           // [cluster], else line 1
+  Goals goals;
   std::vector<Service> services;           // as declared; placeholders if the spec has none
   std::vector<ComposeFile> compose;        // the services come from these files, in this order
   ComposeObjects objects;                  // defined in them
@@ -200,8 +206,6 @@ struct Cluster {
   std::vector<ServiceRole> roles = {};      // by service; empty: all are required, and none uses another
   std::optional<AsWritten> as_written = {};
   std::vector<Hazard> hazards = {};  // only for the commands that judge the application
-  std::optional<double> shared_storage_p = {};  // nullopt: not stated
-  std::vector<StatedRate> rates = {};           // for messages; the analysis reads those of nodes, domains and links
 
   bool has_layout() const { return !as_written || !as_written->alone; }
 };

@@ -108,9 +108,9 @@ KeyFields key_fields(KeyBytes bytes) {
 }  // namespace
 
 std::string_view key_line(std::string_view written) {
-  constexpr std::string_view kBlanks = " \t\r\n";
-  written.remove_prefix(std::min(written.find_first_not_of(kBlanks), written.size()));
-  return written.substr(0, written.find_last_not_of(kBlanks) + 1);
+  constexpr std::string_view kAroundKey = " \t\r\n";
+  written.remove_prefix(std::min(written.find_first_not_of(kAroundKey), written.size()));
+  return written.substr(0, written.find_last_not_of(kAroundKey) + 1);
 }
 
 std::string ssh_key_fault(std::string_view line) {

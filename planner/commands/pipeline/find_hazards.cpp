@@ -6,6 +6,7 @@
 #include <map>
 #include <utility>
 
+#include "planner/base/model/derived_cluster.hpp"
 #include "planner/commands/pipeline/merge_stacks.hpp"
 #include "planner/input/stackfile/named_files.hpp"
 #include "planner/input/stackfile/read_stack.hpp"
@@ -36,9 +37,7 @@ std::vector<text::Finding> findings_in_stack(const model::Cluster& cluster, stac
   file.planned = !cluster.live && !cluster.as_written;
   // As in `lint`, the rules get no nodes that are made up, and none whose labels are not known.
   const bool has_nodes = cluster.has_layout() && !cluster.topology.labels_unknown;
-  model::Cluster no_nodes;
-  no_nodes.shared = cluster.shared;
-  if (cluster.has_layout()) no_nodes.engines = cluster.engines;
+  const model::Cluster no_nodes = model::without_nodes(cluster);
   capacity::StackOnLayout on_layout;
   if (has_nodes) on_layout.rooms = capacity::rooms_of(cluster.topology, file.services);
   const rules::FileAndLayout input{file, has_nodes ? &on_layout : nullptr, has_nodes ? cluster : no_nodes, {&file, 1}};
@@ -67,13 +66,7 @@ std::vector<text::Finding> findings_in_files(const model::Cluster& cluster, cons
     stack_names.push_back(stack_name);
   }
   // The copy leaves out the services, which would clash with themselves.
-  model::Cluster layout;
-  if (cluster.has_layout()) {
-    layout.engines = cluster.engines;
-    layout.network = cluster.network;
-    layout.links = cluster.links;
-    layout.topology = cluster.topology;
-  }
+  const model::Cluster layout = cluster.has_layout() ? model::infrastructure_of(cluster) : model::Cluster();
   std::vector<text::Finding> findings;
   for (std::size_t i = 0; i < files.size(); ++i) {
     capacity::StackOnLayout judged;
