@@ -9,6 +9,7 @@ set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 
 option(SWARMPLAN_WERROR "Treat warnings as errors" OFF)
 option(SWARMPLAN_STATIC "Link one file that runs anywhere (static-pie)" OFF)
+option(SWARMPLAN_QUICK "Compile through planner/quick_compile (Clang only)" OFF)
 
 find_package(CLI11 2.1 CONFIG REQUIRED)
 find_package(nlohmann_json 3.11 CONFIG REQUIRED)
@@ -23,34 +24,38 @@ find_library(NETTLE_LIBRARY NAMES libnettle.a nettle REQUIRED)
 find_library(HOGWEED_LIBRARY NAMES libhogweed.a hogweed REQUIRED)  # the part of Nettle that reads DER; it needs GMP
 find_library(GMP_LIBRARY NAMES libgmp.a gmp REQUIRED)
 
-# A compiler cache takes files with a precompiled header only where it knows what may differ, and serves other checkouts
-# only where their paths do not count (https://ccache.dev/manual/4.7.5.html, "Precompiled headers", "base_dir"). The text
-# of rooms that are compiled together holds absolute paths, so these serve one checkout.
+# The compiler cache serves other checkouts too, because it makes paths relative (https://ccache.dev/manual/4.7.5.html,
+# "base_dir"). It runs quick_compile as a "prefix_command", and hashes that script.
+set(QUICK_COMPILE ${CMAKE_SOURCE_DIR}/planner/quick_compile)
 find_program(CCACHE ccache)
 if(CCACHE)
-  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_BASEDIR=${CMAKE_SOURCE_DIR}
-    CCACHE_NOHASHDIR=1 CCACHE_PCH_EXTSUM=1 CCACHE_DEPEND=1 ${CCACHE})
-  add_compile_options($<$<CXX_COMPILER_ID:GNU>:-fpch-preprocess>)
+  set(settings CCACHE_BASEDIR=${CMAKE_SOURCE_DIR} CCACHE_NOHASHDIR=1 CCACHE_DEPEND=1)
+  if(SWARMPLAN_QUICK)
+    list(APPEND settings CCACHE_PATH=${CMAKE_SOURCE_DIR}/planner CCACHE_PREFIX=quick_compile CCACHE_EXTRAFILES=${QUICK_COMPILE})
+  endif()
+  set(CMAKE_CXX_COMPILER_LAUNCHER env ${settings} ${CCACHE})
+elseif(SWARMPLAN_QUICK)
+  set(CMAKE_CXX_COMPILER_LAUNCHER ${QUICK_COMPILE})
 endif()
 add_compile_options($<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=600000>)  # kB that GCC uses before it collects garbage
 
 # LLVM's linker, where there is one, takes a tenth of the time on debug information.
 include(CheckLinkerFlag)
 check_linker_flag(CXX -fuse-ld=lld HAS_LLD)
-if(HAS_LLD AND NOT SWARMPLAN_STATIC)
+if(HAS_LLD AND (SWARMPLAN_QUICK OR NOT SWARMPLAN_STATIC))
   add_link_options(-fuse-ld=lld)
 endif()
 
-if(SWARMPLAN_STATIC)  # asserts name their file, and a release has the same bytes whatever folder it was built in
+if(SWARMPLAN_STATIC AND NOT SWARMPLAN_QUICK)  # asserts name their file, and a release has the same bytes whatever folder it was built in
   add_compile_options(-ffile-prefix-map=${CMAKE_SOURCE_DIR}/= -ffile-prefix-map=${CMAKE_BINARY_DIR}/=)
   add_compile_options(-ffunction-sections -fdata-sections)
 endif()
 
-# Outside the hot files (planner/rooms.cmake) the program spends its time in the C library and in calls, so inlining matters
+# Outside the hot files (planner/modules.cmake) the program spends its time in the C library and in calls, so inlining matters
 # and these passes of -O1 do not. They cost about a fifth of the compile time.
-set(QUICK_OPTIONS)
+set(FEWER_PASSES)
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_BUILD_TYPE STREQUAL Release)
-  set(QUICK_OPTIONS -fno-lifetime-dse -fno-tree-pta -fno-tree-dominator-opts -fno-ipa-modref -fno-tree-loop-optimize
+  set(FEWER_PASSES -fno-lifetime-dse -fno-tree-pta -fno-tree-dominator-opts -fno-ipa-modref -fno-tree-loop-optimize
     -fno-tree-dse -fno-dse -fno-tree-sink -fno-move-loop-invariants -fno-tree-bit-ccp -fno-tree-reassoc -fno-tree-slsr
     -fno-if-conversion -fno-if-conversion2 -fno-cprop-registers -fno-forward-propagate -fno-thread-jumps -fno-shrink-wrap
     -Wno-maybe-uninitialized)  # without them it reports every std::optional
@@ -65,6 +70,7 @@ target_compile_options(own_warnings INTERFACE
   -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wsign-conversion -Wold-style-cast -Wcast-align
   -Woverloaded-virtual -Wnon-virtual-dtor -Wdouble-promotion -Wformat=2 -Wimplicit-fallthrough
   $<$<CXX_COMPILER_ID:GNU>:-Wduplicated-cond -Wlogical-op>
+  $<$<CXX_COMPILER_ID:Clang>:-Wno-overlength-strings>  # The embedded schemas exceed 64 KiB.
   $<$<BOOL:${SWARMPLAN_WERROR}>:-Werror>)
 
 # Debian has fmt and toml++ as shared libraries, and a static program needs their code: planner/base/text/fmt_code.cpp and
@@ -75,34 +81,6 @@ target_link_libraries(third_party INTERFACE Boost::headers)
 target_include_directories(third_party SYSTEM INTERFACE
   $<TARGET_PROPERTY:fmt::fmt,INTERFACE_INCLUDE_DIRECTORIES>
   $<TARGET_PROPERTY:tomlplusplus::tomlplusplus,INTERFACE_INCLUDE_DIRECTORIES>)
-
-# What nearly every file includes, read once. Each file still names what it uses.
-set(PRECOMPILED <algorithm> <array> <cstdint> <functional> <iterator> <map> <numeric> <optional> <set> <span> <string>
-  <string_view> <utility> <vector> <fmt/format.h>)
-
-# precompile(TARGET HEADER…): the compiler cache knows the result by what it is made of, for its bytes differ from build to
-# build; the compiler itself is part of every key.
-function(precompile target)
-  target_precompile_headers(${target} PRIVATE ${ARGN})
-  string(SHA256 sum "${ARGN} fmt ${fmt_VERSION} doctest ${doctest_VERSION}")
-  file(WRITE ${CMAKE_BINARY_DIR}/CMakeFiles/${target}.dir/cmake_pch.hxx.gch.sum ${sum})
-endfunction()
-
-# json_first(LIST): puts the files that include nlohmann/json first in the list, so that they are compiled together: it takes
-# four seconds to read.
-function(json_first list_name)
-  set(with)
-  set(without)
-  foreach(each ${${list_name}})
-    file(STRINGS ${each} json REGEX "#include .*json" LIMIT_COUNT 1)
-    if(json)
-      list(APPEND with ${each})
-    else()
-      list(APPEND without ${each})
-    endif()
-  endforeach()
-  set(${list_name} ${with} ${without} PARENT_SCOPE)
-endfunction()
 
 include(planner/CMakeLists.txt)
 include(cli/CMakeLists.txt)

@@ -1,23 +1,21 @@
 # What several commands need is in modules below them, so that nothing in a folder includes a header of the folder around it.
 add_library(cli STATIC)
-end_unit()
 module(cli/console USES model)
 module(cli/process USES console)
 module(cli/rehearse USES process pipeline)
-end_unit()  # the namespaces above are inline in cli, so their names would collide with its own
+compile_modules(cli)  # the namespaces above are inline in cli, so their names would collide with its own
 module(cli USES rehearse lint fix comparison)
+compile_modules(cli)
 embed(cli cli/completion)
 check_includes(cli)
 
-set_target_properties(cli PROPERTIES UNITY_BUILD_MODE GROUP)
 target_compile_definitions(cli PRIVATE SWARMPLAN_VERSION="${PROJECT_VERSION}" SWARMPLAN_DATE="${SWARMPLAN_DATE}")
-target_compile_options(cli PRIVATE ${QUICK_OPTIONS})
+target_compile_options(cli PRIVATE ${FEWER_PASSES})
 target_link_libraries(cli PUBLIC planner PRIVATE own_warnings third_party CLI11::CLI11 nlohmann_json::nlohmann_json)
-target_precompile_headers(cli REUSE_FROM planner)
 
 add_executable(swarmplan cli/main.cpp)
 target_link_libraries(swarmplan PRIVATE cli own_warnings)
-target_compile_options(swarmplan PRIVATE ${QUICK_OPTIONS})
+target_compile_options(swarmplan PRIVATE ${FEWER_PASSES})
 if(CMAKE_CXX_FLAGS MATCHES "-fsanitize")
   target_compile_definitions(swarmplan PRIVATE SWARMPLAN_SANITIZED)
 endif()

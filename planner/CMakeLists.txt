@@ -3,7 +3,7 @@ include(planner/embed.cmake)
 include(planner/modules.cmake)
 include(planner/rules/registry.cmake)
 
-add_library(planner STATIC $<TARGET_OBJECTS:rule_pages>)
+add_library(planner STATIC $<TARGET_OBJECTS:rule_pages> ${CMAKE_BINARY_DIR}/rule_registry.cpp)
 
 # Values and formats that everything else uses.
 module(planner/base/text)
@@ -21,7 +21,7 @@ module(planner/input/live USES layout tables HOT json_values)
 module(planner/input/intake USES live HOT around_content encoding large_dump)
 module(planner/input/stackfile USES docker catalogue HOT key_shapes)
 module(planner/input/compose USES stackfile)
-file(GLOB SYSTEM_FILES CONFIGURE_DEPENDS planner/input/systems/known/*.cpp)
+file(GLOB SYSTEM_FILES CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} planner/input/systems/known/*.cpp)
 module(planner/input/systems USES stackfile SOURCES ${SYSTEM_FILES})
 
 # What is true of a Cluster: the facts.
@@ -43,7 +43,7 @@ module(planner/analysis/fixes USES availability distribution residency systems)
 module(planner/analysis/migration USES drift failure)
 
 # Facts become findings.
-module(planner/rules USES fixes edges geodns live systems SOURCES ${RULE_FILES} ${CMAKE_BINARY_DIR}/rule_registry.cpp)
+module(planner/rules USES fixes edges geodns live systems SOURCES ${RULE_FILES})
 
 # Facts and findings become text.
 module(planner/output/languages USES yaml)
@@ -68,20 +68,21 @@ module(planner/commands/drills USES report)
 module(planner/commands/pipeline USES intake compose findings reference recipes emit drills changes)
 module(planner/commands/lint USES pipeline)
 module(planner/commands/fix USES pipeline)
+compile_modules(planner)
 embed(planner schemas)
 embed_recipes(planner examples/recipes)
 
-set_source_files_properties(planner/base/text/fmt_code.cpp planner/base/toml_text/toml_code.cpp PROPERTIES
-  COMPILE_OPTIONS -w SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
-set_target_properties(planner PROPERTIES UNITY_BUILD_MODE GROUP)
+set(LIBRARY_CODE planner/base/text/fmt_code.cpp planner/base/toml_text/toml_code.cpp)
+target_sources(planner PRIVATE ${LIBRARY_CODE})
+set_source_files_properties(${LIBRARY_CODE} PROPERTIES COMPILE_OPTIONS -w)
 target_include_directories(planner PUBLIC ${CMAKE_SOURCE_DIR})
-target_compile_options(planner PRIVATE ${QUICK_OPTIONS})
+target_compile_options(planner PRIVATE ${FEWER_PASSES})
 target_link_libraries(planner PRIVATE own_warnings third_party nlohmann_json::nlohmann_json
   ${LIBYAML_LIBRARY} ${HOGWEED_LIBRARY} ${NETTLE_LIBRARY} ${GMP_LIBRARY})
-precompile(planner ${PRECOMPILED})
 
 if(HOT_FILES)
-  add_library(planner_hot OBJECT ${HOT_FILES})
+  add_library(planner_hot OBJECT)
+  add_unit(planner_hot ${HOT_FILES})
   target_include_directories(planner_hot PRIVATE ${CMAKE_SOURCE_DIR})
   target_compile_options(planner_hot PRIVATE ${SWARMPLAN_OPTIMISE})
   target_link_libraries(planner_hot PRIVATE own_warnings third_party)

@@ -7,31 +7,8 @@
 # HOT names the files where the benchmarks spend their time. They are compiled with SWARMPLAN_OPTIMISE (CMakePresets.json),
 # which also lifts GCC's limit on inlining in a large unit.
 # SOURCES names files that are not directly in the folder.
-
-# Each unit of a unity build instantiates the same templates again, so large units make the first build faster, and small
-# units make the build after an edit faster.
-set(SWARMPLAN_UNIT_BYTES 0 CACHE STRING "In a unity build, modules are compiled together until they have this much source")
-
-set(unit_number 0)
-set(unit_bytes 0)
-
-macro(end_unit)
-  math(EXPR unit_number "${unit_number} + 1")
-  set(unit_bytes 0)
-endmacro()
-
-# Puts the files into the current unit, and begins the next unit if this one is full.
-macro(compile_together)
-  set_source_files_properties(${ARGN} PROPERTIES UNITY_GROUP ${unit_number})
-  foreach(file ${ARGN})
-    get_filename_component(path ${file} ABSOLUTE)
-    file(SIZE ${path} size)
-    math(EXPR unit_bytes "${unit_bytes} + ${size}")
-  endforeach()
-  if(unit_bytes GREATER SWARMPLAN_UNIT_BYTES)
-    end_unit()
-  endif()
-endmacro()
+# The other files collect in MODULE_FILES, until compile_modules adds them to a library.
+include(planner/units.cmake)
 
 macro(module folder)
   cmake_parse_arguments(MODULE "" "" "USES;HOT;SOURCES" ${ARGN})
@@ -47,17 +24,21 @@ macro(module folder)
   string(APPEND MODULE_TABLE "set(\"VISIBLE_FROM_${folder}\" ${VISIBLE_${name}})\n")
 
   string(REGEX REPLACE "/.*" "" library ${folder})
-  file(GLOB files CONFIGURE_DEPENDS ${folder}/*.cpp)
-  list(FILTER files EXCLUDE REGEX "/cli/main[.]cpp$")
+  file(GLOB files CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} ${folder}/*.cpp)
+  list(FILTER files EXCLUDE REGEX "(^cli/main|/fmt_code|/toml_code)[.]cpp$")
   if(MODULE_HOT AND SWARMPLAN_OPTIMISE)
-    list(TRANSFORM MODULE_HOT REPLACE ".+" "${CMAKE_SOURCE_DIR}/${folder}/\\0.cpp")
+    list(TRANSFORM MODULE_HOT REPLACE ".+" "${folder}/\\0.cpp")
     list(REMOVE_ITEM files ${MODULE_HOT})
     list(APPEND HOT_FILES ${MODULE_HOT})
   endif()
-  list(APPEND files ${MODULE_SOURCES})
-  target_sources(${library} PRIVATE ${files})
-  compile_together(${files})
+  list(APPEND MODULE_FILES ${files} ${MODULE_SOURCES})
   embed(${library} ${folder})
+endmacro()
+
+# Adds the modules that were declared since the last call to LIBRARY.
+macro(compile_modules library)
+  add_units(${library} ${MODULE_FILES})
+  set(MODULE_FILES)
 endmacro()
 
 # Makes the build of TARGET check the includes of all modules that were declared so far.

@@ -69,7 +69,7 @@ def build_wheel(wheel_directory, config_settings=None, metadata_directory=None):
     """What pip calls."""
     program = os.environ.get("SWARMPLAN_PROGRAM")
     if not program:
-        subprocess.run([os.path.join(ROOT, "dev"), "run", "--version"], stdout=sys.stderr, check=True)
+        subprocess.run([os.path.join(ROOT, "dev"), "build"], stdout=sys.stderr, check=True)
         program = os.path.join(ROOT, "build/release/swarmplan")
     return wheel(program, os.uname().machine, wheel_directory)
 

@@ -5,7 +5,7 @@
 
 namespace planner::test {
 
-/// The usual number, times SWARMPLAN_CASES if that is set. `./dev test full` sets it.
+/// The usual number, times SWARMPLAN_CASES if that is set. `./dev test release` sets it.
 inline int cases(int usual) {
   const char* factor = std::getenv("SWARMPLAN_CASES");
   return usual * (factor == nullptr ? 1 : std::max(1, std::atoi(factor)));

@@ -90,7 +90,7 @@ begin_swarm() {
 join() { # join manager|worker NAME...
   local name token
   token=$(at m1 swarm join-token -q "$1")
-  for name in "${@:2}"; do at "$name" swarm join --token "$token" "$(address m1):2377" >/dev/null; done
+  for name in "${@:2}"; do engine_join "$name" "$token" "$(address m1)"; done
 }
 
 # The address is what the runbook takes where the spec has none.
@@ -113,7 +113,7 @@ join_anew() {
   local token
   token=$(at "$2" swarm join-token -q manager)
   at "$2" node rm --force "$1" >/dev/null && at "$1" swarm leave --force >/dev/null &&
-    at "$1" swarm join --token "$token" "$(address "$2"):2377" >/dev/null
+    engine_join "$1" "$token" "$(address "$2")"
 }
 
 # mend NAME THROUGH: what the runbook does with a manager that does not print active/true; prints what it was, and the cure.

@@ -233,22 +233,23 @@ class Program:
     def compile(self, command, source):
         """The object and the errors, when the source is compiled in place of the command's own."""
         made = f"{self.folder}/{command[1].replace('/', '_')}"
-        run = subprocess.run(f"{command[0].replace(command[1], made).replace(command[2], str(source))} -O1 -w", shell=True,
+        all_errors = "-ferror-limit=0" if "clang++" in command[0] else ""
+        run = subprocess.run(f"{command[0].replace(command[1], made).replace(command[2], str(source))} -O1 -w {all_errors}", shell=True,
                              cwd=self.build, text=True, capture_output=True, check=False)
         return made, run.stderr if run.returncode else ""
 
     def room(self, command):
         """The object of a part of planner/ with its mutants, without those that do not compile; None if it has none."""
         unit = pathlib.Path(command[2])
-        text = unit.read_text(encoding="utf-8") if unit.parent.name == "Unity" else f'#include "{unit}"'
+        text = unit.read_text(encoding="utf-8") if unit.is_relative_to(self.build / "units") else ""
         files = collections.defaultdict(list)
         for number, m in self.mutants.items():
-            if f'"{ROOT / m.file}"' in text:
+            if f'"{m.file}"' in text:
                 files[m.file].append((number, m))
         if not files:
             return None
         for file in files:
-            text = text.replace(f'"{ROOT / file}"', f'"{self.folder / file}"')
+            text = text.replace(f'"{file}"', f'"{self.folder / file}"')
         source = self.folder / (command[1].replace("/", "_") + ".cpp")
         source.write_text(text, encoding="utf-8")
         while True:

@@ -1,0 +1,95 @@
+# These tests run the built program, and compare its answers with those of other programs, of earlier releases, or of its
+# other commands. None starts a Docker engine. The first lines of each script say what it checks.
+set(HERE ${CMAKE_CURRENT_LIST_DIR})
+
+# add_random_test(NAME FEW MANY SCRIPT) tries FEW random cases in `./dev test`, and MANY before a release.
+function(add_random_test name few many script)
+  add_script_test(${name} COMMAND ${script} ${SWARMPLAN} ${few})
+  add_script_test(many_${name} PART cases COMMAND ${script} ${SWARMPLAN} ${many})
+endfunction()
+
+# The program must print what it printed before, and accept what earlier releases wrote.
+add_script_test(golden COMMAND comparisons/golden/compare ${SWARMPLAN})
+add_script_test(compatibility COMMAND comparisons/compatibility/check.py ${SWARMPLAN})
+add_script_test(released_examples COMMAND comparisons/compatibility/released_examples.py ${SWARMPLAN})
+
+# Advice is followed, and then the program is asked again.
+foreach(name follow_advice known_fixes known_moves)
+  add_script_test(${name} COMMAND comparisons/advice/${name}.py ${SWARMPLAN})
+endforeach()
+add_random_test(random_moves 200 2000 comparisons/advice/random_moves.py)
+add_random_test(random_advice 200 2000 comparisons/advice/random_advice.py)
+add_random_test(random_fixes 150 2000 comparisons/advice/random_fixes.py)
+add_script_test(random_comparisons COMMAND comparisons/advice/random_comparisons.py ${SWARMPLAN} 200)
+
+# Scripts run on a model of a Swarm, or with stand-ins for the programs that they call.
+add_script_test(scripts_on_model MINUTES 1 COMMAND comparisons/migration/scripts_on_model.py ${SWARMPLAN} ${TOP}/schemas)
+add_random_test(random_scripts 12 1000 comparisons/migration/random_scripts.py)
+set_tests_properties(many_random_scripts PROPERTIES PROCESSORS 2)
+add_script_test(recipe_scripts COMMAND comparisons/recipes/inline_scripts.py)
+add_script_test(recipe_mariadb_founding COMMAND comparisons/recipes/founding.py)
+
+# SCRAM solves fault trees, and CBC solves integer programs.
+add_planner_program(print_loss ${HERE}/chance/print_loss.cpp)
+add_script_test(scram COMMAND comparisons/chance/scram_test.py $<TARGET_FILE:print_loss>)
+add_script_test(suggest_against_cbc COMMAND bench/suggest_against_cbc.py ${SWARMPLAN} --check)
+
+# Python's readers and validators check TOML, YAML and JSON.
+add_planner_program(print_readings)
+add_unit(print_readings tests/comparisons/toml/print_readings.cpp tests/support/toml_generator.cpp)
+add_script_test(tomllib COMMAND comparisons/toml/compare_with_tomllib.py $<TARGET_FILE:print_readings>)
+add_planner_program(print_yaml ${HERE}/yaml/print_yaml.cpp)
+add_script_test(yaml_readers COMMAND comparisons/yaml/yaml_readers_test.py $<TARGET_FILE:print_yaml>)
+add_planner_program(report_samples)
+add_unit(report_samples tests/support/layout.cpp tests/comparisons/schemas/report_samples.cpp)
+add_script_test(report_schema
+  COMMAND comparisons/schemas/report_schema_test.py $<TARGET_FILE:report_samples> ${TOP}/schemas/report.schema.json)
+add_script_test(simulate_schema COMMAND comparisons/schemas/simulate_schema_test.py ${SWARMPLAN}
+  ${TOP}/schemas/simulate.schema.json ${TOP}/tests/data/golden/simulate)
+add_script_test(spec_schema COMMAND comparisons/schemas/schema_test.py ${SWARMPLAN})
+add_script_test(lint_published_schemas PART tools
+  COMMAND comparisons/schemas/lint_published_schemas_test.py ${SWARMPLAN} ${TOP}/examples ${DOWNLOADS}/published_schemas)
+
+# Docker's client reads the same stack files. It comes with the newer engine.
+function(add_client_test name script)
+  add_script_test(${name} PART engines CLIENT COMMAND comparisons/${script} ${ARGN})
+endfunction()
+add_planner_program(print_compose_keys EXCLUDE_FROM_ALL ${HERE}/docker_client/print_compose_keys.cpp)
+add_client_test(compose_keys_on_client docker_client/compose_keys_on_client.py $<TARGET_FILE:print_compose_keys>)
+add_client_test(compose_on_client docker_client/on_client.py ${SWARMPLAN} ${TOP}/tests/data/golden)
+add_client_test(lint_against_client docker_client/lint_against_client.py ${SWARMPLAN} 300)
+add_client_test(lint_fixes_against_client docker_client/fixes_against_client.py ${SWARMPLAN} 100)
+add_client_test(random_fixes_against_client advice/random_fixes.py ${SWARMPLAN} 100 1000 --client)
+add_client_test(same_reading docker_client/same_reading.py ${SWARMPLAN} 100)
+add_client_test(same_report_on_client docker_client/same_report.py ${SWARMPLAN} client 500)
+add_script_test(same_report_in_any_order COMMAND comparisons/docker_client/same_report.py ${SWARMPLAN} order 100)
+
+# The files of a plan go to the programs that they are written for.
+add_script_test(diagrams COMMAND comparisons/diagram/diagrams_test.py ${SWARMPLAN} ${TOP}/examples)
+add_script_test(page_under_node COMMAND comparisons/page/page_under_node.py ${SWARMPLAN})
+add_script_test(page_in_browser PART tools COMMAND comparisons/page/page_in_browser.py ${SWARMPLAN})
+add_script_test(dns_provider_files COMMAND comparisons/dns/provider_files_test.py ${SWARMPLAN} ${HERE}/dns/providers.toml)
+foreach(tool octodns cfn-lint)
+  add_script_test(dns_files_on_${tool} PART tools
+    COMMAND comparisons/dns/makers_accept.py ${SWARMPLAN} ${tool} ${DOWNLOADS}/validators)
+endforeach()
+add_script_test(upgrade_on_apt COMMAND comparisons/machines/upgrade_on_apt)
+add_script_test(logins_against_tools COMMAND comparisons/machines/logins_against_tools.py ${SWARMPLAN})
+add_script_test(example_on_opentofu PART tools COMMAND comparisons/machines/example_on_opentofu ${SWARMPLAN})
+
+# Traefik reads the labels that the rules are about.
+foreach(release 2.11.2 3.0.0 3.7.1)
+  add_script_test(routes_on_traefik_${release} PART tools
+    COMMAND comparisons/routes/routes_on_traefik.py ${SWARMPLAN} ${DOWNLOADS}/traefiks ${release})
+endforeach()
+
+# The program is installed and called as users and their CI do it.
+add_script_test(plan_anywhere COMMAND comparisons/cli/plan_anywhere ${CMAKE_BINARY_DIR})
+add_script_test(completion_in_shells COMMAND comparisons/cli/completion_in_shells.py ${SWARMPLAN})
+add_script_test(pull_requests COMMAND comparisons/release/pull_requests.py ${SWARMPLAN})
+add_script_test(workflow_on_actionlint PART tools
+  COMMAND comparisons/release/workflow_on_actionlint ${DOWNLOADS}/validators/actionlint)
+if(SWARMPLAN_STATIC)
+  add_script_test(packages PART tools COMMAND comparisons/release/packages ${CMAKE_BINARY_DIR})
+  add_script_test(memory_limits PART tools MINUTES 10 COMMAND comparisons/cli/memory_limits.py ${SWARMPLAN})
+endif()
