@@ -6,7 +6,7 @@ include(planner/rules/registry.cmake)
 add_library(planner STATIC $<TARGET_OBJECTS:rule_pages> ${CMAKE_BINARY_DIR}/rule_registry.cpp)
 
 # Values and formats that everything else uses.
-module(planner/base/text)
+module(planner/base/text HOTTEST ascii)
 module(planner/base/yaml USES text HOT print_yaml yaml_edit yaml_nodes yaml_tree)
 module(planner/base/model USES text yaml)
 module(planner/base/docker USES model HOT compose_keys)
@@ -22,7 +22,7 @@ module(planner/input/intake USES live HOT around_content encoding large_dump)
 module(planner/input/stackfile USES docker catalogue HOT key_shapes)
 module(planner/input/compose USES stackfile)
 file(GLOB SYSTEM_FILES CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} planner/input/systems/known/*.cpp)
-module(planner/input/systems USES stackfile SOURCES ${SYSTEM_FILES})
+module(planner/input/systems USES stackfile HOTTEST nested_settings program_settings whole_words SOURCES ${SYSTEM_FILES})
 
 # What is true of a Cluster: the facts.
 module(planner/analysis/quorum USES model HOT counting overlap)

@@ -2,16 +2,17 @@
 # use, and no others. A module can only use one that was declared before it, so every arrow points the same way.
 # check_includes.cmake fails the build where a file breaks this.
 #
-#   module(FOLDER [USES MODULE…] [HOT FILE…] [SOURCES FILE…])
+#   module(FOLDER [USES MODULE…] [HOT FILE…] [HOTTEST FILE…] [SOURCES FILE…])
 #
 # HOT names the files where the benchmarks spend their time. They are compiled with SWARMPLAN_OPTIMISE (CMakePresets.json),
 # which also lifts GCC's limit on inlining in a large unit.
+# HOTTEST names those where small inputs spend their time too. The preset quick optimises only these.
 # SOURCES names files that are not directly in the folder.
 # The other files collect in MODULE_FILES, until compile_modules adds them to a library.
 include(planner/units.cmake)
 
 macro(module folder)
-  cmake_parse_arguments(MODULE "" "" "USES;HOT;SOURCES" ${ARGN})
+  cmake_parse_arguments(MODULE "" "" "USES;HOT;HOTTEST;SOURCES" ${ARGN})
   get_filename_component(name ${folder} NAME)
   set(VISIBLE_${name} ${folder})
   foreach(used ${MODULE_USES})
@@ -26,6 +27,10 @@ macro(module folder)
   string(REGEX REPLACE "/.*" "" library ${folder})
   file(GLOB files CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} ${folder}/*.cpp)
   list(FILTER files EXCLUDE REGEX "(^cli/main|/fmt_code|/toml_code)[.]cpp$")
+  if(SWARMPLAN_QUICK)
+    set(MODULE_HOT)
+  endif()
+  list(APPEND MODULE_HOT ${MODULE_HOTTEST})
   if(MODULE_HOT AND SWARMPLAN_OPTIMISE)
     list(TRANSFORM MODULE_HOT REPLACE ".+" "${folder}/\\0.cpp")
     list(REMOVE_ITEM files ${MODULE_HOT})

@@ -12,11 +12,7 @@ constexpr bool is_ascii_alnum(char c) { return is_digit(c) || (c >= 'a' && c <= 
 
 constexpr char lower_case(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; }
 
-inline std::string lower_case(std::string_view text) {
-  std::string result(text);
-  for (char& c : result) c = lower_case(c);
-  return result;
-}
+std::string lower_case(std::string_view text);
 
 /// Compares without regard to case.
 constexpr bool same_word(std::string_view a, std::string_view b) {

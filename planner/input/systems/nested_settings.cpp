@@ -7,9 +7,16 @@
 namespace planner::systems {
 namespace {
 
-constexpr std::string_view kLetters = "abcdefghijklmnopqrstuvwxyz";
-constexpr std::string_view kInName = "abcdefghijklmnopqrstuvwxyz0123456789_-.";
 constexpr std::size_t kLongestValue = 100;
+
+bool begins_name(char c) { return c >= 'a' && c <= 'z'; }
+bool ends_name(char c) { return !begins_name(c) && !text::is_digit(c) && c != '_' && c != '-' && c != '.'; }
+
+/// Returns the position of the first character from `from` on that matches, or else the length of the line.
+std::size_t first_that(bool (*matches)(char), std::string_view line, std::size_t from) {
+  while (from < line.size() && !matches(line[from])) ++from;
+  return from;
+}
 
 std::string_view without_comment(std::string_view line) {
   return line.starts_with('#') ? std::string_view() : line.substr(0, line.find(" #"));
@@ -32,9 +39,9 @@ bool is_assignment(std::string_view name, std::string_view between, std::string_
 }
 
 void add_settings_of_line(std::string_view line, std::vector<Setting>& settings) {
-  for (std::size_t begin = line.find_first_of(kLetters), end = 0; begin != std::string_view::npos;
-       begin = line.find_first_of(kLetters, end)) {
-    end = std::min(line.find_first_not_of(kInName, begin), line.size());
+  for (std::size_t begin = first_that(begins_name, line, 0), end = 0; begin < line.size();
+       begin = first_that(begins_name, line, end)) {
+    end = first_that(ends_name, line, begin);
     const std::size_t value_begin = std::min(line.find_first_not_of(" \t\r\\\"':=", end), line.size());
     const std::string_view name = line.substr(begin, end - begin), before = line.substr(0, begin);
     const std::string_view rest = line.substr(value_begin, kLongestValue);

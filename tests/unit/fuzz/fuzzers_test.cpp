@@ -51,8 +51,8 @@ TEST_CASE("the examples that fuzzers begin with keep their properties") {
       {"places", "zones.csv"},         {"env", "web.env"},
       {"lint-files", "ignored.lint"},  {"lint-files", "settings.lint"},
       {"lint-files", "baseline.lint"}, {"certificate", "authority.pem"},
-      {"pieces", "live/shop.json"},    {"tables", "../../live/printed/28.5/node-ls.txt"},
-      {"saved", "pasted.toml"},        {"judged-stack", "../../../examples/shop/stack.yml"},
+      {"pieces", "live/shop.json"},    {"tables", "../../docker_output/28.5/node-ls.txt"},
+      {"saved", "pasted.toml"},        {"judged-stack", "../../../../examples/shop/stack.yml"},
       {"saved", "powershell.txt"},     {"judged-stack", "stores.yml"}};
   for (const auto& [name, file] : examples) {
     const std::string path = repository("tests/data/fuzz/examples/") + file;

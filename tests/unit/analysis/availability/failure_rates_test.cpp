@@ -36,6 +36,20 @@ TEST_CASE("each shared storage counts once with its rate, however many services 
   CHECK(has(GivenStack::words({"lint", "cluster.toml"}), "use shared storage that fails less often"));
 }
 
+TEST_CASE("lint of a stack file beside a spec knows the engine, as the report does") {
+  const GivenStack given("  web: {image: shop/web:1, healthcheck: {test: 'true', interval: 30m, start_period: 1m}}\n");
+  for (const std::string engine : {"20.10", "28.5"}) {
+    CAPTURE(engine);
+    given.folder.write("nodes.toml", fmt::format("[cluster]\nengine = '{}'\n[goals]\navailability = 99.998\n{}[fra]\n"
+                                                 "a = {{ managers = 3, workers = 2 }}\n",
+                                                 engine, kNodeRate));
+    // Only old engines wait a whole interval for the first check.
+    const bool is_missed = engine == "20.10";
+    CHECK((GivenStack::application({"nodes.toml", "stack.yml"})["availability"]["percent"] < 99.998) == is_missed);
+    CHECK(has(GivenStack::words({"lint", "nodes.toml", "stack.yml"}), "availability-goal-missed") == is_missed);
+  }
+}
+
 TEST_CASE("a recipe counts with its measured pauses and a margin, unless its timeouts are changed") {
   for (const auto& [recipe, quorum, seconds] :
        {std::tuple<std::string, std::string, double>{"postgres", "db-member", 31 + 11 + 11},
