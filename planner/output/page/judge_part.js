@@ -4,7 +4,7 @@
 
 /** The states go from best to worst. The first two are guarantees. */
 const STATES = ["works", "recovers", "unknown", "may_stop", "stops"];
-const OBSTACLES = ["", "server", "room", "attempts", "volume"];
+const OBSTACLES = ["", "server", "capacity", "attempts", "volume"];
 
 /** @type {(outcome: Outcome) => number} */
 const gravityOf = (outcome) => STATES.indexOf(outcome.state);
@@ -22,9 +22,9 @@ const stops = (outcome) => gravityOf(outcome) >= STATES.indexOf("may_stop");
 function mostOn(group, hosts) {
   let [free, owed, more] = [group.count, 0, 0];
   group.branches.forEach(([, perHost, least, most], i) => {
-    const room = Math.min(most, perHost * hosts[i]);
-    owed += Math.min(least, room);
-    more += room - Math.min(least, room);
+    const capacity = Math.min(most, perHost * hosts[i]);
+    owed += Math.min(least, capacity);
+    more += capacity - Math.min(least, capacity);
     free -= least;
   });
   return owed + Math.min(free, more);
@@ -57,20 +57,20 @@ function countOf(facts, part, loss) {
     const taken = takenFrom(facts, group, loss);
     add(count.lost, taken);
     count.touched = count.touched || taken[0] > 0;
-    const [open, safe, full, atDeploy] = group.room || [];
-    const withRoom = group.room
+    const [open, safe, full, atDeploy] = group.capacity || [];
+    const withCapacity = group.capacity
       ? Math.max(countIn(loss, facts.sets[open]).left - full, countIn(loss, facts.sets[safe]).left)
       : Infinity;
-    if (atDeploy && withRoom < group.count - taken[0]) {
-      count.waiting += group.count - taken[0] - withRoom;
-      obstruct("room");
+    if (atDeploy && withCapacity < group.count - taken[0]) {
+      count.waiting += group.count - taken[0] - withCapacity;
+      obstruct("capacity");
     }
     const nodes = group.restartsOn < 0 ? { lost: 0, left: 0 } : countIn(loss, facts.sets[group.restartsOn]);
     if (taken[0] === 0 || nodes.left === 0) continue;
     add(count.movable, [taken[0], group.holdsVolume ? 0 : taken[1]]);
     count.wait = Math.max(count.wait, group.waits[nodes.lost > 1 ? 1 : 0]);
     if (group.holdsVolume) obstruct("volume");
-    else if (withRoom === 0) obstruct("room");
+    else if (withCapacity === 0) obstruct("capacity");
     else if (group.attempts > 0 && nodes.lost > group.attempts) obstruct("attempts");
     else count.restarted += taken[0];
   }
@@ -111,7 +111,7 @@ function outcomeWithout(facts, part, loss, restart) {
     const cause = causeOf(part, count, time > 0);
     const byLuck = cause === "too few" && part.nearData && loss.named.length === 0;
     const atBest = byLuck || best + (time > 0 ? count.movable[1] : 0) >= part.needsAtBest;
-    const state = cause === "room" && !count.touched ? "unknown" : atBest ? "may_stop" : "stops";
+    const state = cause === "capacity" && !count.touched ? "unknown" : atBest ? "may_stop" : "stops";
     return { part, state, cause, left, best, seconds: 0 };
   }
   const cause = doubtOf(facts, part, loss, count, running, back);

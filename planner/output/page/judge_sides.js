@@ -42,12 +42,12 @@ function sidesOf(hosts, loss, { regionOf, reaches }) {
 
 /** @type {(after: After, group: Group, loss: Loss, partition: Partition) => Undecided} */
 function undecidedOf({ facts, hosts }, group, loss, { regionOf }) {
-  const undecided = { all: group.count, count: group.count, room: facts.regions.map(() => 0) };
+  const undecided = { all: group.count, count: group.count, capacity: facts.regions.map(() => 0) };
   for (const [set, perHost] of group.branches) {
     for (const host of hostsIn(facts.sets[set])) {
       const region = loss.hosts[host] ? -1 : regionOf[hosts[host].place];
       if (region < 0) undecided.count = Math.max(0, undecided.count - perHost);
-      else undecided.room[region] = Math.min(group.count, undecided.room[region] + perHost);
+      else undecided.capacity[region] = Math.min(group.count, undecided.capacity[region] + perHost);
     }
   }
   return undecided;
@@ -76,7 +76,7 @@ function largestSide(after, part, loss, partition) {
     if (left === 0 && group + 1 >= open.length) smallest = largest();
     else if (left === 0) place(group + 1, 0, open[group + 1].count);
     for (const into of left === 0 ? [] : regions.slice(from)) {
-      for (let count = 1; count <= Math.min(left, open[group].room[into]) && steps >= 0; count++) {
+      for (let count = 1; count <= Math.min(left, open[group].capacity[into]) && steps >= 0; count++) {
         members[into] += count;
         place(group, into + 1, left - count);
         members[into] -= count;
@@ -86,8 +86,8 @@ function largestSide(after, part, loss, partition) {
   place(0, 0, open.length > 0 ? open[0].count : 0);
   /** @type {(from: number) => number} */
   const atBest = (from) =>
-    open.reduce((sum, each) => sum + Math.min(each.all, reached(from, each.room)), reached(from, members));
-  const leaders = regions.filter((from) => members[from] > 0 || open.some((group) => group.room[from] > 0));
+    open.reduce((sum, each) => sum + Math.min(each.all, reached(from, each.capacity)), reached(from, members));
+  const leaders = regions.filter((from) => members[from] > 0 || open.some((group) => group.capacity[from] > 0));
   const worst = steps < 0 ? fixed : smallest;
   return [worst, Math.max(worst, ...leaders.map(atBest))];
 }

@@ -13,7 +13,7 @@
  * @property {Runs} fixed
  * @property {number[][]} branches Each branch is [set, most members per host, fewest members, most members].
  * @property {number} restartsOn Lost members can restart on this set of hosts.
- * @property {number[] | null} room Free capacity is [set that may fill up, set that cannot, most full hosts,
+ * @property {number[] | null} capacity Free capacity is [set that may fill up, set that cannot, most full hosts,
  *   1 if a task may not fit even before a loss].
  * @property {number} attempts
  * @property {number[]} waits The settings delay a restart by these seconds if [one node, several nodes] are lost.
@@ -114,7 +114,7 @@
  * @typedef {object} Undecided Counts the members of a group whose nodes Swarm chooses.
  * @property {number} all
  * @property {number} count This many members do not fit on the lost hosts.
- * @property {number[]} room Each region has capacity for this many members.
+ * @property {number[]} capacity Each region has capacity for this many members.
  *
  * @typedef {object} Count Counts the members that a loss takes from a part, as in application/part_outcome.cpp.
  * @property {number[]} lost This pair and the next give the worst and the best case.

@@ -35,7 +35,7 @@ Json group_facts(const application::Group& group) {
           {"fixed", runs_of(group.fixed)},
           {"branches", std::move(branches)},
           {"restartsOn", number_or_none(group.restarts_on)},
-          {"room", free_capacity ? Json(std::vector{free_capacity->open.value(), free_capacity->safe.value(),
+          {"capacity", free_capacity ? Json(std::vector{free_capacity->open.value(), free_capacity->safe.value(),
                                                     free_capacity->full, free_capacity->at_deploy ? 1 : 0})
                                  : Json(nullptr)},
           {"attempts", group.attempts},

@@ -55,7 +55,7 @@ function managersRow({ kept, left, up, members, needs, doubt }, doubtWords) {
 const CAUSES = {
   "no managers": "without a quorum of managers Swarm restarts no task",
   server: "the server of the network storage is lost",
-  room: "the nodes that are left may have no room for a new task",
+  capacity: "the nodes that are left may have no room for a new task",
   attempts: "max_attempts may be used up on nodes that Swarm has not yet found dead",
   volume: "Swarm keeps a cluster volume for the task on the lost node for 24 hours",
   partition:
@@ -77,7 +77,7 @@ function detailOf(facts, { part, state, cause, left, best, seconds, through }) {
   if (state === "recovers") {
     return `Swarm restarts the tasks on other nodes within ${Math.ceil(seconds)} s. ${facts.heartbeatNote}`.trim();
   }
-  if (state === "unknown" && cause === "room") return "Other tasks may have taken the room that its tasks need.";
+  if (state === "unknown" && cause === "capacity") return "Other tasks may have taken the room that its tasks need.";
   const counts = cause === "partition" && part.kind === "quorum" && part.needs > 1;
   if (state === "unknown" || (CAUSES[cause] && !counts)) return sentence(CAUSES[cause] || cause);
   const task = facts.decentralized ? "service host" : "task";
