@@ -1,6 +1,7 @@
 #pragma once
 // This file writes new contents to several of the user's files, all or none, or prints the changes as a patch. The
-// options --fix and --diff use these functions. The files may be in different folders.
+// options --fix and --diff use these functions. The files may be in different folders. `streams` has the command's
+// standard input, output and error.
 #include <filesystem>
 #include <optional>
 #include <span>
@@ -16,7 +17,8 @@ namespace cli {
 struct ChangedFile {
   /// The path is spelled as on the command line or in the spec (the TOML file that describes the Swarm).
   std::string path;
-  /// `before` holds the file as open_input read it. Nullopt marks a new file, which must not exist yet.
+  /// `before` holds the decoded text and the encoding of the file as it was read. Nullopt marks a new file, which must
+  /// not exist yet.
   std::optional<planner::intake::Input> before;
   /// The new content is decoded text. It is written in the encoding of `before`.
   std::string text;
@@ -26,7 +28,7 @@ struct ChangedFile {
 
 /// Writes all files or none. Creates missing folders, and removes them again on failure. Throws Error. New files are
 /// written first, then the others in the given order; SIGKILL or a power cut may stop the work between two files. Call
-/// undo_interrupted_write before reading a file that may be changed.
+/// undo_interrupted_write before reading a file that may be changed: it repairs a half-written file.
 void write_changed_files(std::span<const ChangedFile> files);
 
 /// Prints a patch that `git apply`, run in the working folder, turns into the same bytes that write_changed_files would

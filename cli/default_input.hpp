@@ -1,6 +1,7 @@
 #pragma once
 // This file chooses the file that a command reads if the command line names none. The first choice is the default spec
-// (the TOML file that describes the Swarm), and the second is the compose file in the working folder.
+// (the TOML file that describes the Swarm), and the second is the compose file in the working folder. `streams` has the
+// command's standard input, output and error.
 #include <filesystem>
 #include <string>
 #include <string_view>
@@ -39,9 +40,9 @@ ComposeFiles compose_files_in(const std::filesystem::path& folder);
 /// advice at the end of the message.
 void tell_of_override(const std::filesystem::path& compose_file, std::string_view how_to_add, Streams& streams);
 
-/// Completes arguments that name no input, and therefore hold the file name kDefaultSpec. If the working folder has no
-/// such file, the commands `report` and `lint` get the folder's compose file instead. Throws Error with exit code 2 if
-/// there is nothing to read, or if there are several candidates.
+/// Completes a parsed command line that names no input, and therefore holds the default spec's file name. If the
+/// working folder has no such file, the commands `report` and `lint` get the folder's compose file instead. Throws
+/// Error with exit code 2 if there is nothing to read, or if there are several candidates.
 Arguments with_default_input(Arguments arguments, Streams& streams);
 
 }  // namespace cli

@@ -1,7 +1,8 @@
 #pragma once
 // This file reads the user's input files as UTF-8 text, and writes a changed text back in the file's original encoding.
 // The module planner::intake does the decoding. An input is, for example, a stack file, a spec (the TOML file that
-// describes a Swarm) or a dump (saved output of Docker about a running Swarm).
+// describes a Swarm) or a dump (saved output of Docker about a running Swarm). `streams` has the command's standard
+// input, output and error.
 #include <iosfwd>
 #include <string>
 #include <string_view>
@@ -13,6 +14,7 @@
 
 namespace cli {
 
+/// An Input holds the decoded text of a file and its Form, which records how the file is saved.
 using planner::intake::Input;
 using planner::intake::Latin1;
 

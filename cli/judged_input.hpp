@@ -1,7 +1,7 @@
 #pragma once
 // This file reads the input of the commands that evaluate which failures an application survives, such as `report`. The
 // input is a layout, stack files, or both. A layout describes the nodes: it is either a spec (a TOML file) or a dump
-// (saved output of Docker about a running Swarm).
+// (saved output of Docker about a running Swarm). `streams` has the command's standard input, output and error.
 #include <string>
 #include <vector>
 
@@ -24,8 +24,10 @@ struct JudgedInput {
   /// their encoding.
   std::vector<planner::text::Finding> as_saved = {};
 
-  /// Returns the planner's access to the input: the result of input_files for these options, plus the stack files. Adds
-  /// the texts of this input to `read`.
+  /// Returns the stack files and a callback through which the analysis reads the files that they or the spec name. All
+  /// texts are recorded by file name in `read`, which must outlive the result. The other parameters are command-line
+  /// options: `variables` says where compose variables get their values, `places` how to find the zone and region of a
+  /// dump's nodes, and `root`, unless empty, confines the callback to one folder.
   planner::model::InputFiles files(planner::text::Sources& read, const VariableArguments& variables,
                                    const planner::model::PlaceLabels& places, const std::string& root) const;
 };
@@ -35,8 +37,8 @@ struct FileOfStack {
   std::string stack, file;
 };
 
-/// Parses the values of --stack. Throws Error with exit code 2 for a value that is not NAME=FILE with a valid stack
-/// name.
+/// Parses the values of --stack in `swarm`, which holds the options --live, --context and --stack and any further
+/// files. Throws Error with exit code 2 for a value that is not NAME=FILE with a valid stack name.
 std::vector<FileOfStack> files_of_stacks(const LiveArguments& swarm);
 
 /// Turns parsed options back into text, each with a leading space, for a command that the output suggests.

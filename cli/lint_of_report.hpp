@@ -1,6 +1,8 @@
 #pragma once
 // This file runs the checks of the command `lint` on the stack files that were given to the command `report`, so that
-// the report can include the findings. The layout is the input that describes the nodes.
+// the report can include the findings. The layout is the input that describes the nodes: a TOML file, or saved output
+// of Docker. A GivenStack has the name and text of a stack file, and a LintInput names the files to lint and says which
+// are deployed together.
 #include <string>
 #include <vector>
 
@@ -17,10 +19,12 @@ planner::lint::LintInput lint_input_of(const std::string& layout_name,
                                        std::vector<planner::text::Finding> as_saved);
 
 /// Returns true if the user has [lint] settings that choose rules, or a config file that is invalid. A plain `lint` may
-/// then differ from the report, which always counts the findings of all default rules.
+/// then differ from the report, which always counts the findings of all default rules. `input` comes from
+/// lint_input_of, and `sources` maps its file names to their texts.
 bool has_lint_settings(planner::lint::LintInput input, const planner::text::Sources& sources, Streams& streams);
 
-/// Runs `lint` on `asked`, which comes from lint_input_of. Returns no findings if `files` has no stack files.
+/// Runs `lint` on `asked`, which comes from lint_input_of. `files` holds the report's stack files and reads the files
+/// that they name. Returns no findings if there are no stack files.
 std::vector<planner::text::Finding> lint_stacks(const std::string& layout_name, const std::string& layout_text,
                                                 const planner::lint::LintInput& asked,
                                                 planner::model::InputFiles files);

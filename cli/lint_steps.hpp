@@ -2,6 +2,9 @@
 // This file declares the steps of the command `lint` that touch files and streams: finding files, reading settings,
 // applying the baseline, fixing files and printing findings. A baseline is a file that lists known findings, which are
 // not reported again. A spec is the TOML file that describes a Swarm.
+//
+// LintArguments is the parsed command line, Sources maps file names to their texts, a LintInput names the files to
+// lint, and Linted holds the findings of one run. `streams` has the command's standard input, output and error.
 #include <filesystem>
 #include <functional>
 #include <map>
@@ -54,13 +57,13 @@ struct LintSettings {
 };
 
 /// Reads the config file and the [lint] section of the specs in `input`. Removes files that have only settings from
-/// `input.order`, because they have nothing to check. Throws Error with exit code 2 for an unknown rule on the command
-/// line and for an unreadable file.
+/// `input.order`, the list of named files, because they have nothing to check. Throws Error with exit code 2 for an
+/// unknown rule on the command line and for an unreadable file.
 LintSettings read_settings(const LintArguments& arguments, const planner::text::Sources& sources,
                            planner::lint::LintInput& input, Streams& streams);
 
-/// Returns the absolute path of a file, for comparison with RuleChoice::folder. Returns the name unchanged if no such
-/// file exists.
+/// Returns the absolute path of a file, for comparison with the folder to which a setting applies (RuleChoice::folder).
+/// Returns the name unchanged if no such file exists.
 std::string absolute_path(const std::string& file);
 
 /// LintRun lists the files that a run of `lint` has read, and the folders that it has searched.

@@ -3,6 +3,9 @@
 // causes failures (drills) in it. The probe sends the HTTP request of --probe, the writer stores increasing numbers
 // with the command of --write, and the reader lists the stored numbers with the command of --read. The clients run on a
 // simulated machine of their own, which no drill touches.
+//
+// `context` holds the test Swarm's configuration and its Docker engines, one for each node. An EngineIndex selects one
+// of those engines.
 #include <sys/types.h>
 
 #include <cstdint>
@@ -29,7 +32,8 @@ struct ReadNumbers {
   std::string printed = {};
 };
 
-/// Returns the index of the clients' simulated machine, which comes after the machines of the Docker engines.
+/// Returns the index of the clients' simulated machine, which comes after the machines of the Docker engines. `plan` is
+/// the configuration in `context.plan`.
 planner::drills::MachineIndex machine_of_clients(const planner::drills::RehearsalPlan& plan);
 
 class ApplicationClients {

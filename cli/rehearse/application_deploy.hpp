@@ -1,7 +1,8 @@
 #pragma once
 // This file deploys the user's stack files in a rehearsal, which is a test Swarm of real Docker engines on this
 // machine. First `docker stack deploy` reads the files while no node accepts tasks. Then each service is created again
-// from the ServiceSpec that Docker made, with the changes that isolate it from the real machine.
+// from the ServiceSpec that Docker made, with the changes that isolate it from the real machine. `context` holds the
+// test Swarm's configuration and its Docker engines, one for each node.
 #include <map>
 #include <string>
 #include <vector>
@@ -22,7 +23,8 @@ struct DeployedApplication {
   std::vector<planner::drills::NodePath> paths = {};
 };
 
-/// Deploys all stacks without waiting for their tasks, and reports each change to the services as a note. Throws Error.
+/// Deploys all stacks of `context` without waiting for their tasks, and reports each change to the services as a note.
+/// Throws Error.
 DeployedApplication deploy_application(RehearsalContext& context);
 
 /// Sets the number of replicas without waiting for the tasks. Throws Error.

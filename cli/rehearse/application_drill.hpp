@@ -1,7 +1,8 @@
 #pragma once
 // This file runs one drill, which is a deliberate failure or update in a test Swarm, against the user's application.
 // Test clients send requests and write numbers while the nodes are lost and after they return. The drill then counts
-// the acknowledged writes that are gone.
+// the acknowledged writes that are gone. `context` holds the test Swarm's configuration and its Docker engines, one for
+// each node.
 #include <cstdint>
 #include <set>
 
@@ -15,6 +16,7 @@ inline namespace rehearse {
 struct RunningApplication {
   RehearsalContext& context;
   ApplicationClients& clients;
+  /// `deployed` has the definitions with which the services were created.
   const DeployedApplication& deployed;
   /// The flag is false after a drill from which the application has not recovered.
   bool works = true;

@@ -1,8 +1,11 @@
 #pragma once
 // This file waits until the user's application in a rehearsal (a test Swarm on this machine) works or clearly fails,
-// and explains a failure. It watches the test clients and the census, which is the list of all tasks at one moment.
-// Swarm is "at rest" when it has no task to start, and the clients are "steady" after some seconds of answers without a
-// failure.
+// and explains a failure. It watches the test clients, which keep sending requests to the application, and the census,
+// which is the list of all tasks at one moment. Swarm is "at rest" when it has no task to start, and the clients are
+// "steady" after some seconds of answers without a failure.
+//
+// `context` holds the test Swarm's configuration and its Docker engines, one for each node. An EngineIndex selects one
+// of those engines.
 #include <string>
 #include <vector>
 
@@ -22,6 +25,7 @@ planner::drills::TaskCensus wait_for_census(RehearsalContext& context);
 
 /// ApplicationWatch describes the application at the end of the wait.
 struct ApplicationWatch {
+  /// `tasks` has followed the tasks during the wait, and holds the last census.
   planner::drills::TaskProgress tasks;
   /// If true, the clients are steady.
   bool answers = false;
@@ -44,8 +48,8 @@ ApplicationWatch watch_application(RehearsalContext& context, const ApplicationC
 /// Works like watch_application on all engines, for the first start after a deploy.
 ApplicationWatch watch_start(RehearsalContext& context, const ApplicationClients& clients);
 
-/// Reports why the application is not up. One sentence is followed by the state and the last log lines of the tasks
-/// that may be the cause.
+/// Reports why the application is not up, given the result `watch` of one of the two functions above. One sentence is
+/// followed by the state and the last log lines of the tasks that may be the cause.
 void say_why_not_up(const RehearsalContext& context, const ApplicationClients& clients, const ApplicationWatch& watch);
 
 }  // namespace rehearse

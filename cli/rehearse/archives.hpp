@@ -1,6 +1,7 @@
 #pragma once
 // This file checks that the `docker save` archives given to `rehearse --images` can supply the images of the user's
-// stack. The check runs before any Docker engine boots, and does not need root.
+// stack. The check runs before any Docker engine boots, and does not need root. `streams` has the command's standard
+// input, output and error.
 #include <cstdint>
 #include <string>
 #include <vector>

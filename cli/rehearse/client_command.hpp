@@ -27,7 +27,8 @@ Command users_command(const std::string& line, const std::string& entry, double 
 /// programs put the cause.
 std::string excerpt_of(const std::string& printed);
 
-/// Describes a failed run, for example as "exit code 1, and it printed: no such table".
+/// Describes a failed run from its exit code and output in `outcome`, for example as "exit code 1, and it printed: no
+/// such table".
 std::string failure_of(const Outcome& outcome, double limit);
 
 }  // namespace rehearse

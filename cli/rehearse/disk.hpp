@@ -24,7 +24,8 @@ class Disk {
   /// Returns true if the file is on a tmpfs, so that the disk uses memory.
   bool is_in_memory() const { return in_memory_; }
 
-  /// Formats the file and mounts it on kDisk. Call it inside the sandbox. Throws Error.
+  /// Formats the file and mounts it on kDisk. `programs` says where external tools are installed. Call it inside the
+  /// sandbox. Throws Error.
   void mount_in_sandbox(const Programs& programs) const;
 
  private:

@@ -1,7 +1,8 @@
 #pragma once
 // This file finds the nodes that Swarm has marked Down during a rehearsal, which is a test Swarm on this machine. A
 // healthy node is Ready again within seconds, so polling the list of nodes could miss it. The code reads the managers'
-// `docker events` instead.
+// `docker events` instead. `context` holds the test Swarm's configuration and its Docker engines, one for each node. An
+// EngineIndex selects one of those engines.
 #include <chrono>
 #include <vector>
 

@@ -1,6 +1,7 @@
 #pragma once
 // This file runs `docker service update --force` in the test Swarm, for `rehearse --update`. This rolling update
-// replaces the tasks without changing the service, and follows the service's own update settings.
+// replaces the tasks without changing the service, and follows the service's own update settings. `context` holds the
+// test Swarm's configuration and its Docker engines, one for each node.
 #include <string>
 
 #include "cli/rehearse/rehearsal_context.hpp"
@@ -16,7 +17,8 @@ struct ForcedUpdate {
   bool had_no_task = false;
 };
 
-/// Starts the update, and waits until it completes, fails or times out.
+/// Starts the update of `service`, one of the user's deployed services, and waits until it completes, fails or times
+/// out.
 ForcedUpdate force_update(RehearsalContext& context, const planner::drills::ApplicationService& service);
 
 }  // namespace rehearse

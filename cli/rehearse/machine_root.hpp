@@ -2,6 +2,10 @@
 // This file builds the root file system of a node that runs the user's images in a rehearsal, which is a test Swarm in
 // namespaces (the sandbox) on this machine. A node sees the programs of the real machine, read-only, and the kernel's
 // /sys. It does not see the user's files, devices or Docker engine.
+//
+// An Engine is one node with its Docker daemon. Its MachineDisk names its root folder and the folders that it shares
+// with its zone and region. `plan` describes the nodes of the test Swarm, and `programs` says where external tools are
+// installed.
 #include <string>
 #include <vector>
 

@@ -2,8 +2,11 @@
 // Defines the model on which swarmplan works out whether an application survives a loss, that is, a failure of nodes or
 // of failure domains such as zones. The application consists of parts: the managers, the entry (load balancers and
 // proxies), each service, each data quorum (a replicated store such as etcd), and the external database and storage. A
-// part works while enough of its members (tasks, managers or servers) are up. part_outcome.hpp evaluates one loss, and
-// verdict.hpp sums up all single losses as the verdict.
+// part works while enough of its members (tasks, managers or servers) are up. The verdict is the summary of what each
+// single loss does to the parts.
+//
+// The model is built from a Cluster, which is the parsed input: a running Swarm, stack files, or a spec (the user's
+// TOML plan). Its topology lists the nodes, the failure domains and the places (regions, zones and racks).
 #include <cstddef>
 #include <cstdint>
 #include <memory>
@@ -152,7 +155,7 @@ struct Uncertainty {
   std::string why;  // Messages quote this clause.
 };
 
-/// Records the evidence and the assumptions on which the evaluation of a part rests.
+/// Records whether a part can be evaluated, and on which assumptions.
 struct PartBasis {
   Coverage coverage = Coverage::checked;  // A part that is not checked has no groups and no fatal domains.
   std::string not_checked;  // The clause says why the part is not checked: "the spec has no load balancer".
@@ -266,7 +269,7 @@ struct Part {
   bool votes() const { return kind == PartKind::swarm || (kind == PartKind::quorum && members.needs > 1); }
 };
 
-struct Links;  // See links_after.hpp.
+struct Links;  // Links computes and caches the network partitions that losses cause.
 
 struct Application {
   /// The parts are ordered by PartKind. A decentralized plan has no part for the managers; the entry, the database and

@@ -2,6 +2,9 @@
 // Collects the conditions under which the verdict (which failures the application survives) holds. A condition is a
 // fact that swarmplan cannot see and a user can break, such as "every node has ./kiosk.conf". Most conditions belong to
 // a part, that is, one thing that the application needs, such as a service or a data quorum (a replicated store).
+//
+// `cluster` is the parsed input (nodes, services and settings). `application` is built from it, and lists the parts and
+// the hosts on which they may run.
 #include <optional>
 #include <set>
 #include <string>

@@ -43,7 +43,8 @@ struct Demand {
 
 class Crowding {
  public:
-  /// `topology` and `application` must outlive this object, which adds host sets to `application`.
+  /// `topology` lists the nodes and their sizes. `application` is the analysis's model of the same Swarm, to whose sets
+  /// of hosts this object adds. Both must outlive this object. `demands` describes the competing services.
   Crowding(const model::Topology& topology, Application& application, const std::vector<Demand>& demands);
 
   /// Returns the hosts on which a task of `demand` may fit, and how many of them other tasks can fill. Returns nullopt

@@ -2,6 +2,9 @@
 // Builds and searches the dependency graph of the parts of an application. A part is one thing that the application
 // needs, such as a service, a data quorum (a replicated store) or the entry (load balancers and proxies). The graph
 // decides which parts are required, and which parts fail when another one stops.
+//
+// `cluster` is the parsed input (nodes, services and settings). `application` is built from it, and lists the parts and
+// the hosts on which they may run.
 #include <span>
 #include <vector>
 

@@ -1,7 +1,7 @@
 #pragma once
-// Builds the model for the failure analysis from a cluster (nodes and services) and its stack. The model lists the
-// parts that the application needs, such as the managers, each service and the database, and the hosts on which their
-// tasks or servers may be.
+// Builds the model for the failure analysis from a cluster (the parsed input, with nodes and services) and its stack
+// (those services as they are deployed). The model lists the parts that the application needs, such as the managers,
+// each service and the database, and the hosts on which their tasks or servers may be.
 #include "planner/analysis/application/application.hpp"
 #include "planner/base/model/cluster.hpp"
 #include "planner/input/stackfile/stack.hpp"

@@ -3,6 +3,9 @@
 // their quorum, but a healthy worker may not find a live manager in time, so Swarm marks it Down and restarts its
 // tasks. Reports and lint findings use the result to recommend a longer heartbeat. A goal is a requirement in the
 // user's TOML spec, such as "survive the loss of any two zones".
+//
+// `cluster` is the parsed input (nodes, services and settings). `application` is built from it, and lists the parts
+// (services, managers and so on) and the hosts on which they may run. A HostLoss lists hosts that fail together.
 #include <optional>
 #include <string>
 

@@ -2,6 +2,7 @@
 // Describes a loss (hosts that fail at the same moment) and the network partition that it causes when traffic was
 // routed through the lost hosts or places. A place is a region, a zone or a rack. The failure analysis uses the
 // partition to find the hosts that the leader of the managers no longer reaches, and whose tasks Swarm replaces.
+// `application` is the model of the Swarm that numbers the hosts and holds the Links.
 #include <functional>
 #include <map>
 #include <memory>
@@ -34,8 +35,8 @@ struct HostLoss {
   std::shared_ptr<const Partition> partition = {};  // The pointer is null if all remaining hosts reach each other.
 };
 
-/// Describes a family of losses by level and count, as model::SurvivalGoal does. For example, {{"zone", 2}, {"node",
-/// 1}} means any two zones together with any one node.
+/// Describes a family of losses by level and count. For example, {{"zone", 2}, {"node", 1}} means any two zones
+/// together with any one node.
 using AnyLoss = std::vector<std::pair<std::string, int>>;
 
 /// Says whether some loss of an AnyLoss partitions the network.

@@ -2,6 +2,9 @@
 // Enumerates the concrete losses that match a pattern such as "any two zones and one node" (an AnyLoss). The failure
 // analysis uses them to find the worst loss for a part, that is, for one thing that the application needs, such as a
 // service or the managers. In all functions, `before` has the hosts that are already lost.
+//
+// `application` lists all parts and the hosts on which they may run. `topology` lists the Swarm's nodes and their
+// failure domains, such as zones. A Losable names one machine or one failure domain.
 #include <cstdint>
 #include <functional>
 #include <vector>

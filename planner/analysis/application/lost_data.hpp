@@ -2,6 +2,9 @@
 // Works out how much data is gone if failed nodes or failure domains never return; backups are not taken into account.
 // Reports show the result for each part of the application that keeps data: a service, a data quorum (a replicated
 // store such as etcd), or the external database or storage.
+//
+// `cluster` is the parsed input (nodes, services and settings). `application` is built from it, and lists the parts and
+// the hosts on which they may run. A HostLoss lists hosts that fail together.
 #include <string>
 #include <string_view>
 #include <utility>

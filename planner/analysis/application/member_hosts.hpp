@@ -3,6 +3,9 @@
 // takes. Sets of failed hosts are HostRuns, which are sorted ranges of host indices. A part is one thing that the
 // application needs, such as a service, and its members are its tasks or servers. A place is a rack, a zone, a region
 // or a group of regions.
+//
+// `cluster` is the parsed input, and `topology` is its list of nodes, places and failure domains. `application` is the
+// model that is built from it, with all parts and hosts.
 #include <map>
 #include <span>
 #include <vector>

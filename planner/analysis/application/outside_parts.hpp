@@ -1,7 +1,9 @@
 #pragma once
 // Builds the parts of the application that consist of machines instead of tasks, and has helpers for building any part.
 // A part is one thing that the application needs, and it works while enough of its members (here, machines) are up.
-// find_parts calls these functions; store_parts.hpp covers the external database and storage.
+//
+// `cluster` is the parsed input (nodes, services and settings). `application` is built from it, and lists the parts and
+// the hosts on which they may run.
 #include "planner/analysis/application/application.hpp"
 #include "planner/base/model/cluster.hpp"
 

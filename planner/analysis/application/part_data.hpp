@@ -2,6 +2,10 @@
 // Records what the loss of a node means for a service with data: the service waits for the node, restarts empty
 // elsewhere, or lacks some of its data. find_parts calls these functions while it builds the Part of each service,
 // which is the service's model for the failure analysis.
+//
+// `cluster` is the parsed input (nodes, services and settings). `application` is built from it, and lists the parts and
+// the hosts on which they may run. `part` and `tasks` belong to the same service; `tasks` says where its tasks are or
+// may be placed.
 #include "planner/analysis/application/application.hpp"
 #include "planner/analysis/application/task_groups.hpp"
 

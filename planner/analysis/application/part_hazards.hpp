@@ -13,8 +13,9 @@ namespace planner::application {
 
 using HazardsByService = std::map<std::string, std::vector<model::Hazard>>;
 
-/// Groups Cluster::hazards by the name of the service. Drops the hazards to the recovery of disposable data, and
-/// reduces unreachability from outside to a condition if the service has clients inside the Swarm.
+/// Groups the hazards of `cluster`, the parsed and linted input, by the name of the service. Drops the hazards to the
+/// recovery of disposable data, and reduces unreachability from outside to a condition if the service has clients
+/// inside the Swarm.
 HazardsByService hazards_by_service(const model::Cluster& cluster);
 
 /// Returns the most severe hazard, which decides the state of the service. Returns null if all are only conditions.
@@ -24,8 +25,9 @@ const model::Hazard* worst_hazard(const std::vector<model::Hazard>& hazards);
 /// that the input shows the tasks of a running Swarm, which overrides the finding.
 bool prevents_tasks(const model::Hazard* hazard, bool seen);
 
-/// Records the hazard in `part`. Depending on the harm, it adds a condition, sets the number of working tasks in
-/// `group` to 0, or makes the state of the part unknown. `seen` is as for prevents_tasks.
+/// Records the hazard in `part`, the affected service, whose tasks `group` counts and locates. Depending on the harm,
+/// it adds a condition, sets the number of working tasks in `group` to 0, or makes the state of the part unknown.
+/// `seen` is as for prevents_tasks.
 void apply_hazard(const model::Hazard& hazard, bool seen, Group& group, Part& part);
 
 /// Adds the hazards that are only conditions to the conditions of `part`.

@@ -3,6 +3,9 @@
 // part is one thing that the application needs, such as a service, the managers or the entry (load balancers and
 // proxies). It works while enough of its members (tasks, managers or servers) are up. Where Swarm chooses the nodes,
 // the worst placement counts.
+//
+// `application` lists all parts and the hosts on which they may run. `topology` lists the Swarm's nodes and their
+// failure domains, such as zones. A HostLoss lists the hosts that are down or drained, and any network partition.
 #include <optional>
 #include <span>
 #include <string>

@@ -1,7 +1,8 @@
 #pragma once
 // Provides the wording that all commands use to name a part and to explain why a failure stops it. A part is one thing
 // that the application needs, such as a service, the managers or the entry (load balancers and proxies). Its members
-// are its tasks or servers. A PartOutcome pairs a part with its state after a failure.
+// are its tasks or servers. A PartOutcome pairs a part with its state after a failure. A Cause is the reason for a
+// stop, such as too few members.
 #include <string>
 #include <string_view>
 #include <vector>

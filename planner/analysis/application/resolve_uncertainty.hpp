@@ -1,7 +1,8 @@
 #pragma once
 // Tells the user what to add to the input when swarmplan cannot determine whether a part survives a failure. A part is
 // one thing that the application needs, such as a service or a replicated store. In these functions, `cause` is the
-// reason why the state of the part is unknown.
+// reason why the state of the part is unknown. `cluster` is the parsed input: a spec (the user's TOML file), stack
+// files or a running Swarm.
 #include <string>
 #include <vector>
 

@@ -3,6 +3,9 @@
 // of the user's TOML spec. Each becomes a Part: one thing that the application needs, with the locations of its copies
 // and the number that must survive. Both functions add hosts for those copies to `application`. If the spec lacks the
 // table, they return a part that is marked as absent.
+//
+// `cluster` is the parsed input (nodes, services and settings). `application` is built from it, and lists the parts and
+// the hosts on which they may run.
 #include "planner/analysis/application/application.hpp"
 #include "planner/base/model/cluster.hpp"
 

@@ -2,6 +2,9 @@
 // Works out on which hosts the tasks of each service are, or where Swarm's scheduler may put them. The result is a
 // Group, which has either the known hosts or bounds on the number of tasks in each set of hosts. The failure analysis
 // uses it to count the tasks that a failure takes at worst. A SetIndex refers to a list of hosts in Application::sets.
+//
+// `cluster` is the parsed input (nodes, services and settings), and `stack` has its services as they are deployed.
+// `application` is the model that is being built from both; it must already list the hosts.
 #include <map>
 #include <optional>
 #include <set>

@@ -1,6 +1,7 @@
 #pragma once
 // Provides an index from hosts to the parts that their failure can affect. A part is one thing that the application
 // needs, such as a service or the managers. Callers that evaluate many failures use the index to skip unaffected parts.
+// `application` lists all parts and the hosts on which they may run. A HostLoss lists hosts that fail together.
 #include <cstddef>
 #include <vector>
 

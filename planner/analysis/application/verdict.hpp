@@ -2,6 +2,10 @@
 // Computes the verdict, the main result of a report: what the loss of any one node or failure domain does to the
 // application, which parts are weakest, and which of the user's survival goals are missed. A part is one thing that the
 // application needs, such as a service or the managers. A level is a kind of loss, such as "node", "zone" or "region".
+//
+// `cluster` is the parsed input (nodes, services and settings). `application` is built from it, and lists the parts and
+// the hosts on which they may run. An Outcome gives the State of a part after a loss (works, recovers, unknown,
+// may_stop or stops, from best to worst) and the cause.
 #include <algorithm>
 #include <map>
 #include <optional>
@@ -23,6 +27,7 @@ struct PartOutcome {
 /// The list has every part of Verdict::parts, except the services that keep working.
 using PartOutcomes = std::vector<PartOutcome>;
 
+/// Describes the loss of each single domain of one level.
 struct LevelLosses {
   std::string level;
   /// Pairs each domain of the level with the outcomes of its loss. Edge locations, which are outside the Swarm, and
@@ -38,7 +43,8 @@ struct Weakness {
   Losable worst;                  // The loss of this node or domain causes `hit`.
 };
 
-/// Records that a loss which a goal covers stops a part, or makes its state unknown.
+/// Records that a loss which a goal covers stops a part, or makes its state unknown. The user's goals name the losses
+/// that the quorums (Goals::survive) or all required parts (Goals::application) must survive.
 struct MissedGoal {
   std::size_t goal = 0;  // The index refers to Goals::survive or Goals::application.
   PartOutcome hit;       // The outcome is that of the worst such loss.

@@ -2,6 +2,9 @@
 // Estimates for how many minutes a year the application is down, from the failure rates of nodes and failure domains in
 // the user's TOML spec. The application is down while any required part is down. A part is one thing that the
 // application needs, such as a service, the managers or the database.
+//
+// `cluster` is the parsed input (nodes, services and settings). `application` is built from it, and lists the parts and
+// the hosts on which they may run.
 #include <optional>
 #include <string>
 #include <vector>

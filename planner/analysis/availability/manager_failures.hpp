@@ -1,15 +1,17 @@
 #pragma once
 // Computes the probability that the managers lose their quorum, for the estimate of yearly downtime. Only the number of
-// failed managers matters, so this is faster than the general search over combinations of failures.
+// failed managers matters, so this is faster than the general search over combinations of failures. `application` lists
+// the parts of the application (services, managers and so on) and the hosts on which they may run.
 #include <optional>
 
 #include "planner/analysis/availability/state_search.hpp"
 
 namespace planner::availability {
 
-/// Returns the probability that too many managers are down at once. `risks` has the failure rates of all machines and
-/// failure domains, and `at_risk` names a part of the application and the risks to consider. Returns nullopt if that
-/// part is not the managers, if network links can partition them, or if too many domains overlap for a precise result.
+/// Returns the probability that too many managers are down at once, with an error bound. `risks` has the failure rates
+/// of all machines and failure domains, and `at_risk` names a part of the application and the risks to consider.
+/// Returns nullopt if that part is not the managers, if network links can partition them, or if too many domains
+/// overlap for a precise result.
 std::optional<chance::LossProbability> count_manager_failures(const application::Application& application,
                                                               const Risks& risks, const PartAtRisk& at_risk);
 

@@ -1,6 +1,9 @@
 #pragma once
 // Lists the risks from which the yearly downtime is estimated. A risk is a machine or a failure domain, such as a zone,
 // for which the user's TOML spec gives a failure rate. Risks fail independently of each other.
+//
+// `cluster` is the parsed input (nodes, services and settings). `application` is built from it, and lists the parts
+// (services, managers and so on) and the hosts on which they may run.
 #include <cstddef>
 #include <string>
 #include <vector>

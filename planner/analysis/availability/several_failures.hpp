@@ -1,7 +1,8 @@
 #pragma once
 // Bounds the probability that two or more simultaneous failures take down a part of the application, such as a service
 // or a replicated store. The estimate of yearly downtime uses this bound where there are too many combinations of
-// failures, or too many possible placements of tasks, to search them.
+// failures, or too many possible placements of tasks, to search them. `application` lists all parts and the hosts on
+// which they may run. `topology` lists the Swarm's nodes and their failure domains, such as zones.
 #include "planner/analysis/availability/state_search.hpp"
 
 namespace planner::availability {

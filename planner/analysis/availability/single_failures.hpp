@@ -2,6 +2,9 @@
 // Computes the share of the year in which the application is down because of a single failure, which is most of its
 // downtime. A risk is a machine or a failure domain with a failure rate, and its cost is the downtime that it causes. A
 // part is one thing that the application needs, such as a service or the managers.
+//
+// `cluster` is the parsed input (nodes, services and settings). `application` is built from it, and lists the parts and
+// the hosts on which they may run. `risks` lists all risks of that cluster.
 #include <map>
 #include <span>
 #include <vector>

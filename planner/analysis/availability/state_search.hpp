@@ -2,6 +2,7 @@
 // Computes the probability that at least one of the given parts of the application (services, the managers and so on)
 // is down, for the estimate of yearly downtime. A risk is a machine or a failure domain with a failure rate, and a
 // state is a set of risks that have failed at once. The search evaluates all states that are not too unlikely.
+// `application` lists all parts and the hosts on which they may run. `risks` lists all risks with their rates.
 #include <cstdint>
 #include <span>
 #include <vector>

@@ -1,8 +1,9 @@
 #pragma once
 // Recommends where to put the members of a quorum: the Swarm's managers, or the servers of a replicated system such as
 // etcd (a data quorum). The advice compares the current placement with the best one on the existing sites, and with the
-// best one if a site is added. A failure domain is a set of nodes that can fail together, and its level is its kind,
-// such as "zone" or "region". A domain is fatal if its loss alone stops the quorum.
+// best one if a site is added. A site is a zone; a new one is assumed to fail independently of all others. A failure
+// domain is a set of nodes that can fail together, and its level is its kind, such as "zone" or "region". A domain is
+// fatal if its loss alone stops the quorum.
 #include <cstddef>
 #include <map>
 #include <optional>
@@ -61,8 +62,9 @@ struct AllAdvice {
   std::map<std::size_t, Advice> quorums;  // The keys are the data quorums' indices in Application::parts.
 };
 
-/// Searches for the best placements. `bucketed` gives the possible places, the current members and the quorum sizes to
-/// try; `now` is the current size. If none of the sizes fits on the nodes, Advice::best equals Advice::now.
+/// Searches for the best placements. `cluster` is the parsed input, with the nodes and the user's goals. `bucketed` is
+/// built from it, and gives the buckets that can take members, the current members and the quorum sizes to try; `now`
+/// is the current size. If none of the sizes fits on the nodes, Advice::best equals Advice::now.
 Advice advise(BucketedLayout bucketed, const model::Cluster& cluster, Size now);
 
 }  // namespace planner::distribution

@@ -11,7 +11,10 @@ namespace planner::distribution {
 
 /// AdviceContext bundles the advice on one quorum with the names that the sentences need.
 struct AdviceContext {
+  /// `topology` lists the Swarm's nodes and their failure domains, such as zones.
   const model::Topology& topology;
+  /// `advice` has the current placement, the best one, and the best one with a new site. Pass one of the last two as
+  /// `target` below.
   const Advice& advice;
   std::string quorum = {};    // `quorum` names the data quorum. An empty name stands for the managers.
   std::string new_site = {};  // `new_site` names the zone that the user has chosen as an additional site, if any.

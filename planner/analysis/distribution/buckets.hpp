@@ -1,8 +1,11 @@
 #pragma once
-// Converts a cluster into the input of the search that places a quorum's members (distribution.hpp), and translates the
-// results back. The search works on buckets: a bucket is the set of nodes of one zone that share all failure domains,
-// and `Counts` gives the number of members in each bucket. The level of a failure domain is its kind, such as zone or
-// region, and a pool is a set of identical nodes. `needs` is always the number of members that must be up.
+// Converts a cluster into the input of the search that places a quorum's members, and translates the results back. The
+// search works on buckets: a bucket is the set of nodes of one zone that share all failure domains, and `Counts` gives
+// the number of members in each bucket. The level of a failure domain is its kind, such as zone or region, and a pool
+// is a set of identical nodes. `needs` is always the number of members that must be up.
+//
+// `cluster` is the parsed input. Its `topology`, or layout, lists the nodes, their places (regions, zones and racks)
+// and the failure domains. A Problem holds the buckets, the quorum sizes to try and the losses to survive.
 #include <functional>
 #include <map>
 #include <span>

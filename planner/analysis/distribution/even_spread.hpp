@@ -1,6 +1,6 @@
 #pragma once
 // Computes the most even spread over groups of regions, regions and zones that a half-finished placement of quorum
-// members can still reach. The branch-and-bound search of distribution.hpp uses the result as a lower bound. That
+// members can still reach. The branch-and-bound search for the best placement uses the result as a lower bound. That
 // search fills one bucket after another, where a bucket is a set of interchangeable nodes in one zone.
 #include <cstddef>
 #include <optional>
@@ -13,12 +13,13 @@ namespace planner::distribution {
 
 class EvenSpread {
  public:
-  /// `order` lists the indices of Problem::buckets in the order in which the search fills them.
+  /// `problem` is the input of the search, with the location and capacity of each bucket. `order` lists the bucket
+  /// indices in the order in which the search fills them.
   EvenSpread(const Problem& problem, const std::vector<int>& order);
 
   /// Spreads `left` more members as evenly as possible over the buckets from order[position] on. `taken` lists the
   /// buckets that already have members, and `counts` gives the members of every bucket. Returns the member counts of
-  /// the groups, then of the regions, then of the zones, each in descending order, as in Score::spread.
+  /// the groups, then of the regions, then of the zones, each in descending order.
   std::vector<int> best(const std::vector<int>& taken, const Counts& counts, std::size_t position, int left);
 
  private:

@@ -1,7 +1,7 @@
 #pragma once
 // Chooses the machines to promote, demote, add or remove so that the Swarm's managers reach a given distribution. The
-// cluster is either a running Swarm or a spec, the user's TOML description of a layout. A spec may name its machines,
-// or only say how many there are in a place (a zone or rack).
+// cluster is either a running Swarm or a spec, the user's TOML description of the nodes and services. A spec may name
+// its machines, or only say how many there are in a place (a zone or rack).
 #include <set>
 #include <string>
 #include <vector>
@@ -37,8 +37,9 @@ struct MachineHints {
   std::string leader;
 };
 
-/// Returns the changes after which bucket i (a set of interchangeable nodes) has counts[i] managers. `bucketed` must
-/// come from manager_buckets. `counts` may have one more entry, for a site that does not exist yet, which is ignored.
+/// Returns the changes after which bucket i (a set of interchangeable nodes) has counts[i] managers. `bucketed` says
+/// which nodes are in each bucket, and must be the result of manager_buckets(cluster). `counts` may have one more
+/// entry, for a site that does not exist yet, which is ignored.
 RoleChanges role_changes(const model::Cluster& cluster, const BucketedLayout& bucketed, const Counts& counts,
                          const MachineHints& hints);
 

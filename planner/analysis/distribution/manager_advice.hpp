@@ -1,6 +1,7 @@
 #pragma once
 // Recommends how many managers a Swarm should have and in which zones. Every fix for the managers, in any lint finding
-// or report, comes from here. The cluster is either a running Swarm or a spec, the user's TOML description of a layout.
+// or report, comes from here. The cluster is either a running Swarm or a spec, the user's TOML description of the nodes
+// and services.
 #include <set>
 #include <vector>
 
@@ -18,10 +19,12 @@ constexpr int kMostRecommended = 7;
 BucketedLayout manager_buckets(const model::Cluster& cluster);
 
 /// Returns the nodes that hold data or a member of a replicated system such as etcd, or to which a service is pinned.
+/// `application` is the model of where the cluster's services and data are.
 std::set<model::NodeIndex> nodes_in_use(const application::Application& application);
 
-/// Finds the best placement of the managers. Among equally good placements, it prefers the one that keeps the managers
-/// on the nodes `in_use`. The layout must be centralized, that is, one Swarm rather than independent hosts.
+/// Returns the current and the best placement of the managers, with the losses that each survives. Among equally good
+/// placements, it prefers the one that keeps the managers on the nodes `in_use`. The cluster must be centralized, that
+/// is, one Swarm rather than independent hosts.
 Advice advise_on_managers(const model::Cluster& cluster, const std::set<model::NodeIndex>& in_use = {});
 
 /// Returns true if something is wrong with the number or the places of the managers, so that a finding or a report will

@@ -1,8 +1,12 @@
 #pragma once
-// Holds the state of the branch-and-bound search that places a quorum's members (distribution.hpp), and computes its
-// lower bounds. The search gives members to one bucket after another, where a bucket is a set of nodes of one zone that
-// share all failure domains. A `position` is an index into that order, and a completion puts the remaining members into
-// the buckets from `position` on. The level of a failure domain is its kind, such as zone or region.
+// Holds the state of the branch-and-bound search that places a quorum's members, and computes its lower bounds. The
+// search gives members to one bucket after another, where a bucket is a set of nodes of one zone that share all failure
+// domains. A `position` is an index into that order, and a completion puts the remaining members into the buckets from
+// `position` on. The level of a failure domain is its kind, such as zone or region.
+//
+// The Problem lists the buckets, today's members and the goals (losses that the quorum must survive). A Size gives the
+// number of members and how many must be up. A Score ranks a placement, first by its missed goals, and smaller is
+// better. Its spread lists the member counts of the groups of regions, the regions and the zones.
 #include <cstddef>
 #include <cstdint>
 #include <utility>

@@ -2,6 +2,9 @@
 // Recommends where to put the members of a data quorum: a replicated system, such as etcd, of which a certain number of
 // members must be up. It uses the same search as the advice for the managers. An application::Part is one thing that
 // the application needs, and each `part` below must be a data quorum. A pool is a set of identical nodes in one place.
+//
+// `cluster` is the parsed input (nodes, services and settings). `application` is built from it, and lists the parts and
+// the hosts on which they may run. An Advice holds the current and the best placement.
 #include <optional>
 #include <set>
 #include <vector>
@@ -20,7 +23,8 @@ struct QuorumCandidates {
 };
 
 /// Finds the members that Swarm cannot place elsewhere, and the pools that could run members if the constraints that
-/// select particular nodes were removed.
+/// select particular nodes were removed. `nodes` lists the roles and architectures that constraints can select; pass
+/// swarm_nodes(cluster.topology).
 QuorumCandidates candidates_of_quorum(const model::Cluster& cluster, const stackfile::SwarmNodes& nodes,
                                       const application::Application& application, const application::Part& part);
 
@@ -31,9 +35,9 @@ struct QuorumAdvice {
 };
 
 /// Finds the best placement, with at most one task of the quorum on each node. The quorum keeps its number of members,
-/// unless it tolerates the loss of none. `verdict` supplies the goals that are missed today. Advice::now omits the
-/// members whose nodes Swarm chooses. Returns nullopt if the places of some members are unknown, or if the quorum has
-/// more than kMostMembers.
+/// unless it tolerates the loss of none. `verdict`, the failure analysis of `application`, supplies the user's goals
+/// that are missed today. Advice::now omits the members whose nodes Swarm chooses. Returns nullopt if the places of
+/// some members are unknown, or if the quorum has more than kMostMembers.
 std::optional<QuorumAdvice> advise_on_quorum(const model::Cluster& cluster, const application::Application& application,
                                              const application::Verdict& verdict, const application::Part& part,
                                              const QuorumCandidates& candidates);

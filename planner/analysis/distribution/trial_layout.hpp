@@ -1,5 +1,5 @@
 #pragma once
-// Checks a candidate placement of the Swarm's managers against the goals in the user's layout file, with the same full
+// Checks a candidate placement of the Swarm's managers against the goals in the user's TOML file, with the same full
 // analysis as a report. The placement search uses it for goals that counting managers cannot decide, such as downtime.
 #include <string>
 #include <vector>
@@ -8,7 +8,8 @@
 
 namespace planner::distribution {
 
-/// TrialLayout holds a copy of a cluster's layout whose only nodes are the managers of the candidate placement.
+/// TrialLayout holds a copy of a cluster (the parsed file, with its zones, links and goals) whose only nodes are the
+/// managers of the candidate placement.
 class TrialLayout {
  public:
   /// `bucketed` divides the nodes of `cluster` into buckets of interchangeable nodes, and must outlive this object.

@@ -2,7 +2,8 @@
 // Works out which load balancers need an HAProxy configuration, for which ports, and whether the spec (the user's TOML
 // description of the cluster) has enough detail to write one. HAProxy is needed in a decentralized layout, where
 // standalone hosts run the stack without a Swarm, and at edges. An edge is a region outside the Swarm, close to users,
-// that forwards requests to its "home" regions.
+// that forwards requests to its "home" regions. `cluster` is the parsed spec, and `topology` is its list of locations
+// and nodes.
 #include <string>
 #include <vector>
 

@@ -80,7 +80,8 @@ struct ApprovedState {
 };
 
 /// Derives the state from `application`, the model of the failure analysis. The model must have been built from
-/// `cluster` and `stack`, with running tasks on their current nodes (Placed::as_seen).
+/// `cluster` (the parsed nodes and services) and `stack` (those services as they are deployed), with running tasks on
+/// their current nodes (Placed::as_seen).
 ApprovedState approved_state(const model::Cluster& cluster, const stackfile::Stack& stack,
                              const application::Application& application);
 

@@ -2,6 +2,9 @@
 // Checks the capacity that is left after a simulated failure: whether all tasks still fit, which services have no
 // eligible node, and which tasks get no address on an overlay network. A capacity goal is the user's requirement that
 // all services still fit after a given loss, such as that of one zone.
+//
+// `cluster` is the parsed input (nodes, services and settings), and `stack` has its services as they are deployed.
+// `failure` says which of its nodes are down or drained, and which links are cut.
 #include <string>
 #include <vector>
 

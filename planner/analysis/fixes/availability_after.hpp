@@ -1,6 +1,8 @@
 #pragma once
 // Estimates the yearly downtime that remains if the user applies all fixes that the report recommends, so that the
-// report can show the gain. A PartId names one thing that the application needs, such as a service.
+// report can show the gain. A PartId names one thing that the application needs, such as a service. An EvaluatedCluster
+// refers to the parsed input (the Cluster, with its nodes and services) and to the analysis of which failures it
+// survives. Pass the one without the fixes.
 #include <optional>
 #include <set>
 
@@ -18,8 +20,9 @@ struct AvailabilityAfter {
   std::set<PartId> on_storage = {};
 };
 
-/// Returns the estimate after `fixes` and after the redistribution of the managers that `managers` recommends. Returns
-/// nullopt if no advice could change the downtime. The input must describe the nodes (Cluster::has_layout).
+/// Returns the estimate after `fixes`, the changes that find_fixes recommends for each part, and after the
+/// redistribution of the managers that `managers` recommends. Returns nullopt if no advice could change the downtime.
+/// The input must describe the nodes (Cluster::has_layout).
 std::optional<AvailabilityAfter> availability_after(const EvaluatedCluster& evaluated, const Fixes& fixes,
                                                     const std::optional<distribution::Advice>& managers);
 

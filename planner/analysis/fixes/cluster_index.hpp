@@ -1,6 +1,7 @@
 #pragma once
 // Provides cached look-ups of the services, node labels and mounts of a cluster. The search for fixes needs them for
-// thousands of candidate changes, so each table is built once, when it is first used.
+// thousands of candidate changes, so each table is built once, when it is first used. An EvaluatedCluster refers to the
+// parsed input (the Cluster, with its nodes and services) and to the analysis of which failures it survives.
 #include <cstddef>
 #include <map>
 #include <optional>
@@ -30,7 +31,7 @@ class ClusterIndex {
   /// Returns the node label keys that are taken: swarmplan sets them, a node has them, or a constraint names them.
   const std::set<std::string>& label_keys() const;
 
-  /// Returns the names of the nodes that can get the label, best first, as fixes::nodes_to_label does. All unused keys
+  /// Returns the names of the nodes that can get the label, in an order that alternates between zones. All unused keys
   /// share one result.
   const std::vector<std::string>& nodes_to_label(const std::string& key) const;
 

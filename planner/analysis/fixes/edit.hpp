@@ -1,6 +1,7 @@
 #pragma once
 // Describes a small change that swarmplan recommends, such as a constraint, a node label or a new node, and applies it
-// to the in-memory model of the cluster. The search for fixes uses that to test a change before it recommends it.
+// to a Cluster, which is the parsed input with its nodes and services. The search for fixes uses that to test a change
+// before it recommends it.
 #include <cstddef>
 #include <map>
 #include <optional>
@@ -38,7 +39,7 @@ struct NodeLabel {
 
 struct NewNode {
   std::string name;
-  /// The pool gives the node its location, role, size and labels.
+  /// The pool (a template for identical nodes) gives the node its location, role, size and labels.
   model::Pool pool;
   std::vector<model::DomainIndex> domains;  // The node joins these user-declared failure domains, such as a provider.
 };

@@ -2,6 +2,10 @@
 // Finds a fix for each weak part of the application. A part is one thing that the application needs, such as a service
 // or a replicated store, and it is weak if the loss of a node or a failure domain can stop it. Candidate changes are
 // tested on a copy of the cluster. Reports, lint findings and the command `suggest` all take their advice from here.
+//
+// An EvaluatedCluster refers to the parsed input (the Cluster, with its nodes and services) and to the analysis of
+// which failures it survives. A PartId is the kind and name of a part, and an Edit lists changes to services, labels
+// and nodes.
 #include <map>
 #include <optional>
 #include <string>

@@ -1,6 +1,6 @@
 #pragma once
 // Chooses the nodes that swarmplan recommends for a new node label, so that the labelled nodes are spread over the
-// failure domains.
+// failure domains. `topology` lists the Swarm's nodes with their roles, labels and locations.
 #include <string>
 #include <vector>
 

@@ -1,8 +1,9 @@
 #pragma once
 // Declares the proposals, which are functions that each suggest one kind of change for a weak part, and their helpers.
 // A part is one thing that the application needs, such as a service or a quorum (a replicated store), and it is weak if
-// the loss of a node or a failure domain can stop it. A proposal need not be right, because fixes.cpp tests each one on
-// a copy of the cluster.
+// the loss of a node or a failure domain can stop it. A proposal need not be right, because the caller tests each one
+// on a copy of the cluster. A Fix holds the advice for one part: an Edit (changes to services, labels and nodes) and
+// the texts that explain it. A place is a region, a zone or a rack, and a pool is a set of identical nodes.
 #include <optional>
 #include <string>
 #include <vector>
@@ -15,10 +16,12 @@ namespace planner::fixes {
 
 /// The context gives a proposal the weak part and the cluster around it.
 struct ProposalContext {
-  /// The cluster includes the changes that were accepted so far.
+  /// `now` has the cluster (the parsed nodes and services) with the changes accepted so far, and its failure analysis.
   const EvaluatedCluster& now;
   const application::Part& part;
+  /// `nodes` lists the roles and architectures that constraints can select.
   const stackfile::SwarmNodes& nodes;
+  /// `index` caches look-ups of the cluster's services, labels and mounts.
   const ClusterIndex& index;
   std::optional<std::size_t> service;  // If the part is a service, it has this index in Cluster::services.
   application::Cause cause;            // The smallest loss that stops the part does so for this reason.
@@ -61,10 +64,10 @@ bool keep_near_data(const ProposalContext& context, Fix& fix);
 /// Adds a second replica to an HTTP service that a loss interrupts until Swarm restarts it.
 bool add_replica(const ProposalContext& context, Fix& fix);
 
-/// Gives nodes the labels that the part requires and that no node has. See missing_labels.cpp.
+/// Gives nodes the labels that the part requires and that no node has.
 bool give_missing_labels(const ProposalContext& context, Fix& fix);
 
-/// Lets drained managers run tasks, for a service without eligible nodes. See activate_managers.cpp.
+/// Lets drained managers run tasks, for a service without eligible nodes.
 bool activate_managers(const ProposalContext& context, Fix& fix);
 
 // quorum_proposals.cpp defines the following proposals.
@@ -90,7 +93,6 @@ std::string free_label(const ProposalContext& context, const model::Service& ser
 
 /// Pins a service that would restart without its data to one node, and returns false if that does not apply. `labels`
 /// maps mounts to the labels of the services pinned so far, because services with the same mount belong on one node.
-/// See pin_to_data.cpp.
 bool pin_to_data(const ProposalContext& context, std::map<std::string, NodeLabel>& labels, Fix& fix);
 
 /// Adds a node in `place` to `edit`, and returns its name. The node resembles those of the pool `like`, and has the
@@ -110,8 +112,7 @@ std::vector<model::NodeIndex> furthest_from(const ProposalContext& context,
                                             const std::vector<model::NodeIndex>& present,
                                             const std::vector<model::NodeIndex>& others);
 
-/// Adds untested advice (Fix::rest and related fields) for a part that stays weak after all proposals. See
-/// beyond_placement.cpp.
+/// Adds untested advice (Fix::rest and related fields) for a part that stays weak after all proposals.
 void add_remaining_advice(const ProposalContext& context, Fix& fix);
 
 /// Returns true if the service mounts Docker's socket and may currently rely on reaching a manager through it.

@@ -2,6 +2,10 @@
 // Recommends a replacement for a service that no change of placement lets survive the loss of its node, such as a
 // single database. The replacement is a managed service or a recipe. A recipe is a tested, replicated stack that
 // `swarmplan init --recipe` writes.
+//
+// An EvaluatedCluster refers to the parsed input (the Cluster, with its nodes and services) and to the analysis of
+// which failures it survives. `index` caches look-ups in the same cluster, and a numeric `service` is an index into
+// Cluster::services.
 #include <cstddef>
 #include <optional>
 #include <string>

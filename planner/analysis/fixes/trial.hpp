@@ -14,7 +14,8 @@
 
 namespace planner::fixes {
 
-/// Refers to a cluster, its stack, the model of its parts, and their verdict.
+/// Refers to a cluster (the parsed input, with nodes and services), its stack (those services as they are deployed),
+/// the model of its parts, and their verdict.
 struct EvaluatedCluster {
   const model::Cluster& cluster;
   const stackfile::Stack& stack;

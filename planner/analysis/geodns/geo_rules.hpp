@@ -33,7 +33,9 @@ struct GeoRule {
 inline bool has_state_rules(std::string_view country) { return country == "US"; }
 
 /// Returns the rules for one record type (A, AAAA or CNAME), using only regions that have an address of that type. The
-/// first rule that matches a client applies, so the narrowest comes first and the last one matches everyone.
+/// first rule that matches a client applies, so the narrowest comes first and the last one matches everyone. `cluster`
+/// is the user's parsed configuration, and `table` is built from it. `regions` has the load balancer addresses of each
+/// region in the table, as region_addresses returns them.
 std::vector<GeoRule> geo_rules(const model::Cluster& cluster, const DecisionTable& table,
                                const std::vector<RegionAddresses>& regions, const RecordType& type);
 

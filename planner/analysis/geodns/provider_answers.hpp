@@ -31,7 +31,8 @@ struct ProviderAnswer {
 };
 
 /// Returns an answer for each provider that the user's spec file selects and that can serve the cluster, in the order
-/// of kKnownProviders. `failure` says what is down. `cluster.dns` must be set.
+/// of kKnownProviders. `cluster` is that TOML file, parsed, and must have DNS settings (`cluster.dns`). `failure` says
+/// which of its nodes, zones and links are down.
 std::vector<ProviderAnswer> provider_answers(const model::Cluster& cluster, const failure::Failure& failure,
                                              const ClientAt& client);
 

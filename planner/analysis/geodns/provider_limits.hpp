@@ -2,7 +2,7 @@
 // Checks a cluster's GeoDNS setup against the limits of each supported DNS server and provider (Bunny, gdnsd, octoDNS,
 // PowerDNS, Route 53). The lint rules, `swarmplan dns resolve` and the files of `swarmplan plan` all rely on these
 // checks. The setup comes from the [dns] table of the spec, the user's TOML file; a DecisionTable lists which regions
-// serve each country.
+// serve each country. `cluster` is the parsed spec, and `table` must be built from it.
 #include <cstddef>
 #include <optional>
 #include <string>

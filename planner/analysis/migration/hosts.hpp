@@ -1,7 +1,8 @@
 #pragma once
 // Matches the nodes of two cluster layouts by host name, so that a migration from the first (the start) to the second
-// (the target) can work on one list of machines. It also merges their failure domains: the sets of nodes that can fail
-// together. A domain is a place, such as a zone, or is declared by the user, such as a power feed.
+// (the target) can work on one list of machines. A layout is a Swarm's nodes with their roles and locations. The code
+// also merges their failure domains: the sets of nodes that can fail together. A domain is a place, such as a zone, or
+// is declared by the user, such as a power feed.
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -15,10 +16,11 @@
 
 namespace planner::migration {
 
-/// Refers to the start or the target of a migration.
+/// Refers to the start (`from`) or the target (`to`) of a migration.
 struct Side {
   /// Messages call the layout by this file name.
   std::string file;
+  /// `cluster` has the parsed nodes and services, and `stack` has those services as they are deployed.
   const model::Cluster& cluster;
   const stackfile::Stack& stack;
   /// The pointer is set if the layout was read from the output of a running Swarm, and null for a TOML spec.

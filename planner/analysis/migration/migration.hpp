@@ -1,12 +1,15 @@
 #pragma once
 // Plans the steps of `swarmplan migrate`, which take a Swarm from one layout (the start) to another (the target) in an
-// order that keeps the managers' quorum and the services up.
+// order that keeps the managers' quorum and the services up. A layout is the set of nodes with their roles, labels and
+// locations. A Side holds one layout and its services, read from a TOML file or a running Swarm: `from` is the start,
+// and `to` the target.
 //
 // Unreachable managers are demoted first, because they count towards the majority. New nodes join as drained workers
-// and get their labels. Then nodes are promoted and demoted, in the order of roles/role_order.hpp. Then come the label
-// changes that stop no task, and last the nodes that lose tasks, one at a time, when all other nodes can take them. If
-// a role change would stop something that the application needs, only unreachable managers are demoted: making half of
-// the changes would leave a set of managers whose safety was never evaluated.
+// and get their labels. Then nodes are promoted and demoted, in an order that avoids fragile sets of managers
+// (Stage::is_exposed) where possible. Then come the label changes that stop no task, and last the nodes that lose
+// tasks, one at a time, when all other nodes can take them. If a role change would stop something that the application
+// needs, only unreachable managers are demoted: making half of the changes would leave a set of managers whose safety
+// was never evaluated.
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -27,6 +30,7 @@ std::string_view name_of(Action action);
 /// Describes the managers between two role changes. Failure domains (sets of nodes that can fail together, such as
 /// zones) are given as indices into `Migration::all.domains`.
 struct Stage {
+  /// `members` lists the reachable and the unreachable managers, as indices into `Migration::all.hosts`.
   roles::Members members;
   std::vector<int> fatal;    // The loss of any one of these domains loses the quorum.
   std::vector<int> exposed;  // These domains are fatal now, but neither in the start nor in the target.

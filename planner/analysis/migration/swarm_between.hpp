@@ -1,7 +1,8 @@
 #pragma once
 // Models the Swarm between two steps of a migration, when it has nodes of both the old layout (`from`) and the new one
-// (`to`). The result is an ordinary model::Cluster, so the code that evaluates node failures can say what the next step
-// would stop.
+// (`to`). A layout is the set of nodes with their roles, labels and locations, and a Side refers to one layout and its
+// services. The result is an ordinary model::Cluster (the model of a Swarm's nodes and services), so the code that
+// evaluates node failures can say what the next step would stop.
 #include <cstddef>
 #include <span>
 #include <vector>
@@ -17,7 +18,8 @@ struct NodeState {
   model::Availability availability = model::Availability::drain;
 };
 
-/// Looks up the NodeState of a node, or of a pool (a set of identical nodes). The topology must outlive this object.
+/// Looks up the NodeState of a node, or of a pool (a set of identical nodes). The topology, which lists the nodes and
+/// pools of one layout, must outlive this object.
 class NodeStates {
  public:
   explicit NodeStates(const model::Topology& topology);
@@ -34,7 +36,8 @@ class NodeStates {
 /// and so on), so callers may evaluate the loss of nodes, but not the loss of a domain.
 class SwarmBetween {
  public:
-  /// `base` is the layout to copy, and must be the same object as `from` or `to`. `hosts` lists the machines of both.
+  /// `base` is the layout to copy, and must be the same object as `from` or `to`. `hosts` lists the machines of both,
+  /// matched by name; pass match_hosts(from, to).hosts.
   SwarmBetween(const Side& base, const Side& from, const Side& to, std::span<const Host> hosts);
 
   /// Returns the Cluster's node for an index into `hosts`.
