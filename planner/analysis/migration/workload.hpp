@@ -1,8 +1,9 @@
 #pragma once
-// Tracks the services through a migration from one Swarm layout (the start) to another (the target), and works out what
-// each step does to the application. Swarm stops a task at once if its node is drained or no longer meets its
-// constraints. A part is one component of the application, such as a service, the load balancers, or a quorum (a
-// replicated data store of which enough members must be up).
+// Tracks the services through a migration from one layout of a Swarm, meaning its nodes and their roles (the start), to
+// another (the target). Works out what each step, such as draining or relabelling a node, does to the application.
+// Swarm stops a task at once if its node is drained or no longer meets its constraints. A part is one component of the
+// application, such as a service, the load balancers, or a quorum (a replicated data store of which enough members must
+// be up).
 //
 // A task that Swarm can replace is evaluated in the Swarm as it is at that step, including the new nodes. A task cannot
 // be replaced if it has local data, votes in a quorum, or must be unsealed by hand as Vault must. Such a task is
@@ -37,7 +38,7 @@ struct Effect {
   std::vector<std::string> cautions = {};
   /// These services of `stopped` may lose their last task, and a new task may stay sealed.
   std::vector<std::string> sealed = {};
-  /// These pinned services could then start on this node, without their data.
+  /// These services, which constraints had tied to the node with their data, could then start on this node without it.
   std::vector<std::string> unpinned = {};
   /// These user-declared quorums have a member on this machine, which leaves the Swarm.
   std::vector<std::string> quorums = {};
@@ -48,10 +49,13 @@ struct Effect {
   bool harms_a_part() const { return !stranded.empty() || !stops.empty() || !unpinned.empty() || !quorums.empty(); }
 };
 
-/// Holds the state of all hosts and services as the steps are applied. A `host` is an index into Hosts::hosts.
+/// Holds the state of all hosts and services as the steps are applied. A host is a machine of either layout, and `host`
+/// is its index in Hosts::hosts. A NodeState has a node's role, labels and availability.
 class Workload {
  public:
-  /// Takes the services of the start, or those of the target if the start has none. The arguments must stay alive.
+  /// A Side holds the nodes and services of one layout: `from` is the start, and `to` the target. `hosts` merges the
+  /// machines of both. Tracks the services of the start, or those of the target if the start has none. The arguments
+  /// must stay alive.
   Workload(const Side& from, const Side& to, const Hosts& hosts);
 
   /// Returns whether either layout has services to evaluate.
@@ -62,8 +66,8 @@ class Workload {
   /// Makes that change, so that later predictions build on it.
   void apply(std::size_t host, NodeState next);
 
-  /// Returns the state that the migration script expects of the start's services before a risky step. Call it after the
-  /// last step, because a new node may be one on which a task would lack its data.
+  /// Returns the replica counts, mounts and quorums that the migration script expects of the start's services before a
+  /// risky step. Call it after the last step, because a new node may be one on which a task would lack its data.
   failure::ApprovedState approved() const;
 
  private:

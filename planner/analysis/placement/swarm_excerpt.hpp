@@ -15,6 +15,7 @@ class Excerpt {
   /// The service has this index in `state()`.
   static constexpr ServiceIndex kService{};
 
+  /// `whole` is the large Swarm, and `service` is the index in it of the service to update.
   Excerpt(const State& whole, ServiceIndex service);
   Excerpt(const Excerpt&) = delete;
   Excerpt& operator=(const Excerpt&) = delete;

@@ -2,7 +2,8 @@
 // Groups interchangeable machines, which shrinks the search for a safe order of manager promotions and demotions during
 // a migration. A failure domain, such as a zone or rack, is fatal if its loss alone costs the managers their quorum.
 // The search avoids steps that make a domain fatal, unless the SafetyBaseline accepts that domain because it is fatal
-// before or after the migration anyway.
+// before or after the migration anyway. A Machine gives a node's failure domains as numbers, and says whether it is a
+// manager at the start and at the end. `machines` lists the nodes of both times.
 #include <cstddef>
 #include <span>
 #include <vector>
@@ -25,8 +26,8 @@ struct MachineGroup {
 };
 
 /// Groups the machines that have the same wanted role and the same domains, and leaves out those that cannot be
-/// managers. The comparison ignores the domains that `baseline` accepts. It also ignores a domain inside another one
-/// that is not accepted, because a rack is never fatal unless its zone is.
+/// managers. The comparison ignores the domains that `baseline`, computed from the same machines, accepts. It also
+/// ignores a domain inside another one that is not accepted, because a rack is never fatal unless its zone is.
 std::vector<MachineGroup> group_alike(std::span<const Machine> machines, const SafetyBaseline& baseline);
 
 }  // namespace planner::roles

@@ -1,7 +1,7 @@
 #pragma once
-// Evaluates the intermediate sets of managers while a Swarm migrates from one layout to another. A failure domain, such
-// as a zone, is fatal if its loss alone costs the managers their quorum. A domain is exposed if it is fatal in an
-// intermediate state, but neither at the start nor at the end.
+// Evaluates the intermediate sets of managers while a Swarm migrates from one layout (its nodes and their roles) to
+// another. A failure domain, such as a zone, is fatal if its loss alone costs the managers their quorum. A domain is
+// exposed if it is fatal in an intermediate state, but neither at the start nor at the end.
 #include <cstddef>
 #include <span>
 #include <vector>

@@ -2,7 +2,8 @@
 // Finds the safest order of promotions and demotions that takes a Swarm from one set of managers to another. A state is
 // the set of managers after one change. A state is exposed if the loss of one failure domain, such as a zone, would
 // stop its quorum although both the start and the end survive that loss. It is also exposed if it has fewer than three
-// managers, and fewer than both the start and the end.
+// managers, and fewer than both the start and the end. A Machine gives a node's failure domains as numbers, and says
+// whether it is a manager at the start and at the end. `machines` lists the nodes of both times.
 #include <cstddef>
 #include <cstdint>
 #include <span>
@@ -38,7 +39,7 @@ constexpr std::int64_t kRoleOrderSteps = 2'000'000;
 /// must be back by then. At least one manager must be up at the start, and one at the end.
 RoleOrder order_roles(std::span<const Machine> machines, Detours detours, std::int64_t steps = kRoleOrderSteps);
 
-/// Applies `change` to the members of the Raft group.
+/// Applies `change` to `members`, which lists the current managers as indices into `machines`.
 void change_role(Members& members, const RoleChange& change);
 
 /// Applies `changes` one by one to the initial managers, and returns how many of the resulting states are exposed.

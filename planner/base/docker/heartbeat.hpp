@@ -1,7 +1,7 @@
 #pragma once
 // Works out the dispatcher heartbeat period that a Swarm has, and the one that it needs. Nodes send this heartbeat to a
 // manager. When several managers fail at once, a short period can expire before a healthy node has found a live one.
-// All periods are in seconds.
+// All periods are in seconds. `cluster` is the model of the Swarm, as read from the user's input.
 #include <string>
 
 #include "planner/base/model/cluster.hpp"

@@ -1,6 +1,6 @@
 #pragma once
-// Substitutes variables such as `${TAG:-latest}` in a string of a stack file, as `docker stack deploy` does. Compose
-// has another grammar: see template.hpp.
+// Substitutes variables such as `${TAG:-latest}` in a string of a stack file, as `docker stack deploy` does. Docker
+// Compose has another grammar, which is not handled here.
 #include <optional>
 #include <string>
 #include <string_view>
@@ -24,7 +24,8 @@ struct Substituted {
 /// Says whether a variable that expands to nothing vanishes, as in Docker, or stays in the result as `${NAME}`.
 enum class EmptyVariable { vanishes, stays };
 
-/// Expands the variables in `text`. Returns nullopt if a dollar sign starts something that Docker cannot parse.
+/// Expands the variables in `text`. `variables` maps their names to their values. Returns nullopt if a dollar sign
+/// starts something that Docker cannot parse.
 std::optional<Substituted> substitute(std::string_view text, const model::Variables& variables,
                                       EmptyVariable empty = EmptyVariable::vanishes);
 

@@ -1,5 +1,6 @@
 #pragma once
-// Sorts the vertices of a directed graph topologically, as far as its cycles allow.
+// Sorts the vertices of a directed graph topologically, as far as its cycles allow. A Graph has vertices numbered from
+// 0, and a list of edges as pairs of these numbers.
 #include <vector>
 
 #include "planner/base/graph/graph.hpp"

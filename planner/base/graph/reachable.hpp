@@ -1,5 +1,6 @@
 #pragma once
-// Finds the vertices of a directed graph that can be reached from a set of sources, and the shortest paths to them.
+// Finds the vertices of a directed graph that can be reached from a set of sources, and the shortest paths to them. A
+// Graph has vertices numbered from 0, and a list of edges as pairs of these numbers.
 #include <memory>
 #include <span>
 #include <vector>

@@ -1,5 +1,5 @@
 #pragma once
-// Holds the parsed YAML of a cluster's compose or stack files, and looks up a service's definition in it by name.
+// Holds the parsed YAML of the user's compose or stack files, and looks up a service's definition in it by name.
 #include <memory>
 #include <string_view>
 

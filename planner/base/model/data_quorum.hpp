@@ -12,7 +12,8 @@
 
 namespace planner::model {
 
-/// Describes a voting member that runs outside the stack. Exactly one of `place` and `node` is set.
+/// Describes a voting member that runs outside the stack. Exactly one of `place` and `node` is set. They are indices
+/// into the Swarm's lists of places (regions, zones, racks) and of nodes.
 struct OutsideMember {
   std::optional<PlaceIndex> place;  // The member is on an unlisted machine in this place, such as a zone.
   std::optional<NodeIndex> node;    // The member is on this node.
@@ -40,7 +41,7 @@ struct Pauses {
 
 struct DataQuorum {
   std::string id;
-  /// Every task of these services is a member. The names refer to Cluster::services.
+  /// Every task of these services is a member. The names are those in the Swarm's model (Cluster::services).
   std::vector<std::string> services;
   /// These members count in addition to those tasks.
   std::vector<OutsideMember> members;
@@ -54,7 +55,7 @@ struct DataQuorum {
   std::string system;
   /// The quorum was recognised by swarmplan, not declared by the user.
   bool assumed = false;
-  /// An assumed quorum was recognised by this: "the image etcd and its setting ETCD_INITIAL_CLUSTER".
+  /// Tells the user how an assumed quorum was recognised: "the image etcd and its setting ETCD_INITIAL_CLUSTER".
   std::string evidence;
   /// `where` is a position in this file. An empty name means the main input: the TOML spec or the dump of a Swarm.
   std::string file;

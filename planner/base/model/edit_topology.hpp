@@ -1,6 +1,7 @@
 #pragma once
-// Edits single nodes of a cluster model that is already built, and keeps its cross-references valid. The model stores
-// the role and labels of nodes in pools: a pool is a set of identical nodes in one place, such as a zone.
+// Edits single nodes of a Cluster, the finished model of a Swarm, and keeps its cross-references valid. Its Topology
+// lists the nodes and their places (regions, zones, racks). It stores the role and labels of nodes in pools: a pool is
+// a set of identical nodes in one place.
 #include <set>
 #include <string>
 

@@ -42,7 +42,7 @@ inline constexpr const char* kVariablesCondition = "required-variables";
 struct Hazard {
   /// This lint rule found the hazard. The name is empty if the analysis found it without a rule.
   std::string rule = {};
-  /// The name refers to Cluster::services. It is empty if the hazard affects the whole application.
+  /// This service is affected. The name is empty if the hazard affects the whole application.
   std::string service;
   Harm harm = Harm::none;
   /// The harm either depends on a condition, depends on what Swarm happens to do, or is certain.

@@ -25,7 +25,8 @@ enum class Sealed { no, maybe, yes };
 
 struct ServiceRole {
   /// The service depends on these services and data quorums (replicated systems such as etcd). The names "database" and
-  /// "storage" stand for the cluster's own database and storage.
+  /// "storage" stand for the database and the storage that the user's TOML description of the Swarm declares apart from
+  /// the services.
   std::vector<std::string> uses = {};
   /// If the service is a proxy, it passes requests to these services.
   std::vector<std::string> routes = {};

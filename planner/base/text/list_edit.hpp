@@ -1,6 +1,6 @@
 #pragma once
 // Changes a list in the text of a YAML, JSON or TOML file item by item, so that the other items keep their layout and
-// comments. All positions are byte offsets into the text.
+// comments. All positions are byte offsets into the text. A TextEdit replaces one range of bytes with new text.
 #include <cstddef>
 #include <optional>
 #include <span>

@@ -1,6 +1,6 @@
 #pragma once
 // Makes the text edits that set and remove keys in a TOML file, whether its tables are written as headers, dotted keys
-// or inline tables. with_changes() in change_toml.hpp wraps this step with validation.
+// or inline tables. A KeyChange has the path of a key, and says whether to set it, append to its list, or remove it.
 #include <span>
 #include <string>
 #include <string_view>

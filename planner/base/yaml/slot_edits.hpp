@@ -1,6 +1,7 @@
 #pragma once
 // Replaces, removes and adds values in the text of a YAML file, and keeps the comments around them. A Slot gives the
-// position of one value in that text: a mapping entry, a list item, or the root.
+// position of one value in that text: a mapping entry, a list item, or the root. A YamlSource holds the file's text and
+// finds its slots. A YamlValue is a parsed scalar, list or mapping, and a YamlField is a key with its value.
 #include <cstddef>
 #include <span>
 #include <string>

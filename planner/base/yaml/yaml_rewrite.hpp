@@ -1,6 +1,6 @@
 #pragma once
-// Edits a YAML text so that it parses to a given tree, and leaves the unchanged parts as they are written.
-// with_changes() in change_yaml.hpp builds that tree and verifies the result.
+// Edits a YAML text so that it parses to a given tree, and leaves the unchanged parts as they are written. The caller
+// makes that tree by changing a copy of the parsed one, in which each key and value records its position in the text.
 #include <map>
 #include <string>
 #include <string_view>

@@ -1,6 +1,7 @@
 #pragma once
 // Indexes where the values, aliases and comments of a YAML file are written, so that the file can be edited in place
-// without scanning it for each lookup. All positions are byte offsets. A collection is a mapping or a list.
+// without scanning it for each lookup. All positions are byte offsets. A collection is a mapping or a list. A YamlNode
+// is one parsed scalar or collection, with its offsets and the indices of its children.
 #include <cstddef>
 #include <map>
 #include <span>
@@ -41,7 +42,7 @@ struct Slot {
 
 class YamlSource {
  public:
-  /// The text must be one that read_yaml accepts, and must outlive this object.
+  /// The text must be YAML that swarmplan's parser, read_yaml, accepts, and must outlive this object.
   explicit YamlSource(std::string_view yaml);
 
   std::string_view text() const { return index_.text; }

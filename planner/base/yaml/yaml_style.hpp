@@ -1,6 +1,8 @@
 #pragma once
 // Formats values for insertion into an existing YAML file, in the style of that file: with its indentation and line
-// breaks, and as JSON if the file is JSON. A scalar or key that comes from the file is copied as it is written there.
+// breaks, and as JSON if the file is JSON. A scalar or key that comes from the file is copied as it is written there. A
+// YamlSource holds that file's text and the positions of its values. A YamlValue is a parsed scalar, list or mapping,
+// and a YamlField is a key with its value.
 #include <cstddef>
 #include <string>
 #include <string_view>

@@ -110,8 +110,8 @@ struct RehearsedApplication {
   /// A program may take this many seconds from its start to its first answer.
   double wait_s = 0;
 
-  /// If true, RehearsalPlan::drills lists only candidates, with the preferred kind first. The rehearsal chooses among
-  /// them by where the tasks run.
+  /// If true, the planned drills are only candidates, with the preferred kind first. The rehearsal chooses among them
+  /// by where the tasks run.
   bool chooses_drills = false;
 
   bool has_clients() const { return probe || !write.empty(); }
@@ -119,6 +119,8 @@ struct RehearsedApplication {
 
 /// ApplicationPrediction holds the report's prediction for one drill.
 struct ApplicationPrediction {
+  /// The state says whether the application works, recovers by itself, has an unknown outcome, may stop, or stops. The
+  /// values compare in this order.
   application::State state = application::State::unknown;
   /// Swarm should start the lost tasks on other nodes within this many seconds.
   std::optional<double> restart_s = {};

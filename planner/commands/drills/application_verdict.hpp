@@ -1,8 +1,9 @@
 #pragma once
-// This file predicts what a drill (a deliberate failure in a test Swarm) does to the user's application, and compares
-// the observations with that prediction. A promise is the guarantee of `swarmplan report` that the application keeps
+// Predicts what a drill (a deliberate failure in a test Swarm) does to the user's application, and compares the
+// observations with that prediction. A promise is the guarantee of `swarmplan report` that the application keeps
 // working or recovers by itself. The observations come from the tasks and from two optional test clients, which send
-// HTTP requests and write data.
+// HTTP requests and write data. `drill` holds the planned failure with its prediction, and `seen` the observations of
+// that same drill.
 #include <optional>
 #include <string>
 #include <tuple>
@@ -13,7 +14,9 @@
 
 namespace planner::drills {
 
-/// Predicts the effect of `failure` on the application, with the same evaluator as the command `simulate`.
+/// Predicts whether the application keeps working and how soon its tasks restart, as the command `simulate` does.
+/// `cluster` models the Swarm, and `application` the services and stores that run on it. `failure` lists the lost nodes
+/// and cut links. `simulation` is the result of simulate_failure() for it: the effect on the nodes and the managers.
 ApplicationPrediction predict_application(const model::Cluster& cluster, const application::Application& application,
                                           const failure::Failure& failure, failure::Simulation simulation);
 

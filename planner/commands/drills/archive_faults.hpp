@@ -12,6 +12,7 @@
 
 namespace planner::drills {
 
+/// Holds an archive's path, and the names, platform and layers of each image in it.
 struct SavedArchive {
   std::string file;
   std::vector<SavedImage> images;
@@ -21,7 +22,7 @@ struct SavedArchive {
 struct GivenArchives {
   /// The archives are loaded in this order.
   std::vector<SavedArchive> archives;
-  /// The stack needs these images.
+  /// The stack needs these images. Each has its reference in the stack file, and the tag to look for.
   std::vector<WantedImage> wanted;
   /// `processor` describes the CPU and the emulators of the machine that will run the images.
   Processor processor;

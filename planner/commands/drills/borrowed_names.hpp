@@ -19,8 +19,8 @@ struct BorrowedName {
   bool is_sure = false;
 };
 
-/// Checks `name`, which is one of the names of `image`, and returns nullopt if it seems right. `used` has the fully
-/// qualified names of all images in the stack.
+/// Checks `name`, which is one of the tags of `image` (an entry of the archive's manifest, with its configuration), and
+/// returns nullopt if it seems right. `used` has the fully qualified names of all images in the stack.
 std::optional<BorrowedName> borrowed_name(const std::string& name, const SavedImage& image,
                                           const std::set<std::string>& used);
 

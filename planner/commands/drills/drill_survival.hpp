@@ -1,7 +1,9 @@
 #pragma once
 // This file decides whether the user's application survived a drill, which is a deliberate failure in a test Swarm on
-// this machine. It also finds the inconclusive drills, which neither confirm nor refute the prediction of `swarmplan
-// report`. The `seen` parameters hold the observations.
+// this machine. It also finds the inconclusive drills, which neither confirm nor refute the prediction of
+// `swarmplan report`. `plan` describes the test Swarm and all its drills, and `drill` is one of them, with its
+// prediction. `seen` holds the observations of the whole run (RehearsalSeen), of that drill (DrillSeen), or of the
+// application's requests, writes and tasks in that drill (ApplicationSeen).
 #include <string>
 
 #include "planner/commands/drills/rehearsal.hpp"

@@ -1,6 +1,7 @@
 #pragma once
 // This file parses the option `rehearse --probe`, which names the HTTP request that tests whether the application is
-// up. The stack supplies the rest: whether the port is on the routing mesh, and the host name that a proxy expects.
+// up. `stack`, which has the user's services as they are deployed, supplies the rest: whether the port is on the
+// routing mesh, and the host name that a proxy expects.
 #include <optional>
 #include <string>
 #include <string_view>
@@ -12,6 +13,7 @@
 namespace planner::drills {
 
 struct ProbeReading {
+  /// A Probe has the host name, port, path and protocol of the request.
   std::optional<Probe> probe;
   /// `error` says why `probe` is nullopt.
   std::string error = {};

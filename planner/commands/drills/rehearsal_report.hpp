@@ -13,7 +13,9 @@
 
 namespace planner::drills {
 
-/// TriedDrill pairs a drill that has run with the user's own application with its observations.
+/// TriedDrill pairs a drill that has run with the user's own application with its observations. `drill` has the planned
+/// failure and its prediction, `seen` all that was observed, and `application` the part of `seen` about requests,
+/// writes and tasks.
 struct TriedDrill {
   const Drill& drill;
   const DrillSeen& seen;
@@ -47,6 +49,7 @@ report::Section disturbances_section(const RehearsalPlan& plan, const RehearsalS
 /// Compares the predicted and observed numbers of tasks in each zone. The section is empty if no service was rehearsed.
 report::Section rehearsed_services_section(const RehearsalPlan& plan, const RehearsalSeen& seen);
 
+/// These functions return the results for CI, as the text of a JSON or JUnit XML file.
 JsonText emit_rehearsal_json(const RehearsalPlan& plan, const RehearsalSeen& seen);
 Xml emit_rehearsal_junit(const RehearsalPlan& plan, const RehearsalSeen& seen);
 

@@ -46,7 +46,8 @@ struct Gap {
 
 Gap longest_gap_in(std::span<const LoggedRequest> requests, double from, double to);
 
-/// Summarises the requests that ended between `from` and `to`.
+/// Summarises the requests that ended between `from` and `to`: how many there were, how many failed, and the longest
+/// gap.
 ClientSeen client_seen(std::span<const LoggedRequest> requests, double from, double to);
 
 /// Returns the numbers in the output of --read. A number must be alone on its line, apart from blanks and quotes.

@@ -1,6 +1,7 @@
 #pragma once
-// This file builds the shell commands that error messages suggest for saving images to the archive `file`, which the
-// user then passes to `rehearse --images`. Each result has one command on each line.
+// Builds the shell commands that error messages suggest for saving images to the archive `file`, which the user then
+// passes to `rehearse --images`. Each result has one command on each line. A WantedImage has an image's reference as
+// the stack file writes it, and the tagged name that it must have in the archive.
 #include <span>
 #include <string>
 

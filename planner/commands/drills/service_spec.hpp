@@ -27,8 +27,8 @@ inline constexpr std::array kPathsOfPrograms{"/usr",
                                              "/etc/ld.so.cache",
                                              "/etc/protocols"};
 
-/// Returns the folder on each node for files with that scope of sharing. For example, the nodes of a zone share
-/// "/.rehearsal/zone".
+/// Returns the folder on each node for files that are private to the node, or shared by its zone, its region or all
+/// nodes. For example, the nodes of a zone share "/.rehearsal/zone".
 std::string folder_of(Sharing sharing);
 
 /// NodePath describes a mount source that must exist on every node before a task can start.
@@ -50,8 +50,9 @@ struct NodePath {
 /// SpecChanger rewrites the specs, and collects the paths that they need and notes on the changes.
 class SpecChanger {
  public:
-  /// `application` must outlive this object. `cpus` is the number of CPUs of this machine. `engine_folders` are folders
-  /// of this machine that each node mounts in addition to kPathsOfPrograms.
+  /// `application` lists the user's services with the mounts and constraints planned for the rehearsal, and must
+  /// outlive this object. `cpus` is the number of CPUs of this machine. `engine_folders` are folders of this machine
+  /// that each node mounts in addition to kPathsOfPrograms.
   SpecChanger(const RehearsedApplication& application, double cpus, std::vector<std::string> engine_folders = {})
       : application_(application), cpus_(cpus), engine_folders_(std::move(engine_folders)) {}
 

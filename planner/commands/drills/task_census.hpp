@@ -1,8 +1,8 @@
 #pragma once
 // This file reads and queries a census, which is the list of all tasks of the application at one moment of a rehearsal.
 // A rehearsal causes failures (drills) in a test Swarm, and uses the census to choose drills until each important
-// service has lost a task. An engine is a node of that Swarm, and services are identified by their index in
-// RehearsedApplication::services.
+// service has lost a task. `plan` lists the nodes of that Swarm (engines), the user's services and the drills, each of
+// which names the engines that it affects. Engines and services are identified by their indices in these lists.
 #include <cstddef>
 #include <optional>
 #include <set>
@@ -28,7 +28,7 @@ enum class TaskPhase {
 
 struct CensusTask {
   std::string id;
-  /// The index refers to RehearsedApplication::services.
+  /// The index refers to the plan's services, `plan.application->services`.
   std::size_t service = 0;
   /// `slot` holds the slot number, or the node ID for a global service.
   std::string slot;

@@ -2,7 +2,8 @@
 // This file follows the tasks of the application in a test Swarm over time, to tell a slow start from one that will
 // never succeed. A target service is one that the application needs, by itself or as a member of a data cluster. A
 // first attempt is a task whose slot has had no failure or exit since the observation began. Services are identified by
-// their index in RehearsedApplication::services.
+// their index in `application.services`, the list of the user's services under test. An engine is a node of the test
+// Swarm.
 #include <map>
 #include <optional>
 #include <set>
@@ -20,7 +21,7 @@ class TaskProgress {
   /// sorted. All times are seconds of one clock.
   TaskProgress(const RehearsedApplication& application, std::vector<EngineIndex> engines, double now);
 
-  /// Records the current list of all tasks.
+  /// Records the current list of all tasks, with the service, slot, node and state of each.
   void look(TaskCensus census, double now);
   /// Returns the list that was recorded last.
   const TaskCensus& census() const { return census_; }

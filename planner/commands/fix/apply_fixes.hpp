@@ -18,7 +18,9 @@ using WhyNotWritable = std::function<std::string(const std::string& path)>;
 /// A batch merges the file edits of several fixes, so that they can be applied and evaluated together.
 class Batch {
  public:
-  /// Works out the edits without applying them. All arguments must outlive the batch.
+  /// Works out the edits without applying them. `input` gives the project's files as they are written before these
+  /// fixes, and their analysis. `recipes` maps each service to be replaced to the generated files of its recipe. All
+  /// arguments must outlive the batch.
   Batch(const edits::WrittenInput& input, const FittedRecipes& recipes,
         std::span<const edits::AutoFix* const> auto_fixes);
 

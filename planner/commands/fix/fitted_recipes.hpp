@@ -1,7 +1,8 @@
 #pragma once
 // Generates, in memory, the recipes with which `report --fix` may replace the user's services. A recipe is a tested
 // stack file for a replicated version of a service, such as a PostgreSQL cluster. To fit a recipe is to carry the
-// settings of the user's service over into it.
+// settings of the user's service over into it. An AutoFix is one advised change that swarmplan can make by itself; its
+// `obstacle`, if not empty, says why it cannot be made after all.
 #include <map>
 #include <span>
 #include <string>
@@ -15,9 +16,10 @@ namespace planner::fix {
 /// Maps the name of a service to the files of the recipe that replaces it.
 using FittedRecipes = std::map<std::string, recipes::WrittenRecipe>;
 
-/// Generates the recipe of each fix that uses one and is not yet ruled out by an AutoFix::obstacle. It also updates
+/// Generates the recipe of each fix that uses one and is not yet ruled out by an obstacle. It also updates
 /// `auto_fixes`: a fix gets an obstacle if its recipe cannot take over all settings of the service, and it gets a
-/// numbered output folder if the usual one is taken or contains conflicting files.
+/// numbered output folder if the usual one is taken or contains conflicting files. `project` is the in-memory copy of
+/// the user's files, and `input` gives the same files parsed as they are written, with their analysis.
 FittedRecipes fit_recipes(const Project& project, const edits::WrittenInput& input,
                           std::span<edits::AutoFix> auto_fixes);
 

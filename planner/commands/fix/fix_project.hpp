@@ -1,7 +1,7 @@
 #pragma once
 // Implements `report --fix` and `report --diff`. It applies the changes that the report advises to an in-memory copy of
-// the user's files, and evaluates the files again, until no automatic fix is left. The caller then writes the files or
-// prints a patch.
+// the user's files (a Project), and evaluates the files again, until no automatic fix is left. The caller then writes
+// the files or prints a patch.
 #include <optional>
 #include <string>
 #include <vector>
@@ -29,7 +29,8 @@ struct FixResult {
   std::string refusal = {};
   /// The project contains the edited files.
   Project project = {};
-  /// The report describes the edited files. It is nullopt after errors or a refusal.
+  /// The report has the failure analysis and the lint findings of the edited files. It is nullopt after errors or a
+  /// refusal.
   std::optional<report::Report> report = {};
   /// The record lists the fixes that were applied and those that were declined.
   report::FixRecord record = {};

@@ -10,8 +10,9 @@
 
 namespace planner::fix {
 
-/// Compares the report from before `auto_fixes` were applied with the evaluation of the edited files. Returns the first
-/// harm found, such as "after that, the loss of one zone can stop web", or an empty string if there is none.
+/// `auto_fixes` are the changes just made. `before` has the failure analysis and the lint findings of the files without
+/// them. `after` has the same for the edited files, or the errors that make those invalid. Returns the first harm
+/// found, such as "after that, the loss of one zone can stop web", or an empty string if there is none.
 std::string harm_of(const report::Report& before, const pipeline::Assessed& after,
                     std::span<const edits::AutoFix* const> auto_fixes);
 

@@ -22,7 +22,8 @@ struct Project {
   /// The layout file describes the nodes, as a TOML spec or as a dump of a running Swarm. If the input has only stack
   /// files, the name is that of the first stack file, and the text is empty.
   std::string layout_name, layout_text;
-  /// The other inputs include the stack files. `inputs.read` returns files as they are on the disk, without edits.
+  /// The other inputs include the stack files, the variables and a callback that reads files. `inputs.read` returns
+  /// files as they are on the disk, without edits.
   model::InputFiles inputs;
   /// The keys are paths, relative to the working directory.
   std::map<std::string, EditedFile> edited = {};
@@ -38,7 +39,8 @@ struct Project {
 /// This callback runs the lint rules on the stack files of a project, and returns the findings.
 using ProjectLinter = std::function<std::vector<text::Finding>(const Project&)>;
 
-/// Computes the report on the edited files, as `swarmplan report` would. Errors in compose files become findings.
+/// Returns the failure analysis and the lint findings of the edited files, as `swarmplan report` computes them, or else
+/// the errors that make the input invalid. Errors in compose files become findings.
 pipeline::Assessed evaluate(const Project& project, const ProjectLinter& linter);
 
 }  // namespace planner::fix

@@ -1,7 +1,8 @@
 #pragma once
-// This file estimates how many nodes have the labels that placement constraints ask for, when the input does not show
-// the labels of the nodes. A label either pins its services, so that their tasks have no other node to move to, or
-// marks a group of at least two nodes among which the tasks can move.
+// Estimates how many nodes have the labels that placement constraints ask for, when the input does not show the labels
+// of the nodes. A label either pins its services, so that their tasks have no other node to move to, or marks a group
+// of at least two nodes among which the tasks can move. A Cluster is the model of the whole Swarm, with its nodes and
+// services.
 #include <vector>
 
 #include "planner/base/model/cluster.hpp"

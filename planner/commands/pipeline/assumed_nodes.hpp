@@ -1,6 +1,6 @@
 #pragma once
-// This file makes up plausible nodes when the user gives only stack files and no description of the Swarm, so that the
-// loss of a node can still be evaluated.
+// Makes up plausible nodes when the user gives only stack files and no description of the Swarm, so that the loss of a
+// node can still be evaluated. A Cluster is the model of the whole Swarm, with its nodes and services.
 #include <vector>
 
 #include "planner/base/model/cluster.hpp"
@@ -8,8 +8,8 @@
 namespace planner::pipeline {
 
 /// Sets `replicas` of each global service whose constraints ask for a label to the assumed number of nodes with that
-/// label. The number is one if the label pins a single data store or a single member of a cluster. Otherwise it is
-/// three, or the configured size of the service's cluster if that is larger.
+/// label. The number is one if the label ties a single data store, or a single member of a replicated one, to its node.
+/// Otherwise it is three, or the configured size of the replicated store if that is larger.
 void assume_global_tasks(std::vector<model::Service>& services);
 
 /// Fills `cluster.topology` with nodes that satisfy the constraints of the services, and lists the assumptions for the

@@ -1,7 +1,8 @@
 #pragma once
-// This file runs lint rules to find hazards: problems that keep a service from starting, from being reached, or from
-// recovering after a failure. The hazards are stored in Cluster::hazards, where the evaluation of failures takes them
-// into account.
+// Runs lint rules to find hazards: problems that keep a service from starting, from being reached, or from recovering
+// after a failure. The hazards are stored in Cluster::hazards, where the evaluation of failures takes them into
+// account. A Cluster is the model of the whole Swarm, with its nodes and services. `inputs` supplies the stack files
+// and variables from which it was built.
 #include "planner/base/model/cluster.hpp"
 #include "planner/base/model/input_files.hpp"
 #include "planner/input/stackfile/stack.hpp"
@@ -9,8 +10,8 @@
 
 namespace planner::pipeline {
 
-/// Sets Cluster::hazards. `stack` must be the stack of the cluster. It is too large to copy, so the function moves from
-/// it and restores it before returning.
+/// Sets Cluster::hazards. `stack` must have the cluster's services as they are deployed, from make_stack(cluster). It
+/// is too large to copy, so the function moves from it and restores it before returning.
 void find_hazards(model::Cluster& cluster, stackfile::Stack& stack, const model::InputFiles& inputs);
 
 /// Works like find_hazards for planned stops of nodes, but keeps only the hazards to recovery. A planned stop must also
@@ -20,8 +21,9 @@ void find_hazards_of_stops(model::Cluster& cluster, stackfile::Stack& stack, con
 /// Runs the rules that apply to running services on the services of the cluster, whichever kind of input defined them.
 std::vector<text::Finding> findings_after_deploy(const model::Cluster& cluster);
 
-/// Adds the hazards about pending tasks to `facts.cluster`. Facts::capacity and Facts::dump must have been filled in. A
-/// simulation does not need these hazards, because it counts pending tasks itself.
+/// Adds the hazards about pending tasks to `facts.cluster`. `facts` holds a Cluster and the results of its analysis.
+/// Its `capacity` (whether the tasks fit on the nodes) and `dump` (Docker's output, if the Swarm is running) must have
+/// been filled in. A simulation does not need these hazards, because it counts pending tasks itself.
 void add_hazards_of_tasks(rules::Facts& facts);
 
 }  // namespace planner::pipeline

@@ -1,8 +1,8 @@
 #pragma once
-// This file finds the data quorums among the services of a Swarm. A data quorum is a group of services or tasks that
-// replicate each other, of which a certain number must be up, such as an etcd cluster. The user can declare quorums in
-// the spec, the TOML file that describes the Swarm. Others are recognised or suspected from the settings of the
-// services.
+// Finds the data quorums among the services of a Swarm. A data quorum is a group of services or tasks that replicate
+// each other, of which a certain number must be up, such as an etcd cluster. The user can declare quorums in the spec,
+// the TOML file that describes the Swarm. Others are recognised or suspected from the settings of the services. A
+// Cluster is the model of the whole Swarm, with its nodes and services.
 #include <span>
 #include <string_view>
 #include <vector>
@@ -13,15 +13,15 @@
 
 namespace planner::pipeline {
 
-/// Checks the quorums that the spec `file` declares against the services and their numbers of tasks, and returns the
-/// errors.
+/// Checks `declared`, the quorums as parsed from the spec named `file`, against the services and their numbers of
+/// tasks, and returns the errors.
 std::vector<text::Finding> check_declared_quorums(const model::Cluster& cluster,
                                                   std::span<const layout::QuorumSpec> declared, std::string_view file);
 
 /// Adds the recognised and the suspected quorums to Cluster::quorums, and fills in Cluster::roles, which says which
-/// services use which. Returns an error for each unknown name under `uses` in the spec `file`. `dump` describes a
-/// running Swarm, and is null if the input is a spec. No quorum is recognised in a decentralized layout, where each
-/// host runs its own copy of the stack.
+/// services use which. Returns an error for each unknown name under `uses` in the spec `file`. `dump` is Docker's
+/// output about the running Swarm from which `cluster` was built, and is null if the input is a spec. No quorum is
+/// recognised if the spec is decentralized, meaning that each host runs its own copy of the stack.
 std::vector<text::Finding> add_quorums_and_roles(model::Cluster& cluster, std::string_view file,
                                                  const live::Dump* dump = nullptr);
 

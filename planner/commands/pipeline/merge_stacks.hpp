@@ -1,6 +1,7 @@
 #pragma once
-// This file prepares the stack files of one deployment for the lint rules, by interpolating their variables and merging
-// the files.
+// Prepares the stack files of one deployment for the lint rules, by interpolating their variables and merging the
+// files. A StackFile is a parsed stack file, and a StackReading holds either one of those or the parse errors.
+// `variables` maps names to values. A Finding is a diagnostic with its position in a file.
 #include <optional>
 #include <string>
 #include <vector>
@@ -18,13 +19,13 @@ stackfile::StackReading with_values(stackfile::StackFile file, const model::Vari
 /// MergedBy selects the merge rules of `docker stack deploy` or those of Docker Compose.
 enum class MergedBy { deploy, compose };
 
-/// Merges the files in `names`, whose texts must be in `sources`. Later files win. Each source position in the result
-/// has the index of its file, counted from 1. Without `variables`, nothing is interpolated. The result has no stack if
-/// a file cannot be parsed.
+/// Merges the files in `names`, whose texts must be in `sources`, a map from file name to text. Later files win. Each
+/// source position in the result has the index of its file, counted from 1. Without `variables`, nothing is
+/// interpolated. The result has no stack if a file cannot be parsed.
 stackfile::StackReading merge_stacks(const text::Sources& sources, const std::vector<std::string>& names,
                                      const std::optional<model::Variables>& variables, MergedBy by = MergedBy::deploy);
 
-/// Gives each finding on the merged stack the name of the file that it is in.
+/// Gives each finding on the merged stack the name of the file that it is in. `names` is the list that was merged.
 void name_origins(std::vector<text::Finding>& findings, const std::vector<std::string>& names);
 
 }  // namespace planner::pipeline

@@ -1,16 +1,17 @@
 #pragma once
-// This file builds the model of a cluster from the user's stack files, exactly as they are written. The nodes come from
-// a layout, which is a spec (a TOML file that describes a Swarm) or a dump (saved output of Docker about a running
-// Swarm). Without a layout, the nodes are made up.
+// Builds a cluster, the model of a Swarm's nodes and services, from the user's stack files, exactly as they are
+// written. The nodes come from a layout, which is a spec (a TOML file that describes a Swarm) or a dump (saved output
+// of Docker about a running Swarm). Without a layout, the nodes are made up. An Opened is a parsed input: it holds the
+// cluster, or the errors that make the input invalid.
 #include <optional>
 
 #include "planner/commands/pipeline/assess.hpp"
 
 namespace planner::pipeline {
 
-/// Reads the files in `inputs.stacks`, and returns the cluster or the errors. `layout` is the parsed content of `file`,
-/// or nullopt if there is no layout. The stack files replace the layout's own services. A spec still declares which
-/// services replicate each other, and the dependencies and data of services with the same name.
+/// Reads the user's stack files, `inputs.stacks`, with the variables in `inputs`. `layout` is the parsed content of
+/// `file`, or nullopt if there is no layout. The stack files replace the layout's own services. A spec still declares
+/// which services replicate each other, and the dependencies and data of services with the same name.
 Opened open_stacks(std::optional<Opened> layout, std::string_view file, const model::InputFiles& inputs);
 
 }  // namespace planner::pipeline

@@ -1,7 +1,7 @@
 #pragma once
-// This file records what the report on stack files assumes about variables that have no value. An unknown number of
-// replicas counts as one, an unknown image is assumed not to be a database or a cluster, and an unset variable without
-// a default is empty.
+// Records what the report on stack files assumes about variables that have no value. An unknown number of replicas
+// counts as one, an unknown image is assumed not to be a database or a replicated system, and an unset variable without
+// a default is empty. A Cluster is the model of the whole Swarm, with its nodes and services.
 #include "planner/base/model/cluster.hpp"
 
 namespace planner::pipeline {

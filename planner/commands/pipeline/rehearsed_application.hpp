@@ -1,7 +1,8 @@
 #pragma once
-// This file adds the user's own application to the plan of a rehearsal, which is a failure test on a local Swarm. The
-// plan gets the stack files, the images, the external secrets, configs and networks, and the settings of the test
-// clients.
+// Adds the user's own application to the plan of a rehearsal, which is a failure test on a local Swarm. The plan gets
+// the stack files, the images, the external secrets, configs and networks, and the settings of the test clients. A
+// RehearsalPlan lists the test nodes (engines) and the failures to cause; a PlannedRehearsal holds it together with the
+// errors of planning. `inputs` supplies the user's stack files and variables.
 #include <set>
 #include <string>
 #include <string_view>
@@ -21,9 +22,9 @@ std::string names_of_engines(const drills::RehearsalPlan& plan);
 std::set<std::string> paths_from_working_folder(std::string_view text, std::string_view file, model::InputFiles inputs);
 
 /// Sets `planned.plan.application`, and adds notes and errors to `planned`. The plan must already list its engines, and
-/// `inputs.variables` must be set. `report` has the cluster to boot and its stack, `application` says which services
-/// are required, and `question` has the user's options. The mount sources in `also_copied` are copied to the nodes, as
-/// relative paths are.
+/// `inputs.variables` must be set. `report` is the analysis of the Swarm to boot, with its nodes and services.
+/// `application` says which of these services are required, and `question` has the user's options for `rehearse`, such
+/// as --probe. The mount sources in `also_copied` are copied to the nodes, as relative paths are.
 void describe_application(PlannedRehearsal& planned, const report::Report& report,
                           const application::Application& application, const ApplicationQuestion& question,
                           const model::InputFiles& inputs, const std::set<std::string>& also_copied);

@@ -41,7 +41,7 @@ struct RecipeRequest {
   std::vector<std::pair<std::string, std::string>> files;
   /// If true, the user named the files explicitly, so they must have the service.
   bool files_named = false;
-  /// `read` reads the env files of the replaced service.
+  /// This callback reads a file by its path. It is used for the env files of the replaced service.
   model::FileLookup read = {};
 };
 

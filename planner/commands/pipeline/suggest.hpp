@@ -1,7 +1,7 @@
 #pragma once
 // This file implements the command `suggest`, which finds the best distribution of the managers and of the members of
-// data clusters over the sites. The input is a spec (the TOML file that describes a Swarm), Docker's output about a
-// running Swarm, or stack files. The result is text, JSON or the changed spec.
+// replicated stores, such as etcd, over the sites (zones). The input is a spec (the TOML file that describes a Swarm),
+// Docker's output about a running Swarm, or stack files. The result is text, JSON or the changed spec.
 #include <string>
 #include <string_view>
 #include <vector>
@@ -37,7 +37,8 @@ struct Suggested {
   bool needs_new_site = false;
 };
 
-/// Computes the suggestion for `text`, which is the content of the input `file`.
+/// Computes the suggestion for `text`, which is the content of the input `file`. `inputs` supplies the stack files and
+/// variables that the user gave, and reads the files that the input refers to.
 Suggested suggest(std::string_view text, std::string_view file, const model::InputFiles& inputs,
                   const SuggestRequest& request);
 

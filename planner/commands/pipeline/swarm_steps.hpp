@@ -1,7 +1,8 @@
 #pragma once
-// This file plans the steps that change a running Swarm safely, for the commands `migrate` and `maintain`. Their inputs
-// are layouts. A layout is a spec (a TOML file that describes a Swarm) or a dump (saved output of Docker about a
-// running Swarm).
+// Plans the steps, such as draining or promoting a node, that change a running Swarm safely, for the commands `migrate`
+// and `maintain`. Their inputs are layouts. A layout is a spec (a TOML file that describes a Swarm) or a dump (saved
+// output of Docker about a running Swarm). A NamedText has the name and the content of such a file. `inputs` supplies
+// the user's stack files and variables, and reads the files that a layout refers to.
 #include <string>
 #include <string_view>
 #include <vector>
@@ -38,8 +39,9 @@ StepsAnswer migrate(const NamedText& from, const NamedText& to, const StepsWante
 StepsAnswer maintain(const NamedText& layout, const std::string& engine, const StepsWanted& wanted,
                      const model::InputFiles& inputs = {});
 
-/// Returns the errors that rule out any steps for the parsed layout `opened`, such as a lost quorum, or an empty list.
-/// `start` is true if the layout is the current Swarm, and false if it is the target.
+/// Returns the errors that rule out any steps for a layout, such as a lost quorum, or an empty list. `opened` is the
+/// result of parsing the layout `file`: a model of the Swarm, or errors. `start` is true if the layout is the current
+/// Swarm, and false if it is the target.
 std::vector<text::Finding> refuse_steps(const Opened& opened, std::string_view file, bool start);
 
 }  // namespace planner::pipeline

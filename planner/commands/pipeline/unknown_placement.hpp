@@ -9,8 +9,8 @@
 
 namespace planner::pipeline {
 
-/// Removes the findings about services whose placement the dump does not show. Keeps the findings of the rules about
-/// running tasks and about the managers' quorum.
+/// Removes the findings about services whose placement the dump does not show. `findings` are the lint results for that
+/// same dump. Keeps the findings of the rules about running tasks and about the managers' quorum.
 void drop_guesses(std::vector<text::Finding>& findings, const live::Dump& dump);
 
 }  // namespace planner::pipeline
