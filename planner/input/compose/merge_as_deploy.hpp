@@ -9,7 +9,8 @@
 namespace planner::compose {
 
 /// Merges the file `later` into `whole`, which holds the earlier files. Both may use the short and the long syntax.
-/// Returns a problem to report for each setting that the merge drops or that has no effect.
+/// Returns a StackTrouble, a problem to report to the user, for each setting that the merge drops or that has no
+/// effect.
 std::vector<stackfile::StackTrouble> merge_as_deploy(yaml::YamlValue& whole, yaml::YamlValue later);
 
 }  // namespace planner::compose

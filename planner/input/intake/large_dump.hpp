@@ -15,7 +15,8 @@ class LargeDump {
   /// Takes the next bytes of the file; the first piece shows the encoding. Returns false once the dump is too large.
   bool add(std::string_view bytes);
 
-  /// Returns the shrunken text as UTF-8, which the caller passes on to take_in_text() for the usual cleanup.
+  /// Returns the shrunken text as UTF-8, together with the file's original encoding. The caller passes this Input to
+  /// take_in_text(), which removes terminal colours and shell prompts.
   Input finish();
 
  private:

@@ -1,6 +1,7 @@
 #pragma once
 // Improves error messages whose real cause is copying and pasting: look-alike characters such as curly quotes and
-// no-break spaces, or a shell prompt or Markdown code fence in the middle of a file.
+// no-break spaces, or a shell prompt or Markdown code fence in the middle of a file. A text::Finding is an error or a
+// warning with its position in a file.
 #include <span>
 #include <string_view>
 

@@ -50,7 +50,7 @@ Input take_in_text(Input decoded, std::string_view file, Latin1 latin1 = Latin1:
 /// Returns sentences that tell the user what was skipped or guessed.
 std::vector<std::string> notes_on(const Form& form);
 
-/// Returns why Docker cannot read this stack file as it is saved, or nullopt if it can.
+/// Returns an error that says why Docker cannot read this stack file as it is saved, or nullopt if it can.
 std::optional<text::Finding> refused_as_saved(const Form& form, std::string_view file);
 
 /// Returns why overwriting the file with an edited text would lose something, or an empty string if it would not.

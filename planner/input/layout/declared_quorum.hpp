@@ -15,12 +15,14 @@
 
 namespace planner::layout {
 
-/// Holds one table [quorums.NAME] as it is written, with the source position of each value.
+/// Holds one table [quorums.NAME] as it is written, with the source position of each value. Texts is a list of strings
+/// with positions, and Integer is an optional number with its position.
 struct QuorumSpec {
   /// The key is the NAME in the table's header.
   std::string key;
   text::SourceRange where;
-  /// Every task of the `services` is a member. `members` names the place or host of each member outside the stack.
+  /// Every task of the `services` is a member. `members` names the location (such as a zone) or host of each member
+  /// outside the stack.
   Texts services, members;
   /// This many members must be up. Without a value, a majority must be up.
   Integer needs;

@@ -21,7 +21,8 @@ bool holds_docker_output(std::string_view text);
 /// services.
 bool begins_with_table(std::string_view text);
 
-/// Lists what read_dump ignores in such a text, apart from prompts and known messages, so that the user can be told.
+/// Lists what read_dump ignores in pasted docker output, apart from prompts and known messages, so that the user can be
+/// told.
 struct SkippedText {
   /// Each pair has the number and the start of a skipped line.
   std::vector<std::pair<int, std::string>> lines{};

@@ -1,6 +1,7 @@
 #pragma once
 // Detects states of a running Swarm in which its list of managers is misleading: a stale entry of a machine that has
-// rejoined, an unfinished promotion, or a recent change of leader. A Dump is the parsed output of docker commands.
+// rejoined, an unfinished promotion, or a recent change of leader. A Dump holds the Swarm's nodes, services and tasks,
+// parsed from the output of docker commands.
 #include <string>
 #include <string_view>
 

@@ -1,8 +1,9 @@
 #pragma once
-// Parses docker output that a user has pasted: tables (as text or JSON lines), `docker info`,
-// `docker node inspect --pretty` and daemon errors. read_pasted() collects them in a Pasted, and merge_pasted() adds
-// that to the Dump, the model of a running Swarm that is otherwise read from the JSON of `docker inspect`. Errors are
-// returned as a text::Finding whose file name the caller fills in.
+// Parses docker output that a user has pasted: tables (as text or JSON lines), `docker info`, `docker node inspect
+// --pretty` and daemon errors. read_pasted() collects them in a Pasted, and merge_pasted() adds that to the Dump, the
+// model of a running Swarm that is otherwise read from the JSON of `docker inspect`. DumpedNode and DumpedTask are its
+// records. Errors are returned as a text::Finding, a message whose file name the caller fills in. Each `where` is a
+// position in the pasted text, and `index` is that text with the offsets of its lines.
 #include <map>
 #include <optional>
 #include <string>
@@ -70,6 +71,7 @@ struct Pasted {
 
   /// Adds a row to `nodes`, `tasks` or `counts`. `heading` has the meaning of ListedNode::heading.
   void add(const tables::DockerRow& row, text::SourceRange where, int heading);
+  /// Records an error that the Docker daemon printed, such as that the Swarm has no leader.
   void add(DaemonError error, text::SourceRange where);
   /// Records a parse error in `unread`, unless there is one already.
   void refuse(text::SourceRange where, std::string message, std::string help);
@@ -77,8 +79,9 @@ struct Pasted {
   /// Returns whether the number of rows or nodes exceeds the size limit.
   bool is_too_long() const;
 
-  /// Returns the last command between the lines `after` and `before` that is in the same file as `before`. Returns a
-  /// default TypedCommand if there is none.
+  /// Returns the last command between the lines `after` and `before` that is in the same file as `before`. The text may
+  /// join several files, which `dump` lists. A TypedCommand says whether a shell command lists all nodes or tasks, or
+  /// only some. It has its default value if there is no such command.
   TypedCommand command_between(int after, int before, const Dump& dump) const;
 };
 

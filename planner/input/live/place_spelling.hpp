@@ -18,7 +18,8 @@ std::string name_key(std::string_view name);
 std::string place_key(std::string_view name);
 
 /// Returns whether the value only says that the place is not known: "#N/A", "?", "TBD", a ditto mark, a variable.
-/// `level` matters for "NA", which is a placeholder for a zone or rack, but otherwise means North America.
+/// `level` is the kind of place that the value should name. It matters for "NA", which is a placeholder for a zone or
+/// rack, but otherwise means North America.
 bool is_placeholder(std::string_view value, model::Level level);
 
 /// Trims whitespace, including no-break and invisible spaces.

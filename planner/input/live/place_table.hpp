@@ -14,8 +14,8 @@
 
 namespace planner::live {
 
-/// Looks up each node of `dump`, the parsed state of the Swarm, in the text `request.table`. The result has a location
-/// for each node, or an error message with its line.
+/// Looks up each node of `dump`, the parsed state of the Swarm, in the table. `request` holds the user's options, with
+/// the content of FILE in `request.table`. The result has a location for each node, or an error message with its line.
 Places places_in_table(const Dump& dump, const model::PlaceLabels& request);
 
 /// Returns whether the text has the heading line of such a table.

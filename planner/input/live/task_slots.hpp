@@ -1,6 +1,7 @@
 #pragma once
 // Groups the tasks of a running Swarm by slot, and counts how many restart attempts each slot has used. This shows
-// whether Swarm would still replace a task after a node fails. A Dump is the parsed output of docker commands.
+// whether Swarm would still replace a task after a node fails. A Dump holds the Swarm's nodes, services (DumpedService)
+// and tasks (DumpedTask), parsed from the output of docker commands.
 #include <map>
 #include <string_view>
 #include <vector>

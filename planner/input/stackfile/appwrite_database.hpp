@@ -9,6 +9,7 @@ namespace planner::stackfile {
 
 /// Returns why Appwrite cannot create its tables, or why that is not known, as a sentence without a full stop. Returns
 /// an empty string if Appwrite is tested with the engine, or if there is no [database] or no Appwrite service.
+/// `cluster` is the parsed input file, with its services.
 std::string appwrite_database_problem(const model::Cluster& cluster);
 
 }  // namespace planner::stackfile

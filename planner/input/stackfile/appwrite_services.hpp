@@ -7,7 +7,8 @@
 
 namespace planner::stackfile {
 
-/// Returns the value of an environment variable, or null if the service does not set it. The last entry counts.
+/// Returns the value of an environment variable, or null if the service does not set it. The last entry counts. A
+/// model::Text is a string whose value may be unknown until the deploy.
 const model::Text* variable_of(const model::Service& service, std::string_view name);
 
 /// Returns true if the image or the variables show that the service is Appwrite's API, or one of its workers or

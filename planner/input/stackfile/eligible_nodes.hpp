@@ -1,7 +1,7 @@
 #pragma once
 // Finds the eligible nodes of a service, which are the nodes that meet its placement constraints. The failure analysis,
-// the capacity check and the lint rules all use this one answer. The nodes come from a model::Topology, which groups
-// identical nodes of one role and location into pools.
+// the capacity check and the lint rules all use this one answer. The nodes come from a model::Topology, the list of the
+// cluster's machines, which groups identical nodes of one role and location into pools.
 #include <map>
 #include <optional>
 #include <set>
@@ -58,8 +58,8 @@ class EligibleNodes {
   /// The topology must outlive this object.
   explicit EligibleNodes(const model::Topology& topology);
 
-  /// Returns the eligible nodes. Only Service::constraints is read, so any other placement setting must already be
-  /// converted to a constraint (with_placement in swarm_terms.hpp). The result lives as long as this object.
+  /// Returns the eligible nodes. Only Service::constraints is read, so the caller must first convert any required node
+  /// roles and architectures to constraints, by with_placement(). The result lives as long as this object.
   const Eligible& of(const model::Service& service);
 
   /// Returns all nodes of the Swarm, as one range for each pool.

@@ -14,8 +14,8 @@
 
 namespace planner::stackfile {
 
-/// A Reach says which nodes can access some data. From best to worst, the values are `none` (there is no data), `all`
-/// (shared storage), `unknown`, and the nodes of one `region`, those of one `zone`, or one `node`.
+/// A DataReach says which nodes can access some data. From best to worst, the values are `none` (there is no data),
+/// `all` (shared storage), `unknown`, and the nodes of one `region`, those of one `zone`, or one `node`.
 using catalogue::DataReach;
 
 /// An anonymous volume has this text as its MountData::name.
@@ -28,7 +28,8 @@ struct MountData {
   std::string name = {};
   /// A bind mount, or a volume that binds a directory, has this path on the node.
   std::string path = {};
-  /// With DataReach::unknown, this clause says why. With DataReach::all, it names the evidence, such as "its type nfs".
+  /// With DataReach::unknown, this clause says why. With DataReach::all, it says what shows that the storage is shared,
+  /// such as "its type nfs".
   std::string basis = {};
   /// The volume names this network storage server, if any. The field is also set for a read-only mount.
   std::string server = {};
@@ -107,11 +108,13 @@ class DataPlaces {
   /// `volumes` are the top-level volume definitions of the stack, and `shared` are the directories that the user has
   /// declared as shared by all nodes. Both must outlive this object.
   DataPlaces(std::span<const yaml::YamlField> volumes, std::span<const std::string> shared);
+  /// Takes both lists from the parsed stack whose services will be queried.
   explicit DataPlaces(const Stack& stack) : DataPlaces(stack.definitions.volumes, stack.shared) {}
 
   /// Returns which nodes can access the source of a mount, whether or not the service writes data to it.
   MountData source_of(const model::Service& service, const model::Mount& mount) const;
 
+  /// Resolves the source of a mount through the volume definitions.
   MountSource identity_of(const model::Mount& mount) const;
 
   /// Works like source_of, but gives DataReach::none to a mount that keeps no data of the service, such as a read-only
@@ -137,7 +140,7 @@ class DataPlaces {
 /// Finds out whether a network storage server is one of the cluster's own nodes.
 class StorageServers {
  public:
-  /// The topology must outlive this object.
+  /// The topology lists the cluster's nodes, and must outlive this object.
   explicit StorageServers(const model::Topology& topology) : topology_(topology) {}
 
   /// Finds the node with this address or host name. A name with a domain also matches by the part before its first dot.

@@ -1,6 +1,7 @@
 #pragma once
 // Converts the YAML of a service in a stack file or a compose file to a model::Service, from both the short and the
-// long syntax. These functions report no errors: key_shapes.hpp finds values of the wrong type.
+// long syntax. These functions report no errors, because a separate check finds values of the wrong type. A
+// yaml::YamlField is one key of a mapping with its value.
 #include <vector>
 
 #include "planner/input/stackfile/stack_file.hpp"
@@ -17,7 +18,7 @@ yaml::YamlValue other_keys_of(yaml::YamlValue service);
 /// Reads a mapping or a list of "NAME=value", as in `environment` and `labels`. `pairs` may be null.
 std::vector<model::Pair> read_pairs(const yaml::YamlValue* pairs);
 
-/// Reads the top-level definition of a network, volume, secret or config.
+/// Reads the top-level definition of a network, volume, secret or config: its name, driver, file and so on.
 StackObject read_object(const yaml::YamlField& entry);
 
 /// This key of a volume describes a cluster volume (CSI), and `docker stack deploy` ignores it. On an external volume,

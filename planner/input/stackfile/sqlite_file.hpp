@@ -20,11 +20,12 @@ struct SqliteFile {
 std::optional<SqliteFile> find_sqlite(const model::Service& service);
 
 /// Works like find_sqlite, but returns the database only if its mount is a network file system or is declared to be
-/// shared. `places` knows the storage behind the volumes of the stack.
+/// shared. `places` looks up the storage behind a mount, and must be built from the volume definitions of the service's
+/// stack.
 std::optional<SqliteFile> find_sqlite_on_network(const model::Service& service, const DataPlaces& places);
 
-/// Returns the caveat that a report adds to its guarantees when find_sqlite_on_network has found `file`, such as "the
-/// network storage does not corrupt the SQLite database of wiki".
+/// Returns the caveat that a report adds to its claims about which failures the application survives, when
+/// find_sqlite_on_network has found `file`, such as "the network storage does not corrupt the SQLite database of wiki".
 model::Condition sqlite_condition(const model::Service& service, const SqliteFile& file);
 
 }  // namespace planner::stackfile

@@ -15,12 +15,14 @@ namespace planner::stackfile {
 /// labels that exist in the Swarm.
 model::Service with_placement(model::Service service, const SwarmNodes& nodes);
 
-/// Returns the networks of a service as a stack file lists them. If swarmplan has split a service into one service for
-/// each zone, each of those gets the original name (Service::part_of) as an alias on every network.
+/// Returns the networks of a service, each with its aliases, as a stack file lists them. If swarmplan has split a
+/// service into one service for each zone, each of those gets the original name (Service::part_of) as an alias on every
+/// network.
 std::vector<model::Attachment> attachments_of(const model::Service& service);
 
 /// Applies the conversions of `docker stack deploy`: networks, volumes, secrets and configs get their names in the
-/// Swarm, a command line is split into words, and defaults are written out.
+/// Swarm, a command line is split into words, and defaults are written out. `stack` is the service's own stack, which
+/// supplies the name prefix and the top-level definitions.
 model::Service as_deployed(const Stack& stack, model::Service service);
 
 /// Describes a number that the analysis depends on, but that a variable sets at deploy time.

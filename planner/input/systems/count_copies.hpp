@@ -8,8 +8,10 @@
 
 namespace planner::systems {
 
-/// Returns a quorum for each set of servers that share pieces of data, such as a data tier of Elasticsearch. `group`
-/// has all servers of one cluster, and `voters` is the quorum of those that vote. If a set consists of exactly the
+/// Returns a quorum for each set of servers that share pieces of data, such as a data tier of Elasticsearch. A
+/// ClusterQuorum is such a quorum (model::DataQuorum) with a suffix for its id. `system` describes the product,
+/// including its usual number of copies. `group` has all services of one cluster, each with its settings. `voters` is
+/// the quorum, already computed, of the servers that vote in the cluster's elections. If a set consists of exactly the
 /// voters, the number of failures that its data tolerates is stored in `voters` instead.
 std::vector<ClusterQuorum> count_copies(const System& system, const std::vector<Member>& group,
                                         model::DataQuorum& voters);

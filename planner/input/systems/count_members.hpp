@@ -12,7 +12,8 @@ namespace planner::systems {
 
 /// Holds one of the quorums that a cluster needs.
 struct ClusterQuorum {
-  /// The caller still has to fill in the quorum's `id`, `system` and `evidence`.
+  /// The caller still has to fill in the quorum's `id`, `system` (the product's name) and `evidence` (how the cluster
+  /// was recognised).
   model::DataQuorum quorum;
   /// This word, such as "data", is appended to the id if that would clash with the id of the cluster's first quorum.
   std::string suffix = {};

@@ -1,6 +1,8 @@
 #pragma once
 // Finds the Redis servers that are configured to start as the primary, and that Swarm may restart before Sentinel has
-// promoted a replica. If such a server restarts without its data, the replicas copy it and lose theirs too.
+// promoted a replica. If such a server restarts without its data, the replicas copy it and lose theirs too. A
+// NamedService is a Swarm service with its host name and the name of its stack, and `services` lists all that are
+// analysed.
 #include <span>
 #include <vector>
 

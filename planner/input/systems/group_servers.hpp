@@ -11,7 +11,7 @@
 
 namespace planner::systems {
 
-/// Adds to a service the facts that are needed to recognise clusters, and that model::Service has no fields for.
+/// Wraps a Swarm service with its host name, its stack and other details that are needed to recognise clusters.
 struct NamedService {
   const model::Service* service = nullptr;
   /// The container's host name is in lower case, and may be a template such as "etcd-{{.task.slot}}".
@@ -24,7 +24,8 @@ struct NamedService {
   bool has_unread_variables = false;
 };
 
-/// Pairs a service that runs a server with the cluster settings that were read from its command and environment.
+/// Pairs a service that runs a server with the cluster settings that were read from its command and environment, such
+/// as its peers and its votes.
 struct Member {
   const NamedService* named = nullptr;
   MemberConfig config = {};

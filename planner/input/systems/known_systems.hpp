@@ -1,7 +1,9 @@
 #pragma once
 // Describes the clustered products that swarmplan knows, such as etcd, Kafka and Galera, which it calls systems. Each
 // description says how to recognise a server by its image, flags and environment, how many members of a cluster must be
-// up (its quorum), and which settings keep the cluster from forming on Swarm.
+// up (its quorum), and which settings keep the cluster from forming on Swarm. ProgramSettings holds the flags,
+// variables and command of one service. Evidence means anything in the definition of a service that shows it to be in a
+// cluster.
 #include <optional>
 #include <span>
 #include <string>
@@ -123,9 +125,9 @@ struct Copies {
   int (*created)(const ProgramSettings& settings) = nullptr;
 };
 
-/// Says which settings affect replication or voting, so that unread_settings.hpp can report those that swarmplan does
-/// not understand. `read` and `harmless` list keys. "KEY=VALUE" matches the key only with that value, where on and off
-/// stand for all their spellings, and "WORDS*" matches any key that contains the words.
+/// Says which settings affect replication or voting, so that swarmplan can report those that it does not understand.
+/// `read` and `harmless` list keys. "KEY=VALUE" matches the key only with that value, where on and off stand for all
+/// their spellings, and "WORDS*" matches any key that contains the words.
 struct SettingWords {
   /// The system's variables begin with one of these words, or with a word of System::images.
   std::string_view prefixes = {};
@@ -174,8 +176,9 @@ struct System {
   std::string_view own_keys = {};
   /// If one of these keys is set, every program of `servers` counts as one of `own_programs`.
   std::string_view server_keys = {};
-  /// Reads the settings that the lists of keys cannot describe, and returns nullopt if the service is not a server (see
-  /// known/readers.hpp). The lists of keys then fill in the fields that this function leaves empty.
+  /// Reads the settings that the lists of keys cannot describe, and returns nullopt if the service is not a server.
+  /// `image` is the last component of the image name if that names the product, and `name` is the service's name. The
+  /// lists of keys then fill in the fields that this function leaves empty.
   std::optional<MemberConfig> (*read)(const ProgramSettings& settings, std::string_view image,
                                       std::string_view name) = nullptr;
 
@@ -200,7 +203,7 @@ struct System {
   bool binds_other_stores = false;
   SettingWords settings = {};
 
-  // traps.hpp uses the remaining fields to find the settings that keep a cluster from forming on Swarm.
+  // The remaining fields are used to find the settings that keep a cluster from forming on Swarm.
   /// A health check that contains one of these texts passes only once the server has peers. Commas separate the texts.
   std::string_view peer_checks = {};
   /// This health check passes on a real server that has no peers yet. The text is empty if no such check is known.
@@ -216,7 +219,8 @@ std::span<const System> known_systems();
 /// Returns null for an unknown name.
 const System* find_system(std::string_view name);
 
-/// Returns true if writes to the cluster pause whenever it loses a member (System::all_confirm).
+/// Returns true if writes to the cluster pause whenever it loses a member (System::all_confirm). `quorum` describes one
+/// cluster that was found among the services, and names its system.
 bool waits_for_all_members(const model::DataQuorum& quorum);
 
 /// Returns true if the text contains one of the System::cluster_words of any system.

@@ -1,6 +1,7 @@
 #pragma once
 // Finds host names in the environment and the command of a service, and resolves them to other services. swarmplan
-// infers from this which services depend on each other, and which servers form a cluster.
+// infers from this which services depend on each other, and which servers form a cluster. A NamedService is a Swarm
+// service with its host name and the name of its stack, and `services` lists all that are analysed.
 #include <cstddef>
 #include <set>
 #include <span>
@@ -52,7 +53,8 @@ struct HostWord {
   bool certain = false;
 };
 
-/// Returns the possible host names in the flags, variables and command of a service, without public DNS names.
+/// Returns the possible host names in `settings`, the flags, variables and command of one service, without public DNS
+/// names.
 std::vector<HostWord> host_words_of(const ProgramSettings& settings);
 
 }  // namespace planner::systems

@@ -1,7 +1,8 @@
 #pragma once
 // Extracts keys and values from a configuration that is embedded in an environment variable or in the command of a
 // service. The text may be YAML, JSON, HCL, a list such as "pc.weight=2;gmcast.segment=1", or a line such as
-// "replica-priority 0". The result is flat, so it does not show which section a key is in.
+// "replica-priority 0". The result is flat, so it does not show which section a key is in. A Setting is one key with
+// its value, and ProgramSettings holds all settings and the command of one service.
 #include <string_view>
 #include <vector>
 

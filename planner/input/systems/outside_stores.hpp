@@ -1,6 +1,7 @@
 #pragma once
 // Finds the stores (databases, caches and queues) that services connect to, as with DB_HOST=db, but that no service of
-// the input provides. The application depends on such stores, and swarmplan cannot analyse them.
+// the input provides. The application depends on such stores, and swarmplan cannot analyse them. A NamedService is a
+// Swarm service with its host name and the name of its stack, and `services` lists all that are analysed.
 #include <span>
 #include <string>
 #include <vector>
@@ -11,8 +12,8 @@
 namespace planner::systems {
 
 /// Returns the sorted host names of the missing stores that seem to be in the Swarm. Only a name without a dot counts,
-/// because no public DNS resolves it. `roles` has one entry for each service, and is used to skip the settings of
-/// stores and of optional services such as tools and jobs.
+/// because no public DNS resolves it. `roles[i]` says whether `services[i]` is itself a store, or is optional like a
+/// tool or a job. The settings of such services are skipped.
 std::vector<std::string> outside_stores(std::span<const NamedService> services,
                                         std::span<const model::ServiceRole> roles);
 

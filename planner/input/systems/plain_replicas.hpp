@@ -1,6 +1,7 @@
 #pragma once
 // Finds database replicas without automatic failover. Such a replica holds a copy of the data, but nothing promotes it
-// when its primary fails.
+// when its primary fails. A NamedService is a Swarm service with its host name and the name of its stack, and
+// `services` lists all that are analysed.
 #include <cstddef>
 #include <map>
 #include <span>

@@ -66,9 +66,11 @@ std::string key_of(std::string_view name);
 /// Returns the clause "the input does not show the value of NAME", with which reports explain an uncertain result.
 std::string value_not_shown(const Setting& setting);
 
-/// Returns the text in lower case, with variables replaced by their defaults. A variable without one becomes "$name".
+/// Returns the text in lower case, with variables replaced by their defaults. A variable without one becomes "$name". A
+/// model::Text is a string from the definition of a service, and may contain ${VARIABLES}.
 std::string plain_text(const model::Text& text);
 
+/// Returns the last component of a service's image name: "etcd" for "quay.io/coreos/etcd:v3.5".
 using stackfile::image_word;
 
 /// Splits the text at each character that is in `separators`, and drops empty pieces.

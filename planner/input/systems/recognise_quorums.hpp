@@ -1,7 +1,8 @@
 #pragma once
 // Finds the data quorums among services. A data quorum is a group of replicating servers, such as an etcd cluster, of
 // which a certain number must be up. The user may declare one, or swarmplan infers it from images, commands and
-// environment variables.
+// environment variables. A NamedService is a Swarm service with its host name and the name of its stack, and `services`
+// lists all that are analysed.
 #include <span>
 #include <vector>
 
@@ -20,9 +21,10 @@ NamedService with_hostname(const model::Service& service, const yaml::YamlValue&
 /// network definitions of their stack.
 void mark_host_networks(std::span<NamedService> services, std::span<const yaml::YamlField> networks);
 
-/// Returns all quorums. First come `declared` and those that the label swarmplan.quorum declares, each with its product
-/// (DataQuorum::system) if that is recognised. The inferred quorums follow in the order of their first services. No
-/// quorum is inferred for a cluster that has a service in a declared quorum.
+/// Returns all quorums. First come `declared`, the quorums from the user's TOML input file, and those that the label
+/// swarmplan.quorum declares, each with its product (DataQuorum::system) if that is recognised. The inferred quorums
+/// follow in the order of their first services. No quorum is inferred for a cluster that has a service in a declared
+/// quorum.
 std::vector<model::DataQuorum> recognise_quorums(std::span<const NamedService> services,
                                                  std::vector<model::DataQuorum> declared = {});
 

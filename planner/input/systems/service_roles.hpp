@@ -1,7 +1,8 @@
 #pragma once
 // Works out the role of each service in the application: which services it depends on, whether it is a proxy or a data
 // store, and whether the application works without it. Roles are inferred from images and settings, unless the user
-// declares them with labels or in the spec, swarmplan's TOML input file.
+// declares them with labels or in the spec, swarmplan's TOML input file. A NamedService is a Swarm service with its
+// host name and the name of its stack, and `services` lists all that are analysed.
 #include <span>
 #include <vector>
 
@@ -16,10 +17,10 @@ struct Roles {
   /// The list has one role for each service, in the order of the services.
   std::vector<model::ServiceRole> of;
   /// These errors report unknown names in the spec's key `uses`, which lists the dependencies of a service. The caller
-  /// fills in Finding::rule and Finding::file.
+  /// fills in the name of the lint rule and the file name.
   std::vector<text::Finding> in_spec{};
-  /// These findings report unknown names in the label swarmplan.uses, and other swarmplan labels that cannot be used.
-  /// They lack the rule and the file too.
+  /// These diagnostics report unknown names in the label swarmplan.uses, and other swarmplan labels that cannot be
+  /// used. They lack the rule and the file too.
   std::vector<text::Finding> in_label{};
 };
 

@@ -1,6 +1,7 @@
 #pragma once
-// Recognises the services that an application can work without, so that their failure does not count as an outage.
-// These are jobs, which run once like a database migration, and tools, such as monitoring and backups.
+// Recognises side services, which an application can work without, so that their failure does not count as an outage.
+// These are jobs, which run once like a database migration, and tools, such as monitoring and backups. A NamedService
+// is a Swarm service with its host name and the name of its stack, and `services` lists all that are analysed.
 #include <span>
 #include <string>
 #include <vector>
@@ -14,8 +15,9 @@ namespace planner::systems {
 /// `proxy` is the last component of the proxy's image name, such as "traefik".
 bool asks_for_requests(const model::Service& service, const std::string& proxy);
 
-/// Sets ServiceRole::optional for the jobs and tools, and ServiceRole::makes_backups for backup tools. `roles` has one
-/// entry for each service, which must already say whether the service is a proxy, is a data store or publishes ports.
+/// Sets ServiceRole::optional for the jobs and tools, and ServiceRole::makes_backups for backup tools. `roles[i]`
+/// describes what `services[i]` does in the application, and must already say whether the service is a proxy, is a data
+/// store or publishes ports.
 void mark_side_services(std::span<const NamedService> services, std::vector<model::ServiceRole>& roles);
 
 }  // namespace planner::systems

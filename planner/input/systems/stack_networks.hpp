@@ -11,7 +11,8 @@
 
 namespace planner::systems {
 
-/// Returns the networks that the service joins. A service that lists none is on the network "default".
+/// Returns the networks that the service joins, each with the service's aliases there. A service that lists none is on
+/// the network "default".
 std::vector<model::Attachment> attachments_of(const model::Service& service);
 
 class StackNetworks {

@@ -1,7 +1,8 @@
 #pragma once
 // Finds the hosts that a store (a database, a cache or a queue) really connects to. An env file or a YAML anchor often
 // gives a store the application's variables too, such as REDIS_HOST. The store does not read those variables, so they
-// must not count as its dependencies.
+// must not count as its dependencies. A NamedService is a Swarm service with its host name and the name of its stack,
+// and `services` lists all that are analysed.
 #include <map>
 #include <set>
 #include <span>
@@ -23,9 +24,9 @@ class StoreHosts {
   /// `names` resolves host names to `services`. Both must outlive this object.
   StoreHosts(std::span<const NamedService> services, const ServiceNames& names);
 
-  /// Returns the possible host names in the command and the variables of the store. One of the common_variables counts
-  /// only if it names a peer of the store, or a server through which the store elects its primary, as Patroni does
-  /// through etcd.
+  /// Returns the possible host names in the command and the variables of the store. Each HostWord has a name, and says
+  /// whether that is certainly a host. One of the common_variables counts only if it names a peer of the store, or a
+  /// server through which the store elects its primary, as Patroni does through etcd.
   std::vector<HostWord> of(const NamedService& store);
 
  private:

@@ -11,8 +11,9 @@
 namespace planner::systems {
 
 struct Tally {
-  /// The unfinished quorum lists the selected services that have replicas. It also has the first assumption and the
-  /// first uncertainty that were noted for any service of the group.
+  /// The unfinished quorum lists the selected services that have replicas. It also has two remarks for reports, each
+  /// from the first service of the group that has one: what was assumed about the settings, and why the result is
+  /// uncertain.
   model::DataQuorum quorum;
   /// The list has the number of votes of each task, for the services whose number of tasks is known.
   std::vector<int> weights;

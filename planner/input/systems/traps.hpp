@@ -1,7 +1,8 @@
 #pragma once
 // Finds settings with which a cluster, such as etcd or Redis, works under Docker Compose but cannot form or loses its
 // members on Swarm. In these functions, `system` describes the product and lists the relevant settings, a Member is one
-// service of the cluster, and `names` resolves host names to services.
+// service of the cluster, and `names` resolves host names to services. A NamedService is a Swarm service with its host
+// name and the name of its stack, and `services` lists all that are analysed.
 #include <span>
 #include <string>
 #include <vector>

@@ -1,6 +1,7 @@
 #pragma once
 // Finds servers that cannot be a cluster, even if the user declares them as one, because no setting tells them about
-// each other. For example, three replicas of the plain postgres image are three separate databases.
+// each other. For example, three replicas of the plain postgres image are three separate databases. A NamedService is a
+// Swarm service with its host name and the name of its stack, and `services` lists all that are analysed.
 #include <span>
 #include <vector>
 

@@ -1,6 +1,7 @@
 #pragma once
 // Finds services that are configured to connect to another service, but share no network with it. Docker resolves the
-// name of a service only on the networks that the service joins.
+// name of a service only on the networks that the service joins. A NamedService is a Swarm service with its host name
+// and the name of its stack, and `services` lists all that are analysed.
 #include <cstddef>
 #include <span>
 #include <string>

@@ -10,7 +10,8 @@
 namespace planner::systems {
 
 /// Returns a clause for reports about the first such setting, or an empty string. The clause names the setting but
-/// never its value. `system` describes the product, and `group` has the services of one cluster.
+/// never its value. `system` describes the product, and `group` has the services of one cluster, each as a Member with
+/// its parsed settings.
 std::string setting_not_understood(const System& system, const std::vector<Member>& group);
 
 }  // namespace planner::systems

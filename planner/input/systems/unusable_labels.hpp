@@ -1,7 +1,8 @@
 #pragma once
 // Checks the labels with which users describe a service to swarmplan, such as swarmplan.data and swarmplan.quorum. A
 // label is unusable if it is misspelled, has an invalid value, or is under `labels` instead of `deploy.labels`. A
-// quorum is a group of replicating servers of which a certain number must be up.
+// quorum is a group of replicating servers of which a certain number must be up. A NamedService is a Swarm service with
+// its host name and the name of its stack.
 #include <string>
 #include <vector>
 
@@ -11,8 +12,8 @@
 namespace planner::systems {
 
 struct UnusableLabel {
-  /// The caller fills in the rule and the file of this diagnostic. Its message is empty if a variable sets the label's
-  /// value at deploy time.
+  /// The caller fills in the lint rule and the file name of this diagnostic. Its message is empty if a variable sets
+  /// the label's value at deploy time.
   text::Finding finding;
   /// This clause for reports says why nothing can be guaranteed for the service. It is empty if the intended label
   /// could not have made the result of the analysis worse.

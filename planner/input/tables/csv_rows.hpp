@@ -17,8 +17,8 @@ struct CsvReader {
   int width = 0;                // If `has_separator` is set, the last row has this many fields, including empty ones.
   bool has_separator = false;   // The last row contains the separator. Otherwise it was split at whitespace.
 
-  /// Returns the non-empty fields of the next row that has any, each with its text and position, or nothing at the end.
-  /// Fields are unquoted and trimmed, but keep any other punctuation.
+  /// Returns the non-empty fields of the next row that has any, each as a Word with its text and its index in the row,
+  /// or nothing at the end. Fields are unquoted and trimmed, but keep any other punctuation.
   std::vector<Word> take_row();
 };
 

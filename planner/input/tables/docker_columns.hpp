@@ -1,7 +1,8 @@
 #pragma once
 // Describes the tables of `docker node ls`, `docker service ps` and `docker service ls`: their columns, and the values
 // that each column can hold. swarmplan uses this to recognize and parse tables that users paste. `Words` is a line, or
-// a cell, split into words.
+// a cell, split into words. A Column has a title, a test for valid cells, and a `meaning`, which is a Cell stored as an
+// int.
 #include <cstdint>
 #include <optional>
 #include <span>

@@ -1,6 +1,7 @@
 #pragma once
 // Parses the heading or one row of a pasted table of `docker node ls`, `service ps` or `service ls`, even if a terminal
-// or an email has wrapped it over several lines.
+// or an email has wrapped it over several lines. A Heading says which of these tables it is and which columns it has. A
+// Cell names a column, such as Cell::status.
 #include <array>
 #include <cstddef>
 #include <optional>
@@ -44,8 +45,8 @@ struct RowRead {
   std::string why_not{};  // If `row` is empty, this clause says why the first line is not a row.
 };
 
-/// Parses a row from as many of the lines as fit the columns. `width` is the least width of the terminal: only a line
-/// of at least that many characters can have been wrapped inside a word.
+/// Parses a row from as many of the lines as fit the columns of `heading`, which belongs to the same table. `width` is
+/// the least width of the terminal: only a line of at least that many characters can have been wrapped inside a word.
 RowRead read_row(Lines lines, const Heading& heading, int width);
 
 /// Removes `prefix` from the start of the line, ignoring differences in numbers and in whitespace. A line without that

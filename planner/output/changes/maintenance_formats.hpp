@@ -1,6 +1,7 @@
 #pragma once
 // Prints the result of `swarmplan maintain`, the order in which to reboot or upgrade all nodes of a Swarm, as text, as
 // JSON and as a shell script. The order is a list of batches, and the nodes of one batch may be down at the same time.
+// Terminal, JsonText and Shell are strings that are escaped for a terminal, as JSON and as shell code.
 #include <optional>
 #include <string>
 #include <vector>
@@ -17,13 +18,14 @@ namespace planner::changes {
 
 /// Bundles the computed order with the inputs that are needed to print it.
 struct PlannedMaintenance {
-  /// The layout consists of the cluster, its stack and the name of the input file.
+  /// The layout describes the Swarm to maintain: its nodes, its services and the name of the input file.
   const migration::Side& layout;
   /// In an upgrade, the batches omit the nodes that already run the target release.
   failure::RebootOrder order;
   /// The application lists the parts that must keep working, such as each service and the managers.
   application::Application application;
-  /// The order is safe for these services and quorums. The script checks that the running Swarm still matches them.
+  /// The order is safe for these services and replicated stores. The script checks that the running Swarm still matches
+  /// them.
   failure::ApprovedState approved = {};
   /// An upgrade has a target release of Docker Engine and known risks. The value is nullopt for a plain reboot.
   std::optional<migration::Upgrade> upgrade = {};
@@ -43,11 +45,12 @@ JsonText emit_maintenance_json(const PlannedMaintenance& maintained);
 /// Returns maintain.sh, which works through the batches and checks the Swarm before each one.
 Shell emit_maintenance_script(const PlannedMaintenance& maintained);
 
-/// Returns the name of the node that runs `part`, a service with one replica. The result is empty if the input does not
-/// determine the node.
+/// Returns the name of the node that runs `part`, a service of `maintained.application` with one replica. The result is
+/// empty if the input does not determine the node.
 std::string only_node_of(const PlannedMaintenance& maintained, const application::Part& part);
 
-/// Returns manual steps to reboot or upgrade each node on which a service with one replica keeps its data.
+/// Returns a section of the document with manual steps to reboot or upgrade each node on which a service with one
+/// replica keeps its data.
 report::Section single_copy_section(const PlannedMaintenance& maintained);
 
 /// Returns the cautions and advice that accompany the order, as whole sentences.
@@ -57,7 +60,7 @@ std::vector<std::string> maintenance_notes(const PlannedMaintenance& maintained)
 /// works again after a reboot. For those quorums, the user must give the script a test command with --check.
 std::vector<std::string> unwatched_quorums(const PlannedMaintenance& maintained);
 
-/// Returns the names of the nodes in the batch.
+/// Returns the names of the nodes in one batch of `maintained.order`.
 std::vector<std::string> names_in(const PlannedMaintenance& maintained, const failure::RebootBatch& batch);
 
 }  // namespace planner::changes

@@ -1,6 +1,8 @@
 #pragma once
 // Prints the result of `swarmplan migrate` as text, as JSON and as a shell script. A migration is a sequence of steps
-// (join, label, promote, demote, drain, leave) that changes a running Swarm from one layout of nodes to another.
+// (join, label, promote, demote, drain, leave) that changes a running Swarm from one layout (its nodes with their roles
+// and locations) to another. Terminal, JsonText and Shell are strings that are escaped for a terminal, as JSON and as
+// shell code.
 #include <string>
 #include <vector>
 
@@ -10,7 +12,8 @@
 
 namespace planner::changes {
 
-/// Bundles the computed steps with the cluster and stack before (`from`) and after (`to`) the migration.
+/// Bundles the computed steps (`plan`) with the Swarm before (`from`) and after (`to`) the migration. Each Side has the
+/// nodes, the services and the name of the file that describes them.
 struct PlannedMigration {
   const migration::Side& from;
   const migration::Side& to;
@@ -28,17 +31,19 @@ JsonText emit_migration_json(const PlannedMigration& migrated);
 /// Returns migrate.sh, which runs the steps and checks the Swarm before each one.
 Shell emit_migration_script(const PlannedMigration& migrated);
 
-/// Returns a one-line description of the step, such as "Promote nbg1-2 (eu.nbg1) for a while".
+/// Returns a one-line description of one of `plan.steps`, such as "Promote nbg1-2 (eu.nbg1) for a while".
 std::string title_of(const migration::Migration& plan, const migration::MigrationStep& step);
 
-/// Says in whole sentences which failures the managers' quorum survives at `stage`. A stage is the set of managers
-/// between two role changes.
+/// Says in whole sentences which failures the managers' quorum survives at one of `plan.stages`. A stage is the set of
+/// managers between two role changes.
 std::string tolerance_of(const migration::Migration& plan, const migration::Stage& stage);
 
 /// Says in a whole sentence why the plan skips the change of a node, for example because a service would stop.
+/// `skipped` is one of `plan.held_back`, the steps that were left out as unsafe.
 std::string reason_of(const migration::Migration& plan, const migration::HeldBack& skipped);
 
-/// Returns the sorted ids of failure domains, such as zones. The indices in `domains` refer to `plan.all.domains`.
+/// Returns the sorted ids of failure domains, such as zones. The indices in `domains` refer to `plan.all.domains`,
+/// which lists the domains of both layouts.
 std::vector<std::string> domain_ids(const migration::Migration& plan, const std::vector<int>& domains);
 
 }  // namespace planner::changes

@@ -1,7 +1,8 @@
 #pragma once
-// Generates the shell code that migrate.sh and maintain.sh share. Those scripts change a running Swarm step by step.
-// Each embeds an "approved state", which lists the nodes, services and data quorums (replicated stores such as etcd)
-// for which swarmplan checked the steps, and compares the real Swarm with that state before a step.
+// Generates the shell code that migrate.sh and maintain.sh share. Those scripts change a running Swarm in steps, such
+// as draining or rebooting a node. Each embeds an "approved state", which lists the nodes, services and data quorums
+// (replicated stores such as etcd) for which swarmplan found the steps safe. To "watch" is to compare the real Swarm
+// with that state before a step. A Shell is a string of shell code in which all inserted values are quoted.
 #include <set>
 #include <string>
 #include <string_view>
@@ -14,27 +15,32 @@
 namespace planner::changes {
 
 /// Appends the fixed shell functions that reach the machines over ssh, read the Swarm, check a step and move tasks. The
-/// script calls itself `name` in its messages.
+/// script calls itself `name` in its messages. `network` has the settings of the network between the machines (in a
+/// migration, those of the target). Only the ssh user, and whether there are WireGuard tunnels, are read.
 void append_watch_functions(Shell& script, std::string_view name, const model::Network& network);
 
-/// Returns the shell function `warnings`, which prints the document `story` as plain text.
+/// Returns the shell function `warnings`, which prints `story` as plain text. A Story is a document of titled sections;
+/// pass the one with the warnings about the planned steps.
 Shell warnings_function(report::Story story);
 
 /// Returns the shell function `approved_nodes` with `lines` as its body, preceded by a comment that explains the format
-/// of the approved state.
+/// of the approved state. `lines` has a machine_line() for each node.
 Shell nodes_function(const Shell& lines);
 
-/// Returns the line of `approved_nodes` for one node. The node is expected to be in `state`, which is "active", "ready"
-/// or "any". The script connects to `ssh_address`, or to `address` if `ssh_address` is empty.
+/// Returns the line of `approved_nodes` for one node. The node is expected to be in `state`, which is "active" (Ready,
+/// with availability Active), "ready" (Ready, if it is in the Swarm) or "any". The script connects to `ssh_address`, or
+/// to `address` if `ssh_address` is empty.
 Shell machine_line(const std::string& name, std::string_view state, const std::string& address,
                    const std::string& ssh_address);
 
-/// Returns a shell word for the deployed name of a service of the stack in `layout`, such as shop_db. If the stack's
+/// Returns a shell word for the deployed name of a service, such as shop_db for db. A Side holds the nodes and the
+/// stack of a Swarm, either before or after the change; `layout` is the one that defines the service. If the stack's
 /// name is unknown, the word uses the variable $stack, which the script sets at run time.
 Shell name_in_swarm(const migration::Side& layout, const std::string& service);
 
 /// Returns the lines of the shell function `approved_services`, which describe the services and quorums of `state`.
-/// `spread` has the deployed names of the services to rebalance after each batch of rebooted nodes.
+/// `layout` must be the Side from which `state` was computed, usually the Swarm before the change. `spread` has the
+/// deployed names of the services to rebalance after each batch of rebooted nodes.
 Shell service_lines(const migration::Side& layout, const failure::ApprovedState& state,
                     const std::set<std::string>& spread = {});
 

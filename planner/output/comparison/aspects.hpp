@@ -1,7 +1,8 @@
 #pragma once
-// Declares four of the comparisons that `report --against` makes between an earlier report and the present one. They
-// look at several services at once, unlike the one-by-one comparison in report_changes.cpp, which calls them. Each
-// function is defined in the .cpp file of its name, and marks the changes that make things worse.
+// Declares four of the comparisons that `report --against` makes between an earlier report and the present one. A
+// report's verdict says which failures an application on a Swarm survives. A ReportPair holds both parsed reports, with
+// their services matched even if renamed. A ReportChange is one difference, with the old value, the new value and
+// whether it makes things worse. Each function is defined in the .cpp file of its name.
 #include <vector>
 
 #include "planner/output/comparison/report_changes.hpp"

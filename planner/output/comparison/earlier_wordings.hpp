@@ -1,7 +1,8 @@
 #pragma once
 // Lets `report --against` compare conditions with those in a JSON report of swarmplan 0.5.0 or older. A condition is
-// something that must be true for the verdict to hold, such as "every node has the image of web". Those releases stored
-// only the text of a condition, without an identifier of its kind, and worded some conditions differently.
+// something that must be true for the report's verdict (which failures the application survives) to hold, such as
+// "every node has the image of web". Those releases stored only the text of a condition, without an identifier of its
+// kind, and worded some conditions differently.
 #include <string_view>
 
 namespace planner::comparison {

@@ -1,7 +1,9 @@
 #pragma once
 // Decides whether a mount in an earlier report and a mount in the present report refer to the same data. `report
 // --against` uses this to warn that a deploy would start a service on another volume or folder. The comparison allows
-// for the prefix "STACK_" that `docker stack deploy` adds to the names of volumes.
+// for the prefix "STACK_" that `docker stack deploy` adds to the names of volumes. A ReportSummary is a parsed JSON
+// report about a stack. A MountSource has a mount's volume name, its path or NFS export, and its driver. Each `earlier`
+// comes from the report `before`, and each `now` from `after`.
 #include <string>
 #include <vector>
 

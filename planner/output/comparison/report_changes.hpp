@@ -1,8 +1,9 @@
 #pragma once
 // Compares an earlier report with the present one for `report --against`, and prints what changed and what got worse. A
-// part is one thing that the application needs, such as a service, a replicated cluster or the managers. A level is a
-// kind of failure domain, such as "node" or "zone". A state says what the loss of one such domain does to a part:
-// "works", "recovers", "unknown", "may_stop" or "stops".
+// report's verdict says which failures an application on a Swarm survives. A part is one thing that the application
+// needs, such as a service, a replicated cluster or the managers. A level is a kind of failure domain, such as "node"
+// or "zone". A state says what the loss of one such domain does to a part: "works", "recovers", "unknown", "may_stop"
+// or "stops".
 #include <cstdint>
 #include <string>
 #include <variant>
@@ -80,7 +81,8 @@ struct ReportChanges {
   bool worse() const { return !changes.empty() && changes.front().worse; }
 };
 
-/// Lists the differences between two reports. `after` must have exact states (ReportSummary::complete).
+/// Lists the differences between two parsed JSON reports. `after` is the present one, and must have exact states, which
+/// those of release 0.4.0 lack.
 ReportChanges compare_reports(const ReportSummary& before, const ReportSummary& after);
 
 /// Returns the name of a part for use in a sentence, such as "web", "the database" or "the Swarm".

@@ -1,7 +1,8 @@
 #pragma once
 // Matches the parts of an earlier report with those of the present one, even if they were renamed or replaced, so that
 // `report --against` can compare them. A part is one thing that the application needs, such as a service or a quorum. A
-// quorum is a group of services, its members, that replicate each other's data.
+// quorum is a group of services, its members, that replicate each other's data. A ReportSummary is a parsed JSON report
+// of which failures the application survives, and a PartSummary is its entry for one part.
 #include <map>
 #include <set>
 #include <string>

@@ -1,8 +1,9 @@
 #pragma once
-// Parses a JSON report of any swarmplan release since 0.4.0 into the values that `report --against` compares. A part is
-// one thing that the application needs, such as a service or a quorum (a group of services, its members, that replicate
-// each other). A level is a kind of failure domain, such as "node" or "zone". A state says what the loss of one such
-// domain does to a part, from "works" to "stops".
+// Parses a JSON report of any swarmplan release since 0.4.0 into the values that `report --against` compares. A
+// report's verdict says which failures an application on a Swarm survives. A part is one thing that the application
+// needs, such as a service or a quorum (a group of services, its members, that replicate each other). A level is a kind
+// of failure domain, such as "node" or "zone". A state says what the loss of one such domain does to a part, from
+// "works" to "stops".
 #include <map>
 #include <optional>
 #include <set>
@@ -80,6 +81,7 @@ struct StoredMount {
   /// Says from where the data is accessible: "all" nodes, one "region", "zone" or "node", or "unknown". The value is
   /// "none" if the service keeps no data in the mount.
   std::string reach;
+  /// The source has the volume name, the path or NFS export, and the driver.
   stackfile::MountSource source;
 };
 
@@ -102,7 +104,8 @@ struct DowntimeSummary {
   double minutes_per_year = 0;
   /// Maps each part to its own minutes of downtime a year.
   std::map<PartKey, double> by_part;
-  /// Maps a level or a place to the probability that it is down, as the user gave it. It is empty up to release 0.5.0.
+  /// Maps a level, or one domain such as a certain zone, to the probability that it is down, as the user gave it. It is
+  /// empty up to release 0.5.0.
   std::map<std::string, double> rates;
 };
 

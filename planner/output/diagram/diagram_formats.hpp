@@ -1,6 +1,7 @@
 #pragma once
-// Renders a Diagram, the format-independent description of a cluster's picture, as SVG, Mermaid or Graphviz DOT. Each
-// format is implemented in its own file. Xml, Mermaid and Dot are strings that are escaped for their language.
+// Renders a Diagram as SVG, Mermaid or Graphviz DOT. A Diagram describes a picture of a Swarm: its regions and zones
+// with their nodes, which of them are down, and the dependencies between its services. Each format is implemented in
+// its own file. Xml, Mermaid and Dot are strings that are escaped for their language.
 #include <string>
 #include <string_view>
 

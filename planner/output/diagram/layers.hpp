@@ -17,7 +17,7 @@ struct RowCrossing {
   friend auto operator<=>(const RowCrossing&, const RowCrossing&) = default;
 };
 
-/// Holds the finished layout and its total size.
+/// Holds the positions of all boxes and arrows, and the total size, in pixels.
 struct Layers {
   /// The rectangles are in the order of PartGraph::boxes.
   std::vector<Box> boxes;
@@ -27,8 +27,8 @@ struct Layers {
 };
 
 /// Lays out the graph with its top left corner at (0, 0). Box i is `widths[i]` wide, and every box is `height` high.
-/// The boxes of one row are together at most `max_width` wide, but arrows that cross the row add to that. Optional
-/// parts (PartBox::apart) get the last rows.
+/// The boxes of one row are together at most `max_width` wide, but arrows that cross the row add to that. The parts
+/// that the application can work without get the last rows.
 Layers arrange_layers(const PartGraph& graph, const std::vector<double>& widths, double height, double max_width);
 
 }  // namespace planner::diagram

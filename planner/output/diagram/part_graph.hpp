@@ -64,8 +64,8 @@ struct PartGraph {
 inline constexpr std::string_view kGraphTitle = "Who needs whom";
 inline constexpr std::string_view kApartTitle = "The application does not need these";
 
-/// Builds a graph of at most 32 boxes and 80 arrows. `outcomes[i]` says what the depicted failure, if any, does to
-/// `application.parts[i]`.
+/// Builds a graph of at most 32 boxes and 80 arrows. `application` lists the parts and their dependencies.
+/// `outcomes[i]` says what the depicted failure, if any, does to `application.parts[i]`.
 PartGraph part_graph(const application::Application& application, std::span<const application::Outcome> outcomes);
 
 }  // namespace planner::diagram

@@ -2,7 +2,8 @@
 // Provides helpers for the files of this folder, each of which describes one clustered product, such as etcd. Most
 // files define a reader, `read_NAME(settings, image, name)`, which extracts the cluster configuration from the flags
 // and environment variables of a service. `image` is the last component of the image name if that names the product,
-// and `name` is the name of the service. Both are in lower case.
+// and `name` is the name of the service. Both are in lower case. A Setting is one flag or variable, and ProgramSettings
+// holds all of them and the command of one service.
 #include <optional>
 #include <string>
 #include <string_view>
@@ -12,7 +13,8 @@
 
 namespace planner::systems::known {
 
-/// A reader returns nullopt for a service that is not a server of its product.
+/// A MemberConfig holds one server's cluster settings, such as its peers and its votes. A reader returns nullopt for a
+/// service that is not a server of its product.
 using OptionalConfig = std::optional<MemberConfig>;
 
 /// These two lists name programs that may run from a database image and are not its server.
@@ -38,8 +40,9 @@ std::string_view configured(std::string_view text, std::string_view key);
 /// Returns no entries if an unresolved variable in the list may hold further members.
 std::vector<std::string> entries_of(std::string_view list, std::string_view mark);
 
-/// Returns how a PostgreSQL server with synchronous standbys really replicates its writes. `commit` is its setting
-/// synchronous_commit, which can turn the waiting off, or null if that is not set.
+/// Returns how a PostgreSQL server with synchronous standbys really replicates its writes, that is, which servers have
+/// a write when it is acknowledged. `commit` is its setting synchronous_commit, which can turn the waiting off, or null
+/// if that is not set.
 model::Replication replication_with(const Setting* commit);
 
 }  // namespace planner::systems::known

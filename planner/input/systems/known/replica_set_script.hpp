@@ -16,8 +16,8 @@ std::string without_tags(std::string_view script);
 /// a plain number.
 std::string with_plain_numbers(std::string script);
 
-/// Records in `config` whether a member votes, holds data and may become the primary. `member` has the keys and values
-/// of one entry of `members` in the configuration of the replica set.
+/// Records in `config`, swarmplan's description of one server, whether that member votes, holds data and may become the
+/// primary. `member` has the keys and values of one entry of `members` in the configuration of the replica set.
 void add_member_settings(const ProgramSettings& member, MemberConfig& config);
 
 /// Returns the name of a setting that affects votes or writes and that the script changes outside the list of members,
