@@ -1,7 +1,7 @@
 #pragma once
 // Formats the application's expected yearly downtime, so that the report and the lint findings use the same wording. A
 // part is one thing that the application needs, such as a service, the managers, or the entry (the load balancers and
-// the proxy through which requests come in).
+// the proxy through which requests come in). `found` holds the computed downtime, in total and for each part.
 #include <string>
 
 #include "planner/analysis/availability/availability.hpp"

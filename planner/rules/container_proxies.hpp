@@ -1,6 +1,7 @@
 #pragma once
 // Recognises reverse proxies, other than Traefik, that discover their routes from the containers of one Docker Engine.
-// In a Swarm such a proxy misses the tasks on other nodes, which the lint rule proxy-sees-one-node reports.
+// In a Swarm such a proxy misses the tasks on other nodes, which the lint rule proxy-sees-one-node reports. `in` holds
+// the parsed stack file that is being linted (`in.stack`) and the files that are deployed with it.
 #include <span>
 #include <string_view>
 #include <vector>

@@ -16,9 +16,9 @@ stackfile::DataPlaces data_places(const FileAndLayout& in);
 /// another node.
 bool states_no_data_stays(const FileAndLayout& in, const model::Service& service);
 
-/// Analyses which failures the application would survive if the file were deployed on the layout. If `with_fixes` is
-/// true, also searches for changes that remove the weaknesses. Returns nullopt without a layout or without services,
-/// and for a stack that swarmplan generated from that layout itself.
+/// Analyses which failures the application would survive if the file were deployed on the layout, and returns the
+/// results as Facts. If `with_fixes` is true, also searches for changes that remove the weaknesses. Returns nullopt
+/// without a layout or without services, and for a stack that swarmplan generated from that layout itself.
 std::optional<Facts> facts_of_file(const FileAndLayout& in, bool with_fixes);
 
 }  // namespace planner::rules

@@ -1,6 +1,8 @@
 #pragma once
 // Finds the services of a running Swarm whose tasks have ended and will not be restarted, and says how to start them
-// again. The input is a dump: the captured output of commands such as `docker inspect` or `docker service ps`.
+// again. The input is a dump: the captured output of commands such as `docker inspect` or `docker service ps`. A
+// Cluster is swarmplan's model of the nodes and services, and a Stack holds those services in the form of a stack file,
+// with their volumes and networks.
 #include <string>
 #include <vector>
 

@@ -13,7 +13,8 @@
 namespace planner::rules {
 
 /// Returns true if the rule must run before the evaluator, because its findings become hazards. If such a rule takes
-/// the analysis results (Facts), it may read only Facts::cluster and Facts::stack.
+/// the analysis results (Facts), it may read only Facts::cluster and Facts::stack, which hold the nodes and services of
+/// the input.
 bool informs_evaluator(const Rule& rule);
 
 /// Returns true if the rule must see the user's files as they are written, because the stack that swarmplan builds from

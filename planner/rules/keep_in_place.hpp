@@ -1,7 +1,8 @@
 #pragma once
 // Withdraws advice that could move a stranded service: a service of a running Swarm whose data may be on a node that is
 // down. The lint rules and the search for fixes know only the nodes that are up, so their advice could start the
-// service without its data. SwarmNow is the current state of the Swarm, and Facts holds all results of the analysis.
+// service without its data. SwarmNow is the current state of the Swarm, and Facts holds the analysis of which failures
+// that Swarm survives, with the proposed fixes.
 #include <vector>
 
 #include "planner/analysis/failure/forecast.hpp"

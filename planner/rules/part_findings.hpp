@@ -10,7 +10,8 @@ namespace planner::rules {
 
 class PartFindings {
  public:
-  /// `facts` holds the results of the analysis, and must outlive this object.
+  /// `facts` holds the user's nodes and services, and the analysis of which failures they survive. It must outlive this
+  /// object.
   explicit PartFindings(const Facts& facts);
 
   /// Returns a finding with a fix, at the line that defines the part. `hit` gives the part and what a failure does to

@@ -1,18 +1,18 @@
 #pragma once
 // Supplies the advice that lint findings give for the managers and for each part that a failure stops. A part is one
-// thing that the application needs, such as a service or the database. All advice comes from the shared results of the
-// analysis (Facts), so no two findings disagree.
+// thing that the application needs, such as a service or the database. `facts` holds the user's nodes and services, and
+// the analysis of which failures they survive. All advice comes from that analysis, so no two findings disagree.
 #include <string>
 
 #include "planner/rules/facts.hpp"
 
 namespace planner::rules {
 
-/// Says where the managers should be, and what that gains. The text is never empty. The layout must be centralized,
-/// that is, one Swarm rather than independent hosts.
+/// Says where the managers should be, and what that gains. The text is never empty. The nodes must form a Swarm, and
+/// not be independent Docker hosts.
 std::string managers_fix(const Facts& facts);
 
-/// Returns the change that the analysis proposes for `part`, or null if the part has no weakness of its own.
+/// Returns the change that the analysis proposes for `part`, or null if the part needs no change of its own.
 const fixes::Fix* fix_of(const Facts& facts, const application::Part& part);
 
 /// Returns the result of fix_of as text, or an empty string if there is no fix.

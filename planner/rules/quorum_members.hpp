@@ -1,7 +1,8 @@
 #pragma once
 // Helps lint rules to find the data quorums of a stack file, and words the advice that pins replicas to separate nodes.
 // A data quorum is a replicated system, such as etcd or Galera, of which a certain number of members must be up. A
-// layout describes the nodes and zones of the cluster; the user may give one together with the stack file.
+// layout describes the nodes and zones of the cluster; the user may give one together with the stack file. A
+// FileAndLayout holds both. Without a layout, the parameter `layout` is an empty Cluster.
 #include <cstddef>
 #include <optional>
 #include <set>

@@ -1,7 +1,9 @@
 #pragma once
-// Runs the lint rules, and applies allow comments to their findings. An allow comment, or allowance, has the form `#
-// swarmplan: allow RULE because REASON`; it silences findings and may have an expiry date. Rules check stack files,
-// specs (TOML descriptions of a cluster's layout) and dumps (Docker's output about a running Swarm).
+// Runs the lint rules, and applies allow comments to their findings. An allow comment, or allowance, has the form
+// `# swarmplan: allow RULE because REASON`; it silences findings and may have an expiry date. Rules check stack files,
+// specs (TOML descriptions of a cluster's nodes and zones) and dumps (Docker's output about a running Swarm). A
+// FileAndLayout is a parsed stack file with the spec, if any, that was given with it. An Allowed is a silenced finding
+// with the positions of the comments that silence it.
 #include <span>
 #include <string_view>
 #include <vector>

@@ -85,12 +85,13 @@ struct SwarmNow {
   const ServiceNow* stranded(std::string_view name) const;
 };
 
-/// Builds the summary. `cluster` must have been built from `dump`, with Cluster::roles filled in.
+/// Builds the summary. `cluster` is swarmplan's model of the nodes and services. It must have been built from `dump`,
+/// with Cluster::roles, which says what each service does, filled in.
 SwarmNow swarm_now(const live::Dump& dump, const model::Cluster& cluster);
 
-/// Completes `now` with facts from the `services` of a stack file, such as their local data, which `places` looks up.
-/// `stack` is the name of the stack in the Swarm, or model::kUnknownStack. `roles` tells which services are jobs; it is
-/// empty, or has an entry for each service.
+/// Completes `now` with facts from the `services` of a stack file, such as their local data. `places` tells which nodes
+/// can reach the data of each mount of that file. `stack` is the name of the stack in the Swarm, or
+/// model::kUnknownStack. `roles` tells which services are jobs; it is empty, or has an entry for each service.
 void add_written_services(std::span<const model::Service> services, std::span<const model::ServiceRole> roles,
                           const stackfile::DataPlaces& places, const std::string& stack, SwarmNow& now);
 

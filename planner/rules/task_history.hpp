@@ -1,7 +1,7 @@
 #pragma once
 // Reads the task history of one replica in a running Swarm, to tell whether the replica is being updated, why it fails,
 // and when it left a node. A live::Slot lists the tasks of one replica: first the one that is meant to run, then the
-// others from newest to oldest.
+// others from newest to oldest. DumpedTask and DumpedNode are a task and a node as Docker's output shows them.
 #include <cstdint>
 
 #include "planner/input/live/task_slots.hpp"

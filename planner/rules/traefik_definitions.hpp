@@ -1,6 +1,8 @@
 #pragma once
 // Resolves the middlewares and services that the routers of the reverse proxy Traefik refer to, against the labels in
-// the stack files. A lint rule uses it to report routers that Traefik drops because it cannot find such a name.
+// the stack files. A lint rule uses it to report routers that Traefik drops because it cannot find such a name. `in`
+// holds the parsed stack file that is being linted (`in.stack`) and the files that are deployed with it. A model::Text
+// is a string from a stack file that records its position and whether it depends on a variable.
 #include <map>
 #include <optional>
 #include <string>

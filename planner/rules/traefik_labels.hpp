@@ -1,7 +1,8 @@
 #pragma once
 // Parses the labels of one Swarm service into the routers, services and middlewares that they define for the reverse
 // proxy Traefik 2 or 3. Such a label has the form traefik.PROTOCOL.KIND.NAME.OPTION=VALUE, and may contain ${VARIABLES}
-// whose values are not known before the deploy.
+// whose values are not known before the deploy. A model::Text is a string from a stack file that records its position
+// and whether it depends on a variable. A model::Pair is the name and the value of a label.
 #include <map>
 #include <string>
 #include <string_view>

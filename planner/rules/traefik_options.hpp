@@ -1,6 +1,7 @@
 #pragma once
 // Checks the name of a label against the options that the reverse proxy Traefik 2 or 3 accepts. One unknown option
-// makes Traefik ignore all labels of the service.
+// makes Traefik ignore all labels of the service. A model::Text is a string from a stack file that records its position
+// and whether it depends on a variable.
 #include <optional>
 #include <string>
 

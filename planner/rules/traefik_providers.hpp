@@ -1,6 +1,8 @@
 #pragma once
 // Finds the services that run the reverse proxy Traefik, and the labels with which other services ask it for a route. A
-// provider is Traefik's term for a source of routes; only the two that read Docker labels matter here.
+// provider is Traefik's term for a source of routes; only the two that read Docker labels matter here. `in` holds the
+// parsed stack file that is being linted (`in.stack`) and the files that are deployed with it. A model::Pair is the
+// name and the value of a label.
 #include <span>
 #include <vector>
 

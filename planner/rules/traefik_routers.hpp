@@ -1,6 +1,8 @@
 #pragma once
 // Lists the routers that the reverse proxy Traefik reads from the labels of a stack file, and turns mistakes in them
 // into lint findings. The rules on Traefik's routers share this code. TraefikSetup is Traefik's own configuration.
+// TraefikLabels holds the routers, services and middlewares that one Swarm service's labels define, each as a
+// TraefikObject.
 #include <string>
 #include <vector>
 

@@ -1,7 +1,8 @@
 #pragma once
 // Derives the version and the configuration of the reverse proxy Traefik from the image, command and environment of its
 // service. Lint rules need both to tell how Traefik reads the labels of other services. A provider is Traefik's term
-// for a source of routes, such as Swarm labels or a file.
+// for a source of routes, such as Swarm labels or a file. `in` holds the parsed stack file that is being linted
+// (`in.stack`) and the files that are deployed with it.
 #include <optional>
 #include <set>
 #include <string>

@@ -45,17 +45,18 @@ struct UpdatedStack {
   /// `quorums` lists the replicated systems, such as etcd, that need a number of members up. Systems that are only
   /// suspected, and plain replicas of one service, are left out.
   std::vector<model::DataQuorum> quorums = {};
-  /// For a spec, SourceRange::file refers to these file names, which are model::ComposeSource::files.
+  /// For a spec, SourceRange::file is an index into these file names: the spec, then its compose files.
   std::span<const std::string> files = {};
 
   /// Builds a finding of severity info on the service `about`, with `help` as its fix.
   text::Finding hint(const UpdatedService& about, text::SourceRange where, std::string message, std::string help) const;
 };
 
-/// Describes a stack file. `quorums` are the replicated systems found in the file, with those that a spec declares.
+/// Describes `in.stack`, the parsed stack file that is being linted. `quorums` are the replicated systems found in the
+/// file, with those that a spec declares.
 UpdatedStack updated_stack(const FileAndLayout& in, std::vector<model::DataQuorum> quorums);
 
-/// Describes the stack of an analysed spec or running Swarm.
+/// Describes the stack in `facts`, which holds the nodes and services of a spec or running Swarm, and their analysis.
 UpdatedStack updated_stack(const Facts& facts);
 
 }  // namespace planner::rules

@@ -1,6 +1,7 @@
 #pragma once
 // Finds the "residents" that a diagram marks on a node or on a place (a region, zone or rack). A resident is either a
-// service that is pinned there or a member of a data quorum, which is a replicated store such as etcd.
+// service that is pinned there or a member of a data quorum, which is a replicated store such as etcd. The Topology
+// lists the cluster's places and nodes; PlaceIndex and NodeIndex refer to those lists.
 #include <optional>
 #include <string>
 #include <vector>
@@ -21,7 +22,8 @@ struct Resident {
   int count = 1;
 };
 
-/// Returns all residents, sorted by place. A service that may run anywhere is left out.
+/// Returns all residents, sorted by place. `application` lists the services and quorums with the machines on which they
+/// can run, and must have been built for `topology`. A service that may run anywhere is left out.
 std::vector<Resident> residents_of(const model::Topology& topology, const application::Application& application);
 
 /// Returns the text of the mark: "etcd", "etcd ×2" or "etcd (maybe)" for a count of 1, 2 or 0.

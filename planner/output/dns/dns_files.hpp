@@ -1,7 +1,8 @@
 #pragma once
 // Generates the GeoDNS files of `swarmplan plan`, which send each client to the load balancers of a nearby region.
-// There are files for the servers gdnsd and PowerDNS, and for Route 53, octoDNS and Bunny DNS. Report and Facts hold
-// the cluster and the results of its analysis; the spec is the user's TOML description of the cluster.
+// There are files for the servers gdnsd and PowerDNS, and for Route 53, octoDNS and Bunny DNS. Cluster is the parsed
+// spec, the user's TOML description of the nodes and DNS settings. Facts adds the analysis of that spec, and Report
+// adds the lint findings to Facts. JsonText, Csv, Yaml and Markdown are strings in those formats.
 #include <string>
 
 #include "planner/output/languages/languages.hpp"
@@ -9,7 +10,7 @@
 
 namespace planner::dns {
 
-/// These string types hold escaped text of a gdnsd configuration and of a zone file. dns_text.hpp defines the escaping.
+/// These string types hold escaped text of a gdnsd configuration and of a zone file.
 using Gdnsd = Quoted<struct GdnsdLanguage>;
 using Zone = Quoted<struct ZoneLanguage>;
 

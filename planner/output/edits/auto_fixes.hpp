@@ -1,7 +1,9 @@
 #pragma once
 // Finds the automatic fixes: the changes that the report advises and that `report --fix` may make in the user's files.
 // Each fix helps one part of the application, such as a service, a replicated cluster or the managers. New machines,
-// new network links, and declarations about what a service is are left to the user.
+// new network links, and declarations about what a service is are left to the user. `input` holds the user's files
+// before the edit, `facts` the analysis of which failures their services survive, and `findings` their lint findings. A
+// Change says what to alter in services, nodes and volumes. A Phrase is a message that can be merged with similar ones.
 #include <string>
 #include <vector>
 
@@ -32,12 +34,12 @@ struct AutoFix {
 /// goal of the user or do not run at all, then those that a failure only interrupts.
 std::vector<const application::Part*> parts_with_advice(const rules::Facts& facts);
 
-/// Returns a service whose data may be on a node that is down now, or null if there is none. Following any advice could
-/// start such a service without its data.
+/// Returns the current state of a service whose data may be on a node that is down now, or null if there is none.
+/// Following any advice could start such a service without its data.
 const rules::ServiceNow* stranded_service(const rules::Facts& facts);
 
 /// Returns the fix that replaces a service with its recipe. The fix also labels the nodes that the recipe needs, or
-/// lets the managers run tasks. `replacement.recipe` must not be null.
+/// lets the managers run tasks. `replacement` names the service and the recipe, which must not be null.
 AutoFix recipe_fix(const WrittenInput& input, const fixes::Replacement& replacement);
 
 /// Returns the change that fixes a lint error. Only start-first-deadlock has one; for other errors it is empty.

@@ -1,7 +1,7 @@
 #pragma once
 // Describes a change that the report advises, such as a new placement constraint or a move to shared storage. The
-// description refers to services, nodes and volumes, and not to files. draft.hpp turns it into edits of the user's
-// files.
+// description refers to services, nodes and volumes, and not to files. The file edits are derived from it later. The
+// spec is the user's TOML description of the nodes, and Cluster::services lists all the user's services.
 #include <cstddef>
 #include <map>
 #include <optional>

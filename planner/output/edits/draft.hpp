@@ -1,7 +1,9 @@
 #pragma once
 // Turns an advised change into a draft: the list of edits of the user's files that would make the change. The files are
 // the stack files and the spec, which is the TOML file that describes the nodes. `report --details` prints a draft, and
-// `report --fix` applies it.
+// `report --fix` applies it. `input` holds the user's files before the edit, and `input.cluster` the nodes and services
+// that they describe. A Change says what to alter in services, nodes and volumes, and a KeyChange is the edit of one
+// TOML or YAML key. A Phrase is a message that can be merged with similar ones.
 #include <map>
 #include <set>
 #include <string>
@@ -41,7 +43,7 @@ struct Draft {
   std::vector<SpecMachine> machines = {};
   /// Each item is a new network link for the spec, given as a TOML list of the two places that it connects.
   std::vector<std::string> links = {};
-  /// Maps the index of a stack file in ComposeSource::files to the edits of that file.
+  /// Maps the index of a stack file in the list of input files (ComposeSource::files) to the edits of that file.
   std::map<int, std::vector<yaml::KeyChange>> stacks = {};
   /// The files of these stacks get a higher `version` (see version_change).
   std::set<std::string> new_versions = {};

@@ -1,6 +1,7 @@
 #pragma once
 // Indexes the mounts of all services by volume and by host path, however the stack files spell the path. An edit that
-// moves data uses the index to find every service that mounts the same data.
+// moves data uses the index to find every service that mounts the same data. `input` holds the user's files before the
+// edit, and `input.cluster` the nodes and services that they describe.
 #include <cstddef>
 #include <map>
 #include <set>

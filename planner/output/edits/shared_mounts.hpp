@@ -1,7 +1,8 @@
 #pragma once
 // Decides whether a volume or a bind mount can move from the disk of one node to storage that all nodes share, and
 // chooses its new folder. All other mounts of the same data must be able to move with it. The report and `report --fix`
-// use this to let a service with data run on any node.
+// use this to let a service with data run on any node. `input` holds the user's files before the edit, and
+// `input.cluster` the nodes and services that they describe. A ServiceMount is one mount of one of those services.
 #include <cstddef>
 #include <map>
 #include <optional>

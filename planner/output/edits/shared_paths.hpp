@@ -1,7 +1,8 @@
 #pragma once
 // Chooses the new folders for data that moves to shared storage. They lie below the root, which is the path at which
 // every node mounts that storage, such as /mnt/shared. A bind mount keeps its whole path below the root, and a volume
-// gets a folder of its name.
+// gets a folder of its name. `input` holds the user's files before the move, and a ServiceMount is one mount of one
+// service in them.
 #include <set>
 #include <string>
 #include <string_view>

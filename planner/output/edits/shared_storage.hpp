@@ -1,7 +1,8 @@
 #pragma once
 // Plans the move of a service's data from the disk of its node to storage that all nodes share, such as NFS, so that
 // Swarm can restart the service on any node. The report prints the plan, and `report --fix` makes its edits. The root
-// is the path at which every node mounts the shared storage.
+// is the path at which every node mounts the shared storage. `input` holds the user's files before the edit, and
+// `input.cluster` the nodes and services that they describe.
 #include <cstddef>
 #include <string>
 

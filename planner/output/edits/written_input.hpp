@@ -1,7 +1,8 @@
 #pragma once
 // Gives the code that edits the user's files access to those files as they are written, before merging and variable
 // expansion, and to the results of the analysis. The files are the stack files and the spec, which is the TOML file
-// that describes the nodes. Stack files are parsed and indexed on first use.
+// that describes the nodes. Stack files are parsed and indexed on first use. A Cluster holds the nodes and services
+// that result from reading all the files.
 #include <map>
 #include <memory>
 #include <set>
@@ -16,11 +17,11 @@ namespace planner::edits {
 
 class MountIndex;
 
-/// In all methods, `file` is the index of a stack file in ComposeSource::files. Variables stay unexpanded, so an edit
-/// that copies a value reveals nothing from an env file.
+/// In all methods, `file` is the index of a stack file in `cluster.compose_source.files`, the list of input files.
+/// Variables stay unexpanded, so an edit that copies a value reveals nothing from an env file.
 class WrittenInput {
  public:
-  /// `all` holds the input and the results of its analysis, and must outlive this object.
+  /// `all` holds the Cluster and the analysis of which failures it survives, and must outlive this object.
   explicit WrittenInput(const rules::Facts& all) : facts(all), cluster(all.cluster), index(all.judged()) {}
 
   const rules::Facts& facts;

@@ -1,7 +1,7 @@
 #pragma once
 // Writes the passages of NEXT.md, the setup guide that `swarmplan plan` generates, about the external things that the
 // services need: a database, a storage bucket and environment variables. The spec is the user's TOML description of the
-// cluster.
+// cluster. `cluster` is the parsed spec with its services, and `facts` holds that cluster and its analysis.
 #include "planner/output/languages/languages.hpp"
 #include "planner/rules/facts.hpp"
 

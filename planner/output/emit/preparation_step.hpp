@@ -6,8 +6,9 @@
 
 namespace planner::emit {
 
-/// Returns the step as item `number` of the guide, for the analysed cluster and stack in `facts`. The step also lists
-/// the conditions under which the report's conclusions hold. The result is empty if there is nothing to list.
+/// Returns the step as item `number` of the guide. `facts` holds the user's nodes and services, and the analysis of
+/// which failures they survive. The step also lists the conditions under which the report's conclusions hold. The
+/// result is empty if there is nothing to list.
 Markdown preparation_step(const rules::Facts& facts, int number);
 
 }  // namespace planner::emit

@@ -1,7 +1,8 @@
 #pragma once
 // Generates the files for provisioning a cluster: the list of machines to order (as text, as CSV and as variables for
 // OpenTofu or Terraform) and their cloud-init user data. The spec, the user's TOML description of the cluster, groups
-// the nodes into pools. A pool is a set of identical nodes with one role in one place, such as a zone.
+// the nodes into pools. A pool is a set of identical nodes with one role in one place, such as a zone. The Topology
+// lists the spec's places, pools and nodes, and a Report holds the whole spec with its analysis.
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -45,6 +46,7 @@ std::string_view place_at(const model::Topology& topology, const model::Pool& po
 /// Converts bytes to MiB, rounding up.
 std::int64_t mebibytes(std::int64_t bytes);
 
+/// Each function returns the text of one of the files. Terminal is a string that is safe to print on a terminal.
 Terminal emit_machines_text(const report::Report& report);
 Csv emit_machines_csv(const report::Report& report);
 JsonText emit_machines_tfvars(const report::Report& report);

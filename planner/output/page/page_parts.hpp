@@ -1,8 +1,8 @@
 #pragma once
 // Declares the building blocks of the HTML report: its text, a clickable picture of the cluster, and the data from
-// which the page's script simulates failures. rules::Facts holds the cluster and the results of its analysis. A place
-// is a region, zone or rack, and a declared domain is a user-defined set of nodes that fail together, such as a
-// provider.
+// which the page's script simulates failures. `facts` holds the user's nodes and services, and the analysis of which
+// failures they survive. Xml is a string of escaped markup. A place is a region, zone or rack, and a declared domain is
+// a user-defined set of nodes that fail together, such as a provider.
 #include <optional>
 #include <string>
 #include <vector>
@@ -39,8 +39,8 @@ struct Suggestion {
 /// there is nothing to change.
 std::vector<Suggestion> suggestions_of(const rules::Facts& facts);
 
-/// Returns the worst state that the summary at the top of the report mentions, which sets the summary's colour. Only
-/// State::works and State::recovers count as good.
+/// Returns the worst state that the summary at the top of the report mentions, which sets the summary's colour. A State
+/// says what a failure does to a service, from `works` to `stops`. Only State::works and State::recovers count as good.
 application::State first_verdict(const rules::Facts& facts);
 
 /// Escapes the text for HTML, and wraps each span between backticks in a <code> element.
@@ -52,10 +52,12 @@ Xml section_html(const report::Section& section, std::optional<application::Stat
 /// Renders the lint findings and their fixes, grouped by rule. The result is empty if there are no findings.
 Xml findings_html(const std::vector<text::Finding>& findings);
 
-/// Renders the places as nested tiles with their nodes, followed by the declared domains and a legend.
+/// Renders the places as nested tiles with their nodes, followed by the declared domains and a legend. `diagram` holds
+/// the cluster as prepared for drawing, and `suggestions` comes from suggestions_of.
 Xml tiles_html(const diagram::Diagram& diagram, const std::vector<Suggestion>& suggestions);
 
-/// Returns the data for the page's script. page_types.js documents the format.
+/// Returns the description of the cluster and of `suggestions` from which the page's script computes what a failure
+/// stops. page_types.js documents the format.
 JsonText script_facts(const rules::Facts& facts, const std::vector<Suggestion>& suggestions);
 
 /// Adds the keys about network links, edge locations and DNS to the `json` that script_facts builds.

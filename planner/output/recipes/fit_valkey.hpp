@@ -17,8 +17,8 @@ bool replaces_valkey(const Fitting& fitting);
 void switch_to_valkey(Fitting& fitting);
 
 /// Returns the words of VALKEY_EXTRA_FLAGS, which the official image's entrypoint appends to the old server's
-/// `arguments`, and marks that variable as handled. Returns an empty list, and leaves the variable unhandled, if the
-/// entrypoint may not have run or the value contains quotes or backslashes.
+/// command-line `arguments`, and marks that variable as handled. Returns an empty list, and leaves the variable
+/// unhandled, if the entrypoint may not have run or the value contains quotes or backslashes.
 std::vector<std::string> take_extra_flags(Fitting& fitting, const ServerArguments& arguments);
 
 }  // namespace planner::recipes

@@ -2,7 +2,9 @@
 // Declares the steps that "fit" a recipe, a tested stack file for a highly available service: they copy into it the
 // settings of the user's old service, which it replaces. A database recipe runs three servers, called members, behind a
 // proxy. A step "takes" each old setting that it handles. A setting that no step takes is "left over" and, unless it is
-// known not to matter, is reported to the user.
+// known not to matter, is reported to the user. An OldSetting is one such setting, such as a port, a mount or a
+// variable, and OldService tracks those not yet taken. A RecipeLines::Path lists the YAML keys that lead to a value in
+// the recipe.
 #include <optional>
 #include <string>
 #include <string_view>

@@ -1,7 +1,8 @@
 #pragma once
 // Reports the settings of a user's service that were not carried over when a recipe, a tested and highly available
 // stack file, replaced the service. Such a setting is "left over", unless a built-in list says that it does not matter
-// because the recipe has its own or Swarm ignores it.
+// because the recipe has its own or Swarm ignores it. An OldService holds the settings of that service, and tracks
+// which of them have been handled. An OldSetting is one of them, such as a port or a variable.
 #include <string>
 #include <string_view>
 #include <vector>

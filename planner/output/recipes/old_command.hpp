@@ -1,7 +1,8 @@
 #pragma once
 // Extracts the arguments of a server program, such as redis-server, from the `entrypoint` and `command` of a user's
-// service. swarmplan copies them to the highly available stack that it generates to replace this "old" service. All
-// texts are as in the stack file, where Docker interpolates "$NAME" and turns "$$" into a dollar sign.
+// service. swarmplan copies them to the highly available stack that it generates to replace this "old" service. An
+// OldService holds the settings of that service, and tracks which of them have been handled. All texts are as in the
+// stack file, where Docker interpolates "$NAME" and turns "$$" into a dollar sign.
 #include <optional>
 #include <string>
 #include <string_view>

@@ -38,8 +38,8 @@ struct OldImage {
   bool is_official() const { return maker == Maker::official || maker == Maker::pgvector; }
 };
 
-/// Classifies the service's image against the known images of the recipe's product. A service with `build` or without
-/// `image` gets Maker::other.
+/// Classifies the image in `old`, the settings of the user's service, against the known images of the product that
+/// `recipe` runs, such as PostgreSQL. A service with `build` or without `image` gets Maker::other.
 OldImage image_of(const OldService& old, const stackfile::TestedRecipe& recipe);
 
 }  // namespace planner::recipes

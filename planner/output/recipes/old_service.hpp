@@ -1,7 +1,8 @@
 #pragma once
 // Tracks the settings of a user's service while a recipe, a tested and highly available stack file, is adapted to
 // replace it. The adapting code "takes" a setting only if it copies the setting or the recipe already has the same
-// effect. left_over.hpp reports the remaining settings to the user, so an unknown setting cannot get lost.
+// effect. The remaining settings are reported to the user, so an unknown setting cannot get lost. An OldSetting is one
+// port, mount, variable or the like, and its Kind says which.
 #include <functional>
 #include <optional>
 #include <span>

@@ -1,7 +1,8 @@
 #pragma once
 // Generates the files of a recipe, which is a tested stack for a highly available PostgreSQL, MariaDB, Redis or
 // Traefik, with its documentation. The templates in examples/recipes/NAME get the name and the settings of the user's
-// "old" service, which the recipe replaces. Nothing is written to disk here.
+// "old" service, which the recipe replaces. Nothing is written to disk here. `recipe` selects one of the built-in
+// recipes, and `old` holds the settings of the old service.
 #include <optional>
 #include <string>
 #include <utility>

@@ -29,13 +29,13 @@ struct AdviceStep {
   std::string words = {};
   /// The user has to adapt these example lines.
   std::vector<std::string> lines = {};
-  /// The change is printed as lines to paste into the user's files.
+  /// This change of services, nodes or volumes is printed as lines to paste into the user's files.
   edits::Change change = {};
   /// If set, the report lists the options for replacing this service, such as a managed database.
   std::optional<fixes::Replacement> replacement = {};
   /// The report shows how to move the data of these services to shared storage.
   std::vector<std::string> sharing = {};
-  /// These remarks and commands end the step.
+  /// These remarks and commands end the step. Each item is a sentence with optional lines to paste.
   std::vector<FixLines> after = {};
   ShortWords in_short = {};
   /// If true, a deploy needs the step even if the application survives every single failure.
@@ -44,8 +44,9 @@ struct AdviceStep {
   bool starts_part = false;
 };
 
-/// Returns the steps in the order of printing. If the data of a service may be on a node that is down now, the only
-/// step is to start that node.
+/// Returns the steps in the order of printing. `context` holds the analysis of which failures the user's services
+/// survive, and `findings` are the lint findings on the same input. If the data of a service may be on a node that is
+/// down now, the only step is to start that node.
 std::vector<AdviceStep> advice_steps(const ReportContext& context, const std::vector<text::Finding>& findings);
 
 /// Returns `words` with a capital letter and a full stop. An empty string stays empty.

@@ -1,7 +1,8 @@
 #pragma once
 // Words the sentences of a report that describe the application as a whole: how its parts depend on each other, and on
 // which conditions it survives. A part is one component, such as a service, a replicated cluster, the managers, or an
-// external database.
+// external database. `cluster` holds the user's nodes, services and settings. `application` lists the parts of that
+// cluster and their dependencies. A Block is one paragraph, list or table of the report.
 #include <string>
 #include <vector>
 

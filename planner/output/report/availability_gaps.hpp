@@ -21,7 +21,8 @@ struct AvailabilityGap {
   bool takes_rate = true;
 };
 
-/// Returns the gaps of the figure in `facts.availability`, which must be set.
+/// Returns the gaps of the figure in `facts.availability`, which must be set. `facts` holds the parsed spec and the
+/// results of its analysis, among them the expected yearly downtime.
 std::vector<AvailabilityGap> availability_gaps(const rules::Facts& facts);
 
 }  // namespace planner::report

@@ -1,6 +1,8 @@
 #pragma once
 // Words what a report says about the availability of the application, as a percentage and as downtime a year. The
-// figure is computed elsewhere, from the failure rates in the spec, the user's TOML description of the cluster.
+// figure is computed elsewhere, from the failure rates in the spec, the user's TOML description of the cluster. `facts`
+// holds the parsed spec and the results of its analysis, including that figure. A Block is one paragraph, list or table
+// of the report. A Section is a list of blocks with an optional title. `length` says how detailed the report is.
 #include <string>
 
 #include "planner/output/report/story.hpp"

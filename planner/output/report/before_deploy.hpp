@@ -7,7 +7,8 @@
 
 namespace planner::report {
 
-/// Returns the section. `facts` is the analysis of the edited files, and `record` lists what `--fix` has changed.
+/// Returns the section's title, paragraphs and commands. `facts` holds the nodes and services of the files after the
+/// edit, with their analysis, and `record` lists what `--fix` has changed.
 Section before_deploy_section(const rules::Facts& facts, const FixRecord& record);
 
 }  // namespace planner::report

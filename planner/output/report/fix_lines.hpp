@@ -1,7 +1,7 @@
 #pragma once
 // Formats an advised change as snippets that the user can paste: YAML for stack files, shell commands, and TOML for the
 // spec, the file that describes the nodes. An edits::Change says what should change, and its edits::Draft lists the
-// file edits that do so.
+// file edits that do so. `input` holds the user's files before the change.
 #include <string>
 #include <string_view>
 #include <vector>
@@ -31,6 +31,7 @@ std::vector<FixLines> lines_of(const edits::WrittenInput& input, const edits::Ch
 std::vector<std::string> clauses_of(const edits::WrittenInput& input, const edits::Draft& draft);
 
 /// Returns the shell commands that copy volumes and folders into new folders on the shared storage mounted at `root`.
+/// Each of the `moves` names one source and its new folder.
 std::vector<std::string> copy_commands(const std::vector<edits::DataMove>& moves, const std::string& root);
 
 }  // namespace planner::report

@@ -1,6 +1,7 @@
 #pragma once
 // Records which fixes `report --fix` has applied to the user's files, and which it has declined. The command's summary
-// and its steps "Before you deploy" are printed from this record.
+// and its steps "Before you deploy" are printed from this record. A Phrase is a message that can be merged with similar
+// ones, and FixLines is a snippet to paste with the sentence that introduces it.
 #include <map>
 #include <string>
 #include <vector>

@@ -7,8 +7,9 @@
 
 namespace planner::report {
 
-/// Returns that output. `report` describes the edited files, and `record` lists the applied and declined fixes. If
-/// `written` is false, the text says that no file was changed, and describes the patch.
+/// Returns that output. `report` holds the failure analysis and the lint findings of the files after the edit, and
+/// `record` lists the applied and declined fixes. If `written` is false, the text says that no file was changed, and
+/// describes the patch.
 Story fixed_story(const Report& report, const FixRecord& record, bool written);
 
 }  // namespace planner::report

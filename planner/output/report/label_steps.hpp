@@ -1,6 +1,7 @@
 #pragma once
 // Builds the `docker node update --label-add` commands that a report advises before a deploy. They set the node labels
-// that placement constraints in the stack files ask for, and that the input does not show on any node.
+// that placement constraints in the stack files ask for, and that the input does not show on any node. `facts` holds
+// that input: the user's services and, if known, the nodes, with their analysis.
 #include <set>
 #include <string>
 #include <vector>

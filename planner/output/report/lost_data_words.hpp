@@ -1,7 +1,9 @@
 #pragma once
 // Words what a report says about the data that is gone if a failure domain, such as a node or a zone, never returns. A
 // part is one component of the application, such as a service or a replicated cluster. A level is a kind of failure
-// domain, such as "node" or "zone".
+// domain, such as "node" or "zone". `cluster` holds the user's nodes, services and settings. `facts` holds that cluster
+// and the analysis of what each failure does to it. A DomainIndex identifies one of its failure domains. A Block is one
+// paragraph, list or table of the report.
 #include <string>
 #include <vector>
 

@@ -1,6 +1,9 @@
 #pragma once
 // Declares the types and helpers that the outage_*.cpp files share. Those files build the report on a running Swarm in
-// which nodes or services are down now. That report has a headline on what is down, and the steps "What to do now".
+// which nodes or services are down now. That report has a headline on what is down, and the steps "What to do now". A
+// Report holds the lint findings and the Facts: Docker's output about that Swarm (`dump`), the managers' current quorum
+// (`now`), and the rest of the analysis. A DumpedNode is a node as Docker lists it. A Section is a piece of the report:
+// an optional title, and paragraphs, commands or tables.
 #include <optional>
 #include <string>
 #include <vector>

@@ -16,7 +16,7 @@ struct Repair {
   std::string command;  // This shell command makes the fix. It is empty if there is none.
 };
 
-/// Returns a Repair for each such problem among the findings of the report.
+/// Returns a Repair for each such problem among the lint findings in `report`, the analysis of the running Swarm.
 std::vector<Repair> repairs_of(const Report& report);
 
 }  // namespace planner::report

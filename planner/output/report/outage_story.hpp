@@ -1,5 +1,7 @@
 #pragma once
-// Builds the text that `swarmplan report` prints for a running Swarm in which nodes or services are down now.
+// Builds the text that `swarmplan report` prints for a running Swarm in which nodes or services are down now. A Report
+// holds the state of the Swarm as Docker gave it, with its analysis and lint findings. A Section is a piece of the
+// report: an optional title, and paragraphs, commands or tables.
 #include <optional>
 #include <string>
 #include <vector>

@@ -1,7 +1,8 @@
 #pragma once
 // Writes the instructions in "What to change" for a service that no change of placement can protect, such as a database
 // with one copy of its data. The options are a managed service, a recipe (a tested stack that runs the service
-// replicated), and storage that all nodes share.
+// replicated), and storage that all nodes share. A fixes::Replacement names such a service, and the recipe and the
+// managed database that fit it, if any.
 #include <string>
 #include <vector>
 
@@ -10,7 +11,8 @@
 
 namespace planner::report {
 
-/// Each method returns a list of steps. A step is a sentence, which may be followed by lines to paste or to run.
+/// Each method returns a list of steps. A step (FixLines) is a sentence, which may be followed by lines to paste or to
+/// run.
 class ReplacementSteps {
  public:
   /// `input` holds the user's files, and must outlive this object.

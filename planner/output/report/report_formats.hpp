@@ -1,7 +1,8 @@
 #pragma once
 // Renders the results of `swarmplan report` (which failures a Swarm survives) and `swarmplan simulate` (what one given
 // failure does). The functions return the output and print nothing. Terminal, Markdown and JsonText are string types
-// whose content is escaped for that format.
+// whose content is escaped for that format. A Report holds the user's nodes and services, the analysis of which
+// failures they survive, and the lint findings. Simulated holds the cluster and the effects of the given failure on it.
 #include "planner/output/languages/languages.hpp"
 #include "planner/output/report/report.hpp"
 #include "planner/output/report/simulation_report.hpp"

@@ -1,6 +1,9 @@
 #pragma once
 // Words the advised fixes for the default one-screen report. Each gets one or two sentences that say what to do,
 // without the lines to paste. A part is one component of the application, such as a service or a replicated cluster.
+// `facts` holds the user's nodes and services, and the analysis of which failures they survive. The result, ShortWords,
+// holds the sentences for one numbered item of advice. It may also have a template for merging similar items ("Run two
+// replicas each of {}"), the part names to fill in, and the services to pin to their nodes until the fix is made.
 #include <string>
 #include <string_view>
 #include <vector>
@@ -9,12 +12,14 @@
 
 namespace planner::report {
 
-/// Returns the short wording of the `fix` for `part`. `finding` is the advice on a lint finding that keeps the part
-/// from working (Fix::finding). The caller passes an empty string if another step gives that advice.
+/// Returns the short wording of `fix`, the change that the analysis in `facts` proposes for `part`. For `finding`, pass
+/// `fix.finding`, the text on how to correct a lint finding that keeps the part from working, or an empty string if
+/// another item of the report already gives that advice.
 ShortWords short_words_of(const rules::Facts& facts, const application::Part& part, const fixes::Fix& fix,
                           const std::string& finding);
 
-/// Returns the short advice to move the data of the services in `parts` to storage that all nodes share.
+/// Returns the short advice to move the data of the services in `parts` to storage that all nodes share. `facts` must
+/// have a fix for each of these parts.
 ShortWords short_words_on_storage(const rules::Facts& facts, const std::vector<const application::Part*>& parts);
 
 /// Returns a clause such as "pin db to its node, so that it never starts empty".

@@ -1,7 +1,8 @@
 #pragma once
 // Words what `swarmplan simulate` says about a network partition, in which some nodes are up but cut off from the
 // managers. A PartOutcome pairs one part of the application, such as a service, with what the simulated failure does to
-// it.
+// it. `simulated` holds the cluster and all results of the simulation, and `blocks` collects the paragraphs of the
+// output.
 #include <vector>
 
 #include "planner/output/report/simulation_report.hpp"
@@ -13,7 +14,8 @@ namespace planner::report {
 /// runs but is cut off.
 Paragraph split_headline(const PartOutcome& hit);
 
-/// Appends paragraphs that name the parts in `hits` that have, or may have, no task on the managers' side.
+/// Appends paragraphs that name the parts in `hits` that have, or may have, no task on a node that still reaches the
+/// managers.
 void add_cut_off_parts(const PartOutcomes& hits, std::vector<Block>& blocks);
 
 /// Appends what happens to the cut-off tasks during the partition and when the link returns, provided that the managers

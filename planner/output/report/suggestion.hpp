@@ -1,7 +1,7 @@
 #pragma once
 // Formats the output of `swarmplan suggest`, as text and as JSON. That command advises how to distribute the managers,
-// and the members of replicated clusters such as etcd, over the zones. It can also write the suggested layout into the
-// spec, the user's TOML description of the nodes.
+// and the members of replicated clusters such as etcd, over the zones. It can also write the suggested layout (the
+// nodes with their roles and zones) into the spec, the user's TOML description of the nodes.
 #include <optional>
 #include <string>
 #include <vector>
@@ -13,7 +13,8 @@
 namespace planner::report {
 
 struct Suggestion {
-  /// The analysis of the present input includes the advice on the managers and on every replicated cluster.
+  /// `facts` holds the nodes and services before the change, and their analysis, which includes the advice on the
+  /// managers and on every replicated cluster.
   const rules::Facts& facts;
   /// These promotions, demotions, additions and removals of managers lead to the suggested layout.
   distribution::RoleChanges roles = {};

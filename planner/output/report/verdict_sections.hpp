@@ -2,7 +2,8 @@
 // Declares the report sections that present the verdict, which says what losses the application survives, and the
 // helpers that they share. A loss is the failure of one node or one failure domain, such as a zone. A part is one thing
 // that the application needs, such as a service or the managers. A Weakness is a part together with the smallest losses
-// that stop it, or whose effect on it is unknown.
+// that stop it, or whose effect on it is unknown. A State says what a loss does to a part, from `works` to `stops`. A
+// Section is a piece of the report: an optional title, and paragraphs, commands or tables.
 #include <map>
 #include <optional>
 #include <string>
@@ -25,7 +26,8 @@ using application::PartOutcomes;
 using application::State;
 using application::Weakness;
 
-/// Bundles the inputs of these sections. It refers to the results of the analysis (`facts`), which must outlive it.
+/// Bundles the inputs of these sections. `facts` holds the user's nodes and services, and the analysis of which
+/// failures they survive; it must outlive this object.
 struct ReportContext {
   const rules::Facts& facts;
   const application::Verdict& verdict;
@@ -68,8 +70,8 @@ bool stops_with_its_node(const Weakness& weak);
 /// machines have none.
 bool has_node_names(const ReportContext& context, const Weakness& weak);
 
-/// Names the largest kinds of loss that were checked, such as "one region or provider": the largest kind of place, and
-/// each kind of failure domain that the user has declared.
+/// Names the largest kinds of loss that were checked, such as "one region or provider": the largest kind of location
+/// (such as region or zone), and each kind of failure domain that the user has declared.
 std::string largest_losses(const ReportContext& context);
 
 /// Appends the headlines on the parts that a single loss stops, such as "LOSING fra.a STOPS db".
@@ -106,7 +108,8 @@ Table node_loss_table(const ReportContext& context);
 /// Returns the section with the table of what each loss does to each part, and the notes on that table.
 Section losses_section(const ReportContext& context);
 
-/// Returns the section "What to change", with the lines to paste into the user's files.
+/// Returns the section "What to change", with the lines to paste into the user's files. `findings` are the lint
+/// findings on those files.
 Section changes_section(const ReportContext& context, const std::vector<text::Finding>& findings);
 
 /// Appends snippets to `section`, each below its introductory sentence. A `depth` of 1 indents them under a step.
