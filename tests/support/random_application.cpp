@@ -1,4 +1,4 @@
-// Draws the machines and services, writes their spec, and tries every placement.
+// This file generates random hosts and services, writes their spec, and tries every placement.
 #include "tests/support/random_application.hpp"
 
 #include <doctest/doctest.h>
@@ -124,7 +124,7 @@ std::vector<std::vector<std::string>> all_placements(const DrawnApplication& dra
     for (const std::vector<std::string>& placement : placements)
       for (const std::string& host : hosts)
         if (std::ranges::count(placement, host) < limit) longer.emplace_back(placement).push_back(host);
-    if (!longer.empty()) placements = std::move(longer);  // otherwise the task stays pending
+    if (!longer.empty()) placements = std::move(longer);  // If no host is eligible, the task stays pending.
   }
   return placements;
 }
@@ -157,8 +157,8 @@ bool service_may_stop(const DrawnApplication& drawn, const DrawnService& service
       left_of(hosts_for(drawn, service), lost) > 0)
     return false;
   return std::ranges::any_of(all_placements(drawn, service), [&](const auto& placement) {
-    // Each task of a global service has its own volume, so all are needed, unless its siblings may be a cluster with
-    // it.
+    // Each task of a global service has its own volume, so all tasks are needed, unless the service may form a cluster
+    // with other services that have volumes.
     const auto keeps_data = [](const DrawnService& each) { return each.volume && !each.votes; };
     const bool needs_all =
         service.replicas == 0 && keeps_data(service) && std::ranges::count_if(drawn.services, keeps_data) == 1;

@@ -1,11 +1,11 @@
 #pragma once
-// How many random cases a test tries.
+// Randomised tests call `cases` to learn how many inputs to try, so that one environment variable scales them all.
 #include <algorithm>
 #include <cstdlib>
 
 namespace planner::test {
 
-/// The usual number, times SWARMPLAN_CASES if that is set. `./dev test release` sets it.
+/// Returns `usual`, multiplied by SWARMPLAN_CASES if that variable is set. `./dev test release` sets it.
 inline int cases(int usual) {
   const char* factor = std::getenv("SWARMPLAN_CASES");
   return usual * (factor == nullptr ? 1 : std::max(1, std::atoi(factor)));

@@ -1,5 +1,6 @@
 #pragma once
-// A text in the forms in which Windows, editors, terminals and web pages hand it over.
+// These functions produce the variants of a text that result from saving it with another encoding or line ending, or
+// from copying it out of a terminal or a web page. Tests use them to check that swarmplan reads all variants alike.
 #include <iconv.h>
 
 #include <cassert>
@@ -8,7 +9,7 @@
 
 namespace cli::test {
 
-/// Converts by the C library, so that the decoder is not tested against itself.
+/// Converts UTF-8 to `encoding` with the C library, so that swarmplan's decoder is not tested against itself.
 inline std::string converted(std::string text, const char* encoding) {
   std::string bytes(4 * text.size(), '\0');
   char *from = text.data(), *to = bytes.data();
@@ -21,15 +22,17 @@ inline std::string converted(std::string text, const char* encoding) {
   return bytes;
 }
 
+/// Replaces each newline with `end`.
 inline std::string with_ends(const std::string& text, const std::string& end) {
   std::string result;
   for (const char c : text) result += c == '\n' ? end : std::string(1, c);
   return result;
 }
 
+/// Maps the name of each variant to its bytes.
 using SavedForms = std::map<std::string, std::string>;
 
-/// Those that Docker reads as a stack file.
+/// Returns the variants that Docker accepts as a stack file: UTF-8, and UTF-16 with a byte order mark (BOM).
 inline SavedForms marked_forms(const std::string& text) {
   const std::string mark = "\xEF\xBB\xBF", windows = with_ends(text, "\r\n");
   return {{"plain", text},
@@ -41,6 +44,7 @@ inline SavedForms marked_forms(const std::string& text) {
           {"UTF-16BE", converted(mark + text, "UTF-16BE")}};
 }
 
+/// Returns the variants of `marked_forms`, plus UTF-16 without a BOM.
 inline SavedForms encoded_forms(const std::string& text) {
   SavedForms forms = marked_forms(text);
   forms["UTF-16LE without BOM"] = converted(text, "UTF-16LE");
@@ -48,6 +52,7 @@ inline SavedForms encoded_forms(const std::string& text) {
   return forms;
 }
 
+/// Returns variants with the clutter of a copy and paste, such as Markdown fences, shell prompts and colour codes.
 inline SavedForms pasted_forms(const std::string& text) {
   const std::string banner = "Welcome to Ubuntu 24.04 LTS\n\n * Support:  https://example.org\n  System load:  0.1\n";
   return {{"fence", "```\n" + text + "```\n"},
