@@ -30,12 +30,12 @@ std::string broken_outcome(const std::string& command, const Outcome& outcome) {
   return unfit ? command + " prints a control character, or bytes that are not UTF-8" : "";
 }
 
-/// Thousands of replicas take minutes with sanitizers.
+/// Detects input that the fuzzers skip, because thousands of replicas take minutes with sanitizers.
 bool has_many_replicas(std::string_view content, const std::regex& count) {
   return std::regex_search(content.begin(), content.end(), count);
 }
 
-/// Where `report` promises to survive the loss of any node, `simulate` must agree for these nodes.
+/// Checks that `simulate` agrees for each of `nodes` if `report` says that the application survives any node's loss.
 std::string broken_verdict(const std::vector<std::string>& files, const std::vector<std::string>& nodes) {
   const auto run_on_files = [&](std::vector<std::string> words) {
     words.insert(words.begin() + 1, files.begin(), files.end());
@@ -57,7 +57,7 @@ std::string broken_verdict(const std::vector<std::string>& files, const std::vec
 }
 
 std::string read_in_pieces(std::string_view bytes, std::size_t size) {
-  constexpr std::size_t kFirstPiece = 256;  // it shows the encoding
+  constexpr std::size_t kFirstPiece = 256;  // The first piece must reveal the encoding.
   intake::LargeDump large;
   large.add(bytes.substr(0, kFirstPiece));
   for (std::size_t at = kFirstPiece; at < bytes.size(); at += size) large.add(bytes.substr(at, size));
@@ -109,7 +109,8 @@ std::string broken_by_saved_bytes(std::string_view bytes) {
   const std::string decoded = intake::decode(std::string(bytes), saved);
   if (std::ranges::count(decoded, '\n') != std::ranges::count(input.text, '\n')) return "lines have other numbers";
   if (!intake::why_not_rewritable(input.form).empty() || text::first_byte_not_utf8(input.text)) return "";
-  if (saved.encoding != intake::Encoding::utf8 && bytes.size() % 2 != 0) return "";  // half a character is made whole
+  // Decoding completes a truncated UTF-16 character, so the bytes would differ.
+  if (saved.encoding != intake::Encoding::utf8 && bytes.size() % 2 != 0) return "";
   return intake::encode(input.text, input.form.saved) == bytes ? "" : "a file that is written back has changed";
 }
 

@@ -1,21 +1,26 @@
 #pragma once
-// Properties of files as people save and paste them, checked through the commands that take them. Each returns the
-// violated one; empty if all hold.
+// These functions check properties that must hold for any file that a user saves or pastes. The fuzzers call them with
+// generated input. Each function passes its input to swarmplan's commands or readers, and returns a description of the
+// violated property. The result is empty if all properties hold or the input is skipped as unsuitable.
 #include <string>
 #include <string_view>
 
 namespace planner::test {
 
-/// Docker's tables and messages, for `lint`, `report` and `import`.
+/// Checks `lint`, `report` and `import` on the output of commands such as `docker node ls`. They must print only text
+/// that is safe for a terminal and explain every refusal. The report must be the same for UTF-16 with CRLF.
 std::string broken_by_tables(std::string_view text);
 
-/// A stack file that is judged as it is written, alone and with a list of nodes.
+/// Checks a stack file, alone or with a list of nodes. If `report` says that the application survives the loss of any
+/// node, `simulate` must agree for one manager and one worker.
 std::string broken_by_judged_stack(std::string_view text);
 
-/// Any file, on the way from its bytes to its text and back.
+/// Checks that decoding a file keeps its line numbers, that encoding a rewritable file again restores its bytes, and
+/// that the refusal of a wrong kind of file comes with a fix.
 std::string broken_by_saved_bytes(std::string_view bytes);
 
-/// A dump that is read in pieces, as a large one is.
+/// Checks that a dump (JSON from `docker inspect`) has as many nodes, services and tasks when it is read in chunks, as
+/// large dumps are, as when it is read whole. The size of the chunks must not matter.
 std::string broken_by_pieces(std::string_view bytes);
 
 }  // namespace planner::test
