@@ -12,7 +12,7 @@ from new_files import new_files
 
 TOP = pathlib.Path(__file__).resolve().parents[3]
 BASE = "6f390538"
-# What the program wrote is data, not source.
+# Files that the program generated are data, not source.
 WRITTEN = ("tests/data/golden/", "tests/data/releases/")
 SUFFIXES = {".cpp": "c++", ".hpp": "c++", ".sh": "shell", ".bash": "shell", ".py": "python", ".js": "javascript"}
 COMPILER_OPTIONS = ["-std=c++20", f"-I{TOP}", f"-I{TOP}/build/release/generated", "-DTOML_HEADER_ONLY=0",
@@ -54,7 +54,7 @@ def run(command: list[str]) -> bool:
 def main() -> int:
     if subprocess.run(["git", "cat-file", "-e", BASE], cwd=TOP, check=False).returncode != 0:
         sys.exit(f"The linters need the history since commit {BASE} to know which files are new: git fetch --unshallow")
-    os.environ.setdefault("NODE_PATH", "/usr/share/nodejs")  # Debian's ESLint on a Node.js from elsewhere
+    os.environ.setdefault("NODE_PATH", "/usr/share/nodejs")  # This lets any Node.js find Debian's ESLint.
     files = collections.defaultdict(list)
     for path in new_files(TOP, BASE):
         if not path.startswith(WRITTEN):
