@@ -1,4 +1,5 @@
-// Known answers for the parts of an application: goals, fixes, partitions, dumps, and what is not checked.
+// These tests check known answers for the parts of an application: goals, fixes, partitions, dumps, and parts that are
+// not checked.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
@@ -30,11 +31,11 @@ c = { managers = 1, workers = 2 }
 const std::string kQuorum = "[quorums.etcd]\nservices = [\"etcd\"]\n[services.etcd]\nimage = \"x\"\n";
 const std::string kLabelled = kZones + kQuorum + "global = true\nwhere = [\"node.labels.etcd == yes\"]\n";
 
-struct Judged {
+struct Evaluated {
   model::Cluster cluster;
   application::Application parts;
 
-  explicit Judged(const std::string& text)
+  explicit Evaluated(const std::string& text)
       : cluster(open_application(text)), parts(failure::find_application(cluster, stackfile::make_stack(cluster))) {
     application::find_verdict(cluster, parts);
   }
@@ -57,7 +58,7 @@ json answer_to(const std::string& text, const pipeline::WhatIf& question, bool h
   return json::parse(answer.content);
 }
 
-/// Managers m1 to m3 in zones a to c, a fourth node without a zone, and three members of Galera on these nodes.
+/// Returns a dump with managers m1 to m3 in zones a to c, a node w without a zone, and Galera's members on `nodes`.
 std::string galera_dump(const std::vector<std::string>& nodes, const std::string& down = "") {
   std::vector<TestNode> all{
       {"m1", true, {{"zone", "a"}}}, {"m2", true, {{"zone", "b"}}}, {"m3", true, {{"zone", "c"}}}, {"w"}};
@@ -98,7 +99,7 @@ TEST_CASE("a declared quorum falls under the survival goals, and an assumed one 
   const std::vector<text::Finding> assumed =
       judge_spec(goal + kZones + "[services.db]\nimage = \"bitnami/mariadb-galera\"\nreplicas = 3\n");
   CHECK(only(assumed, "survival-goal-missed").empty());
-  REQUIRE(only(assumed, kLostRule).size() == 2);  // zones, nodes
+  REQUIRE(only(assumed, kLostRule).size() == 2);  // One finding is for zones, and one for nodes.
   for (const text::Finding& finding : only(assumed, kLostRule)) {
     CHECK(finding.severity == text::Severity::warning);
     CHECK(finding.help.find("assumed") != std::string::npos);
@@ -106,14 +107,15 @@ TEST_CASE("a declared quorum falls under the survival goals, and an assumed one 
 }
 
 TEST_CASE("a spread does not keep members apart") {
-  const Judged loose(kZones + kQuorum + "replicas = 3\n");
+  const Evaluated loose(kZones + kQuorum + "replicas = 3\n");
   const application::Part& part = loose.part("etcd");
   CHECK(loose.after("etcd", "eu.b").by_choice());
   REQUIRE(part.fatal.nodes.size() == 5);
-  const Judged apart(kZones + kQuorum + "replicas = 3\nmax_per_node = 1\n");
+  const Evaluated apart(kZones + kQuorum + "replicas = 3\nmax_per_node = 1\n");
   CHECK(apart.part("etcd").fatal.nodes.empty());
   CHECK(apart.after("etcd", "eu.b").state == State::works);
-  CHECK(Judged(kZones + kQuorum + "per_zone = 1\n").part("etcd").fatal.domains.size() == 1);  // the region
+  // Only the loss of the region is fatal.
+  CHECK(Evaluated(kZones + kQuorum + "per_zone = 1\n").part("etcd").fatal.domains.size() == 1);
 }
 
 TEST_CASE("services with the same host port are never on one node") {
@@ -123,27 +125,27 @@ TEST_CASE("services with the same host port are never on one node") {
     text += table;
     with_port += table + "ports = [{ target = 2380, published = 2380, mode = \"host\" }]\n";
   }
-  CHECK(Judged(text).part("q").fatal.nodes.size() == 5);
-  CHECK(Judged(with_port).part("q").fatal.nodes.empty());
+  CHECK(Evaluated(text).part("q").fatal.nodes.size() == 5);
+  CHECK(Evaluated(with_port).part("q").fatal.nodes.empty());
 }
 
 TEST_CASE("a service recovers elsewhere unless it is pinned, leaves its data, or the managers stop") {
-  const Judged judged(kZones + R"([services]
+  const Evaluated evaluated(kZones + R"([services]
 api = { image = "x", replicas = 1 }
 pinned = { image = "x", replicas = 2, where = ["node.labels.zone == eu.c"] }
 redis = { image = "x", replicas = 1, volumes = ["data:/data"] }
 agent = { image = "x", global = true }
 )");
-  CHECK(judged.after("api", "eu.c").state == State::recovers);
-  CHECK(judged.after("api", "eu-c-worker-1").seconds == 25);
-  CHECK(judged.after("api", "eu.c").seconds == 84.5);
-  CHECK(judged.after("api", "eu.a,eu.b").cause == Cause::no_managers);
-  CHECK(judged.after("pinned", "eu.c").cause == Cause::pinned);
-  CHECK(judged.after("redis", "eu.c").cause == Cause::data);
-  CHECK(judged.after("agent", "eu.c").state == State::works);
-  CHECK_FALSE(judged.after("agent", "eu.c").seconds.has_value());
-  CHECK(judged.after("entry", "eu.a").state == State::works);
-  CHECK(judged.after("entry", "eu.a,eu.b").stops());
+  CHECK(evaluated.after("api", "eu.c").state == State::recovers);
+  CHECK(evaluated.after("api", "eu-c-worker-1").seconds == 25);
+  CHECK(evaluated.after("api", "eu.c").seconds == 84.5);
+  CHECK(evaluated.after("api", "eu.a,eu.b").cause == Cause::no_managers);
+  CHECK(evaluated.after("pinned", "eu.c").cause == Cause::pinned);
+  CHECK(evaluated.after("redis", "eu.c").cause == Cause::data);
+  CHECK(evaluated.after("agent", "eu.c").state == State::works);
+  CHECK_FALSE(evaluated.after("agent", "eu.c").seconds.has_value());
+  CHECK(evaluated.after("entry", "eu.a").state == State::works);
+  CHECK(evaluated.after("entry", "eu.a,eu.b").stops());
 }
 
 TEST_CASE("members must reach each other, in the report, in simulate and in the largest stop") {
@@ -154,7 +156,7 @@ hub.a = { workers = 1 }
 west.a = { workers = 1 }
 quorums.q = { members = ["east.a", "west.a"] }
 )";
-  CHECK(Judged(text).after("q", "hub").cause == Cause::partition);
+  CHECK(Evaluated(text).after("q", "hub").cause == Cause::partition);
   CHECK(only(judge_spec(text), kLostRule).front().message.find("hub") != std::string::npos);
   CHECK(answer_to(text, {{}, {}, {"hub:west"}, "", 1}, false)["quorums"][0]["left"].get<int>() == 1);
   const json largest = json::parse(
@@ -168,36 +170,36 @@ quorums.q = { members = ["east.a", "west.a"] }
 }
 
 TEST_CASE("in a dump members are where they are, and what is down is down") {
-  const Judged together(galera_dump({"m1", "m1", "m2"}));
+  const Evaluated together(galera_dump({"m1", "m1", "m2"}));
   CHECK(together.after("db", "m1").stops());
   CHECK(together.after("db", "m2").state == State::works);
-  const Judged damaged(galera_dump({"m1", "m2", "w"}, "w"));
+  const Evaluated damaged(galera_dump({"m1", "m2", "w"}, "w"));
   CHECK(damaged.part("db").members.up == 2);
   CHECK(damaged.part("db").fatal.nodes.size() == 2);
-  const Judged unplaced(galera_dump({"m1", "m2", "w"}));
+  const Evaluated unplaced(galera_dump({"m1", "m2", "w"}));
   CHECK(unplaced.after("db", "a").state == State::unknown);
   CHECK(unplaced.after("db", "m1").state == State::works);
 }
 
 TEST_CASE("what is not known is never said to survive") {
-  const Judged bare("[eu]\na = { managers = 3 }\n");
-  CHECK(bare.parts.parts.size() == 4);  // no stand-in services
+  const Evaluated bare("[eu]\na = { managers = 3 }\n");
+  CHECK(bare.parts.parts.size() == 4);  // No placeholder services are added.
   for (const char* id : {"entry", "database", "storage"})
     CHECK(bare.after(id, "eu-a-manager-1").state == State::unknown);
-  const Judged by_id(kZones + "[services.db]\nimage = \"x\"\nreplicas = 1\nwhere = [\"node.id == abc\"]\n");
+  const Evaluated by_id(kZones + "[services.db]\nimage = \"x\"\nreplicas = 1\nwhere = [\"node.id == abc\"]\n");
   CHECK_FALSE(by_id.part("db").checked());
-  const Judged in_region(kZones + "[database]\nengine = \"postgresql\"\nregions = [\"eu\"]\n");
+  const Evaluated in_region(kZones + "[database]\nengine = \"postgresql\"\nregions = [\"eu\"]\n");
   CHECK(in_region.after("database", "eu").stops());
   CHECK(in_region.after("database", "eu.a").state == State::unknown);
   CHECK(in_region.after("database", "eu-a-worker-1").state == State::works);
   CHECK_FALSE(
-      Judged(kZones + "[database]\nengine = \"postgresql\"\nregions = [\"far-1\"]\n").part("database").checked());
-  CHECK(Judged(kZones + "[database]\nregions = [\"eu\"]\n").part("database").basis.not_checked ==
+      Evaluated(kZones + "[database]\nengine = \"postgresql\"\nregions = [\"far-1\"]\n").part("database").checked());
+  CHECK(Evaluated(kZones + "[database]\nregions = [\"eu\"]\n").part("database").basis.not_checked ==
         "[database] has no engine");
 }
 
 TEST_CASE("a decentralized plan has parts too") {
-  const Judged judged(R"([eu]
+  const Evaluated evaluated(R"([eu]
 a = { loadbalancer = 1, services = 1 }
 b = { services = 2 }
 [services.web]
@@ -206,11 +208,11 @@ replicas = 1
 [quorums.db]
 members = ["eu.a", "eu.b", "eu.b"]
 )");
-  CHECK(application::find_part(judged.parts, application::PartKind::swarm) == nullptr);
-  CHECK(judged.after("entry", "eu.a").stops());
-  CHECK(judged.after("web", "eu.b").left == 1);
-  CHECK(judged.after("db", "eu.b").stops());
-  CHECK(judged.after("db", "eu.a").state == State::works);
+  CHECK(application::find_part(evaluated.parts, application::PartKind::swarm) == nullptr);
+  CHECK(evaluated.after("entry", "eu.a").stops());
+  CHECK(evaluated.after("web", "eu.b").left == 1);
+  CHECK(evaluated.after("db", "eu.b").stops());
+  CHECK(evaluated.after("db", "eu.a").state == State::works);
 }
 
 }  // namespace planner::test::application_cases_test

@@ -1,4 +1,4 @@
-// Compares the parts of random layouts with brute force over all placements and losses.
+// These tests compare the analysis of random layouts with brute force over all placements and losses.
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -17,14 +17,14 @@ namespace {
 
 using nlohmann::json;
 
-/// Each domain and each host, by id.
+/// Maps the id of each domain and each host to the hosts that fail with it.
 std::map<std::string, HostNames> single_losses(const DrawnApplication& drawn) {
   std::map<std::string, HostNames> losses = drawn.domains;
   for (const DrawnHost& host : drawn.hosts) losses[host.name] = {host.name};
   return losses;
 }
 
-/// The fatal domains and nodes of each part in the JSON report.
+/// Returns the domains and nodes whose loss stops each part, according to the JSON report.
 std::map<std::string, HostNames> reported_fatal(const std::string& spec) {
   const pipeline::Assessed assessed = pipeline::assess(spec, "spec.toml");
   REQUIRE(assessed.report.has_value());
@@ -37,7 +37,7 @@ std::map<std::string, HostNames> reported_fatal(const std::string& spec) {
   return fatal;
 }
 
-/// Every union of `count` different domains of the level, added to each of `before`.
+/// Returns every union of one set in `before` with `count` different domains of the level.
 std::vector<HostNames> unions_of(const DrawnApplication& drawn, const std::string& level, int count,
                                  const std::vector<HostNames>& before) {
   std::vector<HostNames> domains, unions;
@@ -89,7 +89,7 @@ TEST_CASE("the fatal losses of each part are those that brute force finds") {
   CHECK(stopped > 300);
 }
 
-TEST_CASE("the loss of any domains of some levels is judged as brute force judges it") {
+TEST_CASE("the loss of any domains of some levels has the outcome that brute force finds") {
   const std::vector<application::AnyLoss> questions{{{"zone", 1}}, {{"zone", 2}},   {{"node", 1}},
                                                     {{"node", 2}}, {{"domain", 2}}, {{"zone", 1}, {"node", 1}}};
   for (int seed = 1; seed <= cases(60); ++seed) {
@@ -101,7 +101,7 @@ TEST_CASE("the loss of any domains of some levels is judged as brute force judge
       INFO(any.size(), " levels, first ", any.front().second, " ", any.front().first);
       std::vector<HostNames> losses{{}};
       for (const auto& [level, count] : any) losses = unions_of(drawn, level, count, losses);
-      const auto judged = [&](const std::string& id) {
+      const auto outcome_for = [&](const std::string& id) {
         return application::outcome_of_any(parts, cluster.topology,
                                            *std::ranges::find(parts.parts, id, &application::Part::id), any);
       };
@@ -112,14 +112,14 @@ TEST_CASE("the loss of any domains of some levels is judged as brute force judge
         least = std::min(least, quorum.least_left);
         fatal += quorum.may_stop() ? 1U : 0U;
       }
-      const application::AnyOutcome outcome = judged("q");
+      const application::AnyOutcome outcome = outcome_for("q");
       REQUIRE(outcome.least_left == least);
       REQUIRE((outcome.stops == application::Frequency::never) == (fatal == 0));
       if (any.size() == 1) REQUIRE((outcome.stops == application::Frequency::always) == (fatal == losses.size()));
       for (const DrawnService& service : drawn.services) {
         INFO(service.name);
         if (!takes_any_placement(service) || all_placements(drawn, service).front().empty()) continue;
-        REQUIRE(judged(service.name).worst.stops() == std::ranges::any_of(losses, [&](const HostNames& lost) {
+        REQUIRE(outcome_for(service.name).worst.stops() == std::ranges::any_of(losses, [&](const HostNames& lost) {
                   return service_may_stop(drawn, service, lost);
                 }));
       }

@@ -72,32 +72,32 @@ class BusyDrawer {
     add_to_both("]\n");
   }
 
-  /// Returns the entry of `volumes`.
+  /// Chooses random mounts and returns the items of the service's `volumes` list.
   std::string draw_mount(const std::string& name, BusyService& service) {
-    const auto volume = [&](Keeps data, const std::string& definition) {
+    const auto volume = [&](DataLocation data, const std::string& definition) {
       service.data = data;
       volumes_ += fmt::format("  of-{}: {{{}}}\n", name, definition);
       return fmt::format("'of-{}:/data'", name);
     };
-    const auto path = [&](Keeps data, const char* entry) {
+    const auto path = [&](DataLocation data, const char* entry) {
       service.data = data;
       return std::string(entry);
     };
     switch (below(20)) {
-      case 0: return volume(Keeps::on_node, "");
-      case 1: return volume(Keeps::on_node, "driver_opts: {type: none, o: bind, device: /srv/x}");
-      case 2: return volume(Keeps::everywhere, "driver_opts: {type: nfs, o: addr=192.0.2.9, device: ':/x'}");
+      case 0: return volume(DataLocation::on_node, "");
+      case 1: return volume(DataLocation::on_node, "driver_opts: {type: none, o: bind, device: /srv/x}");
+      case 2: return volume(DataLocation::everywhere, "driver_opts: {type: nfs, o: addr=192.0.2.9, device: ':/x'}");
       case 3:
         service.server = one_of(drawn_.hosts);
-        return volume(Keeps::on_server,
+        return volume(DataLocation::on_server,
                       fmt::format("driver_opts: {{type: nfs, o: addr={}, device: ':/x'}}", service.server));
-      case 4: return volume(Keeps::in_zone, "driver: rexray/ebs");
-      case 5: return volume(Keeps::somewhere, "driver: acme/store");
-      case 6: return path(Keeps::on_node, "'/srv/x:/data'");
-      case 7: return path(Keeps::everywhere, "'/pool/x:/data'");
-      case 8: return path(Keeps::everywhere, "'/mnt/cephfs/x:/data'");
-      case 9: return path(Keeps::nothing, "'/srv/x:/data:ro', '/var/run/docker.sock:/var/run/docker.sock'");
-      case 10: return path(Keeps::nothing, "{type: tmpfs, target: /data}");
+      case 4: return volume(DataLocation::in_zone, "driver: rexray/ebs");
+      case 5: return volume(DataLocation::somewhere, "driver: acme/store");
+      case 6: return path(DataLocation::on_node, "'/srv/x:/data'");
+      case 7: return path(DataLocation::everywhere, "'/pool/x:/data'");
+      case 8: return path(DataLocation::everywhere, "'/mnt/cephfs/x:/data'");
+      case 9: return path(DataLocation::nothing, "'/srv/x:/data:ro', '/var/run/docker.sock:/var/run/docker.sock'");
+      case 10: return path(DataLocation::nothing, "{type: tmpfs, target: /data}");
       default: return "";
     }
   }

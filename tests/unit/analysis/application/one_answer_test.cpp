@@ -1,4 +1,5 @@
-// On random applications, the scheduler's model breaks no promise of the judge, and no command contradicts another.
+// These tests check on random applications that the simulated scheduler breaks no guarantee of the evaluator, and that
+// no command contradicts another.
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -24,7 +25,7 @@ using nlohmann::json;
 using Names = std::vector<std::string>;
 using Seen = std::map<std::string, int>;
 
-constexpr int kScheduled = 400, kCompared = 250;  // applications
+constexpr int kScheduled = 400, kCompared = 250;  // Both numbers count applications.
 constexpr std::uint64_t kRuns = 6;
 
 State state_of(const json& name) {
@@ -56,10 +57,10 @@ struct Drawn : BusyApplication {
   }
 };
 
-/// One run of the scheduler: for each service its tasks that the loss leaves, and those that run afterwards.
+/// Records one run of the scheduler: how many tasks of each service survive the loss, and how many run afterwards.
 struct Run {
   std::map<std::string, int> left, later;
-  std::set<std::string> moved_zone;  // services with a new task in a zone where they had none
+  std::set<std::string> moved_zone;  // These services got a task in a zone where they had none.
 };
 
 Run run_scheduler(const failure::SwarmLayout& swarm, bool quorum, std::uint64_t seed) {
@@ -91,13 +92,13 @@ Run run_scheduler(const failure::SwarmLayout& swarm, bool quorum, std::uint64_t 
 
 void check_promise(const Drawn& drawn, const std::string& lost, const application::Part& part, State state, Run run) {
   const BusyService& service = drawn.services.at(part.id);
-  const bool server_lost = service.data == Keeps::on_server && service.server == lost;
+  const bool server_lost = service.data == DataLocation::on_server && service.server == lost;
   REQUIRE(!server_lost);
   REQUIRE(run.later[part.id] > 0);
   if (state == State::works) REQUIRE(run.left[part.id] > 0);
   if (run.left[part.id] > 0) return;
-  REQUIRE(service.data <= Keeps::in_zone);
-  if (service.data == Keeps::in_zone) REQUIRE(!run.moved_zone.contains(part.id));
+  REQUIRE(service.data <= DataLocation::in_zone);
+  if (service.data == DataLocation::in_zone) REQUIRE(!run.moved_zone.contains(part.id));
 }
 
 void check_with_scheduler(const Drawn& drawn, const std::string& lost, Seen& seen) {
@@ -123,7 +124,7 @@ void check_with_scheduler(const Drawn& drawn, const std::string& lost, Seen& see
   }
 }
 
-/// With `all` it simulates every single loss, and otherwise a few.
+/// Compares the report with `simulate`, for every single loss if `all` is set and otherwise for a few.
 void compare_report(const Drawn& drawn, const json& report, bool all, std::map<std::string, json>& after) {
   Names losses = drawn.losses();
   if (!all) losses = {drawn.leaving.empty() ? losses[0] : drawn.leaving, losses[drawn.hosts.size()], losses.back()};
@@ -167,7 +168,7 @@ void compare_lint(const Drawn& drawn, const json& verdict, Seen& seen) {
   seen["goals met"] += drawn.goal && !missed ? 1 : 0;
 }
 
-/// Of an application that works before anything is stopped.
+/// Checks with `simulate` the steps that the commands call safe. The application must work before any node is stopped.
 void compare_steps(const Drawn& drawn, const std::map<std::string, json>& after, Seen& seen) {
   const auto is_safe = [&](const Names& nodes) {
     return state_of(drawn.simulate(nodes).first["application"]["state"]) <= State::recovers;
@@ -192,7 +193,7 @@ void compare_steps(const Drawn& drawn, const std::map<std::string, json>& after,
     REQUIRE(state_of(told["application"]["state"]) <= State::recovers);
   const pipeline::StepsAnswer steps =
       pipeline::migrate({"cluster.toml", drawn.spec}, {"smaller.toml", drawn.smaller}, {"json"}, drawn.inputs);
-  if (!steps.findings.empty()) return;  // the smaller layout has too few members for the quorum
+  if (!steps.findings.empty()) return;  // The smaller layout has too few members for the quorum.
   INFO(drawn.leaving, steps.content);
   if (state_of(told["application"]["state"]) == State::stops) REQUIRE(!steps.complete);
   const auto is_promised = [](const json& part) { return state_of(part["state"]) <= State::recovers; };
@@ -207,7 +208,7 @@ TEST_CASE("the scheduler breaks no promise of the report") {
   for (int seed = 1; seen["applications"] < cases(kScheduled); ++seed) {
     const Drawn drawn(seed);
     REQUIRE(seed < seen["applications"] * 11 / 10 + 20);
-    if (!drawn.is_valid()) continue;  // such as a quorum with too few members
+    if (!drawn.is_valid()) continue;  // For example, a quorum may have too few members.
     INFO(drawn.spec, drawn.stack);
     ++seen["applications"];
     for (const std::string& lost : drawn.losses()) check_with_scheduler(drawn, lost, seen);

@@ -1,4 +1,5 @@
-// Known answers of the judge as the commands print them: mounts, clusters that are not recognised, room, links, goals.
+// These tests check known answers of the evaluator as the commands print them. They cover mounts, clusters that are not
+// recognised, free capacity, links and goals.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
@@ -146,7 +147,7 @@ TEST_CASE("labels declare a quorum, and an unusable one settles nothing") {
   CHECK(only(judge_file({"stack.yml", "version: '3.8'\n" + labelled("3")}), "data-quorum-without-spare").size() == 1);
 }
 
-TEST_CASE("no restart is promised without room, without a link, or on a pool that may be empty") {
+TEST_CASE("no restart is guaranteed without free capacity, without a link, or on a pool that may be empty") {
   std::string crowded;
   for (const char zone : {'a', 'b', 'c'})
     crowded += fmt::format(

@@ -1,4 +1,5 @@
-// [database] and [storage]: known answers in every command, and random specs against brute force.
+// These tests check [database] and [storage] with known answers in every command, and compare random specs with brute
+// force.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
@@ -36,7 +37,7 @@ const std::string kManaged = kThreeZones + "[database]\nengine = \"postgresql\"\
 const std::string kTwoZones = kManaged + "regions = [\"fra.b\", \"fra.a\"]\n";
 const std::string kAutomatic = "failover = \"automatic\"\n", kManual = "failover = \"manual\"\n";
 
-/// The output on one line.
+/// Runs a command and returns its output on one line.
 std::string told(const Names& arguments, const std::string& spec) {
   std::istringstream words(cli::test::run(arguments, spec).out);
   std::string line;
@@ -56,10 +57,10 @@ json after(const std::string& spec, const std::string& lost) {
   return json::parse(cli::test::run({"simulate", "-", "--fail", lost, "--format", "json"}, spec).out)["application"];
 }
 
-/// A random layout with a database or a bucket, and what each loss does to it, found without the analysis.
+/// Generates a random layout with a database or a bucket, and finds the effect of each loss without the analysis.
 struct DrawnStore {
-  std::map<std::string, Names> zones;  // of each region, and of each zone itself
-  Names regions;                       // as in the spec; "far" is no place
+  std::map<std::string, Names> zones;  // Maps a region to its zones, and a zone to itself.
+  Names regions;                       // The spec lists these places for the store. "far" is not in the layout.
   std::string id = "database", failover, layout, table;
   bool votes = false;
 
@@ -105,32 +106,32 @@ struct DrawnStore {
     });
   }
 
-  /// Each way to give every server that may become the primary a zone.
+  /// Returns every assignment of zones to the servers that may become the primary.
   std::vector<Names> placements() const {
-    std::vector<Names> ways;
+    std::vector<Names> assignments;
     if (failover == "automatic" && regions.size() == 1 && zones_of(regions[0])[0] != regions[0]) {
       Names all = zones_of(regions[0]);
       if (all.size() == 1) all.push_back(regions[0] + ".unseen");
       for (const std::string& primary : all)
         for (const std::string& standby : all)
-          if (primary != standby) ways.push_back({primary, standby});
-      return ways;
+          if (primary != standby) assignments.push_back({primary, standby});
+      return assignments;
     }
-    ways.emplace_back();
+    assignments.emplace_back();
     for (const std::string& name : failover == "manual" ? Names{regions[0]} : regions) {
       std::vector<Names> longer;
-      for (const Names& way : ways)
-        for (const std::string& zone : zones_of(name)) longer.emplace_back(way).push_back(zone);
-      ways = std::move(longer);
+      for (const Names& assignment : assignments)
+        for (const std::string& zone : zones_of(name)) longer.emplace_back(assignment).push_back(zone);
+      assignments = std::move(longer);
     }
-    return ways;
+    return assignments;
   }
 
   State with_primary(const Names& lost) const {
     std::set<State> states;
-    for (const Names& way : placements()) {
-      const auto gone = std::ranges::count_if(way, [&](const std::string& zone) { return is_lost(zone, lost); });
-      states.insert(gone == 0 ? State::works : gone < std::ssize(way) ? State::recovers : State::stops);
+    for (const Names& assignment : placements()) {
+      const auto gone = std::ranges::count_if(assignment, [&](const std::string& zone) { return is_lost(zone, lost); });
+      states.insert(gone == 0 ? State::works : gone < std::ssize(assignment) ? State::recovers : State::stops);
     }
     return states.contains(State::stops) && states.size() > 1 ? State::may_stop : *states.rbegin();
   }
@@ -143,7 +144,7 @@ struct DrawnStore {
     return id == "storage" || (votes && regions.size() > 2) ? State::works : State::unknown;
   }
 
-  /// Every place, and every two places.
+  /// Returns every single place and every pair of places.
   std::vector<Names> losses() const {
     std::vector<Names> all;
     for (const auto& one : zones)

@@ -1,4 +1,4 @@
-// The shortcuts of the judge give the answers of the long way.
+// These tests check that the evaluator's shortcuts give the same answers as a full evaluation.
 #include "planner/analysis/application/touched_parts.hpp"
 
 #include <doctest/doctest.h>
