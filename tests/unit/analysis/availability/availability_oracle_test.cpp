@@ -1,4 +1,4 @@
-// The availability of the application against brute force over all states and all placements.
+// These tests compare the availability of the application with brute force over all states and all placements.
 #include <doctest/doctest.h>
 
 #include "planner/analysis/availability/availability.hpp"

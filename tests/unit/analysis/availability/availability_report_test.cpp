@@ -1,4 +1,4 @@
-// The availability in reports and in lint, with figures that are worked out by hand.
+// These tests check the availability in reports and in lint against figures that are calculated independently.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
@@ -7,7 +7,7 @@
 namespace cli::test::availability_report_test {
 namespace {
 
-// Each is down for 120 minutes a year.
+// Each zone and each node is down for 120 minutes a year.
 const std::string kRates = R"(
 [availability]
 zone = { mtbf = "2y", mttr = "4h" }

@@ -1,4 +1,4 @@
-// What the availability counts and leaves out, and goals and rates as people type them.
+// These tests check what the availability counts and leaves out, and how goals and rates may be written.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 

@@ -1,4 +1,4 @@
-// What report and simulate say is gone if a node or a zone never returns.
+// These tests check which data report and simulate call lost if a node or a zone never returns.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
@@ -21,7 +21,7 @@ std::string lost_after(const std::string& id, const Names& options) {
   return GivenStack::part(GivenStack::json_of(arguments), id).at("data_lost");
 }
 
-/// Three services pg1 to pg3, on a1, b1 and c1.
+/// Returns the three services pg1 to pg3, which are pinned to a1, b1 and c1.
 std::string patroni(const std::string& configuration) {
   std::string services;
   for (const auto& [number, host] : {std::pair{1, "a1"}, {2, "b1"}, {3, "c1"}})

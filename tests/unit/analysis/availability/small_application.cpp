@@ -10,7 +10,7 @@
 namespace planner::test {
 namespace {
 
-constexpr int kMostSmallHosts = 6;  // so that a set of states is one number of 64 bits
+constexpr int kMostSmallHosts = 6;  // Six hosts have 64 states, so a set of states fits into 64 bits.
 constexpr double kHoursOfYear = 365 * 24;
 constexpr double kDefaultRestartDelay = 5;
 
@@ -32,7 +32,7 @@ class SmallDrawer {
       else if (kind == 1 && !drawn_.pinned)
         draw_two_replicas(name);
       else
-        draw_one_task(name, kind == 2 ? Runs::database : Runs::web);
+        draw_one_task(name, kind == 2 ? SmallPartKind::database : SmallPartKind::web);
     }
     return drawn_;
   }
@@ -45,8 +45,8 @@ class SmallDrawer {
     for (int zone = 0; zone < zones; ++zone) {
       drawn_.spec += fmt::format("[fra.z{}]\nnodes = [\n", zone);
       zones_.push_back(0);
-      const int room = kMostSmallHosts - drawn_.hosts - (zones - zone - 1);
-      for (int left = std::min(room, 1 + below(2)); left > 0; --left) {
+      const int hosts_available = kMostSmallHosts - drawn_.hosts - (zones - zone - 1);
+      for (int left = std::min(hosts_available, 1 + below(2)); left > 0; --left) {
         const bool manager = zones_.back() == 0 && (zone < 3 || below(2) == 0);
         drawn_.spec += fmt::format(R"({{ hostname = "h{}", role = "{}", availability = "active" }},)"
                                    "\n",
@@ -63,7 +63,7 @@ class SmallDrawer {
   }
 
   /// Writes the line of `key`, and returns the figures.
-  Fallible draw_rate(const std::string& key) {
+  SmallFailureDomain draw_rate(const std::string& key) {
     if (below(3) == 0) {
       const double p = std::array{0.0001, 0.001, 0.01}.at(static_cast<std::size_t>(below(3)));
       drawn_.spec += fmt::format("{} = {{ p = {} }}\n", key, p);
@@ -75,27 +75,27 @@ class SmallDrawer {
     return {0, hours / cycle, kHoursOfYear / cycle};
   }
 
-  void add_fallible(Hosts hosts, Fallible rate) {
+  void add_failure_domain(Hosts hosts, SmallFailureDomain rate) {
     rate.hosts = hosts;
-    drawn_.fallible.push_back(rate);
+    drawn_.failure_domains.push_back(rate);
   }
 
   void draw_rates() {
     drawn_.spec += "[availability]\n";
-    const Fallible of_node = draw_rate("node"), of_zone = draw_rate("zone");
-    for (int host = 0; host < drawn_.hosts; ++host) add_fallible(host_bit(host), of_node);
-    add_fallible(zones_.front(), below(2) == 0 ? draw_rate(R"(places."fra.z0")") : of_zone);
-    for (std::size_t zone = 1; zone < zones_.size(); ++zone) add_fallible(zones_[zone], of_zone);
-    if (feed_ != 0) add_fallible(feed_, draw_rate("domain"));
+    const SmallFailureDomain of_node = draw_rate("node"), of_zone = draw_rate("zone");
+    for (int host = 0; host < drawn_.hosts; ++host) add_failure_domain(host_bit(host), of_node);
+    add_failure_domain(zones_.front(), below(2) == 0 ? draw_rate(R"(places."fra.z0")") : of_zone);
+    for (std::size_t zone = 1; zone < zones_.size(); ++zone) add_failure_domain(zones_[zone], of_zone);
+    if (feed_ != 0) add_failure_domain(feed_, draw_rate("domain"));
   }
 
   void add_table(const std::string& name, const std::string& keys) {
     drawn_.spec += fmt::format("[services.{}]\non = [\"manager\", \"worker\"]\n{}", name, keys);
   }
 
-  void draw_one_task(const std::string& name, Runs runs) {
-    SmallPart part{runs, host_bit(drawn_.hosts) - 1, {}};
-    std::string keys = runs == Runs::web
+  void draw_one_task(const std::string& name, SmallPartKind workload) {
+    SmallPart part{workload, host_bit(drawn_.hosts) - 1, {}};
+    std::string keys = workload == SmallPartKind::web
                            ? "image = \"web\"\nreplicas = 1\n"
                            : fmt::format("image = \"postgres\"\nreplicas = 1\nvolumes = [\"{}:/d\"]\n", name);
     if (const int pin = drawn_.pinned ? 0 : below(5); pin == 0) {
@@ -113,9 +113,9 @@ class SmallDrawer {
     drawn_.parts.push_back(part);
   }
 
-  /// The spread puts them into different zones.
+  /// Adds a service whose two replicas are spread over different zones.
   void draw_two_replicas(const std::string& name) {
-    SmallPart part{Runs::web, host_bit(drawn_.hosts) - 1, {}};
+    SmallPart part{SmallPartKind::web, host_bit(drawn_.hosts) - 1, {}};
     for (int first = 0; first < drawn_.hosts; ++first)
       for (int second = 0; second < first; ++second) {
         const Hosts both = host_bit(first) | host_bit(second);
@@ -126,10 +126,10 @@ class SmallDrawer {
     drawn_.parts.push_back(part);
   }
 
-  /// Three members, of which two are needed.
+  /// Adds a data quorum that needs two of its three members.
   void draw_members() {
     has_members_ = true;
-    SmallPart part{Runs::members, 0, {}};
+    SmallPart part{SmallPartKind::members, 0, {}};
     if (drawn_.pinned) {
       std::vector<int>& hosts = part.placements.emplace_back();
       for (const char* name : {"q1", "q2", "q3"})
@@ -155,30 +155,30 @@ class SmallDrawer {
   bool has_members_ = false;
 };
 
-/// What one placement of some parts makes of each failure.
+/// Records the effect of each failure on one placement of some parts.
 struct Exposure {
-  std::uint64_t down = 0;       // a bit for each set of hosts without which the application is down
-  std::vector<double> seconds;  // of the restart, for each of SmallApplication::fallible
+  std::uint64_t down = 0;       // A bit is set for each set of hosts whose loss stops the application.
+  std::vector<double> seconds;  // The restart times are indexed like SmallApplication::failure_domains.
 };
 
 class ForceCounter {
  public:
   ForceCounter(const SmallApplication& drawn, const RestartSeconds& restart)
       : drawn_(drawn), restart_(restart), chance_(host_bit(drawn.hosts), 0) {
-    for (unsigned state = 0; state < 1U << drawn.fallible.size(); ++state) {
+    for (unsigned state = 0; state < 1U << drawn.failure_domains.size(); ++state) {
       double chance = 1;
       Hosts lost = 0;
-      for (std::size_t i = 0; i < drawn.fallible.size(); ++i) {
+      for (std::size_t i = 0; i < drawn.failure_domains.size(); ++i) {
         const bool fails = (state >> i & 1U) != 0;
-        chance *= fails ? drawn.fallible[i].p : 1 - drawn.fallible[i].p;
-        lost |= fails ? drawn.fallible[i].hosts : 0;
+        chance *= fails ? drawn.failure_domains[i].p : 1 - drawn.failure_domains[i].p;
+        lost |= fails ? drawn.failure_domains[i].hosts : 0;
       }
       chance_[lost] += chance;
     }
   }
 
   double worst_share() const {
-    std::vector<Exposure> joint{{0, std::vector<double>(drawn_.fallible.size(), 0)}};
+    std::vector<Exposure> joint{{0, std::vector<double>(drawn_.failure_domains.size(), 0)}};
     for (Hosts lost = 0; lost < chance_.size(); ++lost)
       if (2 * std::popcount(drawn_.managers & ~lost) <= std::popcount(drawn_.managers))
         joint.front().down |= std::uint64_t{1} << lost;
@@ -196,14 +196,15 @@ class ForceCounter {
   Exposure exposure_of(const SmallPart& part, const std::vector<int>& placement) const {
     Exposure exposure;
     for (Hosts lost = 0; lost < chance_.size(); ++lost) {
-      const bool down = part.runs == Runs::web ? (part.allowed & ~lost) == 0
-                                               : tasks_left(placement, lost) < (part.runs == Runs::members ? 2 : 1);
+      const bool down = part.workload == SmallPartKind::web
+                            ? (part.allowed & ~lost) == 0
+                            : tasks_left(placement, lost) < (part.workload == SmallPartKind::members ? 2 : 1);
       if (down) exposure.down |= std::uint64_t{1} << lost;
     }
-    for (const Fallible& failed : drawn_.fallible) {
+    for (const SmallFailureDomain& failed : drawn_.failure_domains) {
       const double noticed = (failed.hosts & drawn_.managers) == 0 ? restart_.same_leader : restart_.new_leader;
       const double delays = std::popcount(failed.hosts & part.allowed) > 1 ? 2 : 1;
-      const bool restarts = part.runs == Runs::web && tasks_left(placement, failed.hosts) == 0;
+      const bool restarts = part.workload == SmallPartKind::web && tasks_left(placement, failed.hosts) == 0;
       exposure.seconds.push_back(restarts ? noticed + delays * kDefaultRestartDelay : 0);
     }
     return exposure;
@@ -227,15 +228,15 @@ class ForceCounter {
     const auto is_down = [&](Hosts lost) { return (exposure.down >> lost & 1U) != 0; };
     double share = 0;
     for (Hosts lost = 0; lost < chance_.size(); ++lost) share += is_down(lost) ? chance_[lost] : 0;
-    for (std::size_t i = 0; i < drawn_.fallible.size(); ++i)
-      if (!is_down(drawn_.fallible[i].hosts))
-        share += drawn_.fallible[i].failures_per_year * exposure.seconds[i] / (kHoursOfYear * 3600);
+    for (std::size_t i = 0; i < drawn_.failure_domains.size(); ++i)
+      if (!is_down(drawn_.failure_domains[i].hosts))
+        share += drawn_.failure_domains[i].failures_per_year * exposure.seconds[i] / (kHoursOfYear * 3600);
     return share;
   }
 
   const SmallApplication& drawn_;
   RestartSeconds restart_;
-  std::vector<double> chance_;  // by the set of hosts that are down
+  std::vector<double> chance_;  // The index is the set of hosts that are down.
 };
 
 }  // namespace
