@@ -1,4 +1,4 @@
-// suggest as users run it: known answers, specs in every notation, dumps, and what it refuses.
+// These tests run suggest as users do, on known cases, specs in every notation, dumps, and input that it refuses.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
@@ -24,7 +24,7 @@ std::string suggested_spec(const std::string& input) {
   return outcome.out;
 }
 
-/// Without line breaks and repeated blanks.
+/// Returns the output of suggest without line breaks and repeated spaces.
 std::string suggested_text(const std::string& input) {
   std::string flat;
   for (const char letter : run({"suggest", "-"}, input).out)
@@ -155,7 +155,7 @@ TEST_CASE("suggest --write changes the file once, and --new-site adds the zone w
   CHECK(read_file(file) == written);
 }
 
-TEST_CASE("the new site may be in a place whose loss stops the Swarm either way") {
+TEST_CASE("the new site may be in a place whose loss stops the Swarm in any case") {
   const auto with = [](const char* site, const std::string& spec) {
     return run({"suggest", "-", "--format", "toml", "--new-site", site}, spec);
   };

@@ -1,4 +1,5 @@
-// The search against brute force: every placement of a random layout is judged here, without the planner.
+// These tests compare the search of suggest with brute force. They evaluate every placement of the managers in a random
+// layout without the planner.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
@@ -19,25 +20,29 @@ namespace {
 struct TriedZone {
   std::string id, region;
   int managers = 0;
-  std::vector<std::string> domains;  // all that hold it, itself included
+  std::vector<std::string> domains;  // These domains contain the zone. The zone itself is among them.
 };
 
-/// The zones that still reach each other after one loss: a set of bits for each side.
+/// Each element is a bit set of zones that still reach each other after a loss, called a side.
 using TriedSides = std::set<unsigned>;
 
-/// A layout that this file can judge without the planner.
+/// Describes a layout that this file can evaluate without the planner.
 struct TriedLayout {
-  std::vector<TriedZone> zones;                              // in the order of their names
-  std::map<std::string, std::string> level_of;               // by domain
-  std::vector<std::map<std::string, int>> goals;             // level and count
-  std::vector<std::pair<std::string, std::string>> links;    // regions
-  std::map<std::pair<std::string, std::string>, double> ms;  // regions; empty: not known
+  std::vector<TriedZone> zones;                            // The zones are sorted by name.
+  std::map<std::string, std::string> level_of;             // The key is the id of a domain.
+  std::vector<std::map<std::string, int>> goals;           // Each goal maps a level to a number of losses.
+  std::vector<std::pair<std::string, std::string>> links;  // Each link joins two regions.
+  /// Maps two regions to their round-trip time. The map is empty if the times are unknown.
+  std::map<std::pair<std::string, std::string>, double> ms;
   double commit_goal = 0;
   int max_managers = 0;
   std::string spec;
-  std::vector<std::pair<std::string, std::vector<unsigned>>> after_one;  // each domain, and the sides without it
-  std::vector<std::vector<std::vector<unsigned>>> after_goal;  // by goal: the sides after each loss that it names
-  std::map<std::string, std::vector<std::vector<unsigned>>> after_two;  // the same for two groups, regions or zones
+  /// Pairs each domain with the sides that remain without it.
+  std::vector<std::pair<std::string, std::vector<unsigned>>> after_one;
+  /// Lists, for each goal, the sides after each loss that the goal names.
+  std::vector<std::vector<std::vector<unsigned>>> after_goal;
+  /// Lists, for each level, the sides after each loss of two groups, regions or zones.
+  std::map<std::string, std::vector<std::vector<unsigned>>> after_two;
   std::map<std::string, int> survived_today;
 };
 
@@ -61,7 +66,7 @@ void add_tried_domains(TriedLayout& tried, std::mt19937& random) {
   }
 }
 
-/// Either links in a random tree with one more, or round trips between all regions, or neither.
+/// Adds links that form a random tree, or round-trip times between all regions, or neither.
 void add_tried_network(TriedLayout& tried, const std::vector<std::string>& regions, std::mt19937& random) {
   const int kind = regions.size() < 2 ? 0 : below(random, 3);
   std::string tables = kind == 2 ? "[latency]\n" : "";
@@ -103,7 +108,7 @@ void add_tried_goals(TriedLayout& tried, std::mt19937& random) {
 }
 
 TriedSides sides_without(const TriedLayout& tried, const std::set<std::string>& lost) {
-  std::map<std::string, unsigned> up;  // by region
+  std::map<std::string, unsigned> up;  // The key is the region.
   for (std::size_t i = 0; i < tried.zones.size(); ++i)
     if (std::ranges::none_of(tried.zones[i].domains, [&](const std::string& id) { return lost.contains(id); }))
       up[tried.links.empty() ? "" : tried.zones[i].region] |= 1U << i;
@@ -173,7 +178,7 @@ TriedLayout tried_layout(std::mt19937& random) {
   return tried;
 }
 
-/// Judges one placement. `extra` managers are at a new site that reaches every region.
+/// Evaluates one placement. `extra` managers are at a new site that reaches every region.
 struct Trial {
   const TriedLayout& tried;
   std::vector<int> counts;
@@ -228,7 +233,8 @@ struct Trial {
     return ids;
   }
 
-  /// Losses at once, up to two. The new site is one more domain of each level.
+  /// Returns how many simultaneous losses the quorum survives, up to two. The new site is one more domain of each
+  /// level.
   int survived(const std::string& level) const {
     const Trial without_site{tried, counts, 0, all};
     int losses = 2, domains = extra > 0 ? 1 : 0;
@@ -264,7 +270,7 @@ struct Trial {
     return levels;
   }
 
-  /// The first parts of the rank, which are quick to compute.
+  /// Returns the first elements of the rank, which are quick to compute.
   std::pair<int, std::size_t> start() const { return {missed_survival(), fatal_count()}; }
 
   using Rank =
@@ -282,7 +288,8 @@ struct Trial {
   }
 };
 
-/// Calls `visit` with every candidate; with `new_site`, with those that have between one and a minority there.
+/// Calls `visit` with every candidate. With `new_site`, a candidate has at least one manager and at most a minority at
+/// the new site.
 void each_placement(const TriedLayout& tried, bool new_site, const std::function<void(const Trial&)>& visit) {
   int today = 0;
   for (const TriedZone& zone : tried.zones) today += zone.managers;
@@ -307,7 +314,8 @@ void each_placement(const TriedLayout& tried, bool new_site, const std::function
 std::optional<Trial::Rank> first_placement(const TriedLayout& tried, bool new_site) {
   std::optional<Trial::Rank> best;
   each_placement(tried, new_site, [&](const Trial& trial) {
-    if (best && trial.start() > std::pair(std::get<0>(*best), std::get<1>(*best))) return;  // saves time
+    // Skipping the full rank saves time.
+    if (best && trial.start() > std::pair(std::get<0>(*best), std::get<1>(*best))) return;
     Trial::Rank rank = trial.rank();
     if (!best || rank < *best) best = std::move(rank);
   });

@@ -1,4 +1,4 @@
-// Advice for a running Swarm whose nodes have no labels for their zones.
+// These tests check the advice for a running Swarm whose nodes have no zone labels.
 #include <doctest/doctest.h>
 
 #include "tests/support/given_stack.hpp"
