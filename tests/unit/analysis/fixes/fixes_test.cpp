@@ -1,4 +1,4 @@
-// The advice in known cases. tests/comparisons/advice/random_advice.py follows it on random ones.
+// These tests check the advice in known cases. tests/comparisons/advice/random_advice.py follows it in random cases.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
@@ -143,7 +143,7 @@ TEST_CASE("members that may use different roles get advice without lines") {
   CHECK(says(fix_of(spec, "q"), "add machines for q in other failure domains"));
 }
 
-std::string members_held_by(const std::string& key) {
+std::string members_pinned_by(const std::string& key) {
   std::string spec = kZones + "[goals]\napplication = { zone = 1 }\n";
   for (const int member : {1, 2, 3})
     spec += fmt::format(
@@ -154,15 +154,15 @@ std::string members_held_by(const std::string& key) {
 }
 
 TEST_CASE("members get the labels that they ask for, also if it is not known what they then survive") {
-  const json fix = fix_of(members_held_by("node.labels.db"), "mongo");
+  const json fix = fix_of(members_pinned_by("node.labels.db"), "mongo");
   CHECK(lines_of(fix) ==
         "[cluster.labels]\n\"db=m1\" = [\"eu-a-worker-1\"]\n\"db=m2\" = [\"eu-b-worker-1\"]\n"
         "\"db=m3\" = [\"eu-c-worker-1\"]\n");
   CHECK(says(fix, "it is still not known whether mongo survives"));
 }
 
-TEST_CASE("members that are held to hosts which do not exist are told so") {
-  CHECK(says(fix_of(members_held_by("node.hostname"), "mongo"), "first give each member of mongo a node"));
+TEST_CASE("members that are pinned to hosts which do not exist are told so") {
+  CHECK(says(fix_of(members_pinned_by("node.hostname"), "mongo"), "first give each member of mongo a node"));
 }
 
 TEST_CASE("the lines keep a stack file deployable, and a proxy on the managers") {

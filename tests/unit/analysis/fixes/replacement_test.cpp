@@ -1,4 +1,4 @@
-// The advice that replaces a service or its storage. tests/engines/journey follows it to the end.
+// These tests check the advice to replace a service or its storage. tests/engines/journey follows it to the end.
 #include <doctest/doctest.h>
 
 #include <filesystem>
@@ -14,7 +14,7 @@ namespace {
 const std::string kThreeZones =
     "[eu]\na = { managers = 1, workers = 1 }\nb = { managers = 1, workers = 1 }\nc = { managers = 1, workers = 1 }\n";
 
-/// Markdown does not wrap its lines.
+/// Returns the detailed report as Markdown, because that format does not wrap its lines.
 std::string advice(std::vector<std::string> inputs, const std::string& standard_input = "") {
   inputs.insert(inputs.begin(), {"report", "--details", "--format", "markdown"});
   const Outcome outcome = run(inputs, standard_input);
