@@ -1,4 +1,4 @@
-// Steps that stop no task, and would still harm data.
+// These tests check that migrate withholds steps that would harm data although they stop no task.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
@@ -24,10 +24,10 @@ Outcome migrate(const std::string& from, const std::string& to, const char* form
   return run({"migrate", folder.write("from.toml", from), folder.write("to.toml", to), "--format", format});
 }
 
-Names held_nodes(const Outcome& outcome) {
+Names withheld_nodes(const Outcome& outcome) {
   const nlohmann::json plan = nlohmann::json::parse(outcome.out);
   Names nodes;
-  for (const nlohmann::json& held : plan["held_back"]) nodes.push_back(held["node"]);
+  for (const nlohmann::json& withheld : plan["held_back"]) nodes.push_back(withheld["node"]);
   std::ranges::sort(nodes);
   return nodes;
 }
@@ -38,7 +38,7 @@ TEST_CASE("the hosts of a declared quorum stay") {
   const std::string to = spec(worker("new1"), worker("new2"), fmt::format(fmt::runtime(quorum), "new1", "new2"));
   const Outcome outcome = migrate(from, to);
   CHECK(outcome.code == 1);
-  CHECK(held_nodes(outcome) == Names{"old1", "old2"});
+  CHECK(withheld_nodes(outcome) == Names{"old1", "old2"});
   CHECK(has(outcome.out, "it runs a member of the quorum etcd"));
 }
 
@@ -48,10 +48,10 @@ const std::string kPinned =
 
 TEST_CASE("a second node does not get the label of a pinned database") {
   const std::string from = spec(worker("w1", true), worker("w2"), kPinned);
-  CHECK(held_nodes(migrate(from, spec(worker("w1"), worker("w2", true), kPinned))) == Names{"w1", "w2"});
+  CHECK(withheld_nodes(migrate(from, spec(worker("w1"), worker("w2", true), kPinned))) == Names{"w1", "w2"});
   const Outcome joined = migrate(from, spec(worker("w1", true), worker("w2") + ", " + worker("w3", true), kPinned));
   CHECK(joined.code == 1);
-  CHECK(held_nodes(joined) == Names{"w3"});
+  CHECK(withheld_nodes(joined) == Names{"w3"});
   CHECK(has(joined.out, "could then start there without its data"));
 }
 

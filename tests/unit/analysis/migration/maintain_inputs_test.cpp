@@ -1,4 +1,5 @@
-// maintain with pasted tables or a dump beside stack files, and what it says of services with one replica.
+// These tests run maintain on pasted tables or a dump together with stack files, and check what it says about services
+// with one replica.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
@@ -65,7 +66,7 @@ struct Given {
   }
 };
 
-/// On one line, whatever the width of the page.
+/// Runs a command and returns its output on one line, so that line wrapping does not matter.
 std::string printed(const std::vector<std::string>& arguments) {
   const Outcome outcome = run(arguments);
   REQUIRE_MESSAGE(outcome.code == 0, outcome.err);
@@ -81,7 +82,7 @@ std::string plan(const std::string& format = "text") {
 
 bool has(const std::string& text, const std::string& words) { return text.find(words) != std::string::npos; }
 
-/// By the first node of each batch that has any.
+/// Returns the effects of each batch that has any, keyed by the batch's first node.
 Effects effects() {
   Effects found;
   const Json json = Json::parse(plan("json"));
@@ -90,7 +91,7 @@ Effects effects() {
   return found;
 }
 
-/// Two workers and three managers; wiki runs on w1.
+/// Returns a dump with two workers and three managers. The service wiki runs on w1.
 std::string dump_with_wiki(const std::string& order, const Json& container) {
   Json dump = Json::array();
   for (const std::string name : {"m1", "m2", "m3", "w1", "w2"}) {
@@ -190,7 +191,7 @@ TEST_CASE("migrate takes the volumes that a paste does not show from the new spe
   CHECK(Json::parse(outcome.out)["held_back"][0]["node"] == "w1");
 }
 
-TEST_CASE("the node of a single database gets the short way") {
+TEST_CASE("the node of a single database gets the short procedure") {
   const Given given(node_list() + task_list(kTasks), kStackFile);
   for (const std::string& text : {plan(), printed({"maintain", "swarm.txt"})}) {
     CHECK(has(text, "w1: my_app_db has one replica"));

@@ -1,4 +1,5 @@
-// maintain, and the other commands that speak of changes: orders, upgrades, and a plan over an earlier one.
+// These tests cover maintain and the other commands that describe changes: the order of nodes, upgrades, and a plan
+// that overwrites an earlier one.
 #include <doctest/doctest.h>
 
 #include <nlohmann/json.hpp>

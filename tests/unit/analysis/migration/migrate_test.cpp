@@ -1,4 +1,5 @@
-// migrate from the texts of two layouts to its steps: known answers, dumps, services, and layouts without a way.
+// These tests give migrate the texts of two layouts and check its steps. They cover known answers, dumps, services, and
+// layouts between which no migration is possible.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
@@ -13,7 +14,7 @@ namespace {
 using Json = nlohmann::json;
 using Lines = std::vector<std::string>;
 
-/// "a1* a2 b1*": host names that begin with their zone; * marks a manager.
+/// Builds a spec from a list such as "a1* a2 b1*". Each host name begins with its zone, and * marks a manager.
 std::string spec(const std::string& nodes, const std::string& more = "") {
   std::string text = "[cluster]\nname = \"shop\"\n" + more;
   std::istringstream words(nodes);
@@ -23,7 +24,7 @@ std::string spec(const std::string& nodes, const std::string& more = "") {
   return text;
 }
 
-/// The same as a dump whose zones are called a, b and c; ! marks a node that is down, and ^ the leader.
+/// Builds a dump with the zones a, b and c from a list as for `spec`. ! marks a node that is down, and ^ the leader.
 std::string dump(const std::string& nodes) {
   Json all = Json::array();
   std::istringstream words(nodes);
@@ -52,7 +53,7 @@ Json plan(const std::string& from, const std::string& to) {
   return Json::parse(steps.content);
 }
 
-/// "promote a2", for the actions that `actions` names.
+/// Returns a line such as "promote a2" for each step whose action is named in `actions`.
 Lines steps(const Json& json, const std::string& actions = "promote demote") {
   Lines lines;
   for (const Json& step : json["steps"])
@@ -199,7 +200,7 @@ TEST_CASE("an optional service that stops is named, and holds nothing back") {
   CHECK(says(from, to, "CAREFUL: shop_reports would stop: no other node meets its constraints."));
 }
 
-TEST_CASE("machines that get another size are named, with the way to resize one at a time") {
+TEST_CASE("machines that get another size are named, with the steps to resize one at a time") {
   const auto sized = [](const char* memory) {
     return spec("a1* a2 a3", fmt::format("[defaults]\nworkers = {{ memory = \"{}\" }}\n", memory));
   };
@@ -242,7 +243,7 @@ TEST_CASE("a label that a service needs reaches the new node before it leaves th
   CHECK(says(from, to, "the only replica of shop_db may run here"));
 }
 
-TEST_CASE("layouts between which there is nothing to do, or no way") {
+TEST_CASE("layouts between which there is nothing to do, or no possible migration") {
   const std::string three = spec("a1* b1* c1*");
   CHECK(plan(three, three)["steps"].empty());
   CHECK(says(dump("a1* b1* c1* c2"), dump("a1* b1* c1* c2"), "NOTHING TO DO"));

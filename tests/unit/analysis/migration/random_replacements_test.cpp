@@ -18,10 +18,10 @@ using nlohmann::json;
 using Names = std::vector<std::string>;
 using Seen = std::map<std::string, int>;
 
-struct Kind {
+struct ServiceKind {
   std::string name;
-  std::string keys;    // of the service; REPLICAS stands for a number
-  bool stays = false;  // a task on a new node does not take the place of an old one
+  std::string keys;    // The service has these YAML keys. REPLICAS stands for a number.
+  bool stays = false;  // A task on a new node cannot replace an old task.
   bool optional = false;
 };
 
@@ -30,7 +30,7 @@ const std::string kOnFirst = "placement: {constraints: [node.hostname == old1]}"
 const std::string kVault = R"(image: hashicorp/vault:1.17, command: server, environment: {VAULT_LOCAL_CONFIG: )"
                            R"('{"storage": {"postgresql": {"connection_url": "postgres://db.example.com/v"}}}'})";
 
-const std::vector<Kind> kKinds{
+const std::vector<ServiceKind> kKinds{
     {"web", "image: web:1, deploy: {replicas: REPLICAS}"},
     {"agent", "image: agent:1, deploy: {mode: global}"},
     {"fast", "image: fast:1, deploy: {replicas: REPLICAS, placement: {constraints: [node.labels.disk == ssd]}}"},
@@ -45,9 +45,9 @@ const std::vector<Kind> kKinds{
 };
 
 struct Drawn {
-  std::string start, target, both;  // specs
+  std::string start, target, both;  // Each string is the text of a spec.
   std::string stack = "volumes: {data: {}}\nservices:\n";
-  std::map<std::string, const Kind*> kinds;
+  std::map<std::string, const ServiceKind*> kinds;
   Names leaving;
   Names old_with_ssd, new_with_ssd;
 
@@ -75,10 +75,10 @@ struct Drawn {
       add(kKinds[at(random.below(static_cast<int>(kKinds.size())))], random);
   }
 
-  /// These stay drained, because their label would let the database start away from its only node.
+  /// Returns the new nodes that stay drained, because their label would let the database start away from its only node.
   Names waiting() const { return kinds.contains("db") && old_with_ssd.size() == 1 ? new_with_ssd : Names(); }
 
-  void add(const Kind& kind, placement::Random& random) {
+  void add(const ServiceKind& kind, placement::Random& random) {
     if (!kinds.emplace(kind.name, &kind).second) return;
     std::string keys = kind.keys;
     const std::string mark = "REPLICAS";
@@ -88,7 +88,8 @@ struct Drawn {
   }
 };
 
-/// The kinds of the required parts that stop or may stop. What cannot move is only on the nodes of the start.
+/// Returns the kinds of the required parts that stop or may stop. A service that cannot move runs only on the old
+/// nodes.
 Names stopped_by(const Drawn& drawn, const Names& drained, const model::InputFiles& inputs) {
   Names stopped;
   for (const bool stays : {false, true}) {
@@ -115,7 +116,7 @@ void compare(const Drawn& drawn, Seen& seen) {
   const model::InputFiles inputs = input_files_of(files);
   const pipeline::StepsAnswer answer =
       pipeline::migrate({"old.toml", drawn.start}, {"new.toml", drawn.target}, {"json"}, inputs);
-  if (!answer.findings.empty()) return;  // the target has too few members for the quorum
+  if (!answer.findings.empty()) return;  // The target has too few members for the quorum.
   INFO(drawn.start, drawn.target, drawn.stack, answer.content);
   const json plan = json::parse(answer.content);
   Names drained;
@@ -129,8 +130,8 @@ void compare(const Drawn& drawn, Seen& seen) {
     if (!stopped.empty()) drained.pop_back();
   }
   Names unlabelled;
-  for (const json& held : plan["held_back"])
-    if (held["action"] == "label") unlabelled.push_back(held["node"]);
+  for (const json& withheld : plan["held_back"])
+    if (withheld["action"] == "label") unlabelled.push_back(withheld["node"]);
   REQUIRE(unlabelled == drawn.waiting());
   REQUIRE(answer.complete == (drained == drawn.leaving && unlabelled.empty()));
   if (drained.size() < 2) return;
@@ -139,7 +140,7 @@ void compare(const Drawn& drawn, Seen& seen) {
 
 }  // namespace
 
-TEST_CASE("each drain of a migration is approved or held back as simulate judges it") {
+TEST_CASE("each drain of a migration is approved or withheld in agreement with simulate") {
   Seen seen;
   for (int seed = 1; seed <= cases(200); ++seed) compare(Drawn(seed), seen);
   for (const std::string kind : {"fast", "pinned", "loose", "db", "vault", "store"})
