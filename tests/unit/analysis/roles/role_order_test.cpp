@@ -1,4 +1,4 @@
-// The order of role changes against a search over all sets of individual nodes, which shares no code with it.
+// These tests compare the order of role changes with an independent search over all sets of individual nodes.
 #include "planner/analysis/roles/role_order.hpp"
 
 #include <doctest/doctest.h>
@@ -16,8 +16,8 @@ namespace planner::test::role_order_test {
 namespace {
 
 using roles::Machine;
-using Set = unsigned;             // a bit for each machine
-using Cost = std::array<int, 2>;  // exposed states, changes
+using Set = unsigned;             // Each machine has one bit.
+using Cost = std::array<int, 2>;  // A cost counts the exposed states, then the changes.
 
 class EverySet {
  public:
@@ -32,7 +32,8 @@ class EverySet {
     }
   }
 
-  /// `down` of the members have no vote.
+  /// Returns true if there are too few managers, or if one domain's loss would break the quorum now but neither before
+  /// nor after the migration. The members in `down` cannot vote.
   bool exposed(Set members, Set down) const {
     if (std::popcount(members) < std::min({3, std::popcount(from), std::popcount(to)})) return true;
     return std::ranges::any_of(domains_, [&](const auto& domain) {
@@ -40,7 +41,7 @@ class EverySet {
     });
   }
 
-  /// From the moment when no lost manager is left.
+  /// Returns the lowest cost, counted from the moment when all lost managers have been removed.
   Cost best() const {
     std::set<std::pair<Cost, Set>> open{{{0, 0}, from & ~lost}};
     std::vector<bool> done(1U << count_);
@@ -81,7 +82,7 @@ class EverySet {
   std::map<int, Set> domains_;
 };
 
-/// Zones in regions, racks in zones, and providers across them.
+/// Returns machines in random regions, zones and racks. Providers may cut across those domains.
 std::vector<Machine> random_machines(std::mt19937& random) {
   const auto below = [&](int limit) { return static_cast<int>(random() % static_cast<unsigned>(limit)); };
   const int zones = 2 + below(4), regions = 1 + below(4), providers = below(2) * (2 + below(3));
