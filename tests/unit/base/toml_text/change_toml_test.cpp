@@ -1,4 +1,4 @@
-// Changes to keys in the text of a spec: all else stays byte for byte.
+// These tests check that changing keys in the text of a spec leaves all other bytes unchanged.
 #include "planner/base/toml_text/change_toml.hpp"
 
 #include <doctest/doctest.h>
@@ -105,9 +105,9 @@ TEST_CASE("TOML that cannot be changed faithfully is refused") {
 
 namespace {
 
-using Lists = std::map<Path, Values>;  // of numbers, at paths of three keys
+using Lists = std::map<Path, Values>;  // Each path has three keys, and the values are numbers.
 
-/// Writes each table in a random one of the ways that TOML has.
+/// Writes each table in a randomly chosen TOML notation.
 class RandomToml {
  public:
   explicit RandomToml(unsigned seed) : random_(seed) {}

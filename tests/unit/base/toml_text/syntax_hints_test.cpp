@@ -11,8 +11,8 @@ namespace {
 
 struct Hinted {
   std::string_view text;
-  std::string_view message;  // with line and column
-  std::string_view fix;      // a part of it
+  std::string_view message;  // The message includes the line and the column.
+  std::string_view fix;      // The fix must contain this text.
 };
 
 constexpr Hinted kCases[] = {
