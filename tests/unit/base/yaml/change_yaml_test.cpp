@@ -1,4 +1,4 @@
-// Changes to keys in the text of a YAML file: all else stays byte for byte.
+// These tests check that changing keys in the text of a YAML file leaves all other bytes unchanged.
 #include "planner/base/yaml/change_yaml.hpp"
 
 #include <doctest/doctest.h>
@@ -154,7 +154,7 @@ TEST_CASE("YAML that cannot be changed faithfully is refused") {
 
 namespace {
 
-/// Files in a mixture of styles, with comments, anchors, aliases and merges, and changes to them.
+/// Generates files in a mixture of styles, with comments, anchors, aliases and merges, and changes to those files.
 class RandomYaml {
  public:
   explicit RandomYaml(unsigned seed) : random_(seed), step_(2 + pick(3)) {}
