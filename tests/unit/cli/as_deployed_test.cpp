@@ -1,5 +1,5 @@
-// Stack files mean what docker stack deploy makes of them, for `report` and for `lint`. Expected values come from
-// `docker stack config` 28.2.2; tests/comparisons/docker_client/same_report.py asks it about random files.
+// `report` and `lint` must interpret stack files as `docker stack deploy` does. Expected values come from `docker stack
+// config` 28.2.2, which tests/comparisons/docker_client/same_report.py also runs on random files.
 #include <doctest/doctest.h>
 
 #include <iterator>
@@ -19,7 +19,7 @@ std::string node_verdict(const Names& files = {"stack.yml"}) {
   return GivenStack::application(files)["verdict"]["node"];
 }
 
-/// The arguments of the lint command that a text names.
+/// Returns the arguments of the last lint command that `text` mentions.
 Names lint_command_in(const std::string& text) {
   const std::size_t begin = text.rfind("swarmplan lint ");
   REQUIRE_MESSAGE(begin != std::string::npos, text);
@@ -28,7 +28,7 @@ Names lint_command_in(const std::string& text) {
   return {words.begin() + 1, words.end()};
 }
 
-/// Each finding by itself, also those that lint has joined.
+/// Returns each finding separately, including the findings that lint has merged.
 std::multiset<std::string> positions_in(const nlohmann::json& findings) {
   std::multiset<std::string> positions;
   for (nlohmann::json finding : findings) {

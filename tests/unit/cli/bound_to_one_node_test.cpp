@@ -1,4 +1,5 @@
-// What ties a service to one node although its mounts do not: SQLite, a server on that node, and a local image.
+// These tests cover three things other than mounts that tie a service to one node: SQLite, a server on that node, and a
+// local image.
 #include <doctest/doctest.h>
 
 #include "tests/support/given_stack.hpp"
@@ -8,7 +9,7 @@ namespace {
 
 std::string service(const std::string& keys) { return "  app: {ports: ['80:80'], " + keys + "}\n"; }
 
-/// Empty if the rule has no finding.
+/// Returns the severity of the rule's finding, or an empty string if there is none.
 std::string severity_of(const std::string& rule, const std::string& keys) {
   const GivenStack given(service(keys));
   const nlohmann::json result = GivenStack::json_of({"lint", "stack.yml"});

@@ -1,5 +1,5 @@
-// When a route that a proxy does not serve stops the application, and when it is a condition. tests/comparisons/routes
-// has the mistakes themselves, on a real Traefik.
+// These tests check when a route that a proxy does not serve stops the application, and when it only adds a condition
+// to the verdict. tests/comparisons/routes reproduces the mistakes on a real Traefik.
 #include <doctest/doctest.h>
 
 #include "tests/support/given_stack.hpp"
@@ -17,7 +17,7 @@ std::string traefik(const std::string& tag = "v3.7.1", const std::string& flags 
          ", deploy: {mode: global, placement: {constraints: [node.role == manager]}}}\n";
 }
 
-/// `labels` are below traefik.http.
+/// Returns a service behind Traefik. Each of `labels` gets the prefix "traefik.http.".
 std::string routed(const Names& labels, const std::string& name = "web", const std::string& more = "",
                    const std::string& replicas = "2") {
   std::string list = "traefik.http.services." + name + ".loadbalancer.server.port=80";
@@ -26,8 +26,8 @@ std::string routed(const Names& labels, const std::string& name = "web", const s
          "]}}\n";
 }
 
-/// The state after the loss of a node, and the conditions.
-std::string promise_of(const std::string& services) {
+/// Returns the verdict for the loss of a node, followed by its conditions.
+std::string verdict_with_conditions(const std::string& services) {
   const GivenStack given(services);
   const nlohmann::json application = GivenStack::application();
   std::string words = application["verdict"]["node"];
@@ -35,7 +35,7 @@ std::string promise_of(const std::string& services) {
   return words;
 }
 
-/// "warning: FIX" for each finding of a rule on proxies.
+/// Returns a line such as "warning: FIX" for each finding of a rule on proxies.
 Names advice_on(const std::string& services) {
   const GivenStack given(services);
   const nlohmann::json result = GivenStack::json_of({"lint", "stack.yml"});
@@ -48,13 +48,13 @@ Names advice_on(const std::string& services) {
 
 TEST_CASE("the syntax of a rule is that of the Traefik in the files") {
   const std::string web = routed({kTwoHosts});
-  CHECK(promise_of(traefik() + web) == "stops");
-  CHECK(promise_of(traefik("latest") + web) == "stops");
-  CHECK(promise_of(traefik("v2.11", "--providers.docker.swarmMode") + web) == "works");
-  CHECK(promise_of(traefik("v3.7.1", "--providers.swarm, --core.defaultRuleSyntax=v2") + web) == "works");
+  CHECK(verdict_with_conditions(traefik() + web) == "stops");
+  CHECK(verdict_with_conditions(traefik("latest") + web) == "stops");
+  CHECK(verdict_with_conditions(traefik("v2.11", "--providers.docker.swarmMode") + web) == "works");
+  CHECK(verdict_with_conditions(traefik("v3.7.1", "--providers.swarm, --core.defaultRuleSyntax=v2") + web) == "works");
   const std::string unseen = "works if Traefik reads the rules of web in the syntax of version 2";
-  CHECK(promise_of(web) == unseen);
-  CHECK(promise_of(traefik("v3.7.1", "--providers.swarm, --configFile=/own.yml") + web) == unseen);
+  CHECK(verdict_with_conditions(web) == unseen);
+  CHECK(verdict_with_conditions(traefik("v3.7.1", "--providers.swarm, --configFile=/own.yml") + web) == unseen);
   CHECK(advice_on(web) == Names{"info: write the rule as Host(`shop.example`) || Host(`www.shop.example`)"});
 }
 
@@ -65,32 +65,34 @@ TEST_CASE("a corrected rule keeps its variables, and a variable is not a mistake
                                  "${HOSTS} || Host(`shop.example`)"}) {
     CAPTURE(rule);
     CHECK(advice_on(traefik() + routed({"routers.web.rule=" + rule})).empty());
-    CHECK(promise_of(traefik() + routed({"routers.web.rule=" + rule})).starts_with("works"));
+    CHECK(verdict_with_conditions(traefik() + routed({"routers.web.rule=" + rule})).starts_with("works"));
   }
 }
 
-TEST_CASE("a broken router is only a condition if clients have another way") {
-  const std::string other_way = "works if no client needs the broken Traefik router old of web";
+TEST_CASE("a broken router is only a condition if clients have another route") {
+  const std::string with_other_route = "works if no client needs the broken Traefik router old of web";
   const std::string missing = "routers.old.middlewares=absent";
-  CHECK(promise_of(traefik() + routed({kHost, "routers.old.rule=Host(`shop.example`)", missing})) == other_way);
-  CHECK(promise_of(traefik() + routed({"routers.old.rule=Host(`a.example`)", missing}, "web", "ports: ['81:80'], ")) ==
-        other_way);
-  CHECK(promise_of(traefik() + routed({kHost, "routers.old.rule=Host(`a.example`)", missing})) == "stops");
+  CHECK(verdict_with_conditions(traefik() + routed({kHost, "routers.old.rule=Host(`shop.example`)", missing})) ==
+        with_other_route);
+  CHECK(verdict_with_conditions(traefik() + routed({"routers.old.rule=Host(`a.example`)", missing}, "web",
+                                                   "ports: ['81:80'], ")) == with_other_route);
+  CHECK(verdict_with_conditions(traefik() + routed({kHost, "routers.old.rule=Host(`a.example`)", missing})) == "stops");
   const Names only_redirect{kHost, "routers.web.middlewares=tls", "middlewares.tls.redirectscheme.scheme=https",
                             "routers.old.rule=Host(`shop.example`)", missing};
-  CHECK(promise_of(traefik() + routed(only_redirect)) == "stops");
+  CHECK(verdict_with_conditions(traefik() + routed(only_redirect)) == "stops");
 }
 
 TEST_CASE("a middleware that something unseen may define is a condition") {
   const std::string from_file = routed({kHost, "routers.web.middlewares=login@file"});
   const std::string from_labels = routed({kHost, "routers.web.middlewares=login"});
   const std::string with_file = traefik("v3.7.1", "--providers.swarm, --providers.file.directory=/routes");
-  CHECK(promise_of(traefik() + from_file) == "stops");
-  CHECK(promise_of(with_file + from_file) == "works if Traefik's file provider defines the middleware login@file");
-  CHECK(promise_of(with_file + from_labels) == "stops");
+  CHECK(verdict_with_conditions(traefik() + from_file) == "stops");
+  CHECK(verdict_with_conditions(with_file + from_file) ==
+        "works if Traefik's file provider defines the middleware login@file");
+  CHECK(verdict_with_conditions(with_file + from_labels) == "stops");
   CHECK(has(advice_on(with_file + from_labels).at(0), "login@file"));
   const std::string elsewhere = "works if another stack defines the middleware login for Traefik";
-  CHECK(promise_of(from_labels) == elsewhere);
+  CHECK(verdict_with_conditions(from_labels) == elsewhere);
   CHECK(advice_on(from_labels).at(0).starts_with("info"));
 }
 
@@ -132,14 +134,15 @@ TEST_CASE("a rule on the containers is unread although the service has another T
 
 TEST_CASE("what a later Traefik may know or lack is a condition") {
   const std::string web = routed({kHost, "routers.web.novelty=true"});
-  CHECK(promise_of(traefik() + web) == "stops");
-  CHECK(promise_of(traefik("v3") + web) == "works if Traefik knows the option novelty in the labels of web");
-  CHECK(promise_of(traefik("v3.7.1", "--providers.docker.swarmMode") + routed({kHost})) == "stops");
-  CHECK(promise_of(traefik("latest", "--providers.docker.swarmMode") + routed({kHost})) ==
+  CHECK(verdict_with_conditions(traefik() + web) == "stops");
+  CHECK(verdict_with_conditions(traefik("v3") + web) ==
+        "works if Traefik knows the option novelty in the labels of web");
+  CHECK(verdict_with_conditions(traefik("v3.7.1", "--providers.docker.swarmMode") + routed({kHost})) == "stops");
+  CHECK(verdict_with_conditions(traefik("latest", "--providers.docker.swarmMode") + routed({kHost})) ==
         "works if every node has Traefik 2 as the image of edge");
 }
 
-TEST_CASE("the recipe for Traefik is judged like any other file") {
+TEST_CASE("the recipe for Traefik is evaluated like any other file") {
   const GivenStack given(routed({kTwoHosts, "routers.web.entrypoints=web"}) + routed({}, "idle"));
   REQUIRE(run({"init", "--recipe", "traefik"}).code == 0);
   const Names report{"report", "stack.yml", "recipes/traefik/stack.yml"};
@@ -157,12 +160,12 @@ TEST_CASE("nginx-proxy reaches only the tasks on its own node") {
   };
   const std::string socket = "'/var/run/docker.sock:/tmp/docker.sock:ro'";
   for (const std::string image : {"nginxproxy/nginx-proxy", "jwilder/docker-gen", "shop/own-nginx"})
-    CHECK(promise_of(proxy(image, socket) + web("replicas: 3")) == "unknown");
+    CHECK(verdict_with_conditions(proxy(image, socket) + web("replicas: 3")) == "unknown");
   const std::string usual = proxy("nginxproxy/nginx-proxy", socket);
-  CHECK(promise_of(usual + web("placement: {constraints: [node.role == worker]}")) == "stops");
-  CHECK(promise_of(usual + web("mode: global")) == "works");
-  CHECK(promise_of(proxy("shop/nginx-proxy", "") + web("replicas: 3")) == "works");
-  CHECK(promise_of(web("replicas: 3")) ==
+  CHECK(verdict_with_conditions(usual + web("placement: {constraints: [node.role == worker]}")) == "stops");
+  CHECK(verdict_with_conditions(usual + web("mode: global")) == "works");
+  CHECK(verdict_with_conditions(proxy("shop/nginx-proxy", "") + web("replicas: 3")) == "works");
+  CHECK(verdict_with_conditions(web("replicas: 3")) ==
         "works if the proxy that reads VIRTUAL_HOST sees the containers of web on every node");
 }
 
@@ -170,8 +173,8 @@ TEST_CASE("caddy-docker-proxy reads the labels of all services, and those of the
   const std::string proxy = "  edge: {image: lucaslorentz/caddy-docker-proxy, ports: ['80:80'], volumes: [" + kSocket +
                             "], deploy: {mode: global, placement: {constraints: [node.role == manager]}}}\n";
   const std::string labels = "labels: {caddy: shop.example, caddy.reverse_proxy: '{{upstreams 80}}'}";
-  CHECK(promise_of(proxy + "  web: {image: shop/app:1, " + labels + "}\n") == "unknown");
-  CHECK(promise_of(proxy + "  web: {image: shop/app:1, deploy: {" + labels + "}}\n") == "recovers");
+  CHECK(verdict_with_conditions(proxy + "  web: {image: shop/app:1, " + labels + "}\n") == "unknown");
+  CHECK(verdict_with_conditions(proxy + "  web: {image: shop/app:1, deploy: {" + labels + "}}\n") == "recovers");
 }
 
 }  // namespace

@@ -1,5 +1,5 @@
-// Several of the user's files, written together or printed as a patch. tests/unit/cli/output_failures.cpp injects
-// failures.
+// These tests check how changes to several of the user's files are written together or printed as a patch.
+// tests/unit/cli/output_failures.cpp injects failures.
 #include "cli/changed_files.hpp"
 
 #include <doctest/doctest.h>
@@ -44,7 +44,7 @@ ChangedFile saved_and_changed(const std::string& path, const std::string& bytes 
   return changed(path);
 }
 
-/// All below the working folder.
+/// Maps each path below the working folder to its content, or to "link" or "folder".
 std::map<std::string, std::string> tree() {
   std::map<std::string, std::string> found;
   for (const fs::directory_entry& entry : fs::recursive_directory_iterator("."))
@@ -54,7 +54,7 @@ std::map<std::string, std::string> tree() {
   return found;
 }
 
-/// Also checks that nothing has changed.
+/// Returns the error from writing `files`, and checks that nothing on disk has changed.
 std::string refusal_of(const Files& files) {
   const auto before = tree();
   std::string message;
@@ -87,9 +87,9 @@ bool applies(const std::string& program, const std::string& patch) {
   return succeeds(program + " < " + planner::text::shell_word(elsewhere.write("patch", patch)));
 }
 
-/// Saves them in the working folder.
+/// Saves files with unusual names and formats in the working folder, and returns changes to them.
 Files files_of_every_kind() {
-  Files files{saved_and_changed("app/first.yml"),  // as the working folder is called
+  Files files{saved_and_changed("app/first.yml"),  // The working folder is also called app.
               saved_and_changed("crlf.yml", "a: 1\r\nb: old\r\nc: 3\r\n"),
               saved_and_changed("mark.yml", "\xEF\xBB\xBFkey: old\n"),
               saved_and_changed("returns.yml", "a: 1\rb: old\r"),

@@ -7,7 +7,7 @@
 namespace cli::test::common_network_test {
 namespace {
 
-/// The application of web, which has these keys, and of api, which is on the network back.
+/// Returns `application` of the report on the services web and api. The arguments give their further YAML keys.
 nlohmann::json application_with(const std::string& web, const std::string& api = "networks: [back]") {
   const GivenStack given("");
   given.folder.write("stack.yml", fmt::format(R"(services:
@@ -45,7 +45,7 @@ networks: {back: {}, web_back: {}}
   CHECK(GivenStack::application()["verdict"]["node"] == "stops");
 }
 
-/// The report on api, which has these networks and further labels, behind a Traefik on the network front.
+/// Returns the report on api, which has these networks and further labels, behind a Traefik on the network front.
 std::string behind_traefik(const std::string& networks, const std::string& labels = "") {
   const GivenStack given("");
   given.folder.write("stack.yml", fmt::format(R"(services:

@@ -1,4 +1,4 @@
-// What a promise depends on, what a finding does to it, and the key that would make it better.
+// These tests check the conditions of a verdict, how findings change it, and the advice on keys that would improve it.
 #include <doctest/doctest.h>
 
 #include "tests/support/given_stack.hpp"
@@ -76,7 +76,8 @@ TEST_CASE("a proxy must see its services") {
   CHECK(state(traefik("swarm") + on_containers) == "stops");
   CHECK(state(traefik("docker") + on_service) == "stops");
   CHECK(state(traefik("docker") + on_containers) == "unknown");
-  CHECK(state(traefik("docker") + on_containers, "cluster.toml") == "stops");  // the plan holds web to the workers
+  // The plan constrains web to the workers.
+  CHECK(state(traefik("docker") + on_containers, "cluster.toml") == "stops");
   const GivenStack given(traefik("docker") + on_service);
   CHECK(has(report(), "web CANNOT BE REACHED:"));
   CHECK(has(report(), "--providers.swarm"));
@@ -126,7 +127,7 @@ TEST_CASE("a comment on another line does not let a missed goal pass") {
   CHECK(outcome.code == 1);
 }
 
-TEST_CASE("a goal that cannot be judged fails --fail-on error, in report and in lint") {
+TEST_CASE("a goal that cannot be evaluated fails --fail-on error, in report and in lint") {
   const GivenStack given("  web: {image: shop/web:1, env_file: absent.env}\n");
   const std::string nodes =
       "[fra]\na = { managers = 1, workers = 1 }\nb = { managers = 1, workers = 1 }\nc = { managers = 1, workers = 1 "
@@ -150,7 +151,7 @@ TEST_CASE("the key that turns recovers into works is printed, and it does") {
     const GivenStack given(
         "  web: {image: shop/web:1, ports: ['80:80'], deploy: {replicas: 2}}\n  beat: {image: shop/beat:1}\n");
     const nlohmann::json fixes = GivenStack::application(files)["fixes"];
-    REQUIRE(fixes.size() == 1);  // a scheduler may have to run alone
+    REQUIRE(fixes.size() == 1);  // The service beat is a scheduler, which may have to run alone.
     CHECK(has(fixes[0].dump(), "spread: node.labels.zone"));
   }
   {

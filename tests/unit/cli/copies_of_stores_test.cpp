@@ -1,4 +1,5 @@
-// What a declaration, a primary and its replicas, and the founder of a cluster really promise.
+// These tests check what is guaranteed for a declared quorum, for a primary with replicas, and for a cluster that one
+// member bootstraps.
 #include "tests/unit/cli/store_members.hpp"
 
 namespace cli::test::copies_of_stores_test {

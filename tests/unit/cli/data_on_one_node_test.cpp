@@ -1,4 +1,5 @@
-// What the report says about data that stays on a node: the service waits, comes back empty, or the disk may be shared.
+// These tests check what the report says about data that stays on a node: the service waits, or it comes back empty, or
+// the disk may be shared.
 #include <doctest/doctest.h>
 
 #include "tests/support/given_stack.hpp"
@@ -70,7 +71,7 @@ TEST_CASE("an anonymous volume needs a name before a constraint helps") {
             "Give app a named volume for its data, because each new task starts empty without one. Then pin app"));
 }
 
-TEST_CASE("the advice names the services that read the volume of a held one") {
+TEST_CASE("the advice names the services that read the volume of a pinned one") {
   const GivenStack given(
       "  app: {image: shop/app:1, volumes: ['data:/files']}\n"
       "  front: {image: 'nginx:1', ports: ['80:80'], volumes: ['data:/srv:ro']}\n");
@@ -89,7 +90,7 @@ TEST_CASE("numbered databases are separate ones, and two tasks on one folder are
   CHECK_FALSE(has(report(), "swarmplan.quorum"));
 }
 
-TEST_CASE("services with the same volume are held to the same node") {
+TEST_CASE("services with the same volume are pinned to the same node") {
   const GivenStack given(
       "  app: {image: shop/app:1, ports: ['80:80'], volumes: ['data:/files']}\n"
       "  thumbs: {image: shop/thumbs:1, volumes: ['data:/files']}\n");
@@ -120,11 +121,11 @@ TEST_CASE("folders that only share / or /var stay apart") {
   CHECK(GivenStack::application()["unless_shared"] == Names{"/var/lib/shop/db", "/var/www/files"});
 }
 
-TEST_CASE("there is no question if sharing does not help, or if a service is held to its node") {
+TEST_CASE("there is no question if sharing does not help, or if a service is pinned to its node") {
   const std::string files = "  web: {image: shop/web:1, volumes: ['/srv/shop/files:/files']}\n";
-  const std::string held = "{placement: {constraints: [node.labels.db == true]}}";
+  const std::string pinned = "{placement: {constraints: [node.labels.db == true]}}";
   const std::string on_host = "{placement: {constraints: [node.hostname == door]}}";
-  for (const std::string& services : {files + database("data"), files + database("/srv/shop/db", held),
+  for (const std::string& services : {files + database("data"), files + database("/srv/shop/db", pinned),
                                       files + database("./db"), files + database("/srv/shop/db", "{replicas: 2}"),
                                       files + "  gate: {image: shop/gate:1, deploy: " + on_host + "}\n"}) {
     CAPTURE(services);

@@ -1,4 +1,4 @@
-// What a deploy needs is a condition of the verdict, and a step of NEXT.md.
+// Each prerequisite of a deploy must appear as a condition of the verdict and as a step of NEXT.md.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 

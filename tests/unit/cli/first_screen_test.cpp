@@ -12,7 +12,7 @@
 namespace cli::test::first_screen_test {
 namespace {
 
-/// The first block of the page that begins with `start`, without its fences.
+/// Returns the first code block of the page that begins with `start`, without its fences.
 std::string block_of(const std::string& page, const std::string& language, const std::string& start = "") {
   const std::size_t fence = page.find("```" + language + "\n" + start);
   REQUIRE(fence != std::string::npos);

@@ -1,5 +1,6 @@
-// A heartbeat that is too short for the managers of one domain: the condition, the finding, and the commands that set
-// it. tests/engines/swarm/heartbeat_on_engines shows the harm and the fix on real engines.
+// These tests cover a heartbeat period that is too short for the loss of one domain's managers. They check the
+// condition, the finding, and the commands that set the period. tests/engines/swarm/heartbeat_on_engines shows the harm
+// and the fix on real engines.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
@@ -32,8 +33,8 @@ TEST_CASE("the finding and the condition go together, and the heartbeat grows wi
   const std::string longer = "[network]\ndispatcher_heartbeat = \"10s\"\n";
   const std::vector<std::pair<std::string, std::string>> cases{
       {zones(1, 1, 1), ""},          {zones(2, 2, 1), "\"10s\""},          {zones(3, 2, 2), "\"10s\""},
-      {longer + zones(3, 2, 2), ""}, {longer + zones(4, 3, 2), "\"15s\""}, {zones(3, 1, 1), ""},  // a is fatal
-      {zones(2, 2, 1, 0), ""}};                                                                   // only managers
+      {longer + zones(3, 2, 2), ""}, {longer + zones(4, 3, 2), "\"15s\""}, {zones(3, 1, 1), ""},  // Zone a is fatal.
+      {zones(2, 2, 1, 0), ""}};                                                                   // No worker exists.
   for (const auto& each : cases) {
     INFO(each.first);
     const auto& [spec, needed] = each;

@@ -17,12 +17,12 @@ bool has(const std::string& text, const std::string& part) { return text.find(pa
 
 const std::string kOwn = "#cloud-config\n# mine\n";
 
-/// Between them, their plans must have every later file.
+/// Returns specs whose plans together must contain every file of `later_files`.
 std::vector<std::string> specs() {
   return {repository("examples/three-zones.toml"), repository("examples/balanced.toml")};
 }
 
-/// All files of a plan but those that 0.3.0 wrote. A new emitter is among them by itself.
+/// Returns the files of a plan that 0.3.0 did not write. The file of a new emitter is included automatically.
 std::set<std::string> later_files() {
   std::set<std::string> names;
   for (const planner::emit::Emitter& emitter : planner::emit::all_emitters())
@@ -35,7 +35,7 @@ std::set<std::string> later_files() {
   return names;
 }
 
-/// The text names the file once, and as the user's.
+/// Checks that the text names the file once, and calls it the user's own.
 void check_called_own(const std::string& text, const std::string& name) {
   std::istringstream lines(text);
   int mentions = 0;

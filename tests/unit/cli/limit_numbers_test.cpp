@@ -1,4 +1,4 @@
-// Input past a limit ends a command with 2, and its message has a number that `explain too-large` has too.
+// Input that exceeds a limit gives exit code 2, and the number in the message also appears in `explain too-large`.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
@@ -36,7 +36,7 @@ void check_refused(const std::string& name, const std::string& content, const st
 
 }  // namespace
 
-TEST_CASE("a stack file with more than 2,000 services is judged") {
+TEST_CASE("a stack file with more than 2,000 services is evaluated") {
   const TemporaryFolder folder;
   const Outcome outcome = run({"report", folder.write("stack.yml", stack_of(2500)), "--format", "json"});
   CHECK(outcome.code == 0);

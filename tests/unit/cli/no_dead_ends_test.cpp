@@ -1,4 +1,4 @@
-// A user who starts in the folder of a compose file, and does what each message says, gets somewhere.
+// A user who starts in the folder of a compose file and follows each message must reach a result.
 #include <doctest/doctest.h>
 
 #include "tests/support/given_stack.hpp"
@@ -26,7 +26,7 @@ TEST_CASE("without a spec, report and lint take the compose file that init takes
 
   folder.write("compose.yaml", "services: {web: {image: x, mem_limit: 1g}}\n");
   CHECK(run({"lint"}).code == 1);
-  CHECK(run({"lint"}).err.empty());  // the finding names it
+  CHECK(run({"lint"}).err.empty());  // The finding already names the file.
   folder.write("compose.override.yml", "services: {}\n");
   CHECK(has(run({"lint"}).err, "compose.override.yml was left out"));
 
@@ -84,7 +84,7 @@ TEST_CASE("plan and stack send the owner of a compose file to init") {
   }
 }
 
-TEST_CASE("the way to give .env that init and lint name passes --fail-on warning") {
+TEST_CASE("the method of loading .env that init and lint advise passes --fail-on warning") {
   const TemporaryFolder folder;
   const WorkingFolder here(folder.path);
   folder.write("docker-compose.yml", kShop);
@@ -109,7 +109,7 @@ TEST_CASE("a spread with a value, and a constraint with one equals sign, are tol
     CHECK(has(GivenStack::words({"lint", file}), "fix: write KEY == VALUE or KEY != VALUE"));
 }
 
-TEST_CASE("advice on room names no node that swarmplan has made up") {
+TEST_CASE("advice on capacity names no node that swarmplan has made up") {
   const GivenStack given(
       "  web: {image: x, ports: [{target: 80, published: 80, mode: host}],\n"
       "        deploy: {replicas: 3, placement: {constraints: [node.labels.site == true]}}}\n");

@@ -1,4 +1,4 @@
-// Sentences that promise something, beside the command that shows whether it is true.
+// These tests check guarantees in the output by running the command that shows whether each one holds.
 #include <doctest/doctest.h>
 
 #include "tests/support/given_stack.hpp"

@@ -1,4 +1,4 @@
-// What images, labels and variables show about a service, and what they do not.
+// These tests check what can and cannot be inferred about a service from its image, labels and variables.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
@@ -23,7 +23,7 @@ Names quorum_ids() {
 
 bool lint_names_label() { return has(GivenStack::words({"lint", "stack.yml"}), "[dependency-label-unusable]"); }
 
-/// A service for each name, on a host of that name.
+/// Returns a service for each name, pinned to a host of that name.
 std::string apart(const Names& names, const std::string& keys) {
   std::string services;
   for (const std::string& name : names)

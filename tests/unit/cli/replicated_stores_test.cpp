@@ -1,4 +1,5 @@
-// What the loss of a node or a zone does to each replicated store, and the settings that keep one from forming.
+// These tests check how the loss of a node or a zone affects each replicated store, and which settings keep its members
+// from forming a cluster.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 

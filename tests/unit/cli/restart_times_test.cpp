@@ -1,5 +1,5 @@
-// "Within N seconds": what it counts, and that every command has the same figure. tests/engines/swarm/times_on_engines
-// holds it against real engines.
+// These tests check which delays "within N seconds" includes, and that every command prints the same figure.
+// tests/engines/swarm/times_on_engines compares the figure with real engines.
 #include <doctest/doctest.h>
 
 #include "tests/support/given_stack.hpp"
@@ -8,7 +8,8 @@
 namespace cli::test::restart_times_test {
 namespace {
 
-constexpr int kWorker = 20, kLeader = 75;  // until a new task may start, rounded up
+/// A new task may start this many seconds, rounded up, after the loss of a worker or of the leader.
+constexpr int kWorker = 20, kLeader = 75;
 
 int seconds_after(const Names& input, const char* lost, const char* how = "--fail") {
   Names arguments{"simulate", how, lost};

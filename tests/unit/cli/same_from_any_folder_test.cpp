@@ -1,4 +1,4 @@
-// Neither the working folder nor the way in which files are named changes an answer.
+// Neither the working folder nor the spelling of a file's path changes an answer.
 #include <doctest/doctest.h>
 
 #include <nlohmann/json.hpp>

@@ -1,4 +1,4 @@
-// --stack NAME=FILE: separate stacks that are judged together.
+// These tests cover --stack NAME=FILE, which evaluates separate stacks together.
 #include <doctest/doctest.h>
 
 #include "planner/commands/pipeline/assess.hpp"

@@ -1,4 +1,4 @@
-// The verdict on stack files as they are written: alone, on a list of nodes, and on a spec.
+// These tests check the verdict on stack files as they are written: alone, with a list of nodes, and with a spec.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
@@ -32,7 +32,7 @@ std::string etcd(const std::string& constraint) {
 
 }  // namespace
 
-TEST_CASE("a stack file alone is judged for the loss of one node, without the managers") {
+TEST_CASE("a stack file alone is evaluated for the loss of one node, without the managers") {
   const GivenStack given(kWeb + db_on("node.labels.db == true"));
   const nlohmann::json report = GivenStack::json_of({"report", "stack.yml"});
   CHECK(report["quorum"].is_null());
@@ -82,13 +82,13 @@ TEST_CASE("made-up nodes let a task move only if the file does not pin it to one
   }
 }
 
-TEST_CASE("a stack file is judged on a list of nodes, in either order") {
+TEST_CASE("a stack file is evaluated on a list of nodes, in either order") {
   const GivenStack given(kWeb + db_on("node.hostname == w1"));
   const nlohmann::json application = GivenStack::application({"nodes.txt", "stack.yml"});
   CHECK(application == GivenStack::application({"stack.yml", "nodes.txt"}));
   CHECK(GivenStack::part(application, "db")["fatal_nodes"] == Names{"w1"});
   const nlohmann::json after = GivenStack::json_of({"simulate", "nodes.txt", "stack.yml", "--fail", "m1"});
-  CHECK(after["services"][1]["lost"]["max"] == 1);  // the managers are active, and web has no constraint
+  CHECK(after["services"][1]["lost"]["max"] == 1);  // The managers are active, and web has no constraint.
   CHECK(GivenStack::json_of({"report", "nodes.txt", "stack.yml"})["findings"] ==
         GivenStack::json_of({"lint", "nodes.txt", "stack.yml"})["findings"]);
   CHECK(has(run({"maintain", "nodes.txt", "stack.yml", "--format", "sh"}).out, "find_stack db web"));

@@ -1,4 +1,5 @@
-// simulate --max with --fail or --drain: a loss that a goal plans for is allowed, and YES means exit code 0.
+// These tests run simulate --max with --fail or --drain. A loss that a goal plans for is allowed, and YES means exit
+// code 0.
 #include <doctest/doctest.h>
 
 #include <nlohmann/json.hpp>
@@ -42,7 +43,7 @@ struct Verdict {
   bool says(const std::string& words) const { return text.find(words) != std::string::npos; }
 };
 
-/// Also checks that the first word, the JSON and the exit codes agree.
+/// Runs simulate --max, and checks that the first word, the JSON and the exit codes agree.
 Verdict verdict(const std::string& goals, const std::string& layout, std::vector<std::string> line,
                 const std::string& level = "node") {
   const std::string spec = "[goals]\n" + goals + layout;

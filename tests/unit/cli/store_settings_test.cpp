@@ -1,4 +1,5 @@
-// The settings that change what a replicated store survives, and those of which swarmplan does not know that.
+// These tests cover settings that change what a replicated store survives, and settings whose effect is unknown to
+// swarmplan.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
@@ -28,7 +29,7 @@ std::string galera(const std::string& more) {
 
 std::string search(const std::string& roles) { return kSearch + ", node.roles: '" + roles + "'}"; }
 
-/// Three servers, and the job that gives the second and the third these settings.
+/// Returns three MongoDB servers, and the job that gives the second and the third server these settings.
 std::string replica_set(const std::string& second, const std::string& third, const std::string& then = "") {
   return members("mongo", kThree, "image: mongo, command: 'mongod --replSet a'") +
          fmt::format(
@@ -190,7 +191,8 @@ TEST_CASE("a setting on replication or votes that is not understood gives no pro
     CHECK(has(simulation, "must stay up with these settings"));
   }
   {
-    const GivenStack weak(members("redis", kSix, shard));  // its headline is about a zone that may stop it
+    // The headline of this report is about a zone whose loss may stop the store.
+    const GivenStack weak(members("redis", kSix, shard));
     CHECK(GivenStack::application({"cluster.toml"})["verdict"]["node"] == "unknown");
     CHECK(has(GivenStack::words({"report", "--details", "cluster.toml"}),
               "has the setting --cluster-replica-no-failover"));

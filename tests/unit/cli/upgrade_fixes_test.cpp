@@ -1,4 +1,4 @@
-// What an upgrade of the engines uncovers is printed with its fix.
+// Each problem that an upgrade of the engines uncovers must be printed with its fix.
 #include <doctest/doctest.h>
 
 #include <string>

@@ -1,4 +1,4 @@
-// Dependencies, tools and the entry, as report, simulate and lint tell them.
+// These tests check how report, simulate and lint describe dependencies, tools and the entry.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
