@@ -1,4 +1,4 @@
-// How archives of images are read. The program tar writes them here, in the layouts of Docker and Podman.
+// These tests check how image archives are read. They write the archives with tar, in the layouts of Docker and Podman.
 #include "cli/rehearse/archives.hpp"
 
 #include <doctest/doctest.h>
@@ -24,12 +24,12 @@ void shell(const std::string& script) {
   REQUIRE_MESSAGE(outcome.ok(), outcome.err);
 }
 
-/// A stack of web:1 and db:1, and the folder `in`, of which a test makes its archives.
+/// Provides a stack with the images web:1 and db:1, and the folder `in`, from which a test makes its archives.
 struct Unpacked {
   GivenStack given{"  web: {image: 'web:1'}\n  db: {image: 'db:1'}\n"};
   Json manifest = Json::array();
 
-  /// An image of one layer, whose file is not written. `more` goes into its configuration.
+  /// Lists an image with one layer, but does not write the layer's file. `more` goes into the image's configuration.
   void list(const Names& tags, const std::string& config, const std::string& layer, Json more = Json::object()) {
     more["rootfs"]["diff_ids"] = {"sha256:of-" + layer};
     given.folder.write("in/" + config, more.dump());
@@ -43,7 +43,7 @@ struct Unpacked {
   }
 };
 
-/// The refusal or the warnings; empty if the archives are accepted without a word.
+/// Returns the refusal or the warnings, or an empty string if the archives are accepted silently.
 std::string said_of(const Names& archives) {
   std::istringstream in;
   std::ostringstream out, err;
@@ -99,7 +99,7 @@ TEST_CASE("a compressed archive is read, and one that is cut off after its manif
   unpacked.add({"web:1"}, "web.json", "a/layer.tar");
   unpacked.add({"db:1"}, "db.json", "a/layer.tar");
   const std::string cut_off = "refused: --images cut: is not a whole archive of docker save, because it is cut off";
-  for (const std::string size : {"100K", "5M"}) {  // a small layer is read, a large one skipped
+  for (const std::string size : {"100K", "5M"}) {  // A small layer is read, and a large one is skipped.
     CAPTURE(size);
     shell("truncate -s " + size + " in/a/layer.tar; tar -C in -cf a.tar manifest.json web.json db.json a");
     for (const std::string program : {"cat", "gzip", "bzip2", "xz", "zstd"}) {
@@ -151,7 +151,7 @@ TEST_CASE("an image is compared with the processor of this machine") {
   unpacked.add({"web:1"}, "web.json", "a/layer.tar", {{"os", "linux"}, {"architecture", own}});
   unpacked.add({"db:1"}, "db.json", "b/layer.tar", {{"os", "linux"}, {"architecture", other}});
   shell("tar -C in -cf a.tar .");
-  // A refusal, or a warning where an emulator is installed.
+  // The message is a refusal, or a warning if an emulator is installed.
   CHECK(has(said_of({"a.tar"}), "--images a.tar: db:1 is for " + other + ", and this machine is " + own));
 }
 

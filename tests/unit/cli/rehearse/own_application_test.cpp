@@ -1,4 +1,5 @@
-// What rehearse says of the user's own application before it needs root, and the rule that came from a rehearsal.
+// These tests check what rehearse says about the user's own application before it needs root. They also cover the rule
+// proxy-keeps-stopped-tasks.
 #include <doctest/doctest.h>
 
 #include <filesystem>
@@ -18,7 +19,7 @@ std::string refusal(const Names& arguments) {
   return outcome.err;
 }
 
-/// The fix that lint prints for a site behind Traefik; empty if it has no such finding.
+/// Returns the fix of proxy-keeps-stopped-tasks for a site behind Traefik, or an empty string without that finding.
 std::string fix_for(const std::string& options, const std::string& order, const std::string& label) {
   const GivenStack given("  proxy: {image: 'traefik:v3.7', command: [" + options + "]}\n" +
                          "  site: {image: 'site:1', deploy: {update_config: {order: " + order +
@@ -68,7 +69,7 @@ TEST_CASE("a command that cannot start is refused before anything boots") {
     CHECK(has(refusal_of(command), "1 image is missing"));
 }
 
-TEST_CASE("too little disk or memory is refused with the way out") {
+TEST_CASE("too little disk or memory is refused with a fix") {
   constexpr std::int64_t kGiB = std::int64_t{1} << 30;
   CHECK_THROWS_WITH_AS(Disk{kGiB * kGiB}, doctest::Contains("sudo TMPDIR=FOLDER"), Error);
   CHECK(has(too_large(3, 4 * kGiB, {}, 8 * kGiB), "the tasks need 8.0 GiB of it"));
