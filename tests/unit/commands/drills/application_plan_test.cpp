@@ -1,4 +1,5 @@
-// What a rehearsal of the user's own application plans, and what it changes in the services that Docker has read.
+// These tests check the plan for a rehearsal of the user's own application, and the changes that it makes to the
+// services that Docker has read.
 #include <doctest/doctest.h>
 
 #include <nlohmann/json.hpp>
@@ -38,11 +39,11 @@ volumes:
   media: {driver_opts: {type: nfs, o: addr=nas.example, device: ":/media"}}
 )yaml";
 
-/// Without a layout the stack file stands alone.
+/// Plans a rehearsal. If `layout` is empty, the stack file is the only input.
 pipeline::PlannedRehearsal planned(const std::string& layout, const std::string& stack,
-                                   const pipeline::ApplicationQuestion& asked = {}) {
+                                   const pipeline::ApplicationQuestion& application_question = {}) {
   pipeline::RehearsalQuestion question;
-  question.application = asked;
+  question.application = application_question;
   model::InputFiles inputs;
   inputs.stacks = {{"deploy/shop.yml", stack}};
   inputs.places.shared = {"/mnt/pool"};
@@ -58,8 +59,8 @@ Names titles(const drills::RehearsalPlan& plan) {
   return all;
 }
 
-std::string error_of(const pipeline::ApplicationQuestion& asked) {
-  const pipeline::PlannedRehearsal result = planned(kZones, kShop, asked);
+std::string error_of(const pipeline::ApplicationQuestion& application_question) {
+  const pipeline::PlannedRehearsal result = planned(kZones, kShop, application_question);
   REQUIRE(result.errors.size() == 1);
   return result.errors.front().what;
 }

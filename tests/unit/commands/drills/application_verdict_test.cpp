@@ -1,4 +1,4 @@
-// What a rehearsal concludes from the logs of its clients and from the tasks, on invented observations.
+// These tests use invented observations to check what a rehearsal concludes from its clients' logs and from the tasks.
 #include "planner/commands/drills/application_verdict.hpp"
 
 #include <doctest/doctest.h>
@@ -23,7 +23,7 @@ drills::ApplicationSeen with_gap(double seconds, bool to_the_end = false) {
   return {drills::ClientSeen{400, 30, seconds, to_the_end, "status 502", 30, 0.1}};
 }
 
-/// One request each second: + is answered, - is not.
+/// Builds a log with one request per second. In `answers`, + is an answered request and - is an unanswered one.
 std::vector<drills::LoggedRequest> log_of(std::string_view answers) {
   std::string text;
   for (std::size_t i = 0; i < answers.size(); ++i) {

@@ -1,4 +1,4 @@
-// Which archives of images cannot work, and which only look like those.
+// These tests distinguish image archives that cannot work from archives that only look faulty.
 #include "planner/commands/drills/archive_faults.hpp"
 
 #include <doctest/doctest.h>
@@ -31,7 +31,7 @@ SavedImage of_podman(const Words& names, const std::string& config) {
   return saved;
 }
 
-/// The refusal or the warnings; empty if the archives are accepted without a word.
+/// Returns the refusal or the warnings, or an empty string if the archives are accepted silently.
 std::string said_of(const std::vector<SavedArchive>& archives, const Words& used,
                     const drills::Processor& processor = {"amd64", {}}) {
   drills::GivenArchives given{archives, {}, processor, {"new.tar", "new-2.tar", "new-3.tar"}};
@@ -102,7 +102,7 @@ TEST_CASE("an image for another processor is refused if the stack would run it")
                        "podman save -m -o new.tar docker.io/library/db:1"));
 }
 
-TEST_CASE("a processor runs its own images and those of its smaller kin, and an unknown type is not judged") {
+TEST_CASE("a processor runs its own images and those of its smaller kin, and an unknown type is not evaluated") {
   const auto runs = [](const char* architecture, const char* machine) {
     return drills::how_it_runs(architecture, {machine, {}}) == drills::Runs::natively;
   };
@@ -111,7 +111,7 @@ TEST_CASE("a processor runs its own images and those of its smaller kin, and an 
   CHECK(runs("arm", "arm64"));
   CHECK(runs("loong64", "loongarch64"));
   CHECK(runs("", "amd64"));
-  CHECK(runs("amd64", "i686"));  // it may be a kernel of 64 bits that names itself so
+  CHECK(runs("amd64", "i686"));  // A 64-bit kernel may report itself as i686.
   CHECK_FALSE(runs("arm", "amd64"));
   CHECK_FALSE(runs("386", "arm64"));
   CHECK_FALSE(runs("amd64", "riscv64"));

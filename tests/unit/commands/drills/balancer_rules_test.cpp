@@ -1,11 +1,11 @@
-// The rules that stand in for IPVS. tests/engines/rehearsed/cases sends requests through them.
+// These tests check the rules that replace IPVS. tests/engines/rehearsed/cases sends requests through those rules.
 #include "planner/commands/drills/balancer_rules.hpp"
 
 #include <doctest/doctest.h>
 
 namespace planner::test::balancer_rules_test {
 
-// Three tasks behind 10.0.0.7 that publish 8080:80. The last one is about to stop.
+// The table has three tasks behind 10.0.0.7 that publish 8080:80. The last task is about to stop.
 constexpr const char* kTable = R"({"details": {"entries": [
   {"value": "CgN3ZWIiCDEwLjAuMC43KggxMC4wLjAuMjIFGFAgkD8="},
   {"value": "CgN3ZWIiCDEwLjAuMC43KggxMC4wLjAuMTIFGFAgkD8="},

@@ -1,4 +1,4 @@
-// The pace of the clients, against simulated servers.
+// These tests check the request rate of a rehearsal's clients against simulated servers.
 #include "planner/commands/drills/client_pace.hpp"
 
 #include <doctest/doctest.h>
@@ -13,16 +13,16 @@ namespace {
 
 constexpr double kLimit = 5, kStep = 0.01, kProcessors = 2;
 
-/// What a server does with one request.
+/// Describes how a server handles one request.
 struct Service {
-  double work = 0;  // seconds of a processor; it goes on after the client has given up
+  double work = 0;  // The request takes this many CPU seconds, even if the client gives up.
   bool hangs = false;
   bool fails = false;
 };
 
 struct Run {
   std::vector<drills::LoggedRequest> log;
-  std::size_t most_under_way = 0;
+  std::size_t most_in_flight = 0;
   double work_done = 0;
 
   drills::ClientSeen seen(double from, double to) const { return drills::client_seen(log, from, to); }
@@ -61,7 +61,7 @@ Run run_for(double seconds, const std::function<Service(std::int64_t number, dou
     requests.push_back({sent, now, serve(sent, now)});
     ++sent;
     const auto awaited = static_cast<std::size_t>(std::ranges::count_if(requests, &Request::is_awaited));
-    run.most_under_way = std::max(run.most_under_way, awaited);
+    run.most_in_flight = std::max(run.most_in_flight, awaited);
   }
   return run;
 }
@@ -80,27 +80,27 @@ TEST_CASE("a page of any cost gets one request at a time, and leaves a processor
     CAPTURE(work);
     const Run run = run_for(120, [&](std::int64_t, double) { return Service{work}; });
     CHECK(run.seen(0, 120).failed == 0);
-    CHECK(run.most_under_way == 1);
+    CHECK(run.most_in_flight == 1);
     CHECK(run.work_done < 120 * 0.75);
   }
 }
 
 TEST_CASE("a page that becomes slow is not overloaded") {
   const Run run = run_for(120, [](std::int64_t, double now) { return Service{now < 10 ? 0.05 : 3}; });
-  CHECK(run.most_under_way <= drills::kMostInFlight);
+  CHECK(run.most_in_flight <= drills::kMostInFlight);
   CHECK(run.seen(60, 120).sent > 5);
   CHECK(run.seen(60, 120).failed == 0);
 }
 
 TEST_CASE("before the first answer, requests are rare") {
   CHECK(run_for(60, [](std::int64_t, double) { return Service{.fails = true}; }).log.size() <= 30);
-  CHECK(run_for(60, [](std::int64_t, double) { return Service{.hangs = true}; }).most_under_way == 1);
+  CHECK(run_for(60, [](std::int64_t, double) { return Service{.hangs = true}; }).most_in_flight == 1);
 }
 
 TEST_CASE("requests that hang at a lost task do not keep the others from being answered") {
   const Run run =
       run_for(40, [](std::int64_t number, double now) { return Service{.hangs = now > 5 && number % 2 == 0}; });
-  CHECK(run.most_under_way <= drills::kMostInFlight);
+  CHECK(run.most_in_flight <= drills::kMostInFlight);
   CHECK(run.seen(5, 40).failed > 20);
   CHECK(run.seen(5, 40).longest_gap_s < 1.5);
 }
@@ -114,7 +114,7 @@ TEST_CASE("a pause is measured as finely as the result says") {
       });
       const drills::ClientSeen seen = run.seen(0, 120);
       CAPTURE(pause);
-      CHECK(run.most_under_way <= drills::kMostInFlight);
+      CHECK(run.most_in_flight <= drills::kMostInFlight);
       CHECK(seen.longest_gap_s >= pause);
       CHECK(seen.longest_gap_s <= pause + seen.resolution_s + 0.15);
       CHECK(seen.resolution_s <= std::max(1.0, pause / 10) + 0.05);

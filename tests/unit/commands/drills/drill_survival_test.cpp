@@ -1,4 +1,5 @@
-// The first sentence of a rehearsal of an application, and what a busy machine leaves open.
+// These tests check the first sentence of an application's rehearsal report, and which results a busy machine makes
+// inconclusive.
 #include "planner/commands/drills/drill_survival.hpp"
 
 #include <doctest/doctest.h>
@@ -22,7 +23,7 @@ drills::ApplicationSeen on_busy_machine(drills::ApplicationSeen seen) {
   return seen;
 }
 
-/// Drills with one prediction, in which the Swarm did as predicted.
+/// Builds drills that share one prediction, and in which the Swarm behaved as predicted.
 struct Rehearsal {
   drills::RehearsalPlan plan;
   drills::RehearsalSeen seen;
@@ -47,7 +48,7 @@ struct Rehearsal {
   bool begins(const std::string& words) const { return printed().find("\n\n" + words) == printed().find("\n\n"); }
   nlohmann::json first_drill() const { return nlohmann::json::parse(printed("json")).at("drills").at(0); }
   std::size_t wrong() const { return pipeline::wrong_predictions(plan, seen); }
-  bool in_doubt() const { return drills::has_inconclusive_drill(plan, seen); }
+  bool is_inconclusive() const { return drills::has_inconclusive_drill(plan, seen); }
 };
 
 }  // namespace
@@ -65,7 +66,7 @@ TEST_CASE("the first sentence says whether the application survived, and the fig
   empty.moved_data = {"db"};
   CHECK(Rehearsal(State::may_stop, {empty})
             .begins("THE APPLICATION DID NOT SURVIVE THE DRILL: it left data behind on a lost node."));
-  empty.writes = {410, 0};  // they went to another service
+  empty.writes = {410, 0};  // The writes went to another service.
   CHECK(Rehearsal(State::may_stop, {empty}).says("db started on another node, without its data."));
   CHECK(Rehearsal(State::may_stop, {empty}).first_drill().at("application").at("survived") == false);
 }
@@ -92,22 +93,22 @@ TEST_CASE("writes that could not be read are not known, and the result has what 
   CHECK(rehearsal.says("30 of 400  not known"));
   CHECK(rehearsal.says("read-only"));
   CHECK(rehearsal.says("no such table"));
-  CHECK(rehearsal.in_doubt());
+  CHECK(rehearsal.is_inconclusive());
   CHECK_FALSE(Rehearsal(State::works, {on_busy_machine(unread)}).says("Stop other programs"));
   CHECK(rehearsal.first_drill().at("application").at("lost").is_null());
   CHECK(rehearsal.first_drill().at("right") == false);
 }
 
-TEST_CASE("a stop or a pause on a busy machine is not held against the application") {
+TEST_CASE("a stop or a pause on a busy machine does not count against the application") {
   CHECK(Rehearsal(State::recovers, {pausing(70, true)}).wrong() == 1);
   const Rehearsal stops(State::recovers, {on_busy_machine(pausing(70, true))});
   CHECK(stops.wrong() == 0);
-  CHECK(stops.in_doubt());
+  CHECK(stops.is_inconclusive());
   CHECK(stops.begins("IT IS NOT KNOWN WHETHER THE APPLICATION SURVIVES: this machine was too busy to tell."));
   CHECK(stops.printed("junit").find("failures=\"0\" errors=\"1\"") != std::string::npos);
   const Rehearsal pauses(State::works, {on_busy_machine(pausing(20))});
   CHECK(pauses.wrong() == 0);
-  CHECK(pauses.in_doubt());
+  CHECK(pauses.is_inconclusive());
   CHECK(pauses.says("but it was interrupted. This machine was so busy that it may be the cause."));
 }
 
@@ -116,10 +117,10 @@ TEST_CASE("a busy machine excuses no lost write, and spoils no result that was p
   loses.writes = {410, 3};
   CHECK(Rehearsal(State::recovers, {loses}).wrong() == 1);
   CHECK(Rehearsal(State::recovers, {loses}).begins("THE APPLICATION DID NOT SURVIVE THE DRILL: it lost data."));
-  CHECK_FALSE(Rehearsal(State::recovers, {on_busy_machine(pausing(20))}).in_doubt());
+  CHECK_FALSE(Rehearsal(State::recovers, {on_busy_machine(pausing(20))}).is_inconclusive());
   drills::ApplicationSeen pinned = on_busy_machine(pausing(70, true));
   pinned.without_task = {"db"};
-  CHECK_FALSE(Rehearsal(State::stops, {pinned}).in_doubt());
+  CHECK_FALSE(Rehearsal(State::stops, {pinned}).is_inconclusive());
 }
 
 TEST_CASE("a machine was busy if it was slow for half of the time") {
