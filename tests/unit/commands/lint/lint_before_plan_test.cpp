@@ -1,4 +1,5 @@
-// lint never passes a spec that plan refuses: on the repository's specs, and on generated ones of both layouts.
+// These tests check that lint never passes a spec that plan refuses. They use the repository's specs, and generated
+// specs with centralized and decentralized layouts.
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -70,7 +71,7 @@ TEST_CASE("lint fails for all generated compose files that plan refuses, in both
     for (int i = 0; i < 80; ++i) {
       const TemporaryFolder folder;
       std::string set = planner::test::made_compose_set(some_bytes(random));
-      for (const std::string kind : {"secrets", "configs"})  // service hosts have no external ones
+      for (const std::string kind : {"secrets", "configs"})  // Service hosts have no external secrets or configs.
         for (std::size_t at = 0; (at = set.find(kind + ": {a: {external: true}}")) != std::string::npos;)
           set.replace(set.find("external: true", at), std::string("external: true").size(), "file: a.yml");
       CAPTURE(set);

@@ -1,4 +1,4 @@
-// lint warns of a database exactly where the report says that it comes back empty.
+// These tests check that lint warns about a database exactly when the report says that the database comes back empty.
 #include <doctest/doctest.h>
 
 #include "tests/support/given_stack.hpp"
