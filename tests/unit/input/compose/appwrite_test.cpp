@@ -1,4 +1,4 @@
-// [database] and [storage] with a compose file of Appwrite, and the rules on Appwrite's services.
+// These tests cover [database] and [storage] with Appwrite's compose file, and the rules on Appwrite's services.
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -211,7 +211,7 @@ TEST_CASE("both examples lint without a warning, and no zone, region or node sto
     CHECK(report["application"]["not_checked"].empty());
     CHECK(report["application"]["parts"].size() > 20);
     for (const nlohmann::json& part : report["application"]["parts"]) {
-      if (part.contains("member_of")) continue;  // it waits for its node, and its quorum is a part too
+      if (part.contains("member_of")) continue;  // A member waits for its node, and its quorum is a separate part.
       CAPTURE(part.dump());
       CHECK(part["fatal_nodes"].empty());
       for (const nlohmann::json& domain : part["fatal"]) CHECK(domain.get<std::string>() == "eu");

@@ -1,4 +1,5 @@
-// Compose files in a decentralized plan: compose.yml keeps their meaning, and services.sh brings their files.
+// In a decentralized plan, compose.yml keeps the meaning of the user's compose files, and services.sh copies the files
+// that they refer to.
 #include <doctest/doctest.h>
 
 #include <string>
@@ -29,7 +30,7 @@ struct Hosts {
     REQUIRE_MESSAGE(outcome.code == 0, outcome.err);
     return read_file(folder.file("plan/" + name));
   }
-  /// A service of compose.yml, printed again.
+  /// Returns one service of compose.yml as YAML text.
   std::string service(const std::string& name) const {
     const planner::yaml::YamlReading reading = planner::yaml::read_yaml(file("compose.yml"), "compose.yml");
     const planner::yaml::YamlValue* found = reading.root->get("services")->get(name);
