@@ -1,4 +1,4 @@
-// Tables of places as spreadsheets save them, and places that are spelled in several ways.
+// These tests cover tables of places as spreadsheets save them, and places that have several spellings.
 #include <doctest/doctest.h>
 
 #include "tests/support/dumps.hpp"

@@ -18,7 +18,7 @@ struct InFolder {
   TemporaryFolder folder;
   WorkingFolder working{folder.path};
 
-  /// The command prints the same for each form of the file as for the first text.
+  /// Checks that the command prints the same output for each of `forms` as for `text`.
   void check_same(const std::vector<std::string>& command, const std::string& name, const std::string& text,
                   const SavedForms& forms, std::string_view expected) const {
     folder.write(name, text);

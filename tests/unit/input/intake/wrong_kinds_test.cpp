@@ -1,4 +1,4 @@
-// A file of the wrong kind, or a word in the wrong place, is called what it is.
+// If a file is of the wrong kind or an argument is misplaced, the error must say what the file or argument really is.
 #include <doctest/doctest.h>
 
 #include <array>
@@ -103,7 +103,7 @@ TEST_CASE_FIXTURE(Files, "a relative bind mount is a path of the deploying machi
   CHECK_FALSE(contains(run({"lint", "stack.yml"}).out, "path-on-each-node"));
 }
 
-TEST_CASE_FIXTURE(Files, "Traefik's provider for containers counts in the files that are judged together") {
+TEST_CASE_FIXTURE(Files, "Traefik's provider for containers counts in the files that are evaluated together") {
   folder.write("proxy.yml", "services:\n  proxy: {image: 'traefik:v3.6', command: [--providers.docker]}\n");
   folder.write("web.yml", "services:\n  web: {image: 'a:1', labels: {traefik.enable: 'true'}}\n");
   CHECK(contains(run({"lint", "web.yml"}).out, "proxy-labels-unread"));
