@@ -1,4 +1,4 @@
-// Nodes that are up and do not reach the managers. The right values are those of
+// These tests cover nodes that are up but cannot reach the managers. The expected values come from
 // tests/engines/swarm/cut_off_on_engines.
 #include <doctest/doctest.h>
 
@@ -24,7 +24,8 @@ struct Dumps {
   }
 };
 
-/// A manager and a worker in eu, two workers in us, and a service that is held to us and runs on us-1.
+/// Returns a dump with a manager and a worker in eu, two workers in us, and a service that is pinned to the region us
+/// and runs on us-1.
 std::string two_regions() {
   Json dump = Json::parse(dump_of({{"eu-1", true, {{"region", "eu"}}},
                                    {"eu-2", false, {{"region", "eu"}}},

@@ -1,5 +1,5 @@
-// Services on which Swarm has given up, and running tasks that have no restart attempt left. The right values are those
-// of tests/engines/swarm/restart_attempts_on_engine.
+// These tests cover services on which Swarm has given up, and running tasks that have no restart attempt left. The
+// expected values come from tests/engines/swarm/restart_attempts_on_engine.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
@@ -18,7 +18,7 @@ using Json = nlohmann::json;
 
 std::string at_minute(int minute) { return fmt::format("2026-03-01T10:{:02}:00Z", minute); }
 
-/// Three drained managers, two workers, and one service that was created at minute 0.
+/// Builds a dump with three drained managers, two workers, and one service that was created at minute 0.
 struct Swarm {
   Json nodes = Json::parse(dump_of({{"m1", true, {}, false, "drain"},
                                     {"m2", true, {}, false, "drain"},
@@ -37,7 +37,7 @@ struct Swarm {
                   {"TaskTemplate", {{"ContainerSpec", {{"Image", "x:1"}}}, {"RestartPolicy", policy}}},
                   {"Mode", {{"Replicated", {{"Replicas", replicas}}}}}}}} {}
 
-  /// The tasks of a slot, the oldest first: one for each minute from 0 on. Slot 1 is on w1, and slot 2 on w2.
+  /// Adds the tasks of a slot, oldest first, one for each minute from 0 on. Slot 1 is on w1, and slot 2 on w2.
   Swarm& with(const Names& states, int slot = 1) {
     for (int minute = 0; const std::string& state : states) {
       const bool runs = state == "running" || state == "ready";
@@ -77,8 +77,8 @@ Json application_of(const std::string& input) {
 
 std::string verdict_of(const Swarm& swarm) { return application_of(swarm.text())["verdict"]["node"]; }
 
-/// Without the title, and with single spaces.
-std::string told(const std::string& input) {
+/// Returns the report on one line, without its title.
+std::string report_text(const std::string& input) {
   const std::string out = cli::test::run({"report", "-"}, input).out;
   std::string words;
   for (const char letter : out.substr(out.find("\n\n") + 2))
@@ -89,7 +89,7 @@ std::string told(const std::string& input) {
   return words;
 }
 
-/// Those on tasks that do not run.
+/// Returns the rule names of the findings about tasks that do not run.
 Names findings_of(const std::string& input) {
   const Json linted = Json::parse(cli::test::run({"lint", "-", "--format", "json"}, input).out);
   Names rules;
@@ -106,10 +106,10 @@ const std::string kEnded = "bbbbbbbbbbb1 mailer.1 x:1 m1 Shutdown Complete 18 mi
 
 TEST_CASE("a service that Swarm has given up comes first, although no task of the dump runs") {
   const std::string dump = Swarm(limit(2)).with({"failed", "shutdown", "complete"}).text();
-  CHECK(told(dump).starts_with("mailer IS DOWN."));
-  CHECK(has(told(dump), "Nothing restarts mailer: Swarm has used up its 2 restart attempts and has given up"));
-  CHECK(has(told(dump), "docker service update --force mailer"));
-  CHECK(has(told(dump), "--restart-max-attempts 0"));
+  CHECK(report_text(dump).starts_with("mailer IS DOWN."));
+  CHECK(has(report_text(dump), "Nothing restarts mailer: Swarm has used up its 2 restart attempts and has given up"));
+  CHECK(has(report_text(dump), "docker service update --force mailer"));
+  CHECK(has(report_text(dump), "--restart-max-attempts 0"));
   CHECK(application_of(dump)["verdict"]["node"] == "stops");
   CHECK(findings_of(dump) == kGivenUp);
   CHECK(has(cli::test::run({"report", "-", "--format", "html"}, dump).out, "class=\"summary\" data-worst=\"stops\""));
@@ -123,12 +123,12 @@ TEST_CASE("a service that Swarm has given up after rejections is an error") {
 }
 
 TEST_CASE("each restart policy that leaves a slot empty is named") {
-  CHECK(has(told(Swarm(condition("none")).with({"failed"}).text()), "its restart condition is none"));
-  CHECK(has(told(Swarm(condition("on-failure")).with({"complete"}).text()), "exited with code 0"));
+  CHECK(has(report_text(Swarm(condition("none")).with({"failed"}).text()), "its restart condition is none"));
+  CHECK(has(report_text(Swarm(condition("on-failure")).with({"complete"}).text()), "exited with code 0"));
   Swarm global(limit(1));
   global.service["Spec"]["Mode"] = {{"Global", Json::object()}};
   global.with({"failed", "failed"}).with({"running"}, 2);
-  CHECK(told(global.text()).starts_with("mailer HAS 1 OF 2 REPLICAS"));
+  CHECK(report_text(global.text()).starts_with("mailer HAS 1 OF 2 REPLICAS"));
   CHECK(findings_of(global.text()) == kGivenUp);
 }
 
@@ -139,12 +139,12 @@ TEST_CASE("what is starting, was scaled down or has run once is not given up") {
   CHECK(findings_of(Swarm(limit(1)).with({"running"}).with({"failed"}, 2).text()).empty());
   CHECK(findings_of(Swarm(condition("none"), 1, "migrate").with({"complete"}).text()).empty());
   CHECK(findings_of(Swarm(condition("none"), 1, "migrate").with({"failed"}).text()) == kGivenUp);
-  CHECK(findings_of(Swarm(limit(1)).text()).empty());  // the dump has no tasks
+  CHECK(findings_of(Swarm(limit(1)).text()).empty());  // The dump has no tasks.
 }
 
 TEST_CASE("a replica that is given up is a condition of the verdict on the others") {
   const std::string dump = Swarm(limit(1), 2).with({"running"}).with({"failed", "failed"}, 2).text();
-  CHECK(told(dump).starts_with("mailer HAS 1 OF 2 REPLICAS"));
+  CHECK(report_text(dump).starts_with("mailer HAS 1 OF 2 REPLICAS"));
   CHECK(findings_of(dump) == kGivenUp);
   CHECK(has(application_of(dump)["only_if"].dump(), "can do without the tasks of mailer that do not run"));
 }
@@ -156,10 +156,10 @@ TEST_CASE("a snapshot without ended tasks still shows an empty slot") {
 }
 
 TEST_CASE("a table of tasks shows that none is meant to run") {
-  CHECK(told(kNodes + kEnded).starts_with("mailer HAS COMPLETED"));
+  CHECK(report_text(kNodes + kEnded).starts_with("mailer HAS COMPLETED"));
   const std::string database = "bbbbbbbbbbb1 db.1 postgres:17 m1 Shutdown Complete 18 minutes ago\n";
-  CHECK(told(kNodes + database).starts_with("db IS DOWN"));
-  CHECK(has(told(kNodes + database), "Unless it was scaled down or is a job"));
+  CHECK(report_text(kNodes + database).starts_with("db IS DOWN"));
+  CHECK(has(report_text(kNodes + database), "Unless it was scaled down or is a job"));
   CHECK(application_of(kNodes + kEnded)["verdict"]["node"] == "stops");
   CHECK(findings_of(kNodes + kEnded) == kGivenUp);
   CHECK(findings_of(kNodes + kEnded + "ccccccccccc1 mailer replicated 0/1 x:1\n") == kGivenUp);
@@ -174,7 +174,7 @@ TEST_CASE("a task without an attempt left is not restarted") {
   CHECK(verdict_of(Swarm(limit(2)).with({"failed", "running"})) == "recovers");
   const std::string dump = Swarm(limit(2)).with({"failed", "shutdown", "running"}).text();
   CHECK(application_of(dump)["verdict"]["node"] == "stops");
-  CHECK(has(told(dump), "it has used up its restart attempts"));
+  CHECK(has(report_text(dump), "it has used up its restart attempts"));
   CHECK(has(cli::test::run({"report", "-", "--details"}, dump).out,
             "docker service update --restart-max-attempts 0 mailer"));
   const Json simulated = Json::parse(cli::test::run({"simulate", "-", "--fail", "w1", "--format", "json"}, dump).out);
