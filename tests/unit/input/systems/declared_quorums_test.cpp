@@ -1,4 +1,4 @@
-// [quorums] in a spec: what it becomes, what it replaces, and its errors.
+// These tests check how [quorums] in a spec is read, what it overrides, and which errors it can cause.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 

@@ -1,4 +1,4 @@
-// Data quorums among the services of a running Swarm, and in the spec that import writes.
+// These tests cover data quorums among the services of a running Swarm, and in the spec that import writes.
 #include <doctest/doctest.h>
 
 #include <nlohmann/json.hpp>
@@ -24,7 +24,7 @@ void add_service(Json& dump, const std::string& stack, const std::string& name, 
                     {"Mode", {{"Replicated", {{"Replicas", 1}}}}}}}});
 }
 
-/// The same ensemble in two stacks.
+/// Returns a dump with the same ZooKeeper ensemble in two stacks.
 std::string two_ensembles(const std::string& variable) {
   Json dump = three_managers();
   for (const char* stack : {"shop", "test"})
@@ -55,7 +55,7 @@ TEST_CASE("import declares the quorums that the dump shows") {
   }
 }
 
-TEST_CASE("a running RabbitMQ is judged by its host name") {
+TEST_CASE("a running RabbitMQ is evaluated by its host name") {
   for (const std::string hostname : {"", "queue"}) {
     Json dump = three_managers();
     const Json mount = {{"Type", "volume"}, {"Source", "queue"}, {"Target", "/var/lib/rabbitmq"}};

@@ -1,4 +1,4 @@
-// The rules on data quorums and their systems in a stack file, and fixes that keep members apart.
+// These tests cover the rules on data quorums and their systems in a stack file, and fixes that keep members apart.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
@@ -10,7 +10,7 @@
 namespace planner::test::member_rules_test {
 namespace {
 
-std::vector<text::Finding> judged(std::string_view rule, const std::string& services) {
+std::vector<text::Finding> findings_for(std::string_view rule, const std::string& services) {
   const std::string file = "version: '3.8'\nvolumes: {data: }\nservices:\n" + services;
   return only(judge_file({"stack.yml", file}), rule);
 }
@@ -19,7 +19,7 @@ std::string galera(const std::string& deploy) {
   return "  db: {image: mariadb-galera, volumes: ['data:/var/lib/mysql'], deploy: {" + deploy + "}}\n";
 }
 
-/// One service for each list of constraints.
+/// Returns one ZooKeeper service for each list of constraints.
 std::string ensemble(const std::vector<std::string>& constraints) {
   std::string services;
   for (std::size_t i = 0; i < constraints.size(); ++i)
@@ -33,8 +33,10 @@ std::string ensemble(const std::vector<std::string>& constraints) {
 }  // namespace
 
 TEST_CASE("replicas of a member need a limit for each node") {
-  const auto count = [](const std::string& deploy) { return judged("data-quorum-on-one-node", galera(deploy)).size(); };
-  const text::Finding found = judged("data-quorum-on-one-node", galera("replicas: 3")).at(0);
+  const auto count = [](const std::string& deploy) {
+    return findings_for("data-quorum-on-one-node", galera(deploy)).size();
+  };
+  const text::Finding found = findings_for("data-quorum-on-one-node", galera("replicas: 3")).at(0);
   CHECK(found.message ==
         "the Galera cluster of services.db needs 2 of its 3 members, and Swarm may put all of them on one node: if "
         "that node fails, the cluster refuses queries");
@@ -47,12 +49,12 @@ TEST_CASE("replicas of a member need a limit for each node") {
   CHECK(count("replicas: 3}, ports: [{target: 4567, published: 4567, mode: host}], labels: {") == 0);
   CHECK(count("replicas: 1") == 0);
   CHECK(count("replicas: 2") == 0);
-  CHECK(judged("data-quorum-without-spare", galera("replicas: 2")).size() == 1);
+  CHECK(findings_for("data-quorum-without-spare", galera("replicas: 2")).size() == 1);
 }
 
 TEST_CASE("sibling services need different constraints") {
   const auto found = [](const std::vector<std::string>& each) {
-    return judged("data-quorum-on-one-node", ensemble(each));
+    return findings_for("data-quorum-on-one-node", ensemble(each));
   };
   CHECK(found({"", "", ""}).at(0).help.starts_with("give each of these services its own nodes"));
   CHECK(found({"node.labels.z == 1", "node.labels.z==1", "node.labels.z == 3"}).size() == 1);
@@ -61,7 +63,7 @@ TEST_CASE("sibling services need different constraints") {
   CHECK(found({"node.labels.a == 1", "node.labels.b == 1", "node.hostname == c"}).empty());
 }
 
-TEST_CASE("with a layout, the members of a stack file are judged on its zones, and once") {
+TEST_CASE("with a layout, the members of a stack file are evaluated on its zones, and once") {
   const auto found = [](const std::string& zones, const std::string& more) {
     std::vector<std::string> constraints;
     for (const char zone : zones) constraints.push_back(fmt::format("node.labels.zone == dc.{}", zone));
@@ -90,18 +92,22 @@ TEST_CASE("with a layout, the members of a stack file are judged on its zones, a
 }
 
 TEST_CASE("no fix gathers replicas or members on one node") {
-  CHECK(judged("volume-left-behind", galera("replicas: 3")).at(0).help.starts_with("label one node for each replica"));
-  CHECK(judged("volume-left-behind", ensemble({"", "", ""})).at(2).help.starts_with("label a different node for each"));
+  CHECK(findings_for("volume-left-behind", galera("replicas: 3"))
+            .at(0)
+            .help.starts_with("label one node for each replica"));
+  CHECK(findings_for("volume-left-behind", ensemble({"", "", ""}))
+            .at(2)
+            .help.starts_with("label a different node for each"));
   const std::string bound = "  a: {image: a, volumes: ['/srv/a:/data'], deploy: {replicas: 2}}\n";
-  CHECK(judged("path-on-each-node", bound).at(0).help.starts_with("label one node for each replica"));
-  CHECK(judged("volume-left-behind", "  a: {image: a, volumes: ['data:/data']}\n")
+  CHECK(findings_for("path-on-each-node", bound).at(0).help.starts_with("label one node for each replica"));
+  CHECK(findings_for("volume-left-behind", "  a: {image: a, volumes: ['data:/data']}\n")
             .at(0)
             .help.starts_with("pin the service to the node"));
 }
 
 TEST_CASE("RabbitMQ with a volume needs a name that stays") {
   const auto count = [](const std::string& keys) {
-    return judged("rabbitmq-name-changes", "  q: {image: 'rabbitmq:4-management', " + keys + "}\n").size();
+    return findings_for("rabbitmq-name-changes", "  q: {image: 'rabbitmq:4-management', " + keys + "}\n").size();
   };
   const std::string volume = "volumes: ['data:/var/lib/rabbitmq'], ";
   CHECK(count(volume) == 1);
@@ -116,10 +122,11 @@ TEST_CASE("RabbitMQ with a volume needs a name that stays") {
 
 TEST_CASE("a replica that Sentinel should promote must not reach its primary through a virtual IP") {
   const auto count = [](const std::string& primary, const std::string& arguments, const std::string& watcher) {
-    return judged("sentinel-behind-virtual-ip",
-                  fmt::format(
-                      "  db: {{image: valkey, {}}}\n  copy: {{image: valkey, command: '{}'}}\n  s: {{image: {}}}\n",
-                      primary, arguments, watcher))
+    return findings_for(
+               "sentinel-behind-virtual-ip",
+               fmt::format(
+                   "  db: {{image: valkey, {}}}\n  copy: {{image: valkey, command: '{}'}}\n  s: {{image: {}}}\n",
+                   primary, arguments, watcher))
         .size();
   };
   CHECK(count("", "--replicaof db 6379", "valkey-sentinel") == 1);

@@ -1,4 +1,4 @@
-// Which services of a stack file are taken for a data quorum, and which are not.
+// These tests check which services of a stack file are recognised as a data quorum.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
@@ -8,7 +8,7 @@
 namespace planner::test::recognise_test {
 namespace {
 
-/// `body` for each digit, which replaces every # in it.
+/// Repeats `body` for each digit, and replaces every # with that digit.
 std::string each(std::string_view digits, std::string_view body) {
   std::string text;
   for (const char digit : digits) {
@@ -22,7 +22,7 @@ std::string three(const std::string& name, const std::string& keys) {
   return fmt::format("{}: {{{}, deploy: {{replicas: 3}}}},\n", name, keys);
 }
 
-/// "etcd: a b c; needs 3" for each quorum among the services, which are entries of a flow mapping.
+/// Returns a text such as "etcd: a b c; needs 3" for each quorum among `services`, the entries of a YAML flow mapping.
 std::string found(const std::string& services) {
   const auto stack = stackfile::read_stack_file("services: {\n" + services + "}\n", "stack.yml").stack;
   REQUIRE(stack);

@@ -1,4 +1,4 @@
-// Words in names, and the settings within a variable.
+// These tests check how words are found in names, and settings within a variable.
 #include <doctest/doctest.h>
 
 #include "planner/input/systems/nested_settings.hpp"
