@@ -1,4 +1,5 @@
-// Good tables, damaged at random as people do it. The result is the clean table's, or a message names the line.
+// These tests damage valid tables at random, as people do when they copy them. Either the result equals that of the
+// clean table, or a message names the damaged line.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
@@ -38,10 +39,10 @@ struct Dice {
 
 struct Table {
   std::string command;
-  std::vector<Cells> rows;  // the heading first
+  std::vector<Cells> rows;  // The first row is the heading.
 };
 
-/// As the client's tabwriter does it.
+/// Aligns the columns as the tabwriter of the Docker client does.
 Lines aligned(const Table& table) {
   Lines lines(table.rows.size());
   for (std::size_t column = 0; column < table.rows[0].size(); ++column) {
@@ -97,7 +98,7 @@ std::vector<Table> random_swarm(Dice& dice) {
 
 struct Damaged {
   Lines lines;
-  std::size_t first = 0, last = 0;  // of those that a message may name
+  std::size_t first = 0, last = 0;  // A message may name any line in this range.
 };
 
 Damaged whole(Lines lines) {
@@ -187,10 +188,10 @@ struct Damage {
   const char* name;
   Damaged (*apply)(Table, Dice&);
   std::vector<Which> to;
-  int least_percent;  // that must give the clean result: refusing everything is no answer
+  int least_percent;  // At least this share must give the clean result, so that refusing everything fails the test.
 };
 
-/// All that a verdict says, without positions and without the words of the engine's errors.
+/// Returns the content of a verdict, without source positions and without the text of the engine's errors.
 nlohmann::json verdict_in(const Outcome& outcome) {
   nlohmann::json report = nlohmann::json::parse(outcome.out);
   std::multiset<std::string> findings;

@@ -1,5 +1,5 @@
-// Docker's tables, `docker info` and its errors as input. tests/data/docker_output has what the clients of three
-// engines printed for tests/engines/swarm/trouble_on_engines: three managers and a worker.
+// These tests use Docker's tables, `docker info` and Docker's errors as input. tests/data/docker_output has what the
+// clients of three engines printed for tests/engines/swarm/trouble_on_engines, with three managers and a worker.
 #include <doctest/doctest.h>
 
 #include <nlohmann/json.hpp>
@@ -31,7 +31,7 @@ std::string replaced(std::string text, const std::string& from, const std::strin
   return text;
 }
 
-/// "m1 leader ready active, w - down drain"
+/// Returns a summary such as "m1 leader ready active, w - down drain", or the error from reading `text`.
 std::string nodes_in(const std::string& text) {
   REQUIRE(live::holds_docker_output(text));
   const live::DumpReading reading = live::read_dump(text, "paste");
@@ -46,7 +46,7 @@ std::string nodes_in(const std::string& text) {
 
 Json report_of(const std::string& text) { return Json::parse(run({"report", "-", "--format", "json"}, text).out); }
 
-/// Without those on the release of the engine.
+/// Returns the rules that lint reports, except the rules on the engine's release.
 Names rules_of(const std::string& text) {
   Names rules;
   const Json linted = Json::parse(run({"lint", "-", "--format", "json"}, text).out);
@@ -115,7 +115,7 @@ TEST_CASE("the tasks that three engines list belong to their services and nodes"
   }
 }
 
-TEST_CASE("the table of nodes survives the ways in which people paste it") {
+TEST_CASE("the table of nodes is read however people paste it") {
   const std::string table = kHeader + kRows;
   std::string collapsed = table;
   while (has(collapsed, "  ")) collapsed = replaced(collapsed, "  ", " ");
@@ -182,7 +182,7 @@ TEST_CASE("advice on a table names no made-up zone, and changes no role while th
             "d is demoted because it is down"));
 }
 
-TEST_CASE("the report names a manager that is Down but Reachable, and judges no quorum without managers") {
+TEST_CASE("the report names a manager that is Down but Reachable, and evaluates no quorum without managers") {
   CHECK(has(run({"report", "-"}, replaced(kThree, "c Ready", "c Down")).out, "DOWN BUT REACHABLE: c."));
   CHECK_FALSE(has(run({"report", "-"}, kThree).out, "DOWN BUT REACHABLE"));
   CHECK(has(run({"report", "-"}, kHeader + "x a Ready Active\n").out, "THE QUORUM WAS NOT CHECKED"));

@@ -1,4 +1,5 @@
-// What is refused, noted or merged when tables differ from Docker's usual ones, or describe a node twice.
+// These tests check what is refused, noted or merged when tables differ from Docker's usual ones or describe a node
+// twice.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
@@ -39,7 +40,7 @@ struct Files {
   cli::test::TemporaryFolder folder;
   cli::test::WorkingFolder working{folder.path};
 
-  /// The files are called a, b and so on.
+  /// Saves `texts` as files called a, b and so on, and runs the command on them.
   Outcome ask(std::vector<std::string> arguments, const std::vector<std::string>& texts) const {
     for (std::size_t at = 0; at < texts.size(); ++at) {
       arguments.emplace_back(1, static_cast<char>('a' + at));
@@ -48,7 +49,7 @@ struct Files {
     return run(arguments);
   }
 
-  /// "2 of 3", or the error.
+  /// Returns the managers' votes in the form "2 of 3", or the error.
   std::string votes(const std::vector<std::string>& texts) const {
     const Outcome outcome = ask({"report", "--format", "json"}, texts);
     if (outcome.code != 0) return outcome.err;
@@ -134,7 +135,8 @@ TEST_CASE_FIXTURE(Files, "the newer description of a node counts, or the conflic
                                                                                      {kUp + kDown},
                                                                                      {monday + kDown}})
     CHECK(votes(texts) == "2 of 3");
-  const std::string cut_off = two + inspected(3, true, 7);  // the reachability has no version
+  // A change of reachability does not raise the node's version.
+  const std::string cut_off = two + inspected(3, true, 7);
   const auto at = [](const char* day) { return fmt::format("{{\"SystemTime\":\"2026-03-0{}T10:00:00Z\"}}\n", day); };
   CHECK(votes({at("3") + cut_off, at("2") + monday}) == "2 of 3");
   CHECK(has(votes({cut_off, monday}), "nothing tells which of the two files is newer"));
