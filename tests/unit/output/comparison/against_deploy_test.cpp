@@ -1,4 +1,5 @@
-// report --against: data that a deploy leaves behind, conditions by what they demand, and the times that grow.
+// These tests check how report --against treats data that a deploy leaves behind, changed conditions, and recovery
+// times that grow.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
@@ -17,7 +18,7 @@ const std::string kRates = "[availability]\nnode = { mtbf = '1y', mttr = '2h' }\
 
 struct Version {
   std::string stack;
-  std::string spec = kZones;  // empty: the stack file is judged alone
+  std::string spec = kZones;  // If the spec is empty, the stack file is evaluated alone.
 };
 
 Names write_version(const GivenStack& given, const Version& version) {
@@ -27,7 +28,7 @@ Names write_version(const GivenStack& given, const Version& version) {
   return has(version.spec, kCompose) ? Names{"report", "cluster.toml"} : Names{"report", "cluster.toml", "stack.yml"};
 }
 
-/// Takes out what release 0.5.0 did not write.
+/// Removes the fields that release 0.5.0 did not write.
 void make_older(nlohmann::json& application) {
   application.erase("stored_data");
   for (nlohmann::json& part : application["parts"]) part.erase("reasons");
@@ -86,7 +87,7 @@ TEST_CASE("a database that is pinned to another node leaves its data behind, wit
   expect({stack_of({}), ""}, {stack_of({.where = "node.labels.db == true"}), ""}, 1, "may leave the data of db");
 }
 
-TEST_CASE("the nodes decide, and not the way in which a constraint names them") {
+TEST_CASE("the nodes decide, and not how a constraint names them") {
   const std::string by_label = stack_of({.where = "node.labels.db == true"});
   const auto label_on = [](const char* node) {
     return kZones + fmt::format("[cluster.labels]\n'db=true' = ['{}']\n", node);

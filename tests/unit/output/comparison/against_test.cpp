@@ -1,4 +1,4 @@
-// report --against: what changed since an earlier report, and whether that is worse.
+// These tests check that report --against says what changed since an earlier report, and whether the change is worse.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
@@ -15,7 +15,7 @@ std::string web(int replicas, const std::string& more = "") {
   return fmt::format("  web: {{image: shop/web:1, ports: ['80:80'], deploy: {{replicas: {}}}{}}}\n", replicas, more);
 }
 
-/// The report on some services is before.json, and the input has changed since.
+/// Saves the report on the services `before` as before.json, then writes the services `after` to the stack file.
 class PullRequest {
  public:
   PullRequest(const std::string& before, const std::string& after, const std::string& more_spec = "")
@@ -30,7 +30,7 @@ class PullRequest {
     return run({"report", "cluster.toml", "--against", "before.json", "--format", format});
   }
 
-  /// Each as [part, loss, before, after, worse].
+  /// Returns each change as [part, loss, before, after, worse].
   static json changes() {
     json rows = json::array();
     const json printed = json::parse(compare("json").out);
@@ -50,7 +50,7 @@ TEST_CASE("if nothing changed, that is one line") {
   CHECK(PullRequest::changes().empty());
 }
 
-TEST_CASE("one replica in place of three is worse, and the way back is not") {
+TEST_CASE("one replica in place of three is worse, and the reverse change is not") {
   {
     const PullRequest request(web(3), web(1));
     CHECK(PullRequest::compare().code == 1);
@@ -110,15 +110,15 @@ TEST_CASE("services that cannot be read are not compared, and the change that fi
 }
 
 TEST_CASE("holding a database to its node is not worse, and letting it come back empty is") {
-  const std::string held = R"(  db: {image: 'postgres:16', volumes: ['data:/var/lib/postgresql/data'],
+  const std::string pinned = R"(  db: {image: 'postgres:16', volumes: ['data:/var/lib/postgresql/data'],
        deploy: {placement: {constraints: [node.hostname == a1]}}}
 )";
   {
-    const PullRequest request(web(3) + kDatabase, web(3) + held);
+    const PullRequest request(web(3) + kDatabase, web(3) + pinned);
     CHECK(PullRequest::compare().code == 0);
     CHECK(has(PullRequest::compare("markdown").out, "db no longer comes back empty."));
   }
-  const PullRequest request(web(3) + held, web(3) + kDatabase);
+  const PullRequest request(web(3) + pinned, web(3) + kDatabase);
   CHECK(PullRequest::changes()[0] == R"(["db", null, "volume", "left_behind", true])"_json);
 }
 
