@@ -26,9 +26,10 @@ bool is_on_edge(const Box& box, double x, double y) {
   return x > box.x && x < box.right() && (y == box.y || y == box.bottom());
 }
 
-bool is_clear(const std::vector<diagram::RowCrossing>& way, const Box& box) {
-  for (std::size_t step = 1; step + 1 < way.size(); ++step)
-    if (diagram::overlap(box, {way[step].x - 1, std::min(way[step].in, way[step].out), 2, box.height})) return false;
+bool is_clear(const std::vector<diagram::RowCrossing>& route, const Box& box) {
+  for (std::size_t step = 1; step + 1 < route.size(); ++step)
+    if (diagram::overlap(box, {route[step].x - 1, std::min(route[step].in, route[step].out), 2, box.height}))
+      return false;
   return true;
 }
 
@@ -48,7 +49,7 @@ TEST_CASE("layers keep boxes and arrows apart") {
         CHECK((k == i || !diagram::overlap(box, layers.boxes[k])));
         CHECK((graph.boxes[i].apart || !graph.boxes[k].apart || box.bottom() < layers.boxes[k].y));
       }
-      for (const std::vector<diagram::RowCrossing>& way : layers.arrows) CHECK(is_clear(way, box));
+      for (const std::vector<diagram::RowCrossing>& route : layers.arrows) CHECK(is_clear(route, box));
     }
     for (std::size_t i = 0; i < graph.arrows.size(); ++i) {
       CHECK(is_on_edge(layers.boxes[graph.arrows[i].from], layers.arrows[i].front().x, layers.arrows[i].front().out));
