@@ -1,4 +1,4 @@
-// What the recipe for MariaDB makes of the settings of the old server.
+// These tests check how the recipe for MariaDB converts the settings of the old server.
 #include <doctest/doctest.h>
 
 #include <nlohmann/json.hpp>
@@ -62,7 +62,7 @@ TEST_CASE("the recipe for MariaDB takes over a server as Nextcloud has it") {
   CHECK(has_item(recipe.stack["services"]["old"]["ports"], "3306:3307"));
 }
 
-TEST_CASE("common settings of MariaDB do not stand in the way of its recipe") {
+TEST_CASE("common settings of MariaDB do not block its recipe") {
   CHECK(in_place_of("image: mariadb, security_opt: ['seccomp:unconfined'], command: --innodb-large-prefix, "
                     "environment: {MYSQL_LOG_CONSOLE: 'true', PUID: '1000', MYSQL_ROOT_HOST: '%'}")
             .mark()

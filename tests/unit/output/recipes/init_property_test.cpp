@@ -1,5 +1,5 @@
-// init --recipe loses nothing in silence. Each random setting has a value that occurs nowhere else, so the written file
-// alone shows whether it was taken over or left over.
+// These tests check that init --recipe drops no setting silently. Each random setting has a value that occurs nowhere
+// else, so the written file alone shows whether the setting was carried over or listed as left over.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
@@ -22,8 +22,8 @@ using written_recipe::has;
 /// Each @ stands for the value. The text is JSON with single quotes, and is merged into the service.
 struct Sample {
   std::string keys;
-  std::string listed = {};   // the name under which the manual says that it does not matter
-  std::string recipes = {};  // empty for all
+  std::string listed = {};   // The manual lists the setting as irrelevant under this name.
+  std::string recipes = {};  // An empty string means all recipes.
 };
 
 const std::vector<Sample> kSamples{
@@ -78,7 +78,8 @@ const std::vector<Sample> kSamples{
     {"{'environment': {'TRAEFIK_LOG_LEVEL': '@'}}"},
     {"{'env_file': ['@.env']}"},
     {"{'volumes': ['/@:/other']}"},
-    {"{'volumes': ['/@:/var/lib/postgresql/backups']}", "", "postgres"},  // it can make any image count as PostgreSQL
+    // This mount can make any image count as PostgreSQL.
+    {"{'volumes': ['/@:/var/lib/postgresql/backups']}", "", "postgres"},
     {"{'volumes': ['/@:/etc/traefik']}"},
     {"{'volumes': [{'type': 'bind', 'source': '/@', 'target': '/docker-entrypoint-initdb.d'}]}"},
     {"{'secrets': ['@']}"},
@@ -109,7 +110,7 @@ json with_value(const Sample& sample, const std::string& value) {
   return json::parse(text);
 }
 
-/// Lists grow. Returns false if a value would replace an earlier one.
+/// Merges `keys` into `service` and appends to lists. Returns false if a value would replace an earlier one.
 bool merge_into(json& service, const json& keys) {
   for (const auto& [key, value] : keys.items()) {
     if (!service.contains(key))
@@ -124,7 +125,7 @@ bool merge_into(json& service, const json& keys) {
 
 struct RandomService {
   json keys = json::object();
-  std::vector<std::pair<const Sample*, std::string>> settings;  // with their values
+  std::vector<std::pair<const Sample*, std::string>> settings;  // Each sample is paired with its value.
 };
 
 RandomService random_service(const std::string& recipe, std::mt19937& random) {
@@ -145,7 +146,7 @@ RandomService random_service(const std::string& recipe, std::mt19937& random) {
   return service;
 }
 
-/// What Docker deploys, without the mark.
+/// Returns the services that Docker deploys, without the label swarmplan.left-over.
 std::string deployed_part(const Fitted& recipe) {
   json services = recipe.stack["services"];
   services["old"]["deploy"]["labels"].erase("swarmplan.left-over");

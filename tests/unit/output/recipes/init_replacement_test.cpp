@@ -1,4 +1,5 @@
-// A recipe in place of a service: what need not be left over, and what its owner must be told.
+// These tests replace a service with a recipe. They check which settings need not be listed as left over, and what the
+// user must be told.
 #include <doctest/doctest.h>
 
 #include <cstdlib>
@@ -25,7 +26,7 @@ const std::string kPostgres = "image: 'postgres:17.5', environment: {POSTGRES_PA
 const std::string kRedis = "image: 'redis:7.4.1', ";
 const std::string kTraefik = "image: 'traefik:v3.7.1', command: ['--entrypoints.web.address=:80'], ";
 
-std::string held_by(const std::string& constraints) {
+std::string constrained_by(const std::string& constraints) {
   return "deploy: {placement: {constraints: [" + constraints + "]}}";
 }
 
@@ -46,12 +47,12 @@ WrittenRecipe written_for(const std::string& recipe, const std::string& keys, co
   return ordered[0].written;
 }
 
-TEST_CASE("a placement that only held a store to its data does not matter") {
+TEST_CASE("a placement that only pinned a store to its data does not matter") {
   for (const std::string constraint :
        {"node.role == manager", "node.role!=manager", "node.hostname == wrk-1", "'node.hostname == ${HOST}'",
         "node.id == abc", "node.labels.db == true", "node.labels.search == 1", "node.platform.os == Linux"}) {
-    CHECK_MESSAGE(fitted_keys("postgres", kPostgres + held_by(constraint)).mark() == "", constraint);
-    CHECK_MESSAGE(fitted_keys("redis", kRedis + held_by(constraint)).mark() == "", constraint);
+    CHECK_MESSAGE(fitted_keys("postgres", kPostgres + constrained_by(constraint)).mark() == "", constraint);
+    CHECK_MESSAGE(fitted_keys("redis", kRedis + constrained_by(constraint)).mark() == "", constraint);
   }
   const std::string spread =
       "deploy: {placement: {preferences: [{spread: node.labels.zone}], max_replicas_per_node: 1}}";
@@ -64,7 +65,7 @@ TEST_CASE("a constraint on where data may be or can run is left over") {
         "node.labels.dc == x", "node.labels.env == prod", "node.labels.db != false", "node.hostname != edge",
         "node.platform.arch == x86_64", "node.platform.os == windows", "engine.labels.disk == ssd", "${WHERE}",
         "node.labels.${KEY} == 1"}) {
-    const Fitted recipe = fitted_keys("redis", kRedis + held_by("node.role == worker, '" + constraint + "'"));
+    const Fitted recipe = fitted_keys("redis", kRedis + constrained_by("node.role == worker, '" + constraint + "'"));
     CHECK_MESSAGE(recipe.mark() == "deploy.placement", constraint);
     CHECK(recipe.left_over()["deploy"]["placement"]["constraints"] == json{constraint});
   }
@@ -73,23 +74,24 @@ TEST_CASE("a constraint on where data may be or can run is left over") {
 TEST_CASE("Traefik leaves its placement over if the managers may not be where its clients go") {
   const std::string on_node = "ports: [{target: 80, published: 80, mode: host}], ";
   const auto is_left = [](const std::string& keys) { return fitted_keys("traefik", kTraefik + keys).mark() != ""; };
-  CHECK_FALSE(is_left(held_by("node.labels.certificates == true")));
-  CHECK_FALSE(is_left(on_node + held_by("node.hostname == a, node.role != worker")));
-  CHECK(is_left(on_node + held_by("node.hostname == a")));
-  CHECK(is_left(held_by("node.role == worker")));
+  CHECK_FALSE(is_left(constrained_by("node.labels.certificates == true")));
+  CHECK_FALSE(is_left(on_node + constrained_by("node.hostname == a, node.role != worker")));
+  CHECK(is_left(on_node + constrained_by("node.hostname == a")));
+  CHECK(is_left(constrained_by("node.role == worker")));
 }
 
 TEST_CASE("the owner is told of mounts that only the old node may have") {
   const std::string routes = "volumes: ['/srv/routes:/routes', '/etc/localtime:/etc/localtime'], ";
-  CHECK(written_for("traefik", kTraefik + routes + held_by("node.hostname == a")).before_deploy ==
+  CHECK(written_for("traefik", kTraefik + routes + constrained_by("node.hostname == a")).before_deploy ==
         std::vector<std::string>{
             "old no longer stays on its old node, so each node of the recipe needs what is mounted at /routes."});
-  CHECK(written_for("traefik", kTraefik + routes + held_by("node.role == manager")).before_deploy.empty());
+  CHECK(written_for("traefik", kTraefik + routes + constrained_by("node.role == manager")).before_deploy.empty());
   const std::string scripts = "volumes: ['./sql:/docker-entrypoint-initdb.d'], ";
-  CHECK(has(fitted_keys("postgres", kPostgres + scripts + held_by("node.role == manager")).said, "its old node"));
+  CHECK(
+      has(fitted_keys("postgres", kPostgres + scripts + constrained_by("node.role == manager")).said, "its old node"));
 }
 
-TEST_CASE("each member gets the reservations and the limits that leave it room") {
+TEST_CASE("each member gets the reservations and the limits that are high enough for it") {
   const std::string resources =
       "deploy: {resources: {limits: {cpus: '0.5', memory: '${MEMORY}'}, "
       "reservations: {memory: 128M}}}";
@@ -179,7 +181,7 @@ TEST_CASE("a product that has no recipe is told why") {
   for (const std::string image : {"valkey/valkey", "redis", "traefik:v2.11", "mysql"}) CHECK(why_not(image) == "");
 }
 
-/// Also checks that `has_env_values` says so.
+/// Returns true if a marker value from the env file appears in the output, and checks that `has_env_values` agrees.
 bool shows_canary(const std::string& recipe, const std::string& keys, const std::string& variables) {
   const WrittenRecipe written = written_for(recipe, keys + ", env_file: a.env", variables);
   std::string all;
@@ -241,7 +243,8 @@ TEST_CASE("several recipes are ordered at once, each with its label, its left-ov
       {{"stack.yml", text}}, {}, {{"My_DB", "postgres"}, {"cache", "redis"}, {"gone", "redis"}});
   REQUIRE(ordered.size() == 3);
   CHECK(ordered[0].written.left_over == std::vector<std::string>{"user"});
-  CHECK(ordered[0].written.notes.size() == 4);  // also of the patch release, the version and the left-overs
+  // The notes also cover the patch release, the version and the left-over settings.
+  CHECK(ordered[0].written.notes.size() == 4);
   REQUIRE(ordered[0].written.before_deploy.size() == 1);
   CHECK(has(ordered[0].written.before_deploy[0], "Set POSTGRES_PASSWORD"));
   CHECK(ordered[1].written.before_deploy.empty());

@@ -1,4 +1,4 @@
-// init --recipe: what becomes of single settings of the old service.
+// These tests check what init --recipe does with individual settings of the old service.
 #include <doctest/doctest.h>
 
 #include <filesystem>
@@ -332,7 +332,8 @@ TEST_CASE("only its owner can read a recipe that may hold a password") {
       is_private("traefik", "image: traefik, labels: {traefik.http.middlewares.a.headers.customRequestHeaders.X: b}"));
   const TemporaryFolder folder;
   const auto usual = std::filesystem::status(folder.write("usual", "")).permissions();
-  if ((usual & std::filesystem::perms::group_read) == std::filesystem::perms::none) return;  // by the umask
+  // The umask already makes every file private.
+  if ((usual & std::filesystem::perms::group_read) == std::filesystem::perms::none) return;
   CHECK_FALSE(is_private("postgres", kPostgres + "deploy: {placement: {constraints: [node.labels.zone == a]}}"));
   CHECK_FALSE(is_private("redis", "image: redis"));
 }

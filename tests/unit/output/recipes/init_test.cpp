@@ -1,4 +1,4 @@
-// init: the spec for the user's folder, and the recipes in place of the user's services.
+// These tests cover init, which writes a spec for the user's folder and replaces the user's services with recipes.
 #include <doctest/doctest.h>
 
 #include <filesystem>
@@ -137,7 +137,8 @@ TEST_CASE("each recipe is written as the example has it, lints clean, and surviv
     const WorkingFolder here(folder.path);
     REQUIRE(run({"init", "--recipe", recipe}).code == 0);
     for (const auto& file : std::filesystem::directory_iterator(repository("examples/recipes/" + recipe)))
-      if (recipe != "mariadb" || file.path().extension() == ".md")  // init_mariadb_test compares its other files
+      // The other files of the MariaDB recipe are compared in init_mariadb_test.
+      if (recipe != "mariadb" || file.path().extension() == ".md")
         CHECK(read_file(folder.file("recipes/" + recipe + "/" + file.path().filename().string())) ==
               read_file(file.path().string()));
     const std::string stack = "recipes/" + recipe + "/stack.yml";
@@ -149,8 +150,8 @@ TEST_CASE("each recipe is written as the example has it, lints clean, and surviv
     for (const std::string number : {"1", "2", "3"})
       spec += "[eu.z" + number + "]\nmanagers = { count = 1, labels = { db-member = '" + number +
               "', redis-member = '" + number + "' } }\n";
-    const Outcome judged = run({"lint", folder.write("cluster.toml", spec), "--fail-on", "warning"});
-    CHECK_MESSAGE(judged.code == 0, judged.out, judged.err);
+    const Outcome lint_outcome = run({"lint", folder.write("cluster.toml", spec), "--fail-on", "warning"});
+    CHECK_MESSAGE(lint_outcome.code == 0, lint_outcome.out, lint_outcome.err);
   }
 }
 

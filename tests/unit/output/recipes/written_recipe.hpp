@@ -1,5 +1,7 @@
 #pragma once
-// Runs `init --recipe`, and reads the stack file that it prints.
+// These test helpers run `swarmplan init --recipe` and parse the stack file that it prints. A recipe is a template for
+// a highly available service, such as PostgreSQL, which init fits to the settings of the service that it replaces.
+// Settings that init cannot carry over are called "left over".
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -21,6 +23,7 @@ inline bool has_item(const json& list, const std::string& item) {
   return std::find(list.begin(), list.end(), item) != list.end();
 }
 
+/// Converts YAML to JSON. Every scalar becomes a string.
 inline json as_json(const planner::yaml::YamlValue& value) {
   if (value.is_scalar()) return value.text;
   json all = value.is_sequence() ? json::array() : json::object();
@@ -29,6 +32,7 @@ inline json as_json(const planner::yaml::YamlValue& value) {
   return all;
 }
 
+/// Parses YAML text into JSON. Invalid YAML fails the test.
 inline json read_as_json(const std::string& text) {
   const planner::yaml::YamlReading reading = planner::yaml::read_yaml(text, "stack.yml");
   REQUIRE_MESSAGE(reading.root.has_value(), text);
@@ -36,12 +40,13 @@ inline json read_as_json(const std::string& text) {
   return as_json(reading.root.value_or(planner::yaml::YamlValue()));
 }
 
+/// Holds the output of one run of init.
 struct Fitted {
-  json stack;
-  std::string said;
-  std::string text;
+  json stack;        // The stack file is parsed from `text`.
+  std::string said;  // The command printed these notes on stderr.
+  std::string text;  // The command printed this stack file on stdout.
 
-  /// The names in the mark of the service that has one.
+  /// Returns the value of the first label swarmplan.left-over, which names the left-over settings, or an empty string.
   std::string mark() const {
     for (const json& service : stack["services"])
       if (const json& labels = service["deploy"].value("labels", json()); labels.contains("swarmplan.left-over"))
@@ -49,7 +54,7 @@ struct Fitted {
     return "";
   }
 
-  /// The keys in the comment at the end of the file.
+  /// Parses the left-over settings from the "# Left over:" comment at the end of the stack file.
   json left_over() const {
     const std::string indent = "#   ";
     std::istringstream comment(text.substr(std::min(text.find("\n# Left over:"), text.size())));
@@ -60,6 +65,7 @@ struct Fitted {
   }
 };
 
+/// Runs `swarmplan init -` with `options` and with `input` on stdin. The command must succeed.
 inline Fitted fitted_by(std::vector<std::string> options, const std::string& input = "") {
   options.insert(options.begin(), {"init", "-"});
   const Outcome outcome = run(options, input);
@@ -67,12 +73,12 @@ inline Fitted fitted_by(std::vector<std::string> options, const std::string& inp
   return {read_as_json(outcome.out), outcome.err, outcome.out};
 }
 
-/// The recipe in place of the only service of `file` that fits.
+/// Runs init to replace the only service that matches the recipe. `file` is the text of a stack file.
 inline Fitted fitted(const std::string& recipe, const std::string& file) {
   return fitted_by({"--recipe", recipe, "--in", "-"}, file);
 }
 
-/// The recipe in place of a service with these keys. `rest` has further lines of its file.
+/// Runs init to replace a service called old that has the YAML keys `keys`. `rest` has further lines of its stack file.
 inline Fitted fitted_keys(const std::string& recipe, const std::string& keys, const std::string& rest = "") {
   return fitted_by({"--recipe", recipe, "--replace", "old", "--in", "-"}, "services: {old: {" + keys + "}}\n" + rest);
 }
