@@ -1,4 +1,5 @@
-// What report and simulate say about the whole application: the weakest part first, and every loss in the table.
+// These tests check what report and simulate say about the whole application. The weakest part comes first, and the
+// table has every loss.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
@@ -156,7 +157,7 @@ TEST_CASE("on random layouts the first sentence is a yes only if the JSON report
     bool fatal = false;
     const nlohmann::json json = nlohmann::json::parse(printed(spec, "report-json"));
     for (const nlohmann::json& part : json["application"]["parts"]) {
-      if (part["fatal"].size() < 2) continue;  // the region r is in every list
+      if (part["fatal"].size() < 2) continue;  // The region r is in every list.
       fatal = true;
       if (part["id"] != "web")
         CHECK(says(text, part["id"] == "swarm" ? "STOPS THIS SWARM:" : "STOPS THE APPLICATION: store"));

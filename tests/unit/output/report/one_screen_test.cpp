@@ -1,4 +1,4 @@
-// The report on one screen: what it keeps, what it leaves to --details, and its last line.
+// These tests check what the one-screen report shows, what it leaves to --details, and its last line.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
@@ -30,7 +30,7 @@ void check_fits(const std::string& report, std::size_t most_lines) {
   CHECK_FALSE(has(report, "\n  4. "));
 }
 
-/// A database, a cache, a queue, a pinned tool and a service with files, `count` times.
+/// Returns kWeb, kDatabase and `count` sets of a database, a cache, a queue, a pinned tool and a service with files.
 std::string weak_services(int count) {
   std::string services = kWeb + kDatabase;
   for (int i = 0; i < count; ++i)
