@@ -19,7 +19,7 @@ report::Report documents() {
   return report;
 }
 
-/// Three zones with ZooKeeper; `head` follows the name of the cluster.
+/// Returns the runbook for three zones with ZooKeeper. In the spec, `head` follows the name of the cluster.
 std::string with_zookeeper(const std::string& head = "") {
   std::string spec = "[cluster]\nname = \"shop\"\n" + head;
   for (const int zone : {1, 2, 3})
@@ -34,7 +34,7 @@ nodes = [{{ hostname = "m{0}", role = "manager", address = "172.30.0.{0}", publi
   return emit::emit_runbook_markdown(*assessed.report);
 }
 
-/// Whether the section with this heading has these texts, in this order.
+/// Returns true if the section with this heading has these texts, in this order.
 bool in_order(const std::string& text, std::string_view heading, std::initializer_list<std::string_view> parts) {
   std::size_t at = text.find("# " + std::string(heading));
   const std::size_t end = text.find("\n#", at);
@@ -211,7 +211,7 @@ TEST_CASE("before a promotion: what runs on the worker, and its firewall") {
     CHECK(in_order(text, heading,
                    {"stops its containers", "a member of a data quorum (`zk`)", "ssh HOST docker ps\n",
                     "ssh HOST sudo systemctl restart docker\n", "2377/tcp", "`./firewall.sh NAME`", "node promote"}));
-  CHECK_FALSE(contains(emit::emit_runbook_markdown(documents()), "firewall.sh"));  // that plan has none
+  CHECK_FALSE(contains(emit::emit_runbook_markdown(documents()), "firewall.sh"));  // That plan has no firewall script.
 }
 
 TEST_CASE("the members of a data quorum get no forced update") {
