@@ -1,4 +1,4 @@
-// The outputs of OpenTofu as --hosts, and the addresses at which the scripts reach a machine.
+// These tests cover OpenTofu's outputs as input for --hosts, and the addresses at which the scripts reach a machine.
 #include <doctest/doctest.h>
 
 #include <nlohmann/json.hpp>
@@ -25,7 +25,7 @@ const Json kMachines = {{"m", {{"address", "192.0.2.1"}, {"public", "203.0.113.1
 
 std::string bootstrap_of(const std::string& spec) { return cli::test::run({"bootstrap", "-"}, spec).out; }
 
-/// As `tofu output -json` prints them.
+/// Formats `values` as `tofu output -json` does.
 std::string outputs(const Json& values) {
   Json all;
   for (const auto& [name, value] : values.items())
@@ -34,7 +34,7 @@ std::string outputs(const Json& values) {
 }
 
 struct Cloud : FakeSwarm {
-  /// The machines answer at these two addresses alone.
+  /// Runs the bootstrap script. The two machines answer only at the addresses 1 and 2 of `network`.
   Run bootstrap(const std::string& hosts, const std::string& network = "203.0.113.", const std::string& more = "") {
     add_engine(network + "1", "m");
     add_engine(network + "2", "w");
