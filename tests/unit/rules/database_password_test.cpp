@@ -1,4 +1,5 @@
-// The rule database-without-password: what the official entry scripts accept, and what the input does not show.
+// These tests check the rule database-without-password on settings that the official entrypoint scripts accept, and on
+// input that does not show all settings.
 #include <doctest/doctest.h>
 
 #include <nlohmann/json.hpp>

@@ -9,7 +9,8 @@
 namespace planner::test::harm_test {
 namespace {
 
-/// What `report` promises for the files of an example. A layout comes first, and a spec names its own compose files.
+/// Returns what `report` guarantees for an example's files. A layout comes first, and a spec names its own compose
+/// files.
 nlohmann::json promises_for(const rules::Rule& rule, std::span<const text::SourceFile> files) {
   const cli::test::TemporaryFolder folder;
   const cli::test::WorkingFolder working(folder.path);
@@ -31,7 +32,7 @@ nlohmann::json promises_for(const rules::Rule& rule, std::span<const text::Sourc
   if (outcome.code == 2 && rule.refused) return {{"refused", true}};
   REQUIRE_MESSAGE(outcome.code == 0, rule.name, ": ", outcome.err);
   const nlohmann::json application = nlohmann::json::parse(outcome.out)["application"];
-  // The judge's own facts may change one part of an application that stops in any case.
+  // Harm that the evaluator finds by itself may change just one part of an application that stops in any case.
   return {{"verdict", application["verdict"]},
           {"only_if", application["only_if"]},
           {"parts", rule.judged ? application["parts"] : nlohmann::json()}};

@@ -1,4 +1,4 @@
-// The hint on databases behind a virtual IP, and the settings that silence it.
+// These tests cover the hint on databases behind a virtual IP, and the settings that silence the hint.
 #include <doctest/doctest.h>
 
 #include "tests/support/given_stack.hpp"

@@ -1,4 +1,5 @@
-// States of a running Swarm in which the obvious advice would harm: what is said, and what no command may say.
+// These tests cover states of a running Swarm in which the obvious advice would do harm. They check what the commands
+// say, and what no command may say.
 #include <doctest/doctest.h>
 
 #include <nlohmann/json.hpp>
@@ -42,7 +43,7 @@ Json joined_again(const std::string& name, const std::string& state, const std::
   return dump;
 }
 
-/// Each finding as "rule: message; help", a line each.
+/// Returns one line "rule: message; help" for each finding.
 std::string linted(const Json& dump) {
   std::string lines;
   const Json all = Json::parse(run({"lint", "-", "--format", "json"}, dump.dump()).out);
@@ -56,7 +57,7 @@ Json state_of(const Json& dump) {
   return Json::parse(run({"report", "-", "--format", "json"}, dump.dump()).out)["live"];
 }
 
-/// The commands of the script that drift prints against a spec with the managers a, b and d, and the worker c.
+/// Returns the commands of the script that drift prints for a spec with the managers a, b and d, and the worker c.
 std::string drift_plan(const Json& dump) {
   Json planned = {manager("a", 1), manager("b", 2), manager("d", 4), worker("c")};
   const cli::test::TemporaryFolder folder;

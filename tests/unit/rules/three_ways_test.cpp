@@ -30,7 +30,8 @@ bool is_among(const rules::Rule& rule, std::initializer_list<std::string_view> n
   return std::ranges::find(names, rule.name) != names.end();
 }
 
-/// The conversion corrects what these rules report, or leaves it out and says so. It does not reach the Swarm.
+/// Returns true if the conversion corrects the rule's mistake, or drops the setting and says so. Such a mistake does
+/// not reach the Swarm.
 bool is_corrected(const rules::Rule& rule) {
   return is_among(rule,
                   {"env-file-literal", "env-file-refused", "external-name-deprecated", "mount-option-ignored",
@@ -44,8 +45,8 @@ bool is_left_to_deploy(std::string_view stack) {
                              [&](std::string_view part) { return stack.find(part) != std::string_view::npos; });
 }
 
-/// With a spec the nodes are known, and service-unplaceable and start-first-deadlock judge the same on them.
-/// So do the rules on the data quorums of a layout.
+/// Returns true if other rules replace this one when a spec describes the nodes. They are service-unplaceable,
+/// start-first-deadlock and the rules on the data quorums of a layout.
 bool yields_to_layout(const rules::Rule& rule) {
   return is_among(rule,
                   {"data-quorum-on-one-node", "data-quorum-without-spare", "hostname-pinned", "start-first-blocked"});
@@ -55,15 +56,15 @@ bool yields_to_layout(const rules::Rule& rule) {
 bool is_met_by_role(const rules::Rule& rule) { return rule.name == "docker-socket-unpinned"; }
 
 /// The rule is about the lack of quotes, and the default of a variable is always a text.
-bool judges_spelling(const rules::Rule& rule) { return rule.name == "word-read-two-ways"; }
+bool checks_spelling(const rules::Rule& rule) { return rule.name == "word-read-two-ways"; }
 
-/// The stack file of an example that has no spec, dump or second stack file.
+/// Returns the example's stack file, or null if there is none or the example has a spec, a dump or a second stack file.
 const text::SourceFile* stack_file_of(Files example) {
-  const auto is_judged = [](const text::SourceFile& file) {
+  const auto is_input = [](const text::SourceFile& file) {
     return file.name.ends_with(".yml") || file.name.ends_with(".toml") || file.name.ends_with(".json");
   };
-  const auto found = std::ranges::find_if(example, is_judged);
-  return std::ranges::count_if(example, is_judged) == 1 && found->name.ends_with(".yml") ? &*found : nullptr;
+  const auto found = std::ranges::find_if(example, is_input);
+  return std::ranges::count_if(example, is_input) == 1 && found->name.ends_with(".yml") ? &*found : nullptr;
 }
 
 void add_variants(const yaml::YamlValue& root, yaml::YamlValue& value, std::vector<std::string>& variants) {
@@ -76,7 +77,7 @@ void add_variants(const yaml::YamlValue& root, yaml::YamlValue& value, std::vect
   value = std::move(plain);
 }
 
-/// The file once for each of its values, which is then the default of a variable.
+/// Returns one variant of the file for each of its values, in which that value is the default of a variable.
 std::vector<std::string> with_each_default(std::string_view file) {
   std::vector<std::string> variants;
   if (std::optional<yaml::YamlValue> root = yaml::read_yaml(file, "stack.yml").root)
@@ -103,7 +104,7 @@ bool compare_three_ways(const rules::Rule& rule, const std::string& file, const 
   std::vector<text::SourceFile> files{{"stack.yml", file}};
   files.insert(files.end(), example.begin(), example.end());
   const pipeline::Assessed planned = pipeline::assess(kSpec, "cluster.toml", input_files_of(files));
-  if (!planned.report) {  // billions of replicas
+  if (!planned.report) {  // The file asks for billions of replicas.
     CHECK(rules_of(planned.errors) == std::vector<std::string>{"too-large"});
     return false;
   }
@@ -116,7 +117,7 @@ bool compare_three_ways(const rules::Rule& rule, const std::string& file, const 
   const Verdict alone =
       stack.find("${V") == std::string::npos ? plain : verdict_of(lint_alone(file, example), rule.name);
   const Verdict expected = is_corrected(rule) && !is_left_to_deploy(stack) ? Verdict() : alone;
-  if (!rules::is_practice(rule))  // no advice is given on a spec
+  if (!rules::is_practice(rule))  // A spec gets no advice on good practice.
     CHECK(verdict_of(planned.report->findings, rule.name) == (yields_to_layout(rule) ? Verdict() : expected));
   CHECK(verdict_of(lint_alone(stack, example), rule.name) == (is_met_by_role(rule) ? Verdict() : expected));
   return true;
@@ -127,7 +128,7 @@ TEST_CASE("the examples of every stack rule get the same findings alone, through
   for (const rules::Rule* rule : rules::all_rules())
     for (const Files example : {rule->page.bad, rule->page.good}) {
       const text::SourceFile* file = stack_file_of(example);
-      if (file == nullptr || rules::group_of(*rule).name == "comments") continue;  // no comment reaches the Swarm
+      if (file == nullptr || rules::group_of(*rule).name == "comments") continue;  // No comment reaches the Swarm.
       CAPTURE(rule->name);
       const Verdict plain = verdict_of(lint_alone(std::string(file->text), example), rule->name);
       compared += compare_three_ways(*rule, std::string(file->text), plain, example) ? 1 : 0;
@@ -138,10 +139,10 @@ TEST_CASE("the examples of every stack rule get the same findings alone, through
   CHECK(compared > 100);
 }
 
-TEST_CASE("every stack rule judges the default of a variable like any other value") {
+TEST_CASE("every stack rule evaluates the default of a variable like any other value") {
   for (const rules::Rule* rule : rules::all_rules()) {
     const text::SourceFile* file = stack_file_of(rule->page.bad);
-    if (file == nullptr || rules::group_of(*rule).name == "comments" || judges_spelling(*rule)) continue;
+    if (file == nullptr || rules::group_of(*rule).name == "comments" || checks_spelling(*rule)) continue;
     CAPTURE(rule->name);
     const std::size_t expected = only(lint_alone(std::string(file->text), rule->page.bad), rule->name).size();
     for (const std::string& variant : with_each_default(file->text)) {

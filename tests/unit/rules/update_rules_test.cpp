@@ -1,4 +1,5 @@
-// The rules on what an update stops. tests/engines/swarm/updates_on_engine has the same cases on a real engine.
+// These tests cover the rules on tasks that an update stops. tests/engines/swarm/updates_on_engine has the same cases
+// on a real engine.
 #include <doctest/doctest.h>
 
 #include "planner/commands/lint/lint.hpp"
@@ -44,7 +45,7 @@ Findings on_layout(const std::string& stack, std::string_view rule) {
   return only(lint::lint({{"cluster.toml", kLayout}, {"stack.yml", stack}}, order).findings, rule);
 }
 
-/// True if there is exactly one finding, and its message or its help has these words.
+/// Returns true if there is exactly one finding, and its message or its help has these words.
 bool says(const Findings& findings, std::string_view words) {
   return findings.size() == 1 && (findings[0].message + "\n" + findings[0].help).find(words) != std::string::npos;
 }
@@ -106,7 +107,7 @@ TEST_CASE("the only replica of a worker, a tool or a single writer gets no hint"
     CHECK_MESSAGE(alone(stack_of(keys, kDelayed), kReplicas).empty(), keys);
 }
 
-TEST_CASE("start-first is advised only where the new task has room") {
+TEST_CASE("start-first is advised only where a node can take the new task") {
   const std::string host_port =
       stack_of("image: example/web:7, ports: [{target: 80, published: 80, mode: host}]", kDelayed);
   CHECK(says(on_layout(host_port, kReplicas), "make room"));
@@ -124,7 +125,7 @@ TEST_CASE("the advice of start-first includes what Traefik needs for it") {
   CHECK(says(alone(stack, kReplicas), "--providers.swarm.refreshSeconds=1s"));
 }
 
-TEST_CASE("the services of a spec are judged with the update settings of its stack") {
+TEST_CASE("the services of a spec are evaluated with the update settings of its stack") {
   const std::string web =
       kLayout + "[services.app]\nimage = 'example/web:7'\nports = [{ target = 80, published = 80 }]\n";
   CHECK(only(judge_spec(web + "replicas = 1\n"), kReplicas).empty());
@@ -135,7 +136,7 @@ TEST_CASE("the services of a spec are judged with the update settings of its sta
   CHECK(says(only(judge_spec(web + "replicas = 3\nupdate = { parallelism = 2 }\n" + quorum), kMembers), "2 of 3"));
 }
 
-TEST_CASE("the services of a running Swarm are judged with their own update settings") {
+TEST_CASE("the services of a running Swarm are evaluated with their own update settings") {
   const Findings findings = judge_file({"swarm.json", R"([
     {"ID": "n1", "Description": {"Hostname": "one"}, "Spec": {"Role": "manager", "Availability": "active"},
      "Status": {"State": "ready"}, "ManagerStatus": {"Leader": true, "Reachability": "reachable"}},
