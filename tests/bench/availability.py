@@ -1,7 +1,8 @@
 #!/usr/bin/python3
-"""availability.py SWARMPLAN [--smoke]: what the availability adds to `report`, as ratios of processor times.
+"""availability.py SWARMPLAN [--smoke]: measures how much the availability calculation adds to `report`, as ratios of
+processor times.
 
-The aims: at most twice the time for each example, and at most 15 times as much for 1,000 nodes as for 100.
+The aims are at most twice the time for each example, and at most 15 times as much for 1,000 nodes as for 100.
 """
 import os
 import pathlib
@@ -35,7 +36,7 @@ def bench_examples(binary: str, work: pathlib.Path) -> None:
 
 
 def bench_managers(binary: str, work: pathlib.Path) -> None:
-    """15 managers in five regions, with the failure rates of scram_ratio.py."""
+    """Measures the same ratio for 15 managers in five regions, with the failure rates of scram_ratio.py."""
     rates = "[availability]\nregion = { p = 0.0005 }\nzone = { p = 0.001 }\nnode = { p = 0.01 }\n"
     zones = "".join(f"[r{region}.z{zone}]\nmanagers = 1\n" for region in range(5) for zone in range(3))
     (work / "stack.yml").write_text(applications(10, "node.hostname == r{}-z0-manager-1"), encoding="utf-8")

@@ -1,9 +1,10 @@
 #!/usr/bin/python3
-"""first_drill.py BINARY [MEGABYTES [WORKERS]]: seconds until `rehearse` causes its first failure, with placeholders and
-with own images.
+"""first_drill.py BINARY [MEGABYTES [WORKERS]]: measures the seconds until `rehearse` causes its first failure, with
+placeholders and with the user's own images.
 
-The layout has three zones, each with a manager and WORKERS workers (default 1). The images are five of busybox, with
-MEGABYTES (default 500) of random files between them. Needs root. Prints figures, judges nothing.
+The layout has three zones, each with a manager and WORKERS workers (default 1). There are five BusyBox images, with
+MEGABYTES (default 500) of random files between them. The script needs root. It prints the figures and enforces no
+limit.
 """
 import hashlib
 import io
@@ -37,7 +38,7 @@ def layer_of(size):
 
 
 def write_images(path, megabytes):
-    """In the format of `docker save`."""
+    """Writes an image for each service to an archive in the format of `docker save`."""
     manifest = []
     with tarfile.open(path, "w") as archive:
         for name in SERVICES:

@@ -1,8 +1,8 @@
 #!/usr/bin/python3
-"""fix_against_report.py SWARMPLAN [--smoke]: how many times as long `report --fix` takes as `report`.
+"""fix_against_report.py SWARMPLAN [--smoke]: measures how many times as long `report --fix` takes as `report`.
 
-It has a cell for the usual size of each shape with files to edit, for ten times that size, and for a hundred times.
-Equal cells in a row mean that both grow alike. The aim is at most 5; * marks a miss.
+The table has a cell for the usual size of each shape with files to edit, for ten times that size, and for a hundred
+times. Equal cells in a row mean that both commands grow alike. The aim is at most 5; * marks a miss.
 """
 import os
 import pathlib
@@ -18,7 +18,7 @@ OPTIONS = ["--shared", "/mnt/shared"]
 
 
 def seconds_of(command: list[str], files: Files, runs: int) -> float | None:
-    """The least of several runs, each on the files as they were. None if the command does not take them."""
+    """Returns the shortest time of several runs, each on fresh files, or None if the command rejects the files."""
     times = []
     with tempfile.TemporaryDirectory() as name:
         folder = pathlib.Path(name)

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""growth.py SWARMPLAN [--smoke] [WORD...]: what ten times the input costs, for each shape and each command.
+"""growth.py SWARMPLAN [--smoke] [WORD...]: measures what ten times the input costs, for each shape and each command.
 
 The shapes are those of shapes.py. A cell has the ratio of processor times from the usual size to ten times that, and
 from there to a hundred times. The aim is at most 15; * marks a miss. The second table has the seconds at the largest
@@ -15,7 +15,7 @@ import tempfile
 from shapes import SHAPES, Files
 
 AIM = 15
-SHORTEST = 0.01  # seconds; below that the start of the process decides
+SHORTEST = 0.01  # Below this number of seconds, the start of the process dominates the time.
 COMMANDS = {
     "report": ["report"], "page": ["report", "--format", "html"], "lint": ["lint"], "suggest": ["suggest"],
     "maintain": ["maintain"], "max": ["simulate", "--max", "node"], "fail": ["simulate", "--fail", "w1"],
@@ -33,7 +33,7 @@ def arguments_of(command: str, files: Files) -> list[str]:
 
 
 def run_once(command: list[str], folder: pathlib.Path) -> float | None:
-    """Seconds of processor time; None if the command does not take such an input."""
+    """Returns the processor time in seconds, or None if the command rejects the input."""
     shutil.rmtree(folder / "plan", ignore_errors=True)
     with subprocess.Popen(command, cwd=folder, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as process:
         _, status, usage = os.wait4(process.pid, 0)
@@ -44,7 +44,7 @@ def run_once(command: list[str], folder: pathlib.Path) -> float | None:
 
 
 def least_seconds(command: list[str], folder: pathlib.Path, runs: int) -> float | None:
-    """Short runs are repeated, because other programs disturb them most."""
+    """Returns the shortest time. Only short runs are repeated, because other programs disturb them most."""
     least = run_once(command, folder)
     for _ in range(runs - 1):
         if least is not None and least < 0.3:
@@ -53,7 +53,7 @@ def least_seconds(command: list[str], folder: pathlib.Path, runs: int) -> float 
 
 
 def measure(binary: str, shape: str, commands: list[str], smoke: bool) -> dict[str, list[float]]:
-    """For each command its seconds at each size that it takes."""
+    """Returns, for each command, the seconds at each input size that the command accepts."""
     seconds: dict[str, list[float]] = {command: [] for command in commands}
     for step, factor in enumerate((1, 2) if smoke else (1, 10, 100)):
         with tempfile.TemporaryDirectory() as name:

@@ -1,8 +1,8 @@
 #!/usr/bin/python3
-"""large_dumps.py SWARMPLAN [--smoke]: how the time of each command with a dump compares with that of its spec.
+"""large_dumps.py SWARMPLAN [--smoke]: compares the time of each command on a dump and on the matching spec.
 
-A dump of size 1 has 100 nodes in 12 zones and 30 services of 33 tasks, placed at random. The spec is its import.
-The goal: a dump costs at most 3 times its spec.
+A dump of size 1 has 100 nodes in 12 zones and 30 services of 33 tasks, placed at random. The spec is the result of
+`import` on the dump. The goal is that a dump costs at most 3 times its spec.
 """
 import json
 import pathlib
@@ -49,7 +49,7 @@ def processor_seconds(command):
         return usage.ru_utime + usage.ru_stime
     before = used()
     done = subprocess.run(command, capture_output=True, text=True, check=False)
-    if done.returncode not in (0, 1):  # 1 is a verdict
+    if done.returncode not in (0, 1):  # Exit code 1 reports a verdict, not an error.
         sys.exit(f"{command} ended with {done.returncode}: {done.stderr}")
     return used() - before
 

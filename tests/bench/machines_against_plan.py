@@ -1,5 +1,6 @@
 #!/usr/bin/python3
-"""machines_against_plan.py SWARMPLAN [--smoke]: each format of machines for 100,000 machines, beside plan."""
+"""machines_against_plan.py SWARMPLAN [--smoke]: times each format of `machines` for 100,000 machines, relative to
+`plan`."""
 import pathlib
 import statistics
 import subprocess

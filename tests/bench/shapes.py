@@ -1,10 +1,12 @@
-"""Inputs of many shapes. Each function of SHAPES takes a factor, which is 1 for a usual size, and returns the files."""
+"""Generates benchmark inputs of many shapes. Each function of SHAPES takes a factor, which is 1 for a usual size, and
+returns the files."""
 import json
 import random
 from collections.abc import Callable, Sequence
 from typing import Any
 
-Files = dict[str, str]  # by name: the layout first; places.csv is for --places, and stack-N.yml for --stack
+# The keys are file names, and the layout comes first. places.csv is for --places, and stack-N.yml is for --stack.
+Files = dict[str, str]
 Service = dict[str, Any]
 DATA = "/var/lib/postgresql/data"
 
@@ -15,7 +17,7 @@ def service(image: str, replicas: int = 1, where: Sequence[str] = (), **keys: An
 
 
 def stack_file(services: dict[str, Service]) -> str:
-    """Each key of a service is a line of JSON, which is YAML."""
+    """Returns a stack file in which each key of a service is a line of JSON, which is valid YAML."""
     lines = ['version: "3.8"', "services:"]
     for name, keys in services.items():
         lines += [f"  {name}:", *(f"    {key}: {json.dumps(value)}" for key, value in keys.items())]
@@ -24,7 +26,8 @@ def stack_file(services: dict[str, Service]) -> str:
 
 
 def applications(count: int, pin: str = "node.labels.db{} == true", reserve: bool = False) -> str:
-    """A tenth of the services are databases. The others use one of them, and up to three other services."""
+    """Returns a stack file in which a tenth of the services are databases. The others use one of them, and up to three
+    other services."""
     chance = random.Random(1)
 
     def resources() -> Service:
@@ -42,7 +45,7 @@ def applications(count: int, pin: str = "node.labels.db{} == true", reserve: boo
 
 
 def different_sizes(count: int) -> str:
-    """No two services reserve the same."""
+    """Returns a stack file in which no two services reserve the same amount of memory."""
     return stack_file({f"app{i}": service(f"registry.example/app{i}:1", 2, deploy={
         "resources": {"reservations": {"cpus": "0.25", "memory": f"{500_000 + 100 * i}k"}}}) for i in range(count)})
 
@@ -53,13 +56,13 @@ def held_by_labels(count: int) -> str:
 
 
 def pinned_databases(workers: int) -> str:
-    """The services of a spec: on each worker one that keeps a volume there."""
+    """Returns the service tables of a spec that pins a database with a local volume to each worker."""
     return "".join(f'[services.db{i}]\nimage = "postgres:16"\nreplicas = 1\nwhere = "node.hostname == w{i}"\n'
                    f'volumes = ["data{i}:{DATA}"]\n' for i in range(workers))
 
 
 def quorums(count: int, pinned: bool = False) -> str:
-    """Clusters of etcd with three members, each with a client."""
+    """Returns a stack file with etcd clusters that each have three members and a client."""
     services = {}
     for i in range(count):
         names = [f"q{i}-etcd{member}" for member in (1, 2, 3)]
@@ -74,7 +77,7 @@ def quorums(count: int, pinned: bool = False) -> str:
 
 
 def spec(workers: int, goal: bool = False, labelled: bool = False, more: str = "") -> str:
-    """Three zones with a manager each, and the workers w0, w1 and so on."""
+    """Returns a spec of three zones with a manager each, and the workers w0, w1 and so on."""
     lines = [more, '[defaults.workers]\ncpus = 8\nmemory = "16GiB"']
     if goal:
         lines.append("[goals]\napplication = { zone = 1 }")
@@ -100,7 +103,7 @@ def node_list(workers: int) -> str:
 
 
 def task_list(workers: int) -> str:
-    """Ten tasks on each worker, and five of each service."""
+    """Returns a `docker service ps` table with ten tasks on each worker and five tasks for each service."""
     return table([("ID", "NAME", "IMAGE", "NODE", "DESIRED STATE", "CURRENT STATE", "ERROR", "PORTS"),
                   *((f"t{i:011}", f"shop_s{i // 5}.{i % 5 + 1}", "nginx:1.27", f"w{i % workers}", "Running",
                      "Running 2 hours ago", "", "") for i in range(10 * workers))])
@@ -125,7 +128,8 @@ def dumped_node(number: int, workers: int) -> Service:
 
 
 def dump(workers: int) -> str:
-    """Two services for each worker, with reservations. A tenth of them are databases that are pinned to a node."""
+    """Returns a dump with two services for each worker, with reservations. A tenth of them are databases that are
+    pinned to a node."""
     chance, used = random.Random(2), [0] * workers
     objects = [dumped_node(number, workers) for number in range(workers + 3)]
     for i in range(2 * workers):
@@ -149,7 +153,8 @@ def dump(workers: int) -> str:
 
 
 def scattered_dump(workers: int) -> str:
-    """For every ten workers three services of 33 tasks, which are placed at random and reserve nothing."""
+    """Returns a dump with three services of 33 tasks for every ten workers. The tasks are placed at random and reserve
+    nothing."""
     chance = random.Random(workers)
     objects = [dumped_node(number, workers) for number in range(workers + 3)]
     template = {"ContainerSpec": {"Image": "box:1"},
@@ -164,19 +169,19 @@ def scattered_dump(workers: int) -> str:
 
 
 def with_compose(workers: int, stack: str, **options: bool) -> Files:
-    """A spec that names its compose file, which is therefore not an argument."""
+    """Returns a spec that names its compose file, which is therefore not an argument."""
     return {"cluster.toml": spec(workers, more='[stack]\ncompose = "compose.yml"', **options), "compose.yml": stack}
 
 
 def many_managers(count: int) -> Files:
-    """Each has a zone of its own."""
+    """Returns inputs in which each manager has its own zone."""
     zones = "".join(f"z{i} = {{ managers = 1, nodes = [{{ hostname = 'w{i}', role = 'worker' }}] }}\n"
                     for i in range(count))
     return {"cluster.toml": RATES + "[fra]\n" + zones, "stack.yml": applications(10, BY_HOST)}
 
 
 def separate_stacks(count: int) -> Files:
-    """Each has a database on a worker of its own."""
+    """Returns a spec and `count` stacks, each with a database on its own worker."""
     database = {f"stack-{i}.yml": service("postgres:17", 1, [f"node.hostname == fra-z{i % 3}-worker-{i // 3 + 1}"],
                                           volumes=[f"db:{DATA}"], environment=["POSTGRES_PASSWORD=x"])
                 for i in range(count)}

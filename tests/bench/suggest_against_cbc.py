@@ -1,5 +1,6 @@
 #!/usr/bin/python3
-"""suggest_against_cbc.py SWARMPLAN [--check]: suggest for 24 zones with providers across them, beside plan and CBC.
+"""suggest_against_cbc.py SWARMPLAN [--check]: compares `suggest` with `plan` and the CBC solver, for 24 zones with
+providers across them.
 
 CBC gets the same problem as an integer program: the fewest fatal domains, then the fewest levels that get worse, the
 fewest changes, and the fewest managers. Both must find the same four numbers.
@@ -42,7 +43,8 @@ def spec_of(managers, domains):
 
 
 def program_of(managers, domains):
-    """In the LP format. There are 2 t + 1 managers; a domain with more than t of them is fatal."""
+    """Returns the integer program in the LP format. There are 2 t + 1 managers; a domain with more than t of them is
+    fatal."""
     number = {zone: i for i, zone in enumerate(managers)}
     costs = [f"10000 f{i}" for i in range(len(domains))] + [f"10 c{i}" for i in number.values()] + ["t"]
     rows = [" + ".join(f"x{i}" for i in number.values()) + " - 2 t = 1"]
@@ -51,7 +53,8 @@ def program_of(managers, domains):
     for zone, i in number.items():
         rows += [f"c{i} - x{i} >= {-managers[zone]}", f"c{i} + x{i} >= {managers[zone]}"]
     today, worse = sum(managers.values()), []
-    for depth in range(3):  # any k domains hold at most k m + the sum of what each has beyond m, for the best m
+    # Any k domains have at most k * m managers plus the sum of what each has beyond m. The solver picks the best m.
+    for depth in range(3):
         level = [zones for name, zones in domains.items() if name.count(".") == depth and name[0] == "g"]
         heaviest = sorted((sum(managers[zone] for zone in zones) for zones in level), reverse=True)
         if kept := sum(2 * sum(heaviest[:count]) < today for count in (1, 2)):
