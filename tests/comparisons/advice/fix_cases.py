@@ -1,4 +1,4 @@
-"""Small inputs for the tests of `report --fix`."""
+"""Provides small inputs for the tests of `report --fix`."""
 import contextlib
 import pathlib
 import tempfile

@@ -36,7 +36,7 @@ def is_green(application):
 
 
 def deployed_files(output):
-    """The files of the first deploy command; empty if a plan deploys them."""
+    """Returns the files of the first deploy command, or an empty list if a plan deploys them."""
     command = re.search(r"^ *docker stack deploy (.*)$", output.decode(), re.M)
     return shlex.split(command[1])[1:-1:2] if command else []
 

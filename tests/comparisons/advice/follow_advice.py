@@ -1,8 +1,9 @@
-"""follow_advice.py SWARMPLAN [FOLDER]: from a compose file to a stack that survives a zone, by the advice alone.
+"""follow_advice.py SWARMPLAN [FOLDER]: turns a compose file into a stack that survives the loss of a zone, by following
+only the printed advice.
 
-One way is `report --fix`, which docs/guide.md shows. FOLDER gets its files, for a rehearsal. On the other ways, it
-reads `--details` as a user does, and knows nothing of the application: with and without the step that pins services to
-their data, and with the recipe or a managed database. The way by hand must end in the same files as `--fix`.
+One run uses `report --fix`, as docs/guide.md shows. FOLDER gets its files, for a rehearsal. The other runs read
+`--details` as a user does, and know nothing of the application. They run with and without the step that pins services
+to their data, and with the recipe or a managed database. The manual edits must produce the same files as `--fix`.
 """
 import json
 import pathlib
@@ -34,7 +35,7 @@ def merge(into, changes):
 
 
 def steps_of(report):
-    """Each numbered step of "What to change", as a list of its paragraphs with the listing below each."""
+    """Returns each numbered step of "What to change", as a list of its paragraphs with the listing below each."""
     section = re.search(r"^#+ What to change\n(.*?)(?=^#+ |^Goals met|^Not checked)", report, re.M | re.S)
     steps = []
     for step in re.split(r"^\d+\. ", section.group(1), flags=re.M):
@@ -46,10 +47,11 @@ def steps_of(report):
 class User:
     def __init__(self, folder, holds, managed):
         self.folder, self.holds, self.managed = folder, holds, managed
-        self.seen = []  # all that the user has read
+        self.seen = []  # The list collects every text that the user has read.
         shutil.copytree(TOP / "examples/django", folder, dirs_exist_ok=True)
         self.run("report", "docker-compose.yml")
-        self.run("lint", code=1)  # there is no spec yet, so it finds what deploy refuses in the compose file
+        # There is no spec yet, so lint reports what `docker stack deploy` rejects in the compose file.
+        self.run("lint", code=1)
         self.ask = shlex.split(re.search(r"then: swarmplan (.*)", self.run("init").stderr).group(1))
         self.seen.append((folder / "cluster.toml").read_text(encoding="utf-8"))
 
@@ -115,14 +117,15 @@ class User:
 
 
 def shows(text, excerpt):
-    """A line with … stands for any lines."""
+    """Returns whether the text contains the excerpt, in which a line with … stands for any lines."""
     pieces = (re.escape(piece) for piece in excerpt.split("…\n"))
     return re.search(".*".join(pieces), text, re.S) is not None
 
 
 def check_guide(user):
     guide = (TOP / "docs/guide.md").read_text(encoding="utf-8")
-    excerpts = re.findall(r"^```\w+\n(.*?)^```", guide, re.M | re.S)[1:]  # the first is the spec of the README
+    # The first block is skipped, because it is the spec of the README.
+    excerpts = re.findall(r"^```\w+\n(.*?)^```", guide, re.M | re.S)[1:]
     assert len(excerpts) >= 3, excerpts
     for excerpt in excerpts:
         assert any(shows(text, excerpt) for text in user.seen), f"the guide shows what was never printed:\n{excerpt}"

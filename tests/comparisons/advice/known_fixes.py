@@ -1,4 +1,5 @@
-"""known_fixes.py SWARMPLAN: what `report --fix` does and says in known cases. known_moves.py has those on data."""
+"""known_fixes.py SWARMPLAN: checks what `report --fix` does and says in known cases. known_moves.py has the cases about
+data."""
 import json
 import os
 import resource

@@ -1,4 +1,4 @@
-"""known_moves.py SWARMPLAN: which data `report --fix` moves to shared storage, and which it pins."""
+"""known_moves.py SWARMPLAN: checks which data `report --fix` moves to shared storage, and which it pins."""
 import pathlib
 import sys
 import tomllib

@@ -16,7 +16,7 @@ from spec_files import run, run_json, run_seeds, toml_of
 
 FORMS = {"spec": ["cluster.toml"], "compose": ["cluster.toml"], "spec and stack": ["cluster.toml", "stack.yml"],
          "list": ["nodes.txt", "stack.yml", "--places", "places.csv"], "stack": ["stack.yml"], "dump": ["dump.json"]}
-# What is left when no change of placement helps.
+# Only advice with one of these phrases may remain when no change of placement helps.
 FINAL = ("to keep the application up", "it is not known", "make sure that at least two nodes", "add machines for",
          "add managers in more places", "add nodes for", "pin the tasks of", "never enough", "more sites",
          "on the present nodes", "needs all its members")
@@ -35,7 +35,7 @@ def random_nodes(choose):
 
 
 def random_services(choose, nodes):
-    """In the notation of a stack file."""
+    """Returns random services in the notation of a stack file."""
     workers = [node["name"] for node in nodes if node["role"] == "worker"]
 
     def service(image, replicas=1, volume=False, **keys):
@@ -175,7 +175,7 @@ class Files:
 
 
 def weaknesses(application):
-    """Each part with the sizes of the single losses that stop it."""
+    """Returns a pair (part, "node" or "zone") for each kind of single loss that stops a part."""
     return {(part["id"], size) for part in application["parts"] if "member_of" not in part
             for size, lost in (("node", part["fatal_nodes"]), ("zone", set(part["fatal"]) - {"eu"})) if lost}
 

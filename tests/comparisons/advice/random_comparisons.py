@@ -1,7 +1,8 @@
-"""random_comparisons.py SWARMPLAN RUNS [FIRST-SEED]: `report --against` on random applications and layouts.
+"""random_comparisons.py SWARMPLAN RUNS [FIRST-SEED]: checks `report --against` on random applications and layouts.
 
 The order of the services changes nothing. No result of `report --fix` is worse, except that it names data that must be
-moved, and it names each service that has lost a mount. Each worse line on the way back gives a reason.
+moved, and it names each service that has lost a mount. When the fix is undone, each change for the worse gives a
+reason.
 """
 import json
 import pathlib
@@ -28,7 +29,7 @@ def random_layout(choose):
 
 
 def more_services(choose):
-    """Clusters whose names have no common stem, and a proxy."""
+    """Returns, at random, a proxy and a cluster whose service names are only a role and a number, such as master1."""
     services = {}
     if choose.random() < .3:
         stem = choose.choice(["master", "replica", "node"])

@@ -1,8 +1,9 @@
-"""random_fixes.py SWARMPLAN RUNS [FIRST-SEED] [--client]: `report --fix` on random applications in random styles.
+"""random_fixes.py SWARMPLAN RUNS [FIRST-SEED] [--client]: checks `report --fix` on random applications in random
+styles.
 
-Beyond what fix_runs.py checks: no verdict gets worse, nothing is declared, comments, line endings and modes stay, a
-service changes only in how it runs and where its data is, and the patch has no value of an env file. With
---client, `docker stack config` must accept the result if it accepted the input.
+In addition to the checks of fix_runs.py, the test requires that no verdict gets worse, no swarmplan label or job mode
+is added, comments, line endings and modes stay, a service changes only in how it runs and where its data is, and the
+patch has no value of an env file. With --client, `docker stack config` must accept the result if it accepted the input.
 """
 import os
 import pathlib
@@ -40,7 +41,7 @@ def random_mount(choose, name, target):
 
 
 def random_services(choose):
-    common = random_deploy(choose)  # PyYAML writes an object that is used twice with an anchor
+    common = random_deploy(choose)  # PyYAML writes an object that is used twice with an anchor.
 
     def service(image, *mounts, **keys):
         deploy = common if choose.random() < .5 else random_deploy(choose)
@@ -89,7 +90,7 @@ def write_files(choose, form):
 
 
 def comments_outside(text, removed):
-    """Those of a service that is gone may go with it."""
+    """Returns the comments outside the removed services, whose own comments may disappear with them."""
     if removed:
         indent = re.search(r"^ +", text, re.M)[0]
         text = re.sub(rf"^{indent}({'|'.join(removed)}):.*\n?({indent} .*\n?)*", "", text, flags=re.M)
@@ -133,7 +134,8 @@ def one_run(seed):
                for word in (["--stack", "shop=" + name] if form == "named" else [name])]
     after = application_of(*FORMS[form], *recipes, *options)
     for level, state in before["verdict"].items():
-        is_pinned = state == "may_stop" and b"pinned" in output  # its node is known now, and stops it for certain
+        # After pinning, the node of the service is known, and its loss stops the service for certain.
+        is_pinned = state == "may_stop" and b"pinned" in output
         assert STATES.index(after["verdict"][level]) <= STATES.index(state) + is_pinned, (state, after["verdict"])
     assert {part["id"] for part in after["parts"] if part.get("restarts_empty")} <= {
         part["id"] for part in before["parts"] if part.get("restarts_empty")}

@@ -1,4 +1,4 @@
-"""random_moves.py SWARMPLAN RUNS [FIRST-SEED]: suggest, then migrate, then report, on random layouts.
+"""random_moves.py SWARMPLAN RUNS [FIRST-SEED]: runs suggest, then migrate, then report, on random layouts.
 
 This file reads both specs by itself, and counts the managers in each failure domain. The three commands must agree with
 that, no placement may have fewer fatal domains, and every machine that stays must be the same machine.
@@ -41,7 +41,7 @@ def random_spec(choose):
 
 
 def machines_of(path):
-    """By host name: the role, the failure domains, and all that must not change."""
+    """Maps each host name to its role, its failure domains, and the properties that must not change."""
     spec, machines = tomllib.loads(pathlib.Path(path).read_text(encoding="utf-8")), {}
 
     def add(name, role, places, own, address):

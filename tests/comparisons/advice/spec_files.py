@@ -47,7 +47,8 @@ def in_own_folder(job):
 
 
 def run_seeds(one_run, wanted):
-    """`wanted`: the share of the runs that each count must reach, so that the inputs do not become too simple."""
+    """Calls `one_run` for each seed, and exits. `wanted` gives the share of the runs that each count must reach, so
+    that the inputs do not become too simple."""
     first = int(sys.argv[3]) if len(sys.argv) > 3 else 0
     with multiprocessing.Pool(2) as pool:
         jobs = [(one_run, seed) for seed in range(first, first + int(sys.argv[2]))]

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""check.py SWARMPLAN: checks that this build keeps the promises of every release in the folder releases."""
+"""check.py SWARMPLAN: checks that this build keeps the guarantees of every release in tests/data/releases."""
 
 import os
 import re
@@ -16,7 +16,7 @@ EMPTY_LISTS = dict(line.rsplit(": empty ", 1) for line in CORRECTED if " $ " in 
 
 
 def is_corrected(subject, word):
-    """Returns whether this promise was a wrong result, which corrected.txt lists."""
+    """Returns whether this recorded fact was a wrong result, which corrected.txt lists."""
     return any(re.fullmatch(pattern, f"{subject} {word}") for pattern in CORRECTED if " $ " not in pattern)
 
 
@@ -33,7 +33,7 @@ def read_promises(path):
 
 
 def broken_promises(binary, line, promised, folder):
-    """Returns a sentence for each subject that lacks a promised word. New words and subjects are welcome."""
+    """Returns a sentence for each subject that lacks a recorded word. New words and subjects are allowed."""
     try:
         facts, errors = observe(binary, line, folder)
     except ValueError as error:

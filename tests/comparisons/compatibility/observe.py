@@ -13,7 +13,8 @@ from collections import defaultdict
 from pathlib import Path
 from urllib.parse import quote
 
-# The only program in PATH. It answers with the file inspect.json, so that no command reaches an engine.
+# This fake docker is the only program in PATH. It answers with the file inspect.json, so that no command reaches an
+# engine.
 DOCKER = """#!/bin/sh
 case "$*" in
   'node ls -q') echo node ;;
@@ -27,7 +28,8 @@ PLAN_JSON = ("report.json", "dns.json", "route53.json", "bunny.json")
 
 
 def new_facts():
-    """Facts are sets of words by subject, such as {"exit": {"0"}, ".summary": {"error=number"}}."""
+    """Returns an empty collection of facts. Facts are sets of words by subject, such as {"exit": {"0"}, ".summary":
+    {"error=number"}}."""
     return defaultdict(set)
 
 
@@ -78,7 +80,7 @@ def add_schema(facts, schema, root, path="", inside=frozenset()):
 
 def add_help(facts, text):
     """Adds each option with whether it takes a value, its choices, its default and its environment variable."""
-    text = re.sub(r"(?m)^(  \S+)\n  (?=[^- ])", r"\1 ", text)  # a long heading is broken after the name
+    text = re.sub(r"(?m)^(  \S+)\n  (?=[^- ])", r"\1 ", text)  # A long heading is broken after the name.
     for heading in re.findall(r"(?m)^  ((?:-|[A-Z]+ )\S*(?: \S+)*)", text.split("\nExamples:")[0]):
         names, _, rest = heading.partition(" ")
         kind = re.sub(r" ?(Excludes:|Needs:|\(Env:|REQUIRED|\.\.\.).*", "", rest)
@@ -94,7 +96,7 @@ def add_help(facts, text):
 
 
 def add_output(facts, words, text):
-    """Adds what the standard output of this command line promises."""
+    """Adds the facts from the standard output of this command line."""
     if "--help" in words:
         add_help(facts, text)
     elif words == ["explain"]:

@@ -14,7 +14,7 @@ import tempfile
 TOP = pathlib.Path(__file__).resolve().parents[3]
 RELEASES = ["6f390538", "c8e4f5af", "ba91772f", "82fd1103", "fd57a379"]
 WITHOUT_VERDICT = RELEASES[:2]
-MEANT_TO_FAIL = "examples/rehearsal/stack.yml"  # its database comes back empty
+MEANT_TO_FAIL = "examples/rehearsal/stack.yml"  # Its database comes back empty.
 
 
 def unpack(release, folder):
@@ -28,7 +28,7 @@ def unpack(release, folder):
 
 
 def golden_file(folder, example, name):
-    (golden,) = folder.glob("tests/**/golden")  # Its path differs between releases.
+    (golden,) = folder.glob("tests/**/golden")  # The path of the folder differs between releases.
     return golden / "-".join(pathlib.Path(example).with_suffix("").parts[1:]) / name
 
 

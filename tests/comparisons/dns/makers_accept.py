@@ -1,9 +1,10 @@
 #!/usr/bin/python3
-"""makers_accept.py SWARMPLAN octodns|cfn-lint FOLDER: the makers' own programs accept the files that `plan` writes.
+"""makers_accept.py SWARMPLAN octodns|cfn-lint FOLDER: checks that the upstream tools accept the files that `plan`
+writes.
 
-octoDNS loads octodns.yaml, and its provider for Route 53 makes records of it: it fails exactly where the file
-says so. cfn-lint reads route53.json. Nothing asks a cloud. pip installs what is missing into FOLDER, once.
-Exits with 77 where it cannot."""
+octoDNS loads octodns.yaml, and its provider for Route 53 makes records of it: it fails exactly where the file says so.
+cfn-lint reads route53.json. No cloud API is called. pip installs what is missing into FOLDER, once. The test exits with
+77 if the installation fails."""
 import collections
 import importlib.util
 import os
@@ -33,7 +34,7 @@ a = { managers = 1 }
 
 
 def install(tool, folder):
-    """Starts this program again with the packages in its path."""
+    """Installs the packages if they are missing, and restarts this program with them in its path."""
     module, packages = PACKAGES[tool]
     if importlib.util.find_spec(module):
         return
@@ -61,7 +62,8 @@ def plans(swarmplan, work):
 
 
 def route53_refuses(zone_name, plan):
-    """Why octoDNS cannot write the zone to Route 53, or None. Any other mistake in the file is an exception."""
+    """Returns why octoDNS cannot write the zone to Route 53, or None. Any other mistake in the file raises an
+    exception."""
     from octodns.provider import SupportsException
     from octodns.provider.yaml import YamlProvider
     from octodns.zone import Zone

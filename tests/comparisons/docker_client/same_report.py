@@ -1,9 +1,9 @@
 #!/usr/bin/python3
-"""The report on random stack files with override files against the report on what `docker stack config` makes of them.
+"""Compares the report on random stack and override files with the report on their merge by `docker stack config`.
 
 usage: same_report.py SWARMPLAN order|client [ROUNDS] [SEED]
-order: the order of the services, and of the keys of a mapping, changes nothing. This needs no docker.
-client: the comparison with docker. Ends with 77, said loudly, where no client has `docker stack config`.
+order: checks that the order of the services, and of the keys of a mapping, changes nothing. This needs no docker.
+client: compares with docker. It prints a warning and exits with 77 if no client has `docker stack config`.
 """
 import concurrent.futures
 import json
@@ -31,7 +31,7 @@ SPEC = "".join(
 
 
 class Tagged:
-    """A list with a tag of Compose."""
+    """Represents a list with a Compose tag, such as !override."""
 
     def __init__(self, tag, items):
         self.tag, self.items = tag, items
@@ -41,7 +41,7 @@ yaml.SafeDumper.add_representer(Tagged, lambda dumper, value: dumper.represent_s
 
 
 def some_of(rng, choices, share):
-    """A mapping with about this share of the keys, each with one of its values."""
+    """Returns a mapping with about this share of the keys, each with one of its values."""
     return {key: rng.choice(values) for key, values in choices.items() if rng.random() < share}
 
 
@@ -147,7 +147,8 @@ def write(folder, files):
 
 
 def report_of(binary, folder, arguments):
-    """Without what belongs to single files: the findings, and the files and lines that advice names."""
+    """Returns the report without the findings and the advice's files and lines, which depend on the individual
+    files."""
     done = run(folder, binary, "report", *arguments, "--interpolate", "--format", "json")
     if done.returncode != 0:
         raise AssertionError(f"swarmplan report ends with {done.returncode} in {folder}: {done.stderr}")

@@ -1,5 +1,5 @@
-"""logins_against_tools.py SWARMPLAN: a spec is refused for the keys that ssh-keygen refuses, and for the accounts
-that Debian has without a shell."""
+"""logins_against_tools.py SWARMPLAN: checks that a spec is refused for the keys that ssh-keygen refuses, and for the
+accounts that Debian has without a shell."""
 import base64
 import json
 import pathlib
@@ -36,7 +36,7 @@ def field(content: bytes) -> bytes:
 
 
 def on_token(key: str) -> str:
-    """The same key as a FIDO token has it."""
+    """Returns the same key in the format of a FIDO token."""
     kind, text, _ = key.split()
     name = f"sk-{kind}@openssh.com"
     content = field(name.encode()) + base64.b64decode(text)[4 + len(kind):] + field(b"ssh:")

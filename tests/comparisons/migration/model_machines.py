@@ -1,4 +1,5 @@
-"""The machines of a swarm_model.Swarm: they answer the commands of a script, and describe the Swarm for swarmplan.
+"""Simulates the machines of a swarm_model.Swarm: they answer the commands of a script, and describe the Swarm for
+swarmplan.
 
 No command is executed. The script reaches them through two pipes, and its `sleep` only lets time pass in the model.
 """
@@ -26,11 +27,11 @@ sleep() { model - sleep >/dev/null && SECONDS=$((SECONDS + $1)); }
 class Machines:
     def __init__(self, swarm):
         self.swarm, self.migrating = swarm, False
-        self.reached_as = {}  # a host name leads to another machine
-        self.commands = {}  # what the argument of sh -c does to a node; it returns the exit code
+        self.reached_as = {}  # An entry redirects a host name to another machine.
+        self.commands = {}  # Each argument of sh -c maps to a function that acts on a node and returns the exit code.
         self.killed = False
-        self.unreachable_once = set()  # commands for which ssh fails
-        self.before_call = self.after_change = lambda words: None  # the second returns True to kill the script
+        self.unreachable_once = set()  # The connection fails once for each command that ends in one of these words.
+        self.before_call = self.after_change = lambda words: None  # The script is killed if after_change returns True.
 
     def run(self, script, *options):
         """Returns the exit code and the output."""
@@ -234,7 +235,7 @@ def node_list_of(swarm):
 
 
 def stack_of(swarm):
-    """Of the services of the stack shop. JSON is YAML."""
+    """Returns a stack file with the services of the stack shop. The text is JSON, which is valid YAML."""
     services = {}
     for each in (service for service in swarm.services if service.name.startswith("shop_")):
         template = task_template(each)

@@ -85,7 +85,8 @@ def random_target(choose, swarm, plain):
 
 
 def print_script(choose, swarm, plain):
-    """Returns the options of the script, and whether its plan knows the services."""
+    """Writes script.sh. Returns the swarmplan command, the script's options, and whether its plan knows the
+    services."""
     form = choose.choice(["dump", "dump", "spec"] + ["list", "list and stack"] * (not plain) + ["list and stack"])
     migrating = form != "list and stack" and choose.random() < .5
     nodes = list(swarm.nodes)
@@ -135,8 +136,9 @@ def disturb(choose, swarm, known):
 
 
 def is_accepted(harm, allowed, known, announced, services):
-    """`announced`: the services whose own name the script has offered for their data. A plan without services cannot
-    tell that those which the operator lets stop are members of a quorum."""
+    """Returns whether the operator has accepted this harm with --allow. `announced` has the services for which the
+    script has offered `--allow NAME` as consent to a loss of data. A plan without services cannot tell that the
+    services which the operator lets stop are members of a quorum."""
     kind, name = harm
     if kind != "quorum":
         return name in allowed if kind == "replica" else kind == "data" and bool({"data:" + name} & allowed or

@@ -1,5 +1,6 @@
 """scripts_on_model.py SWARMPLAN SCHEMAS: runs the scripts of migrate and maintain in known cases on swarm_model.py, and
-validates the JSON of both commands. random_scripts.py has random cases, and tests/engines/swarm runs them on real engines."""
+validates the JSON of both commands. random_scripts.py has random cases, and tests/engines/swarm runs the scripts on
+real engines."""
 import contextlib
 import copy
 import json
@@ -21,7 +22,7 @@ ETCD = ["etcd", "--initial-cluster=a=http://etcd1:2380,b=http://etcd2:2380,c=htt
 
 
 def nodes(names="a1* b1* c1* a2 b2 c2", **values):
-    """A name begins with its zone; * marks a manager."""
+    """Returns a node for each name. A name begins with its zone; * marks a manager."""
     return [Node(name[:2], "manager" if "*" in name else "worker", **copy.deepcopy(values)) for name in names.split()]
 
 
@@ -80,7 +81,7 @@ class ScriptTest(unittest.TestCase):
         return [line.split()[1] for line in self.swarm.log if line.split()[0] == what]
 
     def assert_shows_warnings(self, text, output):
-        """Each paragraph of the plan that has a word in capitals with a colon, and each note."""
+        """Checks that the script shows each CAREFUL, BREAKS or INCOMPLETE paragraph of the plan, and each note."""
         paragraphs = text.replace("\n     CAREFUL", "\n  - CAREFUL").replace("\n\n", "\n  - ").split("\n  - ")
         notes = text[text.index("NOTES\n") + 6:].split("\n\n")[0]
         marked = [each.split("\n")[0] for each in paragraphs if each.startswith(("CAREFUL:", "BREAKS:", "INCOMPLETE:"))]
@@ -358,7 +359,7 @@ class Maintain(ScriptTest):
 
 
 class ForcedUpdates(ScriptTest):
-    """Each program serves 10 ticks after its start."""
+    """Tests forced updates of programs that begin to serve 10 ticks after their start."""
 
     def start_slow(self, workers="a2 b2", **values):
         self.service = SlowService("shop_web", constraints=WORKERS, **{"warm_up": 10, **values})
@@ -459,7 +460,7 @@ class Migrate(ScriptTest):
         self.assertEqual(self.changed("demote") + self.changed("promote") + self.changed("drain"), [])
 
     def test_a_global_service_does_not_leave_its_data(self):
-        # It may be a cluster, so the plan goes on, and the script asks.
+        # The service may be a cluster, so the plan goes on, and the script asks.
         self.start(nodes(), [Service("shop_files", "influxdb:2", replicas=None, constraints=WORKERS, mounts=VOLUME)])
         self.write({"new.toml": spec_of(nodes("a1* b1* c1* a2 b2"))})
         text = self.print_script("migrate", "dump.json", "new.toml")

@@ -1,5 +1,6 @@
 """Adds to swarm_model.py what decides whether a forced update interrupts a service: health checks, the delay and the
-order of an update, and programs that serve only some time after their start. Source: manager/orchestrator/update."""
+order of an update, and programs that serve only some time after their start. The source is swarmkit's
+manager/orchestrator/update."""
 import json
 from dataclasses import dataclass
 
@@ -10,13 +11,13 @@ from swarm_model import Service, Swarm
 @dataclass(eq=False)
 class SlowService(Service):
     health: bool = False
-    delay: int = 0  # in ticks, which the Swarm shows as seconds
-    warm_up: int = 0  # a health check passes only after so many ticks
+    delay: int = 0  # The unit is ticks, which the Swarm shows as seconds.
+    warm_up: int = 0  # A health check passes only after this many ticks.
     next_at: int = 0
 
 
 class SlowSwarm(Swarm):
-    """Its services are SlowService. The tasks of the start are warm."""
+    """Models a Swarm of SlowService objects. The initial tasks need no warm-up."""
 
     def serves(self, task):
         warm = task.since == 0 or self.now >= task.since + task.service.warm_up

@@ -1,6 +1,6 @@
-"""A Swarm that follows the rules of swarmkit, and notices when a command takes a quorum, a last replica or data.
+"""Models a Swarm by the rules of swarmkit, and notices when a command loses a quorum, a last replica or data.
 
-Time passes in ticks. A task starts in two ticks and stops in one; a reboot takes six. Sources, in moby/swarmkit:
+Time passes in ticks. A task starts in two ticks and stops in one; a reboot takes six. The sources in moby/swarmkit are
 manager/orchestrator (restart, update, global, constraintenforcer) and manager/scheduler.
 """
 import hashlib
@@ -20,8 +20,8 @@ class Node:
     labels: dict = field(default_factory=dict)
     engine: str = "28.5.1"
     up: bool = True
-    listed: bool = True  # in docker node ls
-    member: bool = True  # its engine belongs to the Swarm
+    listed: bool = True  # The node appears in `docker node ls`.
+    member: bool = True  # The node's engine belongs to the Swarm.
     boots: int = 0
     back_at: int = 0
     id: str = ""
@@ -39,19 +39,19 @@ class Node:
 class Service:
     name: str
     image: str = "shop/web:1"
-    replicas: int | None = 1  # None: global
+    replicas: int | None = 1  # None means a global service.
     constraints: list = field(default_factory=list)
     per_node: int = 0
-    mounts: list = field(default_factory=list)  # (type, target); each holds data
+    mounts: list = field(default_factory=list)  # Each mount is a pair (type, target) and holds data.
     arguments: list = field(default_factory=list)
     policy: tuple = (1, "stop-first", "pause")
-    restarts: int | None = None  # how often a task is replaced; None: always
+    restarts: int | None = None  # A task is replaced at most this often. None means no limit.
     spread: bool = False
     start_on: list = field(default_factory=list)
     labels: dict = field(default_factory=dict)
     version: int = 0
     update: str = ""
-    homes: set = field(default_factory=set)  # the nodes that have its data
+    homes: set = field(default_factory=set)  # These nodes have the data of the service.
 
 
 @dataclass(eq=False)
@@ -64,12 +64,12 @@ class Task:
     state: str = "Pending"
     wanted: bool = True
     tries: int = 0
-    blamed: bool = False  # a command stopped the task that it replaces
+    blamed: bool = False  # A command of the script stopped the task that this one replaces.
 
 
 class Swarm:
     def __init__(self, nodes, services, quorums=None):
-        """`quorums`: for each name, how many members it needs, and the names of their services or nodes."""
+        """`quorums` maps each name to the number of members needed and the names of their services or nodes."""
         self.nodes, self.services, self.quorums = nodes, services, quorums or {}
         self.tasks, self.now, self.harm, self.log = [], 0, [], []
         self.update_is_blamed = False
@@ -113,7 +113,7 @@ class Swarm:
         return [task.node for task in self.tasks_of(service) if task.state == "Running" and task.node.ready]
 
     def members_of(self, name):
-        """A task is a member only on a node that has its data."""
+        """Counts the running members of a service or node. A task is a member only on a node that has its data."""
         for service in self.services:
             if service.name == name:
                 return len(set(self.running_on(service)) & service.homes)
@@ -128,7 +128,7 @@ class Swarm:
                         if each.name not in members and self.running_on(each)}
 
     def by_script(self, change, for_good=False):
-        """Makes a change and blames the script for what it takes. With `for_good` no stopped task comes back."""
+        """Makes a change and blames the script for what is lost. With `for_good` no stopped task comes back."""
         before, wanted = self.what_holds(), [task for task in self.tasks if task.wanted]
         change()
         self.stop_misplaced(blamed=True)
@@ -172,7 +172,7 @@ class Swarm:
                 self.add_task(service, 0, node).state = "Starting"
 
     def stop_misplaced(self, blamed):
-        """A drain counts as a restart."""
+        """Stops and replaces the tasks that have failed or cannot stay on their node. A drain counts as a restart."""
         for task in [each for each in self.tasks if each.wanted and each.node]:
             node, service = task.node, task.service
             if node.ready and node.availability != "drain" and self.meets(node, service) and task.state != "Failed":
@@ -183,7 +183,7 @@ class Swarm:
                 new.tries, new.blamed, new.version = task.tries + 1, blamed, task.version
 
     def roll(self, service):
-        """Replaces as many slots as the parallelism says, all if it is 0. Those that were given up come last."""
+        """Replaces as many slots as the parallelism says, all if it is 0. Slots without a task come last."""
         tasks = self.tasks_of(service)
         if any(task.state != "Running" and task.version == service.version for task in tasks):
             return

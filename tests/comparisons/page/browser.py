@@ -13,13 +13,13 @@ FLAGS = ["--headless", "--remote-debugging-pipe", "--no-sandbox", "--disable-gpu
 
 
 class Browser:
-    """One tab. `events` has all that it reported since the page was opened."""
+    """Controls one tab. `events` has all events that the tab has reported since the page was opened."""
 
     def __init__(self):
         self.profile = tempfile.TemporaryDirectory(ignore_cleanup_errors=True)
         (its_in, ours_out), (ours_in, its_out) = os.pipe(), os.pipe()
 
-        def connect():  # Chromium reads from 3 and writes to 4
+        def connect():  # Chromium reads from file descriptor 3 and writes to 4.
             for number, end in zip((3, 4), [fcntl.fcntl(end, fcntl.F_DUPFD, 5) for end in (its_in, its_out)]):
                 os.dup2(end, number)
 
@@ -38,7 +38,7 @@ class Browser:
         return self
 
     def __exit__(self, *_):
-        self.writes.close()  # Chromium ends with its pipe
+        self.writes.close()  # Chromium exits when its pipe closes.
         try:
             self.process.wait(60)
         finally:
@@ -69,7 +69,7 @@ class Browser:
         return message["result"]
 
     def open(self, url):
-        """Loads the page anew, also if only its fragment differs."""
+        """Loads the page again, even if only its fragment differs."""
         for each in ("about:blank", url):
             self.events = []
             self.call("Page.navigate", url=each)
@@ -91,7 +91,7 @@ class Browser:
             self.call("Input.dispatchKeyEvent", type=kind, key=key, windowsVirtualKeyCode=code, text=text)
 
     def troubles(self):
-        """Requests other than that for the page, messages on the console, exceptions, and dialogs."""
+        """Returns requests other than that for the page, messages on the console, exceptions, and dialogs."""
         loud = ("Runtime.consoleAPICalled", "Runtime.exceptionThrown", "Log.entryAdded", "Page.javascriptDialogOpening")
         requests = [event for event in self.events if event["method"] == "Network.requestWillBeSent"]
         return requests[1:] + [event for event in self.events if event["method"] in loud]

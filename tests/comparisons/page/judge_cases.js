@@ -1,4 +1,5 @@
-// What the page computes and words after each failure, for page_under_node.py. It runs after the page's script.
+// Collects the results and texts of the page after each failure, for page_under_node.py. This file runs after the
+// page's script.
 /* global hostsOf, judgeFailure, rowsOf, headlineOf, boxOf */
 /* exported judgeCases */
 

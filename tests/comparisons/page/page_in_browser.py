@@ -1,8 +1,8 @@
-"""The HTML report in Chromium: after random clicks it agrees with `simulate`, and it runs and requests nothing else.
-page_under_node.py compares what the script computes, on many more layouts.
+"""Tests the HTML report in Chromium: after random clicks it agrees with `simulate`, and it runs and requests nothing
+else. page_under_node.py compares what the script computes, on many more layouts.
 
 Usage: page_in_browser.py SWARMPLAN [SETS OF CLICKS FOR EACH LAYOUT]
-Exits with 77 where Chromium is missing."""
+The test exits with 77 if Chromium is missing."""
 import base64
 import collections
 import json
@@ -152,7 +152,7 @@ def check_address_and_keyboard(browser, folder):
 
 
 def check_suggestion(browser, folder):
-    """The switch judges the layout that `suggest --format toml` prints."""
+    """The switch on the page evaluates the layout that `suggest --format toml` prints."""
     better = folder / "better.toml"
     better.write_text(swarmplan("suggest", SHOP, "--format", "toml"), encoding="utf-8")
     browser.open(page_of(SHOP, folder))
@@ -183,7 +183,7 @@ def check_dependencies(browser, folder):
 
 
 def check_good_and_bad(browser, folder):
-    """Both verdicts differ in their colour and in their sign, in light and in dark."""
+    """Good and bad verdicts differ in their colour and in their sign, in light and in dark mode."""
     look = """(box, words) => [getComputedStyle(document.querySelector(box)).backgroundColor,
                                getComputedStyle(document.querySelector(words), "::before").content]"""
     (folder / "good.toml").write_text("".join(f"[r.{zone}]\nmanagers = 1\nworkers = 1\n" for zone in "abc"))
@@ -199,8 +199,8 @@ def check_good_and_bad(browser, folder):
 
 
 def check_for_who_decides(browser, folder):
-    """The first screen has the verdict, the figures and the first fix. Nothing in green contradicts it, and it
-    prints on at most two sheets."""
+    """The first screen has the verdict, the figures and the first fix. Nothing in green contradicts the verdict, and
+    the page prints on at most two sheets."""
     spec = folder / "rated.toml"
     spec.write_text('[availability]\nnode = { mtbf = "1y", mttr = "2h" }\n'
                     + "".join(f"[r.{zone}]\nmanagers = 1\nworkers = 2\n" for zone in "abc"))
@@ -244,7 +244,7 @@ def check_hostile_names(browser, folder):
 
 
 def check_small_and_plain(browser, folder):
-    """On a phone, and without JavaScript."""
+    """Checks the page on a phone, and without JavaScript."""
     (folder / "one.toml").write_text("[r.a]\nmanagers = 1\n")
     (folder / "headless.toml").write_text("[r.a]\nworkers = 2\n")
     browser.resize(360, 740)

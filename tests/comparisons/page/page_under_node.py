@@ -1,7 +1,7 @@
-"""The script of the HTML report under Node.js: after each failure it says of every part what `simulate` says.
+"""Runs the script of the HTML report under Node.js. After each failure it must agree with `simulate` on every part.
 
 Usage: page_under_node.py SWARMPLAN [SEED]
-SWARMPLAN_CASES multiplies the number of random layouts. Exits with 77 where Node.js is missing."""
+SWARMPLAN_CASES multiplies the number of random layouts. The test exits with 77 if Node.js is missing."""
 import collections
 import html
 import json
@@ -18,16 +18,18 @@ from random_layouts import eight_nodes, random_dump, random_spec
 
 TOP = pathlib.Path(__file__).resolve().parents[3]
 SOURCES = TOP / "planner/output/page"
-# All but show_failure.js, which needs a browser.
+# The list omits show_failure.js, which needs a browser.
 SCRIPTS = [*sorted(SOURCES.glob("judge_*.js")), *sorted(SOURCES.glob("word_*.js"))]
 LAYOUTS = [*sorted((TOP / "tests/comparisons/page").glob("*.toml")), TOP / "tests/engines/network/tunnels.toml",
            TOP / "examples/documents/decentralized.toml", TOP / "examples/edge/network.toml"]
 STACK = TOP / "tests/comparisons/page/stack.yml"
 SPECS, DUMPS = 60, 8
-SINGLE, JOINT = 10, 8  # failures of each random layout; the others have three times as many
+# Each random layout gets this many single and joint failures. The fixed layouts get three times as many.
+SINGLE, JOINT = 10, 8
 STATES = ["works", "recovers", "unknown", "may_stop", "stops"]
 
-# The test fails unless the cases reach all of these. A cause counts if the page's words for it are in a row.
+# The test fails unless the cases reach all of EXPECTED. A cause counts if the page's words for it appear in a table
+# row.
 CAUSES = ["no other node meets its constraints", "its data stays on the node", "whose data stays in its zone",
           "its restart condition is none", "Swarm restarts no task", "server of the network storage",
           "may have no room", "may have taken the room", "max_attempts", "network is partitioned", "largest side",
@@ -49,7 +51,7 @@ def swarmplan(*words):
 
 
 def targets_of(page):
-    """By reference, what the button with that reference fails."""
+    """Maps the reference of each button to the places, domains and hosts that the button fails."""
     targets = {}
     for kind, number, ref in re.findall(r'data-(place|domain)="(\d+)"><button class="place" data-ref="(.*?)"', page):
         targets[ref] = {"places": [], "domains": [], "hosts": [], f"{kind}s": [int(number)]}
@@ -59,7 +61,8 @@ def targets_of(page):
 
 
 def failures_of(chance, targets, times):
-    """No failure, single ones and joint ones. Most take a place or a domain, because these partition the network."""
+    """Returns the empty failure, single ones and joint ones. Most fail a place or a domain, because such losses
+    partition the network."""
     nodes = [ref for ref, target in targets.items() if target["hosts"]]
     places = [ref for ref in targets if ref not in nodes]
     single = chance.sample(places, k=min(len(places), times * SINGLE * 2 // 3))
@@ -71,13 +74,13 @@ def failures_of(chance, targets, times):
 
 
 def boxes_of(drawing):
-    """By the numbers of its parts, the fate and the words of each box of the graph."""
+    """Returns the state and the text of each box of the graph, keyed by the numbers of its parts."""
     found = re.findall(r'<g data-parts="(.*?)" data-fate="(.*?)".*?class="p fate".*?>(.*?)<', drawing, re.DOTALL)
     return {tuple(map(int, parts.split())): {"fate": fate, "words": words} for parts, fate, words in found}
 
 
 def under_node(pages):
-    """`pages`: the facts of each page, its failures and its boxes. One process judges all."""
+    """Evaluates all pages in one Node.js process. `pages` has the facts, the failures and the boxes of each page."""
     texts = [path.read_text(encoding="utf-8") for path in (*SCRIPTS, TOP / "tests/comparisons/page/judge_cases.js")]
     call = f"console.log(JSON.stringify({json.dumps(pages)}.map((page) => judgeCases(...page))));"
     done = subprocess.run(["node", "-"], input="\n".join(['"use strict";', *texts, call]), stdout=subprocess.PIPE,
@@ -146,7 +149,7 @@ def compare_parts(shown, told, seen):
         assert "seconds" not in application and "database" in because, (shown["headline"], application)
     elif seconds := re.search(r"down for up to (\d+) s", shown["headline"]["words"]):
         assert int(seconds[1]) == application["seconds"], (shown["headline"], application)
-    if not shown["edges"] and shown["users"] is None:  # otherwise users without an answer come first
+    if not shown["edges"] and shown["users"] is None:  # Otherwise the headline puts users without an answer first.
         assert shown["headline"]["fate"].replace("-", "_") == worst, shown["headline"]
     assert not re.search(r"undefined|NaN|Infinity| 0 s", shown["headline"]["words"]), shown["headline"]
     seen[f"application {worst}"] += 1

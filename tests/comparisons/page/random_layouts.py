@@ -1,8 +1,8 @@
-"""Seeded random inputs that have everything which the judge knows: specs with a compose file, and dumps."""
+"""Generates seeded random inputs that cover all that the evaluator knows: specs with a compose file, and dumps."""
 import json
 import random
 
-# By the name of the volume in the compose file. The server of `on_node` is a node of every layout.
+# The keys are the names of the volumes in the compose file. The server of `on_node` is a node of every layout.
 VOLUMES = {
     "local": {},
     "on_node": {"driver_opts": {"type": "nfs", "o": "addr=files,rw", "device": ":/export"}},
@@ -46,7 +46,7 @@ def add_zones(chance, tables, regions, host):
 
 
 def add_links(chance, tables, regions, zones):
-    """A tree, sometimes with one more link. Some links end at a zone."""
+    """Links the regions as a tree, sometimes with one more link. Some links end at a zone."""
     def end(region):
         inside = [zone for zone in zones if zone.startswith(f"{region}.")]
         return chance.choice(inside) if chance.random() < 0.25 else region
@@ -90,7 +90,7 @@ def random_service(chance, name, zones):
 
 
 def add_dependencies(chance, services):
-    """Uses may form cycles. Some services publish a port, some are optional, and there may be a tool."""
+    """The dependencies may form cycles. Some services publish a port, some are optional, and there may be a tool."""
     for name, service in services.items():
         others = [other for other in services if other != name]
         labels = service["deploy"]["labels"] = {}
@@ -156,7 +156,7 @@ def random_spec(chance, path):
 
 
 def dumped_nodes(nodes):
-    """`nodes`: host name, zone or None, whether it is a manager, whether it is up."""
+    """Returns the nodes as in a dump. Each item of `nodes` is (host name, zone or None, is a manager, is up)."""
     objects = []
     for number, (host, zone, manager, up) in enumerate(nodes):
         objects.append({"ID": f"n{number}", "Status": {"State": "ready" if up else "down"},

@@ -1,4 +1,5 @@
-# A proxy, a chain with a cycle, two stores that keep copies, a pinned database, a tool, a job and an optional service.
+# This stack has a proxy, a chain with a cycle, two stores that keep copies, a pinned database, a tool, a job and an
+# optional service.
 services:
   traefik:
     image: traefik:v3.3

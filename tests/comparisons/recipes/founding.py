@@ -1,4 +1,5 @@
-"""founding.py: tries all short histories of three members, and asks the recipe's script who may found the cluster.
+"""founding.py: tries all short histories of three members, and asks the recipe's script which member may bootstrap the
+cluster.
 
 The model knows what the script cannot see: whether a cluster still runs, and which write was acknowledged last.
 """
@@ -29,7 +30,8 @@ def decide(*lines):
 
 
 def lines_of(world, group):
-    """Only the order of the positions matters, and ranks keep the number of questions small."""
+    """Yields the state line of each member. Only the order of the positions matters, and ranks keep the number of
+    questions small."""
     disks = [disk if number in group else "" for number, disk in zip(ALL, world.disks)]
     order = sorted({disk.position for disk in disks if isinstance(disk, Data)})
     for disk in disks:
@@ -56,7 +58,7 @@ def events_of_cluster(world):
     for number in running:
         if len(running) > 1:
             yield with_members(world, set(running) - {number}, position)
-        # All lose their power when only the writer has the last write on its disk.
+        # All members lose their power when only the writer has the last write on its disk.
         yield with_disks(world, [number], Data(position + 1, running))._replace(running=(), acknowledged=position + 1)
     for number in set(ALL) - set(running):
         yield with_members(world, {*running, number}, position)

@@ -1,6 +1,6 @@
-"""pull_requests.py SWARMPLAN: the snippets of docs/ci.md compare pull requests with their base, in a git
-repository with three stacks. Each job gets a clone of depth 1, as on GitHub and GitLab. GitLab's jobs have only
-BusyBox and git."""
+"""pull_requests.py SWARMPLAN: checks that the snippets of docs/ci.md compare pull requests with their base, in a git
+repository with three stacks. Each job gets a clone of depth 1, as on GitHub and GitLab. GitLab's jobs have only BusyBox
+and git."""
 import base64
 import contextlib
 import http.server
@@ -35,7 +35,8 @@ LOGIN = "basic " + base64.b64encode(f"x-access-token:{TOKEN}".encode()).decode()
 SAME = (0, "Nothing changed.")
 WORSE = (1, "web now is down until it recovers")
 
-# The files of the base that differ from FILES, those of the pull request, the exit code, and words of the result.
+# Each case lists the files of the base that differ from FILES, those of the pull request, the exit code, and words of
+# the result.
 REQUESTS = [
     ({}, {"notes.txt": "nothing"}, 0, "Nothing changed."),
     ({}, {"app.yml": APP.replace("3", "1")}, 1, "web now is down until it recovers"),
@@ -76,7 +77,7 @@ def commit(folder, files):
 
 
 class Request:
-    """A repository in which the branch `request` has left `main`."""
+    """Creates a repository in which the branch `request` has branched off `main`."""
 
     def __init__(self, work, of_base, of_request):
         self.work = work
@@ -109,7 +110,7 @@ class Request:
 
 
 def evaluate(text, context):
-    """Knows as much of GitHub's expressions as action.yml uses: names, strings and ||."""
+    """Evaluates as much of GitHub's expressions as action.yml uses: names, strings and ||."""
     if not text.startswith("${{"):
         return text
     terms = text.strip("${} ").split(" || ")
@@ -133,7 +134,7 @@ def github(clone, context, compare=STACKS, **given):
 
 
 def image(work, *programs):
-    """A folder for PATH, with BusyBox and these programs."""
+    """Returns a folder for PATH, with BusyBox and these programs."""
     folder = pathlib.Path(tempfile.mkdtemp(dir=work))
     subprocess.run([shutil.which("busybox"), "--install", "-s", folder], check=True)
     for program in programs:
@@ -211,7 +212,7 @@ def check_first_user(work):
 
 
 def check_main_got_worse(work):
-    """That is not the fault of the request, unless the user chooses the old base."""
+    """A regression on main is not the fault of the request, unless the user chooses the old base."""
     request = Request(work, FILES, {"notes.txt": "nothing"})
     target = request.advance_main({"app.yml": FRAGILE})
     merge = request.merge()
@@ -230,7 +231,7 @@ def check_head_behind_main(work):
 
 
 def check_head_is_merge(work):
-    """Its first parent has the change already."""
+    """The first parent of the merge commit already has the change."""
     request = Request(work, FILES, {"app.yml": FRAGILE})
     target = request.advance_main({"notes.txt": "nothing"})
     request.head = request.merge("request", "main")
@@ -254,7 +255,7 @@ def check_other_events(work):
 
 
 def check_untracked_files(work):
-    """The arguments name one by its full path, and only the spec names the other."""
+    """The arguments name one untracked file by its full path, and only the spec names the other."""
     files = {"cluster.toml": CLUSTER + "[stack]\ncompose = ['app.yml', 'erzeugt/für alle.yml']\n",
              "app.yml": APP.replace("3", "'${COUNT:?}'"), ".gitignore": ".env\n"}
     request = Request(work, files, {"app.yml": FRAGILE})

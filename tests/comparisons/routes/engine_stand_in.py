@@ -1,4 +1,4 @@
-"""A stand-in for the parts of Docker's API that Traefik reads, and a web server that stands for every task."""
+"""Provides a stand-in for the parts of Docker's API that Traefik reads, and a web server that stands for every task."""
 import http.server
 import json
 import re
@@ -49,14 +49,14 @@ def serve(server: socketserver.BaseServer) -> None:
 
 
 def start_task() -> int:
-    """Returns its port."""
+    """Starts the web server that stands for every task, and returns its port."""
     server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler)
     serve(server)
     return server.server_port
 
 
 def start_engine(socket: Path, services: dict[str, dict[str, str]]) -> socketserver.BaseServer:
-    """`services` has the labels of each service. Each has one running task."""
+    """Starts the stand-in for Docker's API. `services` has the labels of each service, which has one running task."""
     class Engine(Handler):
         def do_GET(self) -> None:
             url = urllib.parse.urlsplit(self.path)

@@ -1,4 +1,4 @@
-"""Routes with a mistake, each with the fix that `lint` prints, and routes that only look wrong."""
+"""Lists routes with a mistake, each with the fix that `lint` prints, and routes that only look wrong."""
 from dataclasses import dataclass, field
 
 V2, V30, V37 = "2.11.2", "3.0.0", "3.7.1"
@@ -16,12 +16,12 @@ SOUND = [ENABLE, RULE, PORT]
 class Case:
     name: str
     releases: tuple[str, ...]
-    labels: list[str]  # of the service web
-    rule: str = ""  # that reports it; empty if the route works
-    says: str = ""  # a part of the printed fix
-    # What that fix replaces in the labels and flags. Without it, the printed rule is used.
+    labels: list[str]  # The labels belong to the service web.
+    rule: str = ""  # This lint rule reports the mistake. It is empty if the route works.
+    says: str = ""  # The printed fix must contain this text.
+    # The pair (old, new) applies the fix to the labels and flags. With None, the printed routing rule is used.
     fix: tuple[str, str] | None = None
-    other: list[str] = field(default_factory=list)  # the labels of a second service
+    other: list[str] = field(default_factory=list)  # These labels belong to a second service.
     flags: list[str] = field(default_factory=list)
     request: str = "shop.example/api/7?page=2"
     entry_point: str = "web"

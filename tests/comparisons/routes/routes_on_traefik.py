@@ -2,7 +2,8 @@
 """routes_on_traefik.py SWARMPLAN DIR RELEASE [NAME]: compares what swarmplan says of routes with a real Traefik.
 
 A route with a mistake must get a finding, a verdict that it stops, and 404. With the printed fix it must get no
-finding, a promise, and 200. Traefik comes from conda-forge, and is kept in DIR. NAME selects cases by a part of theirs.
+finding, a verdict that it survives, and 200. Traefik comes from conda-forge, and is kept in DIR. NAME selects cases by
+a part of their names.
 """
 import http.client
 import json
@@ -89,7 +90,7 @@ def free_ports() -> dict[str, int]:
 
 
 def wait_until_ready(traefik: "subprocess.Popen[bytes]", port: int) -> bool:
-    """False if Traefik has ended."""
+    """Returns True once Traefik has read the labels, or False if Traefik has exited."""
     deadline = time.monotonic() + 120
     while status_of(port, "localhost/ready") != 200:
         if traefik.poll() is not None:
@@ -133,7 +134,7 @@ def with_fix(case: Case, printed: str) -> Case:
 
 
 def fault_in(bench: Bench, case: Case) -> str:
-    """Empty if swarmplan and Traefik agree."""
+    """Describes how swarmplan and Traefik disagree. The result is empty if they agree."""
     if case.rule:
         findings, state, status = observe(bench, case)
         refused = NOT_STARTED if case.rule == "proxy-flag-refused" else 404
