@@ -1,4 +1,4 @@
-"""On which continent GeoNames places each country, and MaxMind after it. It is not the list that swarmplan has."""
+"""Lists the continent of each country according to GeoNames, which MaxMind follows. swarmplan has a separate list."""
 CONTINENTS = {
     "AF": "AO BF BI BJ BW CD CF CG CI CM CV DJ DZ EG EH ER ET GA GH GM GN GQ GW KE KM LR LS LY MA MG ML MR MU MW MZ "
           "NA NE NG RE RW SC SD SH SL SN SO SS ST SZ TD TG TN TZ UG YT ZA ZM ZW",

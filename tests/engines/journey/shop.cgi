@@ -1,6 +1,6 @@
 #!/bin/sh
-# The web application of the journey. ?health needs both stores. ?NUMBER stores an order in the database, in the queue
-# and as an upload. ?orders prints those that have both their row and their upload.
+# This script is the web application of the journey. ?health needs both stores. ?NUMBER stores an order in the database,
+# in the queue and as an upload. ?orders prints the orders that have both their row and their upload.
 export PGCONNECT_TIMEOUT=2
 
 sql() { timeout 4 psql -X -q -At -v ON_ERROR_STOP=1 "$DATABASE_URL" -c "$1"; }

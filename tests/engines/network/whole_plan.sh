@@ -1,4 +1,4 @@
-# The last part of wireguard_in_namespaces: runs every script of whole_plan.toml's plan, in the order of NEXT.md.
+# This last part of wireguard_in_namespaces runs every script of whole_plan.toml's plan, in the order of NEXT.md.
 #
 # Five machines have real engines. The operator is a sixth namespace, outside of the tunnels: a command reaches a machine only
 # if a connection from there to port 22 does. Only ssh and systemctl are replaced.
@@ -36,7 +36,7 @@ END
 chmod +x on bin/systemctl
 export SWARMPLAN_ON=/run/whole/on
 
-# start_machine NAME ADDRESS: an engine, something that listens on ssh's port, and a copy of /etc on write.
+# start_machine NAME ADDRESS: starts an engine and a listener on ssh's port, with a copy-on-write /etc.
 start_machine() {
   local machine name
   engine_start "$1" "$2"
@@ -45,14 +45,14 @@ start_machine() {
   mount -t overlay etc -o "lowerdir=/etc,upperdir=$machine/changes,workdir=$machine/work" "$machine/etc"
   ln -s "$engine/usr/libexec/docker/cli-plugins" "$machine/home/.docker/"
   echo "$2" >"$machine/cable"
-  # The inner address too, so that only the missing route refuses it.
+  # The address inside the tunnels is registered too, so that only the missing route makes it unreachable.
   for name in "$1" "$2" $(sed -n "s/.*\"$1\".* address = \"\([0-9.]*\)\".*/\1/p" "$here/whole_plan.toml"); do
     ln -s "$machine" "names/$name"
   done
   nsenter --net="/run/netns/e${machine##*/}" busybox httpd -p 22 -h /run/whole/bin
 }
 
-# script COMMAND...: it must succeed. What it said is in `output`.
+# script COMMAND...: runs the command, which must succeed, and stores its output in `output`.
 script() { output=$("$@" 2>&1) || fail "$* ended with $?:"$'\n'"$output"; }
 client() { nsenter --net=/run/netns/operator curl --noproxy '*' -fsS --max-time 3 "http://$1/" 2>/dev/null; }
 answers() { [[ $(client "$1") == "$2" ]]; }

@@ -1,4 +1,4 @@
-# An application that knows Redis by its name and port. /cgi-bin/add?N stores a number, and /cgi-bin/list prints them all.
+# This application knows Redis by its name and port. /cgi-bin/add?N stores a number, and /cgi-bin/list prints them all.
 version: "3.8"
 services:
   web:

@@ -1,4 +1,5 @@
-// A module of Redis that has only a name. The first word of a context is the function that finds the server's others.
+// This Redis module has only a name. The first word of a context points to the function that looks up the server's
+// other functions.
 typedef int (*FindFunction)(const char* name, void* found);
 typedef void (*SetAttributes)(void* context, const char* name, int version, int api_version);
 

@@ -1,12 +1,14 @@
-# Sourced after engines_enter: runs the scripts of the Redis recipe in its stand-in images, without Docker. So a test can
-# choose the address of each task and the order of all events. A task is a digit, which ends its address.
+# Tests source this file after engines_enter. It runs the scripts of the Redis recipe in its stand-in images, without
+# Docker. So a test can choose the address of each task and the order of all events. A task is a digit, which ends its
+# address.
 # shellcheck shell=bash
 # shellcheck disable=SC2154  # engines.sh sets engines_home
 
 password=$' --a "b" \'c\' $d \\x41 #e %s ü\n{{f}} ' options=''
 declare -A processes
 
-# unpack IMAGES_DIR STACK SERVER: SERVER is redis or valkey. Its files go to the folder redis.
+# unpack IMAGES_DIR STACK SERVER: unpacks the images and the recipe's scripts. SERVER is redis or valkey. Its files go
+# to the folder redis.
 unpack() {
   local name image
   for name in redis haproxy; do
@@ -41,7 +43,7 @@ plug_in() {
   link "$1" up
 }
 
-# run_script TASK IMAGE USER DISK VARIABLE=VALUE...: in the background.
+# run_script TASK IMAGE USER DISK VARIABLE=VALUE...: runs the recipe's script for that image in the background.
 run_script() {
   mkdir -p "$4"
   chown "$3" "$4"
@@ -55,7 +57,7 @@ run_script() {
       chroot --userspec "$2" "$1" /bin/sh /script' sh "$engines_home/$2" "$3" "$4" >>"$engines_home/$2-$1.log" 2>&1 &
 }
 
-# start TASK MEMBER: the file of hosts stands in for Docker's DNS.
+# start TASK MEMBER: starts a member. /etc/hosts stands in for Docker's DNS.
 start() {
   plug_in "$1"
   echo "$(address "$1") redis-member$2" >"$engines_home/$2.host"
@@ -65,7 +67,7 @@ start() {
   disown
 }
 
-# start_proxy TASK: it shares the address of that task, and is cut off with it.
+# start_proxy TASK: starts a proxy that shares the address of that task, and is cut off with it.
 start_proxy() {
   plug_in "$1"
   run_script "$1" haproxy 99:99 "$engines_home/no-disk" "REDIS_SERVERS=$(echo 192.0.2.{1,2,3}:6380)"
@@ -83,7 +85,7 @@ power_off() {
 
 lose_disk() { rm -r "${engines_home:?}/disk$1"; }
 
-# redis_on TASK PORT ARGUMENT...
+# redis_on TASK PORT ARGUMENT...: runs redis-cli in the network namespace of that task.
 redis_on() {
   local variables=()
   [[ -z $password ]] || variables=("REDISCLI_AUTH=$password")

@@ -1,5 +1,6 @@
-# Sourced by the tests of a database's recipe: a Swarm of three managers a1, b1 and c1, and a client that writes numbers.
-# The test sets `here`, `recipe` (its folder) and `archives` (the names of the image files), and defines these:
+# The tests of the database recipes source this file. It provides a Swarm of three managers a1, b1 and c1, and a client
+# that writes numbers. The test sets `here`, `recipe` (its folder) and `archives` (the names of the image files), and
+# defines these functions:
 #
 #   sql NODE QUERY    asks the member on that node
 #   put NODE NUMBER   stores the number in the table `numbers`, as a client on that node
@@ -16,7 +17,7 @@
 . "$here/../image_names.sh"
 
 witness=a1
-node_of=('' a1 b1 c1) # by the number of its member
+node_of=('' a1 b1 c1) # The index is the number of the member.
 
 # enter_test CASE SWARMPLAN IMAGES [DIR]: returns in the namespaces of the engines, and in an empty folder.
 enter_test() {
@@ -30,19 +31,19 @@ enter_test() {
   done
   engines_enter "$0" "$@"
   cd "$engines_home" || exit
-  engine_options=(--storage-driver overlay2) # vfs would copy the large image for each container
-  mount -o remount,size=90% /run             # up to four engines keep their copy of it there
+  engine_options=(--storage-driver overlay2) # The vfs driver would copy the large image for each container.
+  mount -o remount,size=90% /run             # Up to four engines keep their copy of the image in /run.
 }
 
 on() { DOCKER_HOST=$(engine_socket "$1") "${@:2}"; }
 
-# add_node NAME manager|worker
+# add_node NAME manager|worker: starts an engine, loads the images, and adds the node to the Swarm.
 add_node() {
   local name
   boot "$1"
   for name in "${archives[@]}"; do on "$1" docker load --quiet --input "$images/$name.tar" >/dev/null; done
   if [[ $1 == "$witness" ]]; then
-    # Few managers on a busy machine would take each other for dead.
+    # With the default heartbeat, the few managers on a busy machine would consider each other down.
     ask swarm init --advertise-addr "$(address_for "$1")" --dispatcher-heartbeat 10s --task-history-limit 2 >/dev/null
   else
     engine_join "$1" "$(ask swarm join-token -q "$2")" "$(address_for "$witness")"
@@ -59,7 +60,7 @@ start_swarm() {
   passed "three engines $(ask version --format '{{.Server.Version}}') are a Swarm"
 }
 
-# deploy_files FILE...
+# deploy_files FILE...: deploys the files as the stack shop.
 deploy_files() { engine_change "$witness" stack deploy --resolve-image never "${@/#/--compose-file=}" shop || fail "deploy of $*"; }
 
 # block HEADING NUMBER: prints that block of commands of OPERATIONS.md.
@@ -78,13 +79,13 @@ follow() {
   run 0 on "$1" timeout 180 bash -e -o pipefail -c "$commands"
 }
 
-# within NODE SERVICE COMMAND...
+# within NODE SERVICE COMMAND...: runs the command in the service's container on that node.
 within() { on "$1" docker exec -i "$(on "$1" docker ps -q --filter "name=shop_$2")" "${@:3}"; }
 
-# member_log NODE: of the present container and those before it, the newest first.
+# member_log NODE: prints the logs of the current container and those before it, the newest first.
 member_log() { on "$1" docker ps -aq --filter name=shop_db-member | on "$1" xargs -r -n 1 docker logs 2>&1; }
 
-# eventually WHAT COMMAND...
+# eventually WHAT COMMAND...: waits up to 180 s for the command to succeed, or else fails with diagnostics.
 eventually() {
   wait_for 180 "${@:2}" && return
   ask stack ps --no-trunc shop >&2 || true
@@ -101,7 +102,7 @@ start_writing() {
     while [[ -e writing ]]; do
       number=$((number + 1))
       ! put "${node_of[number % 3 + 1]}" "$number" || echo "$number ${EPOCHREALTIME/./}" >>acknowledged
-      sleep 0.2 # keeps the writer from taking a whole processor
+      sleep 0.2 # The pause keeps the writer from taking a whole processor.
     done
     : >written
   ) &
@@ -132,7 +133,7 @@ has_logged() { [[ $(member_log "$1") == *"$2"* ]]; }
 member_container() { on "$1" docker ps -q --filter name=shop_db-member; }
 
 cut_all_power() {
-  disown -a # or bash would tell of the end of each engine
+  disown -a # Otherwise bash would report each engine that is killed.
   engine_power_off a1 b1 c1
   engine_power_on a1 b1 c1
   writes_go_on

@@ -1,4 +1,4 @@
-# Sourced by the scripts that build images from the programs of this machine, and write them with a real `docker save`.
+# Scripts source this file to build images from the programs of this machine, and write them with a real `docker save`.
 # shellcheck shell=bash
 # shellcheck disable=SC2154  # engines.sh sets engines_home
 
@@ -13,7 +13,8 @@ export PATH=${postgres:-/nowhere}:/usr/sbin:/usr/bin:/sbin:/bin LC_ALL=C
 unset DOCKER_HOST DOCKER_CONTEXT DOCKER_TLS_VERIFY
 saved=()
 
-# start_builder: call it after engines_enter. It changes the working directory.
+# start_builder: starts the engine that builds the images. Call it after engines_enter. It changes the working
+# directory.
 start_builder() {
   cd "$engines_home" || exit
   export DOCKER_CONFIG=$PWD/config
@@ -24,7 +25,7 @@ start_builder() {
   engines_wait
 }
 
-# begin NAME PROGRAM...: the folder images/NAME, with busybox, the programs and their libraries.
+# begin NAME PROGRAM...: creates the folder images/NAME, with busybox, the programs and their libraries.
 begin() {
   local applet
   mkdir -p "images/$1"/{bin,etc,data,www/cgi-bin}
@@ -36,8 +37,8 @@ begin() {
   with_libraries "images/$1" "${@:2}"
 }
 
-# with_debian SUITE PACKAGES "$0" "$@": installs a small Debian, and starts the script again, where this returns. Call it
-# before engines_enter, because those namespaces reach no name server. PACKAGES has commas.
+# with_debian SUITE PACKAGES "$0" "$@": installs a small Debian, and starts the script again, where this returns. Call
+# it before engines_enter, because those namespaces reach no name server. PACKAGES is a comma-separated list.
 with_debian() {
   [[ ! -v DEBIAN_ROOT ]] || return 0
   stand_ins_or_skip mmdebstrap
@@ -63,5 +64,5 @@ finish() {
   saved+=("$2")
 }
 
-# save FILE: all images that were finished.
+# save FILE: writes all finished images to FILE.
 save() { docker save -o "$1" "${saved[@]}"; }

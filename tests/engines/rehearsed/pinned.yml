@@ -1,4 +1,4 @@
-# Holds the database of postgres.yml to one node.
+# This file pins the database of postgres.yml to one node.
 services:
   db:
     deploy:

@@ -1,4 +1,5 @@
-# Sourced by the tests that rehearse the stacks of this folder. They set swarmplan and images, and may set engine.
+# The tests that rehearse the stacks of this folder source this file. They set `swarmplan` and `images`, and may set
+# `engine`.
 # shellcheck shell=bash
 # shellcheck disable=SC2154  # the tests set the variables
 
@@ -42,5 +43,5 @@ expect_lost() {
   [[ $said != none ]] || expect 'all(.drills[].application; .lost == 0)'
 }
 
-# expect FILTER: jq must find it true of the last result.
+# expect FILTER: checks that the jq filter is true for the last result.
 expect() { jq -e "$1" "$work/result" >/dev/null || fail "this does not hold: $1"; }

@@ -1,4 +1,4 @@
-# A store that is useless after it has moved: seed sets it up only once, and keeps a mark of that in a volume and a path.
+# The store is useless after it has moved: seed sets it up only once, and keeps a mark of that in a volume and a path.
 services:
   store:
     image: redis:local

@@ -1,5 +1,5 @@
-# The application of tests/engines/swarm/application_on_engines. A request passes proxy and web, which asks prices and store.
-# Names resolve to tasks, and the port is the host's.
+# tests/engines/swarm/application_on_engines rehearses this application. A request passes proxy and web, which asks
+# prices and store. Names resolve to tasks, and the port is the host's.
 version: "3.8"
 
 services:

@@ -1,4 +1,4 @@
-# Traefik in front of a service that has all that Swarm asks for an update without a gap.
+# Traefik runs in front of a service that has all that Swarm needs for an update without downtime.
 services:
   traefik:
     image: traefik:local

@@ -1,4 +1,4 @@
-# A fix of proxy-keeps-stopped-tasks for traefik.yml.
+# This file fixes the finding proxy-keeps-stopped-tasks in traefik.yml.
 services:
   site:
     deploy:

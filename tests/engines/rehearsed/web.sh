@@ -1,5 +1,6 @@
 #!/bin/sh
-# The page of shop.yml. It answers only if prices and store do. /?7 stores a number, and /?list prints all of them.
+# This script serves the page of shop.yml. It answers only if prices and store do. /?7 stores a number, and /?list
+# prints all of them.
 case ${QUERY_STRING-} in
   '') set -- ping ;;
   list) set -- smembers numbers ;;

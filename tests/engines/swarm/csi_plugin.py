@@ -1,4 +1,4 @@
-"""The smallest CSI plugin that Swarm accepts, for cluster_volume_on_engines. It runs inside a Docker plugin.
+"""Implements the smallest CSI plugin that Swarm accepts, for cluster_volume_on_engines. It runs inside a Docker plugin.
 
 A volume is a folder in STORAGE, which all engines of the test reach. An attachment is an empty file beside it, so
 the test can see whether Swarm has asked to detach a volume. The plugin refuses nothing: whatever holds a task back

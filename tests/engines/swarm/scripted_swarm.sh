@@ -1,5 +1,5 @@
-# Sourced, after engines.sh, by the tests that run the scripts of migrate and maintain on real engines. A host name is a
-# letter, which is its zone, and a digit. `witness` names the manager that the test itself asks.
+# The tests that run the scripts of migrate and maintain on real engines source this file after engines.sh. A host name
+# is a letter, which is its zone, and a digit. `witness` names the manager that the test itself asks.
 # shellcheck shell=bash
 # shellcheck disable=SC2154  # the test sets here and witness
 
@@ -11,14 +11,15 @@ passed() { printf '%4d s  %s\n' "$SECONDS" "$*"; }
 said() { [[ $output == *"$1"* ]] || fail "no \"$1\" in:"$'\n'"$output"; }
 ask() { docker -H "$(engine_socket "$witness")" "$@"; }
 
-# run CODE COMMAND...: it ends with CODE; what it says is in `output`.
+# run CODE COMMAND...: runs the command, which must exit with CODE, and stores its output in `output`.
 run() {
   local code=0
   output=$("${@:2}" 2>&1) || code=$?
   [[ $code == "$1" ]] || fail "${*:2} ended with $code instead of $1:"$'\n'"$output"
 }
 
-# killed_after PATTERN SCRIPT ARGUMENT...: kill -9 for the script as soon as a docker command of that pattern has returned.
+# killed_after PATTERN SCRIPT ARGUMENT...: runs the script, and sends it SIGKILL as soon as a docker command of that
+# pattern has returned.
 killed_after() { KILL_AFTER=$1 run 137 setsid bash "${@:2}"; }
 
 address_for() { printf '192.0.2.%d' "$((($(printf '%d' "'$1") - 96) * 9 + ${1:1}))"; }
@@ -45,8 +46,8 @@ END
   for name; do tar -C box -c . | docker -H "$(engine_socket "$name")" import - box:1 >/dev/null; done
 }
 
-# write_restart: ./restart is a command for maintain.sh that restarts the engine. It adds a line to `restarted`: the name
-# of the node, followed by the containers that still ran.
+# write_restart: writes ./restart, a command for maintain.sh that restarts the engine. It adds a line to `restarted`:
+# the name of the node, followed by the containers that still ran.
 write_restart() {
   cat >restart <<END
 #!/bin/bash
@@ -62,7 +63,8 @@ END
   chmod +x restart
 }
 
-# write_spec NAME...: a * after the name makes it a manager. Zones from x on are in a region of their own.
+# write_spec NAME...: prints a spec with these nodes. A * after the name makes it a manager. Zones from x on are in a
+# region of their own.
 write_spec() {
   local word role region
   for word; do
@@ -74,7 +76,8 @@ write_spec() {
   done
 }
 
-# deploy NAME REPLICAS OPTION...: the tasks sleep for `lifetime`, by which a test can tell their processes from others.
+# deploy NAME REPLICAS OPTION...: creates a service whose tasks sleep for `lifetime`, by which a test can tell their
+# processes from others.
 deploy() {
   timeout 120 docker -H "$(engine_socket "$witness")" service create --quiet --name "$1" --replicas "$2" "${@:3}" \
     --no-resolve-image --stop-grace-period 1s --restart-delay 1s --update-monitor 1s \
@@ -83,7 +86,7 @@ deploy() {
 
 voters() { ask node ls --format '{{if .ManagerStatus}}{{.Hostname}}{{end}}'; }
 
-# settled COUNT: every node is Ready, and so many are managers, all of them reachable.
+# settled COUNT: succeeds if every node is Ready, and COUNT nodes are managers, all of them reachable.
 settled() {
   local list
   list=$(ask node ls --format '{{.Status}} {{.ManagerStatus}}' 2>/dev/null) || return 1

@@ -1,5 +1,6 @@
-# Sourced after engines.sh by the tests of examples/appwrite: one image that stands in for all images of a file. Each of
-# Appwrite's programs is a web server that answers with its name and its variables. Redis and HAProxy are the system's.
+# Tests source this file after engines.sh. For examples/appwrite, it builds one image that stands in for all images of a
+# file. Each of Appwrite's programs is a web server that answers with its name and its variables. Redis and HAProxy are
+# the system's.
 # shellcheck shell=bash
 # shellcheck disable=SC2154  # engines.sh sets engines_home
 
@@ -10,7 +11,7 @@ fail() {
 
 passed() { printf '%4d s  %s\n' "$SECONDS" "$*"; }
 
-# stand_ins_or_skip PROGRAM...
+# stand_ins_or_skip PROGRAM...: skips the test unless busybox, haproxy, jq and these programs are installed.
 stand_ins_or_skip() {
   local program
   for program in busybox haproxy jq "$@"; do
@@ -18,7 +19,7 @@ stand_ins_or_skip() {
   done
 }
 
-# with_libraries ROOT PROGRAM...
+# with_libraries ROOT PROGRAM...: copies the programs to ROOT/bin, and their shared libraries into ROOT.
 with_libraries() {
   local program root=$1
   shift
@@ -28,7 +29,7 @@ with_libraries() {
   done
 }
 
-# with_redis_user ROOT: the user of the official image of Redis, and the folders that it writes to.
+# with_redis_user ROOT: adds the user of the official image of Redis, and the folders that it writes to.
 with_redis_user() {
   mkdir -p "$1"/{etc,data}
   echo 'redis:x:999:1000::/home/redis:/sbin/nologin' >>"$1/etc/passwd"
@@ -37,7 +38,7 @@ with_redis_user() {
   chmod 1777 "$1/tmp"
 }
 
-# make_stand_ins FILE: plain.tar, haproxy.tar and redis.tar for the entry points of this stack or compose file.
+# make_stand_ins FILE: writes plain.tar, haproxy.tar and redis.tar for the entry points of this stack or compose file.
 make_stand_ins() {
   local name root=$engines_home/plain
   mkdir -p "$root"/{bin,tmp,www/v1/health}
@@ -62,7 +63,7 @@ END
   for name in plain haproxy redis; do tar -C "$engines_home/$name" -cf "$engines_home/$name.tar" .; done
 }
 
-# load_stand_ins ENGINE FILE
+# load_stand_ins ENGINE FILE: imports a stand-in for each image that the stack or compose file names.
 load_stand_ins() {
   local image
   export DOCKER_HOST
@@ -77,7 +78,7 @@ load_stand_ins() {
   done
 }
 
-# inside ENGINE NAME COMMAND...: runs it in the newest container whose name matches.
+# inside ENGINE NAME COMMAND...: runs the command in the newest container whose name matches.
 inside() {
   local socket container
   socket=$(engine_socket "$1")
@@ -85,14 +86,15 @@ inside() {
   [[ $container ]] && docker -H "$socket" exec "$container" "${@:3}"
 }
 
-# has_variables ENGINE NAME VARIABLE=VALUE...: as the running program sees them.
+# has_variables ENGINE NAME VARIABLE=VALUE...: checks that the running program sees these variables.
 has_variables() {
   local line seen
   seen=$(inside "$1" "$2" wget -q -O - http://localhost/v1/health/version) || fail "$2 does not answer on $1"
   for line in "${@:3}"; do grep -qxF -- "$line" <<<"$seen" || fail "$2 lacks $line: it has"$'\n'"$seen"; done
 }
 
-# What the examples need at deploy time, and what Appwrite and its executor must then get.
+# The examples need the variables in `given` at deploy time. Appwrite and its executor must then get `of_appwrite` and
+# `of_executor`.
 # shellcheck disable=SC2016,SC2034  # a password with a dollar stays as it is; for the tests
 {
   given=(ZONE=appwrite.example _APP_OPENSSL_KEY_V1=openssl _APP_EXECUTOR_SECRET=executor '_APP_DB_PASS=pa$s'

@@ -1,6 +1,6 @@
 #!/bin/bash
-# The entrypoint of the stand-in for the official image. It fills an empty data folder from the variables that the tests
-# set and from the .sql files among the init scripts, and then becomes the server.
+# This script is the entrypoint of the stand-in for the official image. It fills an empty data folder from the variables
+# that the tests set and from the .sql files among the init scripts, and then becomes the server.
 set -euo pipefail
 shopt -s nullglob
 [[ $1 != -* ]] || set -- mariadbd "$@"

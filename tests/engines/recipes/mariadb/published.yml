@@ -1,4 +1,4 @@
-# Lets the client of a rehearsal reach the recipe, and gives it a table.
+# This override file lets the client of a rehearsal reach the recipe, and gives it a table.
 version: "3.8"
 
 services:

@@ -1,4 +1,4 @@
-# The single MariaDB that a user had before the recipe. The tests fill in its image and further options.
+# This stack is the single MariaDB that a user had before the recipe. The tests fill in its image and further options.
 version: "3.8"
 
 services:

@@ -1,4 +1,4 @@
-# Sourced by on_engines: the means to look at the members of Galera, and to stop and start them.
+# on_engines sources this file for functions that inspect, stop and start the members of Galera.
 # shellcheck shell=bash
 # shellcheck disable=SC2154  # on_engines sets the paths
 
@@ -12,7 +12,7 @@ export MARIADB_PASSWORD='it'\''s "a" $$ $HOME `id` \n: #%s \' MARIADB_ROOT_PASSW
 
 sql() { within "$1" db-member gosu mysql mariadb --user=mysql --protocol=socket -h localhost -Ne "$2" store </dev/null; }
 
-# client NODE QUERY: through the port that is published on that node.
+# client NODE QUERY: sends the query through the port that is published on that node.
 client() {
   MYSQL_PWD=$MARIADB_PASSWORD nsenter --net=/run/netns/switch timeout "${patience:-3}" \
     mariadb --no-defaults --default-character-set=utf8mb4 --connect-timeout=1 -h "$(address_for "$1")" -u shop -Ne "$2" store
@@ -36,20 +36,20 @@ show_members() {
   done
 }
 
-# own_words NODE: what the script has said in its present container.
+# own_words NODE: prints what the member's script has logged in its current container.
 own_words() { on "$1" docker logs "$(member_container "$1")" 2>&1 | grep '^Member'; }
 says() { [[ $(own_words "$1" | tail -n 1) == *"$2"* ]]; }
 has_founded() { [[ $(own_words "$1") == *'It founds the cluster'* ]]; }
 is_gone() { [[ -z $(member_container "$1") ]]; }
 
-# waits NODE WORDS: the member gives that reason, and runs no server.
+# waits NODE WORDS: checks that the member gives that reason, and runs no server.
 waits() {
   eventually "the member on $1 says: $2" says "$@"
   ! within "$1" db-member pidof mariadbd </dev/null || fail "a server runs on $1"
   passed "$(own_words "$1" | tail -n 1)"
 }
 
-# serves NUMBER: every proxy leads to that member.
+# serves NUMBER: succeeds if every proxy leads to that member.
 serves() {
   local node
   for node in "${node_of[@]:1}"; do [[ $(client "$node" 'SELECT @@hostname' 2>/dev/null) == "db-member$1" ]] || return; done
@@ -64,7 +64,7 @@ stop_member() {
 volume_of() { on "${node_of[$1]}" docker volume inspect --format '{{.Mountpoint}}' "shop_db-member$1"; }
 power_off() { disown -a && engine_power_off "$@"; }
 
-# write_recipe IMAGE [OPTION...]: old.yml is a single server, and stack.yml what `init` makes of it.
+# write_recipe IMAGE [OPTION...]: writes old.yml with a single server, and stack.yml with what `init` makes of it.
 write_recipe() {
   cp "$here/table.sql" .
   sed "s|IMAGE|$1|; s|OPTIONS|${*:2}|" "$here/single.yml" >old.yml
@@ -72,7 +72,7 @@ write_recipe() {
   ! grep swarmplan.left-over stack.yml || fail 'the recipe has left something over'
 }
 
-# start_recipe [OPTION...]
+# start_recipe [OPTION...]: deploys the recipe, waits for all members, and starts the writing client.
 start_recipe() {
   write_recipe "$(image_of mariadb)" "$@"
   deploy_files stack.yml

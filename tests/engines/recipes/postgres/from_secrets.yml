@@ -1,4 +1,4 @@
-# A second file for the recipe: the settings come from secrets.
+# This override file makes the recipe take its settings from secrets.
 version: "3.8"
 
 x-member: &member

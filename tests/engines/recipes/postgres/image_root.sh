@@ -1,4 +1,5 @@
-# Sourced after build_images.sh: the files that Spilo's stand-in shares with the client of the tests.
+# Scripts source this file after build_images.sh. It installs the files that Spilo's stand-in shares with the client of
+# the tests.
 # shellcheck shell=bash
 # shellcheck disable=SC2154,SC2034  # build_images.sh sets postgres; the scripts use the settings
 
@@ -12,8 +13,8 @@ add() {
     grep -o '[[:space:]]/[^ ]*' | sort -u | xargs -r cp -L --parents -t "$1"
 }
 
-# with_postgres ROOT: this machine's PostgreSQL, and Python with psycopg2.
-# Spilo is an Ubuntu that runs as root, with the locales en_US and C. It has no createdb, createuser, dropdb or dropuser.
+# with_postgres ROOT: installs this machine's PostgreSQL, and Python with psycopg2. Spilo is an Ubuntu that runs as
+# root, with the locales en_US and C. It has no createdb, createuser, dropdb or dropuser.
 with_postgres() {
   local version
   mkdir -p "$1"/{bin,etc,run,root,home/postgres,usr/local/bin,usr/lib/locale,var/lib/postgresql}

@@ -1,4 +1,4 @@
-# The single PostgreSQL that a user had before the recipe.
+# This stack is the single PostgreSQL that a user had before the recipe.
 version: "3.8"
 
 services:

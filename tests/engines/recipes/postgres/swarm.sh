@@ -1,4 +1,4 @@
-# Sourced by on_engines: the means to look at the members of Patroni.
+# on_engines sources this file for functions that inspect the members of Patroni.
 # shellcheck shell=bash
 # shellcheck disable=SC2154  # on_engines sets the paths
 

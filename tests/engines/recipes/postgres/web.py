@@ -1,4 +1,4 @@
-"""A client that knows nothing of failover.
+"""Serves HTTP as a PostgreSQL client that knows nothing of failover.
 
 /put/N stores a number, /list prints all, and / asks whether it could write.
 """
@@ -38,7 +38,7 @@ def ask(path: str) -> str:
 
 class Handler(http.server.BaseHTTPRequestHandler):
     def log_message(self, *_: object) -> None:
-        """Only errors are worth a line."""
+        """Suppresses the request log, so that only errors are printed."""
 
     def do_GET(self) -> None:
         try:

@@ -1,4 +1,5 @@
-# The client for engines without `rehearse`. The kernel may lack IPVS, so it has neither a virtual IP nor the routing mesh.
+# This client is for engines without `rehearse`. The kernel may lack IPVS, so it has neither a virtual IP nor the
+# routing mesh.
 version: "3.8"
 
 services:

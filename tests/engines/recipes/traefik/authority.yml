@@ -1,4 +1,5 @@
-# Adds certificates to site.yml. Pebble stands in for Let's Encrypt, and checks each challenge with three requests at once.
+# This file adds certificates to site.yml. Pebble stands in for Let's Encrypt, and checks each challenge with three
+# requests at once.
 version: "3.8"
 services:
   site:
@@ -11,7 +12,7 @@ services:
       LEGO_CA_CERTIFICATES: /run/secrets/authority_certificate
     secrets: [authority_certificate]
 
-  # Its name server answers every name with the address of its node, so challenges enter through the routing mesh.
+  # Pebble's name server answers every name with the address of its node, so challenges enter through the routing mesh.
   authority:
     image: pebble:local
     init: true

@@ -1,5 +1,5 @@
 #!/bin/sh
-# The page of site.yml. A POST stores the number in its body, and a GET prints all of them.
+# This script serves the page of site.yml. A POST stores the number in its body, and a GET prints all of them.
 answer() { printf 'Status: %s\r\nContent-Type: text/plain\r\n\r\n' "$1"; }
 
 if [ "$REQUEST_METHOD" != POST ]; then

@@ -1,4 +1,5 @@
-# An application behind the recipe, with the labels that it had behind a single Traefik. Its numbers are on shared storage.
+# This application runs behind the recipe, with the labels that it had behind a single Traefik. Its numbers are on
+# shared storage.
 version: "3.8"
 services:
   site:

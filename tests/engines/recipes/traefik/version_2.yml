@@ -1,4 +1,4 @@
-# A Traefik 2 whose own labels have routers that name no service, and rules that Traefik 3 refuses.
+# The labels of this Traefik 2 have routers that name no service, and rules that Traefik 3 refuses.
 version: "3.8"
 
 services:

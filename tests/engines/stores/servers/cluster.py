@@ -1,4 +1,4 @@
-"""Clusters of real servers. Each server starts from the settings that its stack file has.
+"""Runs clusters of real servers. Each server starts from the settings that its stack file has.
 
 A cluster's `works` tries a write, or looks for a failover. Its `gave_up` is the servers' own sign that they have tried
 and have no quorum, so that no result depends on a fixed time."""
@@ -10,10 +10,10 @@ import signal
 import subprocess
 import time
 
-DEADLINE = 300  # seconds for any condition: only a failure lasts that long
-# Before a server of several processes, so that all of them die with the first, as in a container.
+DEADLINE = 300  # A wait for any condition ends after this many seconds. Only a failure lasts that long.
+# This command prefix makes all processes of a server die with the first, as in a container.
 CONTAINED = ["unshare", "--pid", "--ipc", "--mount-proc", "--fork", "--kill-child"]
-CONDA = pathlib.Path(__file__).resolve().parents[4] / "build/stores"  # as fetch_stores makes it
+CONDA = pathlib.Path(__file__).resolve().parents[4] / "build/stores"  # fetch_stores creates this folder.
 
 
 def wait_for(what, condition):
@@ -26,7 +26,7 @@ def wait_for(what, condition):
 
 
 def ask(*command):
-    """The output of a client, or "" if it fails or hangs."""
+    """Returns the output of a client, or "" if it fails or hangs."""
     try:
         done = subprocess.run(command, capture_output=True, text=True, timeout=20, check=False)
     except subprocess.TimeoutExpired:
@@ -35,14 +35,15 @@ def ask(*command):
 
 
 def ask_json(url, *options):
-    """The body of a successful answer, or {}."""
+    """Returns the body of a successful answer, or {}."""
     return json.loads(ask("curl", "-sf", "--max-time", "10", *options, url) or "{}")
 
 
 class Cluster:
-    """A server in each of `zones`, on loopback addresses; those in `silent` have no vote."""
-    NAME = "m"  # of the services, before their number
-    NEEDS = ()  # programs and files
+    """Runs a server in each of `zones`, on loopback addresses. The servers whose indices are in `silent` have no
+    vote."""
+    NAME = "m"  # The name of a service is this prefix and a number.
+    NEEDS = ()  # The servers need these programs and files.
 
     def __init__(self, folder, zones, silent=()):
         self.folder, self.zones, self.silent = folder, zones, silent
@@ -52,7 +53,7 @@ class Cluster:
         folder.mkdir()
 
     def services(self):
-        """The services of the stack file."""
+        """Returns the services of the stack file."""
         return {name: {**self.service(i), "hostname": name, "deploy": {
             "endpoint_mode": "dnsrr", "placement": {"constraints": [f"node.labels.zone == dc.{zone}"]}}}
             for i, (name, zone) in enumerate(zip(self.names, self.zones))}
@@ -71,7 +72,7 @@ class Cluster:
         return [i for i in range(len(self.zones)) if i in self.processes]
 
     def inside(self, i):
-        """Before a command that runs beside server i, as its health check does."""
+        """Returns the prefix that runs a command beside server i, as its health check does."""
         return []
 
     def run(self, name, command, environment=None):
@@ -110,7 +111,7 @@ class Cluster:
         return self.works(i)
 
     def kill(self, names):
-        """Stops all of them first, so that none sees another one fail."""
+        """Kills the processes. All of them are suspended first, so that none sees another one fail."""
         dying = [self.processes.pop(name) for name in names]
         for process in dying:
             process.send_signal(signal.SIGSTOP)
@@ -126,7 +127,7 @@ class Cluster:
 
     @contextlib.contextmanager
     def running(self):
-        """Stops all servers at the end, and shows their logs after a wait in vain."""
+        """Stops all servers at the end, and shows their logs after a timeout."""
         try:
             yield
         except TimeoutError:

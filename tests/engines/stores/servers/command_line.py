@@ -1,4 +1,4 @@
-"""The arguments of a test with servers: SWARMPLAN TIER [SYSTEM…]."""
+"""Parses the arguments of a test with servers: SWARMPLAN TIER [SYSTEM…]."""
 import os
 import sys
 

@@ -1,4 +1,4 @@
-"""The servers of Consul."""
+"""Runs a cluster of Consul servers."""
 import json
 
 from .cluster import CONDA, ask_json
@@ -28,6 +28,6 @@ class Consul(Machines):
         return ask_json(f"http://{self.hosts[i]}:8500/v1/kv/a", "-X", "PUT", "-d", "b") is True
 
     def gave_up(self, _):
-        """Some server has held five elections in a row without a leader."""
+        """Returns whether some server has held five elections in a row without a leader."""
         since_leader = (self.log(i).rpartition("New leader elected")[2] for i in self.survivors())
         return any(log.count("entering candidate state") >= 5 for log in since_leader)

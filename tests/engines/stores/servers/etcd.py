@@ -1,4 +1,4 @@
-"""etcd."""
+"""Runs a cluster of etcd servers."""
 import re
 
 from .cluster import Cluster, ask
@@ -22,7 +22,7 @@ class Etcd(Cluster):
         return "OK" in ask("etcdctl", f"--endpoints={self.hosts[i]}:2379", "--command-timeout=3s", "put", "a", "b")
 
     def gave_up(self, i):
-        """Five elections in a row without a leader."""
+        """Returns whether server i has held five elections in a row without a leader."""
         return len(re.findall("became candidate", self.log(i).rpartition("elected leader")[2])) >= 5
 
     def value(self, i, key):

@@ -1,4 +1,4 @@
-"""MariaDB with Galera, whose silent servers have the weight 0."""
+"""Runs MariaDB with Galera, whose silent servers have the weight 0."""
 import subprocess
 import time
 

@@ -1,4 +1,4 @@
-"""MySQL with group replication. The first member is the primary."""
+"""Runs MySQL with group replication. The first member is the primary."""
 import pathlib
 import subprocess
 import time
@@ -28,7 +28,7 @@ class GroupReplication(Machines):
         empty = self.folder.parent / "empty-mysql"
         if not empty.exists():
             subprocess.run([*SERVER, "--initialize-insecure", f"--datadir={empty}"], check=True, capture_output=True)
-            pathlib.Path(empty, "auto.cnf").unlink()  # it has the identity of the server
+            pathlib.Path(empty, "auto.cnf").unlink()  # The file has the identity of the server.
         self.boot(i)
         subprocess.run(["cp", "-a", empty, f"{self.disk(i)}/data"], check=True)
         self.run_on(i, [*SERVER, "--datadir=/mnt/data", "--socket=/mnt/socket", *service["command"]])

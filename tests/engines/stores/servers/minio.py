@@ -1,4 +1,4 @@
-"""MinIO, with so many objects that each erasure set has some."""
+"""Runs MinIO, with so many objects that each erasure set has some."""
 from .cluster import CONDA, ask, wait_for
 from .machines import Machines
 
@@ -10,7 +10,7 @@ class MinIO(Machines):
     NEEDS = (f"{CONDA}/bin/minio", "curl")
 
     def __init__(self, folder, zones, drives=1, pools=1, parity=None, set_size=None):
-        """Each server has `drives`. The pools are of one size."""
+        """Each server has `drives` drives. All pools have the same size."""
         super().__init__(folder, zones)
         size, path = len(zones) // pools, "/mnt/data" + (f"{{1...{drives}}}" if drives > 1 else "")
         self.pools = [f"http://minio{{{first}...{first + size - 1}}}{path}" for first in range(0, len(zones), size)]
@@ -35,23 +35,23 @@ class MinIO(Machines):
         wait_for("the objects", lambda: self.statuses(0, f"shop/old[1-{OBJECTS}]", "-X", "PUT", "-d", "a") == {"200"})
 
     def statuses(self, i, paths, *options):
-        """Of the requests for `paths`, in which curl expands a range."""
+        """Returns the HTTP status codes of the requests for `paths`, in which curl expands a range."""
         answers = ask("curl", "-s", "--parallel", "-o", "/dev/null", "-w", "%{http_code} ", "-u", "tester:for-tests",
                       "--aws-sigv4", "aws:amz:us-east-1:s3", "-H", "x-amz-content-sha256: UNSIGNED-PAYLOAD",
                       *options, f"http://{self.hosts[i]}:9000/{paths}")
         return set(answers.split()) or {"none"}
 
     def ready(self, i):
-        """It has reached all drives. Objects that it writes before that get more parity."""
+        """Returns whether server i has reached all drives. Objects that it writes before that get more parity."""
         info = ask("curl", "-sf", "-u", "tester:for-tests", "--aws-sigv4", "aws:amz:us-east-1:s3",
                    "-H", "x-amz-content-sha256: UNSIGNED-PAYLOAD", f"http://{self.hosts[i]}:9000/minio/admin/v3/info")
         return '"offlineDisks":0' in info and self.statuses(i, "minio/health/cluster") == {"200"}
 
     def works(self, i):
-        """It reads the objects from before the loss, and takes new ones."""
+        """Returns whether server i reads the objects from before the loss, and takes new ones."""
         return (self.statuses(i, f"shop/old[1-{OBJECTS}]") == {"200"}
                 and self.statuses(i, f"shop/new[1-{OBJECTS}]", "-X", "PUT", "-d", "a") == {"200"})
 
     def gave_up(self, i):
-        """It says that an erasure set has no quorum for writes."""
+        """Returns whether server i says that an erasure set has no quorum for writes."""
         return self.statuses(i, "minio/health/cluster") == {"503"}

@@ -1,4 +1,4 @@
-"""A replica set of MongoDB. conda-forge has no mongosh, so Debian's driver for Python is the client."""
+"""Runs a replica set of MongoDB. conda-forge has no mongosh, so Debian's driver for Python is the client."""
 import json
 
 from .cluster import CONDA, wait_for
@@ -10,7 +10,7 @@ class MongoDB(Machines):
     NEEDS = (f"{CONDA}/bin/mongod", "/usr/lib/python3/dist-packages/pymongo/__init__.py")
 
     def __init__(self, folder, zones, silent=(), arbiters=(), passive=()):
-        """Those in `passive` have the priority 0."""
+        """The servers in `passive` have the priority 0."""
         super().__init__(folder, zones, silent)
         members = [{"_id": i, "host": f"{name}:27017"} for i, name in enumerate(self.names)]
         for numbers, setting in ((silent, {"votes": 0, "priority": 0}), (arbiters, {"arbiterOnly": True}),
@@ -35,8 +35,8 @@ class MongoDB(Machines):
                         "--wiredTigerCacheSizeGB=0.25", "--setParameter=diagnosticDataCollectionEnabled=false"])
 
     def command(self, i, command, database="admin"):
-        """The answer, or {} for an error."""
-        import pymongo  # only after the test has looked for NEEDS
+        """Returns the answer, or {} for an error."""
+        import pymongo  # The import must come after the test has checked NEEDS.
         try:
             with pymongo.MongoClient(self.hosts[i], directConnection=True, serverSelectionTimeoutMS=3000) as client:
                 return client[database].command(command)
@@ -71,7 +71,8 @@ class MongoDB(Machines):
         return self.command(i, "hello").get("isWritablePrimary")
 
     def lose(self, zone):
-        """A primary takes writes until it has missed the majority for the time of an election."""
+        """Kills the zone's servers, and waits until the others notice. A primary takes writes until it has missed the
+        majority for the time of an election."""
         def noticed(i):
             status = self.status(i)
             return (not any(status["members"][lost]["health"] for lost in self.members_in(zone))
@@ -82,7 +83,7 @@ class MongoDB(Machines):
             wait_for(f"server {i} to notice", lambda: noticed(i))
 
     def works(self, _):
-        """A write with the default write concern."""
+        """Tries a write with the default write concern."""
         write = {"insert": "orders", "documents": [{}], "maxTimeMS": 5000}
         answers = [self.command(i, write, "shop") for i in self.survivors()]
         return any(answer.get("n") == 1 and "writeConcernError" not in answer for answer in answers)
@@ -99,5 +100,5 @@ class MongoDB(Machines):
         return hello.get("passive") or hello.get("arbiterOnly") or (outvoted and "cannot see a majority" in self.log(i))
 
     def gave_up(self, _):
-        """No server may stand for election, or the primary has too few others to confirm a write."""
+        """Returns whether no server may stand for election, or the primary has too few others to confirm a write."""
         return all(self.cannot_serve(i) for i in self.survivors())

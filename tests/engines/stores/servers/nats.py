@@ -1,4 +1,4 @@
-"""NATS with JetStream, and a stream that has three replicas."""
+"""Runs NATS with JetStream, and a stream that has three replicas."""
 import json
 import re
 import socket
@@ -24,7 +24,7 @@ class Nats(Cluster):
         wait_for("the stream", lambda: self.works(0))
 
     def request(self, i, subject, body):
-        """The answer of JetStream, or {} if there is none."""
+        """Returns the answer of JetStream, or {} if there is none."""
         text = json.dumps(body)
         lines = ['CONNECT {"verbose":false}', "SUB answer 1", f"PUB {subject} answer {len(text)}", text, ""]
         try:
@@ -40,12 +40,12 @@ class Nats(Cluster):
         return sum(replica["current"] for replica in replicas) == 2
 
     def works(self, i):
-        """The stream stores a message, and the cluster's own group agrees on a change of the stream."""
+        """Returns whether the stream stores a message, and the cluster's own group agrees on a change of the stream."""
         stream = {"name": "orders", "num_replicas": 3, "description": "changed"}
         return (self.request(i, "orders", "a").get("seq", 0) > 0
                 and "config" in self.request(i, "$JS.API.STREAM.UPDATE.orders", stream))
 
     def gave_up(self, i):
-        """Five elections in a row without a leader."""
+        """Returns whether server i has held five elections in a row without a leader."""
         since_leader = re.split("cluster (?:new )?metadata leader", self.log(i))[-1]
         return since_leader.count("_meta_] Sending out voteRequest") >= 5

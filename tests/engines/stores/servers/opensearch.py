@@ -1,4 +1,4 @@
-"""OpenSearch, for the row of Elasticsearch. Any two nodes with data hold both copies of some index."""
+"""Runs OpenSearch in place of Elasticsearch. Any two nodes with data hold both copies of some index."""
 import itertools
 import json
 import os
@@ -6,7 +6,7 @@ import shutil
 
 from .cluster import CONDA, Cluster, ask, ask_json, wait_for
 
-NOT_ROOT = ["unshare", "--map-user=65534", "--map-group=65534"]  # it refuses to run as root
+NOT_ROOT = ["unshare", "--map-user=65534", "--map-group=65534"]  # OpenSearch refuses to run as root.
 
 
 class OpenSearch(Cluster):
@@ -14,7 +14,7 @@ class OpenSearch(Cluster):
     NEEDS = (f"{CONDA}/bin/opensearch", "curl")
 
     def __init__(self, folder, zones, silent=(), empty=()):
-        """Those in `empty` hold no data."""
+        """The servers in `empty` hold no data."""
         super().__init__(folder, zones, silent)
         self.voters = [name for i, name in enumerate(self.names) if i not in silent]
         self.holders = [name for i, name in enumerate(self.names) if i not in empty]
@@ -60,7 +60,7 @@ class OpenSearch(Cluster):
         return all(self.api(i, f"{index}/_doc?timeout=3s", "POST", {"a": 1}).get("result") for index in self.indexes)
 
     def gave_up(self, i):
-        """It has found too few nodes for an election, or no valid copy of a shard."""
+        """Returns whether server i has found too few nodes for an election, or no valid copy of a shard."""
         if "which is not a quorum" in self.log(i).rpartition("cluster-manager node changed {previous []")[2]:
             return True
         explanations = (ask("curl", "-s", "--json", json.dumps({"index": index, "shard": 0, "primary": True}),

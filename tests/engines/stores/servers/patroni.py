@@ -1,4 +1,4 @@
-"""PostgreSQL under Patroni, which keeps its leader's lock in etcd. The first member is the primary."""
+"""Runs PostgreSQL under Patroni, which keeps its leader's lock in etcd. The first member is the primary."""
 import json
 import shutil
 import time
@@ -7,8 +7,8 @@ from .cluster import CONTAINED, Cluster, wait_for
 from .etcd import Etcd
 from .postgres import AS_POSTGRES, PATH, Postgres
 
-TTL, RETRY_TIMEOUT = 30, 10  # seconds, the defaults: of the leader's lock, and of its renewal
-# What an image of Patroni brings in its configuration file.
+TTL, RETRY_TIMEOUT = 30, 10  # The leader's lock and its renewal have these default timeouts, in seconds.
+# An image of Patroni would have these settings in its configuration file.
 CONFIGURATION = {
     "bootstrap": {"dcs": {"ttl": TTL, "loop_wait": 2, "retry_timeout": RETRY_TIMEOUT}, "initdb": ["no-sync"]},
     "postgresql": {"pg_hba": ["host all all 127.0.0.0/8 trust", "host replication all 127.0.0.0/8 trust"],
@@ -70,14 +70,16 @@ class Patroni(Postgres, Cluster):
         return sum(self.log(i).count("the leader with the lock") for i in self.processes)
 
     def lose(self, zone):
-        """A primary takes writes until it fails to renew its lock. One renewal may have begun before the loss."""
+        """Kills the zone's servers, and waits until the others notice. A primary takes writes until it fails to renew
+        its lock. One renewal may have begun before the loss."""
         super().lose(zone)
         self.etcd.lose(zone)
         self.lost_at, before = time.monotonic(), self.renewals()
         wait_for("Patroni to notice", lambda: self.renewals() >= before + 2 or self.gave_up(None))
 
     def gave_up(self, _):
-        """A failover is overdue, etcd elects nobody, and every member is a standby that has tried all of etcd."""
+        """Returns whether a failover is overdue, etcd elects nobody, and every member is a standby that has tried all
+        of etcd."""
         overdue = time.monotonic() - self.lost_at > TTL + RETRY_TIMEOUT
         tried = all(f"{name}:2379 failed" in self.log(i) for i in self.processes for name in self.etcd.names)
         return (overdue and tried and all(self.etcd.gave_up(i) for i in self.etcd.processes)

@@ -1,4 +1,4 @@
-"""What clusters of PostgreSQL have in common, whichever program promotes their standbys."""
+"""Provides what clusters of PostgreSQL have in common, whichever program promotes their standbys."""
 import glob
 import os
 
@@ -9,7 +9,7 @@ PATH = os.pathsep.join([*glob.glob("/usr/lib/postgresql/*/bin"), os.defpath])
 
 
 class Postgres:
-    """A part of a Cluster."""
+    """Adds PostgreSQL queries to a Cluster, as a mixin."""
 
     def sql(self, i, statement):
         return ask("psql", "-XAt", "-h", self.hosts[i], "-p", "5432", "-U", "postgres", "-c", statement).strip()

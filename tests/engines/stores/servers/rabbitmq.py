@@ -1,4 +1,4 @@
-"""RabbitMQ with quorum queues of the default size. There are so many that any two nodes share one."""
+"""Runs RabbitMQ with quorum queues of the default size. There are so many that any two nodes share one."""
 import itertools
 import json
 import os
@@ -8,12 +8,13 @@ from .cluster import CONTAINED, Cluster, ask, wait_for
 
 class RabbitMQ(Cluster):
     NAME = "rabbit"
-    SERVER = "/usr/lib/rabbitmq/bin/rabbitmq-server"  # the one in PATH changes the user and the log
+    SERVER = "/usr/lib/rabbitmq/bin/rabbitmq-server"  # The wrapper in PATH changes the user and the log.
     NEEDS = (SERVER, "epmd", "curl")
 
     def __init__(self, folder, zones):
         super().__init__(folder, zones)
-        self.nodes = [f"rabbit{i}@{name}" for i, name in enumerate(self.names)]  # all of them share one epmd
+        # The names differ before the @, because all nodes share one epmd.
+        self.nodes = [f"rabbit{i}@{name}" for i, name in enumerate(self.names)]
         self.queues = []
 
     def service(self, i):
@@ -64,7 +65,7 @@ class RabbitMQ(Cluster):
         return self.api(i, "queues?disable_stats=true")
 
     def add_queue(self):
-        """Returns whether there are enough. RabbitMQ chooses the members of each."""
+        """Adds a queue, and returns whether any two nodes now share one. RabbitMQ chooses the members of each."""
         name = f"q{len(self.queues)}"
         self.api(len(self.queues) % len(self.nodes), f"queues/%2f/{name}", "PUT",
                  {"durable": True, "arguments": {"x-queue-type": "quorum"}})
@@ -79,5 +80,6 @@ class RabbitMQ(Cluster):
                    .get("routed") for name in self.queues)
 
     def gave_up(self, i):
-        """It lists a queue with one member online. A leader in that state does not step down, and logs nothing."""
+        """Returns whether server i lists a queue with one member online. A leader in that state does not step down, and
+        logs nothing."""
         return any(len(queue["online"]) == 1 for queue in self.states(i))

@@ -1,9 +1,10 @@
-"""Redis Cluster with three primaries. They are the first three members; their replicas follow in the same order."""
+"""Runs Redis Cluster with three primaries. They are the first three members; their replicas follow in the same
+order."""
 import subprocess
 
 from .cluster import DEADLINE, Cluster, ask, wait_for
 
-KEYS = "bca"  # one in each third of the slots
+KEYS = "bca"  # One key falls into each third of the hash slots.
 
 
 class RedisCluster(Cluster):
@@ -50,7 +51,7 @@ class RedisCluster(Cluster):
         return dict(line.split(":", 1) for line in ask("redis-cli", "-h", self.hosts[i], *words).split() if ":" in line)
 
     def nodes(self, i):
-        """What server i knows of each server, by its address."""
+        """Returns what server i knows of each server, by its address."""
         rows = [line.split() for line in ask("redis-cli", "-h", self.hosts[i], "cluster", "nodes").splitlines()]
         return {row[1].partition(":")[0]: {"id": row[0], "failed": bool({"fail", "fail?"} & set(row[2].split(","))),
                                            "promotable": "nofailover" not in row[2], "primary": row[3],
@@ -63,7 +64,7 @@ class RedisCluster(Cluster):
                 and (i < 3 or int(self.info(i, "info").get("slave_repl_offset", 0)) > 1))
 
     def lose(self, zone):
-        """Until the others have noticed, the cluster calls itself well."""
+        """Kills the zone's servers, and waits until the others notice. Until then, the cluster reports good health."""
         dead = [self.hosts[i] for i in self.members_in(zone)]
         self.kill(dead)
         for i in set(range(len(self.hosts))) - set(self.members_in(zone)):
@@ -73,7 +74,8 @@ class RedisCluster(Cluster):
         return all(ask("redis-cli", "-c", "-h", self.hosts[i], "set", key, "1").strip() == "OK" for key in KEYS)
 
     def gave_up(self, i):
-        """It calls the cluster down, and sees no replica to promote, or too few primaries to elect one."""
+        """Returns whether server i calls the cluster down, and sees no replica to promote, or too few primaries to
+        elect one."""
         nodes = self.nodes(i).values()
         failed = {node["id"] for node in nodes if node["failed"] and node["slots"]}
         replicated = {node["primary"] for node in nodes if node["promotable"] and not node["failed"]}

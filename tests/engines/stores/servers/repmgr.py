@@ -1,4 +1,4 @@
-"""PostgreSQL under repmgrd, with the variables of Bitnami's image. The first member is the primary."""
+"""Runs PostgreSQL under repmgrd, with the variables of Bitnami's image. The first member is the primary."""
 import pathlib
 import shutil
 
@@ -26,7 +26,7 @@ class Repmgr(Postgres, Machines):
     NEEDS = ("repmgr", "repmgrd", "psql")
 
     def __init__(self, folder, zones, witness=None, passive=(), failover="automatic"):
-        """Those in `passive` have the priority 0."""
+        """The servers in `passive` have the priority 0."""
         super().__init__(folder, zones)
         self.witness, self.passive, self.failover = witness, passive, failover
 
@@ -61,16 +61,16 @@ reconnect_interval=2
                  or "monitoring cluster primary" in self.log(i))
 
     def ready(self, i):
-        """Each member counts those in its own list."""
+        """Returns whether member i knows all members. Each member counts only those in its own list."""
         return self.sql(i, "select count(*) from repmgr.nodes") == str(len(self.names))
 
     def standbys(self):
         return [i for i in self.survivors() if i != self.witness]
 
     def works(self, _):
-        """The witness has a database of its own, which takes writes all the time."""
+        """Tries a write on each standby. The witness has a database of its own, which takes writes all the time."""
         return any(self.takes_writes(i) for i in self.standbys())
 
     def gave_up(self, _):
-        """Each standby has said why it does not promote itself."""
+        """Returns whether each standby has said why it does not promote itself."""
         return all(any(refusal in self.log(i) for refusal in REFUSALS) for i in self.standbys())

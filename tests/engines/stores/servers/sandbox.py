@@ -1,4 +1,4 @@
-"""The namespaces of processes, mounts and networks in which all servers of a test live, and with which they end."""
+"""Provides the process, mount and network namespaces in which all servers of a test run, and with which they end."""
 import contextlib
 import os
 import pathlib
@@ -19,7 +19,7 @@ def require(systems, programs):
 
 
 def replace(path, text, work):
-    """Only this namespace sees the new file."""
+    """Mounts a file with this text over `path`. Only this namespace sees the new file."""
     own = work / os.path.basename(path)
     own.write_text(text)
     subprocess.run(["mount", "--bind", own, path], check=True)
@@ -37,7 +37,7 @@ def sandbox(systems, *programs):
     subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
     with tempfile.TemporaryDirectory() as folder:
         work = pathlib.Path(folder)
-        work.chmod(0o755)  # MariaDB and PostgreSQL run as their own users
+        work.chmod(0o755)  # MariaDB and PostgreSQL run as their own users.
         replace("/etc/hosts", "", work)
         replace("/etc/nsswitch.conf", "passwd: files\ngroup: files\nhosts: files\n", work)
         replace("/etc/resolv.conf", "nameserver 127.0.0.1\n", work)
@@ -45,7 +45,7 @@ def sandbox(systems, *programs):
 
 
 def resolve(addresses):
-    """These names resolve from now on, and no others."""
+    """Makes these names resolve from now on, and no others."""
     assert os.getpid() == 1, "only inside the sandbox"
     addresses = {"localhost": "127.0.0.1", socket.gethostname(): "127.0.0.1", **addresses}
     pathlib.Path("/etc/hosts").write_text("".join(f"{address} {name}\n" for name, address in addresses.items()))

@@ -1,4 +1,4 @@
-"""Redis Sentinel, which watches one primary with one replica."""
+"""Runs Redis Sentinel, which watches one primary with one replica."""
 import json
 
 from .cluster import Cluster, ask, wait_for
@@ -60,7 +60,8 @@ sentinel failover-timeout m 5000
         return self.state(i).get("ip") == self.REPLICA and "OK" in ask("redis-cli", "-h", self.REPLICA, "set", "a", "b")
 
     def gave_up(self, i):
-        """It says that a failover cannot be authorized, and it lost the election if it began one."""
+        """Returns whether Sentinel i says that a failover cannot be authorized, and lost the election if it began
+        one."""
         state = self.state(i)
         flags = state.get("flags", "")
         waited = int(state.get("s-down-time", 0)) > 2 * int(state.get("failover-timeout", 0))

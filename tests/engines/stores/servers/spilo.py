@@ -1,4 +1,4 @@
-"""Patroni with further settings, given as Spilo takes them. The first standbys become the synchronous ones."""
+"""Runs Patroni with further settings, given as Spilo takes them. The first standbys become the synchronous ones."""
 import json
 
 from .cluster import wait_for
@@ -31,7 +31,7 @@ class Spilo(Patroni):
                 "bootstrap": {**bootstrap, "dcs": {**bootstrap["dcs"], **own["bootstrap"]["dcs"]}}}
 
     def chosen(self):
-        """The standbys that Patroni has noted in etcd as synchronous."""
+        """Returns the standbys that Patroni has noted in etcd as synchronous."""
         noted = json.loads(self.etcd.value(0, "/service/shop/sync") or "{}").get("sync_standby") or ""
         return {self.names.index(name) for name in noted.split(",") if name}
 
@@ -50,7 +50,7 @@ class Spilo(Patroni):
         return sum(since_leader.count(refusal) for refusal in REFUSALS) >= 5
 
     def waits_in_vain(self, i):
-        """A write waits for a standby, although all that are left are connected."""
+        """Returns whether a write waits for a standby, although all that are left are connected."""
         waiting = self.sql(i, "select distinct wait_event from pg_stat_activity where wait_event = 'SyncRep'")
         standbys = self.sql(i, "select count(*) from pg_stat_replication where state = 'streaming'")
         return waiting and standbys == str(len(self.survivors()) - 1)

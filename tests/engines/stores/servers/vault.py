@@ -1,4 +1,4 @@
-"""Vault with Raft storage."""
+"""Runs Vault with Raft storage."""
 import json
 import pathlib
 
@@ -54,6 +54,6 @@ class Vault(Machines):
         return "auth" in self.api(i, "auth/token/create", {"ttl": "1h"})
 
     def gave_up(self, _):
-        """Some server has held five elections in a row without a leader."""
+        """Returns whether some server has held five elections in a row without a leader."""
         as_candidate = (self.log(i).rpartition("entering follower state")[2] for i in self.survivors())
         return any(log.count("Election timeout reached") >= 5 for log in as_candidate)

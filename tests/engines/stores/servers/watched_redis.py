@@ -1,4 +1,4 @@
-"""Redis under Sentinel. The first server is the primary."""
+"""Runs Redis under Sentinel. The first server is the primary."""
 from .cluster import Cluster, ask, wait_for
 from .sentinel import Sentinel
 
@@ -66,12 +66,13 @@ class Redis(Cluster):
         return aborted and all("slave_priority:0" in self.cli(i, "info", "replication") for i in self.survivors())
 
     def lacks_replicas(self, i):
-        """It is the primary and refuses a write, although all that are left replicate it."""
+        """Returns whether server i is the primary and refuses a write, although all that are left replicate it."""
         online = self.cli(i, "info", "replication").count("state=online")
         return online == len(self.survivors()) - 1 and "NOREPLICAS" in self.cli(i, "set", "a", "b")
 
     def gave_up(self, _):
-        """The Sentinels have no quorum or find no replica to promote, or the new primary has too few replicas."""
+        """Returns whether the Sentinels have no quorum or find no replica to promote, or the new primary has too few
+        replicas."""
         return (self.sentinels.gave_up(self.sentinels.survivors()[0]) or self.lacks_candidates()
                 or any(map(self.lacks_replicas, self.survivors())))
 

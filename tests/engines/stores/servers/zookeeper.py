@@ -1,4 +1,4 @@
-"""ZooKeeper, whose silent servers are observers."""
+"""Runs ZooKeeper, whose silent servers are observers."""
 import socket
 import struct
 
@@ -41,5 +41,5 @@ class ZooKeeper(Cluster):
             return False
 
     def gave_up(self, i):
-        """An election whose pause has doubled from 0.2 s to 6.4 s."""
+        """Returns whether the timeout of the current election has doubled from 0.2 s to 6.4 s."""
         return "Notification time out: 6400" in self.log(i).rpartition("New election")[2]
