@@ -33,7 +33,10 @@ def golden_file(folder, example, name):
 
 
 def check_comparison(program, folder, example):
-    command = [program, "report", example, "--against", golden_file(folder, example, "report.json")]
+    earlier = golden_file(folder, example, "report.json")
+    if not earlier.exists():  # After 0.5.0, only the examples with a whole golden plan have one.
+        return
+    command = [program, "report", example, "--against", earlier]
     done = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
     assert done.returncode == 0, f"{example}: {done.stdout}{done.stderr}"
 

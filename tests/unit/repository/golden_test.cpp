@@ -139,11 +139,16 @@ std::string without_pointer(const std::string& report) {
   return std::regex_replace(report, std::regex("\n  (Everything|[0-9]+ more steps?) .*"), "");
 }
 
+/// A folder with NEXT.md keeps the whole plan. The others keep only the report and the stack.
+bool keeps(const fs::path& golden, const std::string& name) {
+  return fs::exists(golden / "NEXT.md") || name == "report.txt" || name.ends_with(".yml");
+}
+
 void check_files(const fs::path& golden, const fs::path& made) {
   std::set<std::string> names;
   for (const auto& entry : fs::directory_iterator(made)) {
     const std::string name = entry.path().filename().string();
-    if (name[0] == '.') continue;
+    if (name[0] == '.' || !keeps(golden, name)) continue;
     CAPTURE(name);
     CHECK(same_as_golden(golden / name, read_file(entry.path())));
     names.insert(name);
@@ -185,7 +190,8 @@ TEST_CASE("the plans of the examples are unchanged") {
     fs::remove(plan + "/report.html");
     check_files(golden, plan);
     CHECK(same_as_golden(golden / "lint.txt", with_exit_code(run({"lint", spec}))));
-    CHECK(same_as_golden(golden / "report.md", run({"report", spec, "--format", "markdown", "--details"}).out));
+    if (keeps(golden, "report.md"))
+      CHECK(same_as_golden(golden / "report.md", run({"report", spec, "--format", "markdown", "--details"}).out));
   }
 }
 
