@@ -19,8 +19,8 @@ using planner::intake::Input;
 using planner::intake::Latin1;
 
 /// Reads and decodes a file, or standard input for "-". A large dump is read in pieces. `latin1` says whether bytes
-/// that are not UTF-8 are kept or read as Windows-1252. Throws Error with exit code 2 if the input is unreadable or too
-/// large.
+/// that are not UTF-8 are kept (`keep`) or read as Windows-1252 (`guess`). Throws Error with exit code 2 if the input
+/// is unreadable or too large.
 Input open_input(const std::string& name, std::istream& in, Latin1 latin1 = Latin1::keep);
 
 /// Prints a note on the lines that decoding skipped and on an encoding that it guessed. `form` records both.
@@ -29,8 +29,9 @@ void tell_notes(const std::string& name, const planner::intake::Form& form, Stre
 /// Calls open_input and tell_notes, and returns the text.
 std::string read_text(const std::string& name, Streams& streams, Latin1 latin1 = Latin1::keep);
 
-/// Reads the file `name`. If it is a dump, `parts` may name further files of that dump, which are joined to it. Throws
-/// Error with exit code 2 if there are several files and one of them is not part of a dump.
+/// Reads the file `name`. If a dump is split over several files, `name` is the first and `parts` names the others, and
+/// their texts are joined. Throws Error with exit code 2 if there are several files and one of them is not part of a
+/// dump.
 std::string read_with_parts(const std::string& name, const std::vector<std::string>& parts, Streams& streams);
 
 /// NamedInput holds the name and the decoded text of a file.
@@ -41,8 +42,9 @@ struct NamedInput {
 /// Works like read_with_parts on files that have been read already. The list must not be empty.
 std::string join_parts(std::vector<NamedInput> parts);
 
-/// Throws Error with exit code 2 if the text clearly is not the `wanted` kind of file. `who` names the command or
-/// option that needs the file, for the message.
+/// Throws Error with exit code 2 if the text clearly is not the `wanted` kind of file, such as Wanted::spec,
+/// Wanted::dump, Wanted::layout (either of those) or Wanted::stack. `who` names the command or option that needs the
+/// file, for the message.
 void require_kind(const std::string& name, std::string_view text, planner::intake::Wanted wanted, std::string_view who);
 
 /// Throws Error with exit code 2 if rewriting the file would lose content, such as lines that decoding skipped.

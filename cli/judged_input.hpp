@@ -1,7 +1,10 @@
 #pragma once
 // This file reads the input of the commands that evaluate which failures an application survives, such as `report`. The
 // input is a layout, stack files, or both. A layout describes the nodes: it is either a spec (a TOML file) or a dump
-// (saved output of Docker about a running Swarm). `streams` has the command's standard input, output and error.
+// (saved output of Docker about a running Swarm). A dump may be split over several files.
+//
+// `swarm` holds the options --live, --context and --stack, and the file arguments after the first. `streams` has the
+// command's standard input, output and error.
 #include <string>
 #include <vector>
 
@@ -14,20 +17,22 @@ namespace cli {
 
 /// JudgedInput holds the texts that a command evaluates.
 struct JudgedInput {
-  /// If only stack files were given, the layout has the name of the first one and no text.
+  /// `layout` has the file name and text of the spec or dump. If only stack files were given, it has the name of the
+  /// first one and no text.
   LayoutText layout;
+  /// Each item has the name and text of a stack file, and the stack's name if --stack gave one.
   std::vector<planner::model::GivenStack> stacks = {};
-  /// `typed` keeps the further dump files and the --context of the command line, for the commands that the output
-  /// suggests.
+  /// `typed` holds arguments that the user typed, so that the commands which the output suggests can repeat them. They
+  /// are the --context option and the names of a dump's files after the first, quoted for the shell.
   planner::model::Typed typed = {};
   /// `as_saved` lists the errors for stack files that Docker cannot read as they are saved, for example because of
   /// their encoding.
   std::vector<planner::text::Finding> as_saved = {};
 
-  /// Returns the stack files and a callback through which the analysis reads the files that they or the spec name. All
-  /// texts are recorded by file name in `read`, which must outlive the result. The other parameters are command-line
-  /// options: `variables` says where compose variables get their values, `places` how to find the zone and region of a
-  /// dump's nodes, and `root`, unless empty, confines the callback to one folder.
+  /// Returns the stack files, and a callback that reads the files which the input refers to, such as an env_file. All
+  /// texts are recorded by file name in `read`, which must outlive the result. `variables` holds --env-file and
+  /// --interpolate. `places` holds the options that give a dump's nodes their zones and regions, such as --places. If
+  /// `root` is not empty, the callback reads only inside that folder.
   planner::model::InputFiles files(planner::text::Sources& read, const VariableArguments& variables,
                                    const planner::model::PlaceLabels& places, const std::string& root) const;
 };
@@ -37,15 +42,16 @@ struct FileOfStack {
   std::string stack, file;
 };
 
-/// Parses the values of --stack in `swarm`, which holds the options --live, --context and --stack and any further
-/// files. Throws Error with exit code 2 for a value that is not NAME=FILE with a valid stack name.
+/// Parses the values of --stack in `swarm`. Throws Error with exit code 2 for a value that is not NAME=FILE with a
+/// valid stack name.
 std::vector<FileOfStack> files_of_stacks(const LiveArguments& swarm);
 
-/// Turns parsed options back into text, each with a leading space, for a command that the output suggests.
+/// Turns parsed options back into text, such as " --places zones.csv --env-file .env", for a command that the output
+/// suggests.
 std::string typed_options(const planner::model::PlaceLabels& places, const VariableArguments& variables = {});
 
-/// Reads the file `first` and the files or the running Swarm that the options in `swarm` name, and sorts them into the
-/// layout and the stack files. `first` may be empty if --stack is given.
+/// Reads `first`, the first file argument, and the files in `swarm`, and sorts them into the layout and the stack
+/// files. With --live or --context, the layout comes from the running Swarm. `first` may be empty if --stack is given.
 JudgedInput read_judged_input(const std::string& first, const LiveArguments& swarm, Streams& streams);
 
 }  // namespace cli

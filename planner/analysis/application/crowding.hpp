@@ -73,6 +73,7 @@ class Crowding {
   static bool fits(const HostKind& host_kind, int Demand::*tasks);
   /// Finds whether other tasks can leave such a host too full for `own`, and records their contributions in `shares`.
   static Pressure pressure_on(const HostKind& host_kind, const Demand& own, Shares& shares);
+  /// Rounds the needs up to fixed fractions of the smallest eligible host, so that similar demands share one result.
   Demand rounded_up(const Demand& demand);
   std::optional<FreeCapacity> find_free_capacity(const Demand& demand);
   /// Returns the set of all hosts of the kinds, which are indices into `host_kinds_`.
@@ -81,6 +82,7 @@ class Crowding {
   Application& application_;
   std::map<Demand, int> demands_;  // Counts the services that have each demand.
   std::vector<HostKind> host_kinds_;
+  /// Maps each set of hosts to the kinds in it, as indices into `host_kinds_`.
   std::map<SetIndex, std::vector<std::size_t>> kinds_in_;
   std::set<SetIndex> rounded_;  // These host sets have so many different demands that the needs are rounded up.
   /// Caches the smallest amount of each resource that a host of such a set has.

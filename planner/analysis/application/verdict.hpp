@@ -5,7 +5,8 @@
 //
 // `cluster` is the parsed input (nodes, services and settings). `application` is built from it, and lists the parts and
 // the hosts on which they may run. An Outcome gives the State of a part after a loss (works, recovers, unknown,
-// may_stop or stops, from best to worst) and the cause.
+// may_stop or stops, from best to worst) and the cause. A Losable names one node or one failure domain. A part is
+// required unless the application works without it.
 #include <algorithm>
 #include <map>
 #include <optional>

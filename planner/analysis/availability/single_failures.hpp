@@ -35,8 +35,8 @@ struct SingleFailures {
   bool fails_over = false;  // Some pause is a failover whose length is estimated with kFailoverSeconds.
 };
 
-/// Returns the costs of single failures for the part, which represents `alike` equivalent parts. `risks_of_part` is the
-/// result of Risks::of.
+/// Returns the costs of single failures for the part, which represents `alike` equivalent parts. `risks_of_part` lists
+/// the risks that can affect the part; pass risks.of(part).
 SingleFailures single_failures_of(const model::Cluster& cluster, const application::Application& application,
                                   const Risks& risks, const application::Part& part,
                                   std::span<const RiskIndex> risks_of_part, int alike);

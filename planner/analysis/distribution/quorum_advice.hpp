@@ -36,8 +36,8 @@ struct QuorumAdvice {
 
 /// Finds the best placement, with at most one task of the quorum on each node. The quorum keeps its number of members,
 /// unless it tolerates the loss of none. `verdict`, the failure analysis of `application`, supplies the user's goals
-/// that are missed today. Advice::now omits the members whose nodes Swarm chooses. Returns nullopt if the places of
-/// some members are unknown, or if the quorum has more than kMostMembers.
+/// that are missed today. The current placement, Advice::now, omits the members whose nodes Swarm chooses. Returns
+/// nullopt if the places of some members are unknown, or if the quorum has more than kMostMembers.
 std::optional<QuorumAdvice> advise_on_quorum(const model::Cluster& cluster, const application::Application& application,
                                              const application::Verdict& verdict, const application::Part& part,
                                              const QuorumCandidates& candidates);

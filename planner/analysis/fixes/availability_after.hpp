@@ -2,7 +2,7 @@
 // Estimates the yearly downtime that remains if the user applies all fixes that the report recommends, so that the
 // report can show the gain. A PartId names one thing that the application needs, such as a service. An EvaluatedCluster
 // refers to the parsed input (the Cluster, with its nodes and services) and to the analysis of which failures it
-// survives. Pass the one without the fixes.
+// survives. `evaluated` must describe the cluster before the fixes.
 #include <optional>
 #include <set>
 
@@ -14,7 +14,8 @@ namespace planner::fixes {
 
 struct AvailabilityAfter {
   availability::Availability availability;  // The estimate includes all changes together.
-  /// The estimate assumes that each of these stores becomes three members on different nodes, of which two are needed.
+  /// The estimate assumes that each of these data stores, such as a single database, becomes three members on different
+  /// nodes, of which two are needed.
   std::set<PartId> replicated = {};
   /// The estimate assumes that these services move their data to shared storage that never fails.
   std::set<PartId> on_storage = {};

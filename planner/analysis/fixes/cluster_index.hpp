@@ -31,8 +31,8 @@ class ClusterIndex {
   /// Returns the node label keys that are taken: swarmplan sets them, a node has them, or a constraint names them.
   const std::set<std::string>& label_keys() const;
 
-  /// Returns the names of the nodes that can get the label, in an order that alternates between zones. All unused keys
-  /// share one result.
+  /// Returns the names of the nodes that can get the label, in an order that alternates between zones. The result is
+  /// the same for every key that is not yet in use.
   const std::vector<std::string>& nodes_to_label(const std::string& key) const;
 
   /// Returns the services of the stack that have a constraint on the node label.
@@ -59,6 +59,7 @@ class ClusterIndex {
   mutable std::map<std::string, std::vector<std::string>> nodes_to_label_;
   /// These mount sources hold data that may stay behind when a task moves.
   mutable std::optional<std::set<std::string>> written_sources_;
+  /// Caches the results of services_for.
   mutable std::map<const stackfile::TestedRecipe*, int> fitting_;
 };
 

@@ -23,6 +23,7 @@ struct ServiceEdit {
   bool job = false;       // The service becomes a job, or optional if the input cannot express a job.
   /// The tasks run on these nodes afterwards. The list is used only if the input shows running tasks.
   std::optional<std::vector<std::string>> runs_on = {};
+  /// The edit sets `replicas` to 2.
   bool second_replica = false;
   bool stop_first = false;  // An update stops the old task before it starts the new one.
 };
@@ -33,7 +34,7 @@ struct NodeLabel {
   std::vector<std::string> nodes;
   /// The label marks the node with a service's data. `nodes` is a guess unless the input shows the running task.
   bool for_data = false;
-  /// The label gives the nodes the zone that the user has named in a table of nodes or in the host names.
+  /// The label's value is the zone of the nodes, which the user has given in a table of nodes or in the host names.
   bool of_zone = false;
 };
 

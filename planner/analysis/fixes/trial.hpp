@@ -39,6 +39,7 @@ struct Trial {
   application::Verdict verdict;
 };
 
+/// Identifies a part by its kind and name, such as {PartKind::service, "web"}.
 using PartId = std::pair<application::PartKind, std::string>;
 
 inline PartId id_of(const application::Part& part) { return {part.kind, part.id}; }

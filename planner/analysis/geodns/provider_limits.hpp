@@ -28,7 +28,7 @@ struct ProviderLimit {
 /// Returns whether the spec wants a configuration for the provider: [dns].providers either lists it or is empty.
 bool names_provider(const model::Dns& dns, std::string_view provider);
 
-/// Returns the entry of kKnownProviders that equals `name` in any case, or an empty string if there is none.
+/// Returns "bunny", "gdnsd", "octodns", "powerdns" or "route53" if `name` equals it apart from case, and otherwise "".
 std::string_view known_provider(std::string_view name);
 
 /// Returns why the provider cannot serve this cluster at all. Like every check that returns a ProviderLimit, it

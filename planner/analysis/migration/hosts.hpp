@@ -64,6 +64,7 @@ struct Hosts {
   /// This copy of `machines` has each host in the domains that the start gives it.
   std::vector<roles::Machine> at_start;
   /// Each pair is a host and a declared domain that exists in both layouts, but contains the host only in the start.
+  /// For example, both have the power feed "a", but only the start connects w1 to it.
   std::vector<std::pair<std::size_t, int>> disputed;
   /// `swarmplan import` and `suggest` invent a region and a zone with these ids for a Swarm whose nodes have no known
   /// places. The ids mean nothing to the user.

@@ -27,8 +27,8 @@ inline constexpr std::array kPathsOfPrograms{"/usr",
                                              "/etc/ld.so.cache",
                                              "/etc/protocols"};
 
-/// Returns the folder on each node for files that are private to the node, or shared by its zone, its region or all
-/// nodes. For example, the nodes of a zone share "/.rehearsal/zone".
+/// Returns the folder on each node for files that are private to the node (Sharing::node), or shared by its `zone`, its
+/// `region` or `all` nodes. For example, Sharing::zone gives "/.rehearsal/zone".
 std::string folder_of(Sharing sharing);
 
 /// NodePath describes a mount source that must exist on every node before a task can start.

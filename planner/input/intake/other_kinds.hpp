@@ -15,7 +15,7 @@ struct Content {
   std::string_view name;
   /// This advice is a format string, in which {0} is the name of the file.
   std::string_view fix;
-  /// Some command accepts the file as this kind of input, such as an env file; nullopt means that none does.
+  /// If some command does accept such a file, this says as what: Wanted::variables for an env file, for example.
   std::optional<Wanted> taken_as = {};
   /// The kind was recognized at this line; 0 stands for the whole file.
   int line = 0;

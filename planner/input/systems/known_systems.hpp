@@ -2,8 +2,12 @@
 // Describes the clustered products that swarmplan knows, such as etcd, Kafka and Galera, which it calls systems. Each
 // description says how to recognise a server by its image, flags and environment, how many members of a cluster must be
 // up (its quorum), and which settings keep the cluster from forming on Swarm. ProgramSettings holds the flags,
-// variables and command of one service. Evidence means anything in the definition of a service that shows it to be in a
-// cluster.
+// variables and command of one service. A server is a service that runs such a product, and a member is a server in a
+// cluster. Evidence is anything in a service's definition that shows it to be in a cluster, such as the flag --join.
+//
+// A key is the end of the name of a variable or a flag, in lower case and with underscores: "seed_hosts" matches
+// discovery.seed_hosts, --seed-hosts and ES_SEED_HOSTS. A string_view that lists keys, words or programs separates them
+// with spaces, unless its comment says otherwise.
 #include <optional>
 #include <span>
 #include <string>
@@ -18,9 +22,9 @@ namespace planner::systems {
 
 /// Says which members must be up for a cluster to work.
 enum class Voting {
-  /// The members that are up must have more than half of the total weight.
+  /// The members that are up must have more than half of all votes.
   majority,
-  /// The members that are up must have at least half of the total weight.
+  /// The members that are up must have at least half of all votes.
   half,
   /// One member serves, and any other can take over.
   primary,
@@ -28,11 +32,11 @@ enum class Voting {
   standbys,
   /// Each member serves by itself.
   any_one,
-  /// There is no vote, and only the copies of the data count.
+  /// There is no vote, as in Cassandra. Enough copies of each piece of data must be up.
   none,
 };
 
-/// Describes data that has its own number of copies, such as the offsets of Kafka's consumers.
+/// Describes a system's internal data that has its own replication factor, such as Kafka's consumer offsets.
 struct OwnData {
   int copies = 0;
   /// A write needs this many copies. With 0, it needs as many as for other data.
@@ -48,9 +52,9 @@ struct MemberConfig {
   std::string cluster = {};
   /// The server joins or watches these addresses, such as "etcd2:2380".
   std::vector<std::string> peers = {};
-  /// The settings list this many voters. The number is 0 unless they list all voters.
+  /// A setting that names all voters, such as etcd's --initial-cluster, names this many. Without one, it is 0.
   int listed = 0;
-  /// The server waits for this many voters, and there may be more.
+  /// The server waits for this many voters, as with Consul's -bootstrap-expect. The cluster may have more.
   int expected = 0;
   /// The server has this many votes, which may be 0.
   int weight = 1;
@@ -62,7 +66,8 @@ struct MemberConfig {
   bool guessed = false;
   /// The name of the image is the only evidence of a cluster.
   bool by_image = false;
-  /// Several such servers count as a cluster even without evidence, because nobody runs them separately.
+  /// Servers of this system may count as a cluster even if `sign` is empty. For example, the services etcd1, etcd2 and
+  /// etcd3 of one stack count as a cluster without any settings.
   bool plain = false;
   /// A configuration file, which swarmplan does not read, is the only evidence of a cluster.
   bool by_file = false;
@@ -87,17 +92,18 @@ struct MemberConfig {
   bool silent_alone = false;
   /// The server needs to resolve the names of its peers in order to find them.
   bool needs_names = true;
-  /// This many standbys confirm each write, and only they may take over.
+  /// In Patroni's synchronous mode, only this many standbys may take over, which limits how many members may be lost.
   std::optional<int> synchronous = {};
-  /// `synchronous` is an assumption, because the input lacks the value of the variable with the configuration.
+  /// `synchronous` is assumed to be 1, because Patroni's configuration is in a variable whose value is not known.
   bool configuration_hidden = false;
   /// This many members may be down, if the settings determine that number.
   std::optional<int> tolerates = {};
-  /// A value overrides System::voting.
+  /// If set, the server's settings replace the default in System::voting, as Galera's pc.ignore_sb does.
   std::optional<Voting> voting = {};
-  /// A value overrides System::replication.
+  /// If set, the server's settings replace the default in System::replication, where the values are explained.
   std::optional<model::Replication> replication = {};
-  /// With Replication::standbys, this many standbys have each write before it is acknowledged.
+  /// With Replication::standbys, this many standbys have each write before it is acknowledged. This number decides
+  /// whether writes can be lost, while `synchronous` decides whether the cluster stays up.
   int synchronous_standbys = 0;
   /// This clause for reports states an assumption about the settings: "its replication is asynchronous".
   std::string assumption = {};
@@ -119,31 +125,33 @@ struct Copies {
   std::string_view keys = {};
   /// A piece needs more than half of its copies to be available. Otherwise one copy is enough.
   bool majority = false;
-  /// The system itself keeps `assumed` copies by default.
+  /// If true, `assumed` is the system's own default. If false, it is swarmplan's guess at what the user has chosen.
   bool by_default = false;
-  /// Returns the number of copies if the settings are those of a command that creates the cluster, and otherwise 0.
+  /// If `settings` belong to a service that creates the cluster, as a setup job for Redis Cluster does, returns the
+  /// number of copies that it asks for. Otherwise returns 0.
   int (*created)(const ProgramSettings& settings) = nullptr;
 };
 
 /// Says which settings affect replication or voting, so that swarmplan can report those that it does not understand.
-/// `read` and `harmless` list keys. "KEY=VALUE" matches the key only with that value, where on and off stand for all
-/// their spellings, and "WORDS*" matches any key that contains the words.
+/// `read` and `harmless` list keys. "KEY=VALUE" matches the key only with that value, as in "force_new_cluster=off",
+/// where on and off also match spellings such as true and false. With a star, as in "weight*", the words match anywhere
+/// in a key.
 struct SettingWords {
-  /// The system's variables begin with one of these words, or with a word of System::images.
+  /// The system's variables begin with one of these words, such as "zoo" for ZOO_SERVERS, or with a word of
+  /// System::images.
   std::string_view prefixes = {};
-  /// A key with one of these words affects replication, in addition to general words such as "quorum".
+  /// A key that contains one of these words, such as "semi_sync", affects replication or voting. Words that do so in
+  /// every system, such as "quorum", need not be listed.
   std::string_view marks = {};
   /// swarmplan calculates with the values of these keys, so the input must show them.
   std::string_view read = {};
   /// These keys do not change how many members must be up.
   std::string_view harmless = {};
-  /// These keys are harmless only if all members have the same value.
+  /// These keys, such as Cassandra's "datacenter", are harmless only if all members have the same value.
   std::string_view alike = {};
 };
 
-/// Describes one system. Each description is defined in a file in known/. Lists have spaces between their words. A key
-/// is the end of the name of a variable or a flag, in lower case and with underscores: "seed_hosts" matches
-/// discovery.seed_hosts, --seed-hosts and ES_SEED_HOSTS.
+/// Describes one system. Each description is defined in a file in known/, such as known/etcd.cpp.
 struct System {
   /// Reports show this name, such as "ZooKeeper".
   std::string_view name;
@@ -151,11 +159,13 @@ struct System {
   std::string_view images;
   /// These programs start a server.
   std::string_view servers = {};
-  /// These programs come in the same image, and do not start a server.
+  /// These programs, such as "etcdctl", come in the same image, and do not start a server.
   std::string_view clients = {};
-  /// Images with exactly these names, without registry and owner, hold data even as a single server.
+  /// is_store accepts these exact image names (without registry, owner and tag), such as "redis valkey", whether or not
+  /// the service is in a cluster.
   std::string_view store_images = {};
-  /// These programs among `servers` identify a server in an image of any name.
+  /// A service that runs one of these programs of `servers`, such as "mongod", is a server whatever its image is
+  /// called.
   std::string_view own_programs = {};
   /// A database with one of these words anywhere in its settings may be in a cluster of this system.
   std::string_view cluster_words = {};
@@ -168,17 +178,19 @@ struct System {
 
   /// These keys hold the addresses of other members. Each is evidence that the server is in a cluster.
   std::string_view peers = {};
-  /// These keys are further evidence that the server is in a cluster.
+  /// These keys, such as "group_replication_group_name", are evidence of a cluster too, but are not read as addresses.
   std::string_view signs = {};
   /// These keys hold the name of the cluster.
   std::string_view cluster = {};
-  /// Only a server has these keys, whatever its image. All of them begin with the same word.
+  /// A service that sets one of these keys, such as "patroni_raft_self_addr", is a server whatever its image is called,
+  /// even without a command. All the keys must begin with the same word.
   std::string_view own_keys = {};
-  /// If one of these keys is set, every program of `servers` counts as one of `own_programs`.
+  /// These keys, such as etcd's "initial_cluster", work like `own_keys`, but only if the service also runs a program of
+  /// `servers`.
   std::string_view server_keys = {};
   /// Reads the settings that the lists of keys cannot describe, and returns nullopt if the service is not a server.
-  /// `image` is the last component of the image name if that names the product, and `name` is the service's name. The
-  /// lists of keys then fill in the fields that this function leaves empty.
+  /// `image` is the last component of the image name if that names the product, and otherwise empty. `name` is the
+  /// service's name. The lists of keys then fill in the fields that this function leaves empty.
   std::optional<MemberConfig> (*read)(const ProgramSettings& settings, std::string_view image,
                                       std::string_view name) = nullptr;
 
@@ -190,7 +202,8 @@ struct System {
   /// A write waits for all members, until an unresponsive member has been excluded.
   bool all_confirm = false;
   Copies copies = {};
-  /// Says which members have a write by the time it is acknowledged.
+  /// Says which members have a write by the time it is acknowledged: only the primary (`asynchronous`), the primary and
+  /// some standbys (`standbys`), or more than half (`majority`). With `no_data`, the members only vote.
   model::Replication replication = model::Replication::unknown;
   /// A client that is given one member learns the others from that member.
   bool clients_learn = false;
@@ -199,14 +212,16 @@ struct System {
   std::string_view uses = {};
   /// The system in `uses` watches the servers and promotes one, as Sentinel does. Without it they are not a cluster.
   bool promoted_by_uses = false;
-  /// A member of another cluster that names only one server of this system stops when that server does.
+  /// If true, a member of another cluster depends on the one server of this system that it names. For example, a Kafka
+  /// broker that names only one of three ZooKeeper servers stops with that server.
   bool binds_other_stores = false;
   SettingWords settings = {};
 
   // The remaining fields are used to find the settings that keep a cluster from forming on Swarm.
   /// A health check that contains one of these texts passes only once the server has peers. Commas separate the texts.
   std::string_view peer_checks = {};
-  /// This health check passes on a real server that has no peers yet. The text is empty if no such check is known.
+  /// This health check command can replace those of `peer_checks`, because it passes before the server has peers. The
+  /// text is empty if none is known.
   std::string_view own_check = {};
   /// These keys set the address that a server advertises to its peers. Without one, it picks any of its addresses.
   std::string_view announce = {};
@@ -241,8 +256,8 @@ bool is_store(const model::Service& service);
 /// Returns true for a program that is known to damage its files if another task writes to them too.
 bool must_write_alone(const model::Service& service);
 
-/// Returns whether the service is a Vault or OpenBao server that stays sealed after a restart until somebody unseals
-/// it.
+/// Returns Sealed::yes for a Vault or OpenBao server that somebody must unseal after each restart, Sealed::maybe if
+/// that depends on configuration that the input does not show, and Sealed::no for any other service.
 model::Sealed sealed_of(const model::Service& service);
 
 }  // namespace planner::systems

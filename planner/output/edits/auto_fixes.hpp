@@ -1,9 +1,10 @@
 #pragma once
 // Finds the automatic fixes: the changes that the report advises and that `report --fix` may make in the user's files.
 // Each fix helps one part of the application, such as a service, a replicated cluster or the managers. New machines,
-// new network links, and declarations about what a service is are left to the user. `input` holds the user's files
-// before the edit, `facts` the analysis of which failures their services survive, and `findings` their lint findings. A
-// Change says what to alter in services, nodes and volumes. A Phrase is a message that can be merged with similar ones.
+// new network links, and declarations, such as that a service is optional, are left to the user. `input` holds the
+// user's files before the edit, `facts` the analysis of which failures their services survive, and `findings` their
+// lint findings. A Change says what to alter in services, nodes and volumes. A Phrase is a message such as "removed
+// db", which can be merged with others into "removed db and redis".
 #include <string>
 #include <vector>
 
@@ -42,7 +43,8 @@ const rules::ServiceNow* stranded_service(const rules::Facts& facts);
 /// lets the managers run tasks. `replacement` names the service and the recipe, which must not be null.
 AutoFix recipe_fix(const WrittenInput& input, const fixes::Replacement& replacement);
 
-/// Returns the change that fixes a lint error. Only start-first-deadlock has one; for other errors it is empty.
+/// Returns the change that fixes a lint error. Only the rule start-first-deadlock has one; for other errors it is
+/// empty.
 Change change_for_error(const WrittenInput& input, const text::Finding& error);
 
 /// Returns the change that fixes a hazard, which is a lint finding that can keep a service from working. Only a Traefik

@@ -41,7 +41,8 @@ struct Change {
   std::vector<RecipeUse> recipes = {};
   /// A managed database outside the Swarm replaces the service that is named here.
   std::optional<fixes::Replacement> managed = {};
-  /// The Traefik 3 with this index in Cluster::services has the Swarm flags of version 2, and gets --providers.swarm.
+  /// The service with this index in Cluster::services runs Traefik 3 with the Swarm flags of Traefik 2. The change
+  /// gives it --providers.swarm.
   std::optional<std::size_t> swarm_provider = {};
   /// Swarm's dispatcher heartbeat is set to this many seconds.
   std::optional<double> heartbeat = {};

@@ -3,7 +3,8 @@
 // the stack files and the spec, which is the TOML file that describes the nodes. `report --details` prints a draft, and
 // `report --fix` applies it. `input` holds the user's files before the edit, and `input.cluster` the nodes and services
 // that they describe. A Change says what to alter in services, nodes and volumes, and a KeyChange is the edit of one
-// TOML or YAML key. A Phrase is a message that can be merged with similar ones.
+// TOML or YAML key. A Phrase is a message such as "removed db", which can be merged with others into "removed db and
+// redis".
 #include <map>
 #include <set>
 #include <string>

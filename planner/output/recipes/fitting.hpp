@@ -75,14 +75,14 @@ struct Companion {
 void fit_resources(Fitting& fitting, const Companion& companion);
 
 /// Discards the environment variables in `names`, which the official image does not read. Does nothing if another image
-/// or a script may have read them. `names` has a space on both sides of each name.
+/// or a script may have read them. `names` has a space on both sides of each name: " FOO BAR ".
 void take_unread_variables(Fitting& fitting, std::string_view names);
 
 /// Returns true if the setting attaches the service to Docker's `host` network.
 bool is_host_network(const OldService& old, const OldSetting& setting);
 
 /// Makes the proxy listen on the old server's port, and gives it that server's published ports and Traefik labels.
-/// `default_port` applies unless the old service has the setting `port`.
+/// `port` is the old setting that chose the server's port, if any. Without it, `default_port` applies, such as 5432.
 void fit_proxy(Fitting& fitting, int default_port, std::optional<OldSetting> port);
 
 /// Takes the old `image` setting if the image is a known one. Otherwise warns that the recipe does not use that image,
@@ -127,9 +127,10 @@ bool move_init_scripts(Fitting& fitting, const FilePlaces& places);
 /// Classifies the environment variables of a database, apart from its credentials. Spaces separate the names, and the
 /// first three lists also begin and end with a space.
 struct MemberVariables {
-  /// These variables mean the same to the members as to any old image.
+  /// These variables are copied, because the members read them just as the old image did.
   std::string_view known;
-  /// Stacks share these variables with the clients, and the official image does not read them.
+  /// The official image does not read these variables. Users set them on the server only because it shares its
+  /// environment with its clients.
   std::string_view unread;
   /// The members ignore these variables or set their own values, so the old values are not copied.
   std::string_view reserved;

@@ -2,7 +2,8 @@
 // Words what a report says about the availability of the application, as a percentage and as downtime a year. The
 // figure is computed elsewhere, from the failure rates in the spec, the user's TOML description of the cluster. `facts`
 // holds the parsed spec and the results of its analysis, including that figure. A Block is one paragraph, list or table
-// of the report. A Section is a list of blocks with an optional title. `length` says how detailed the report is.
+// of the report. A Section is a list of blocks with an optional title. `length` says how detailed the report is:
+// `screen`, `page` or `details`, from shortest to longest.
 #include <string>
 
 #include "planner/output/report/story.hpp"
@@ -18,7 +19,9 @@ std::vector<Block> availability_blocks(const rules::Facts& facts, Length length)
 Section missing_rates_section(const rules::Facts& facts, bool details);
 
 /// Returns a sentence, with a leading space, on how the advised fixes change the downtime of the services or other
-/// components with this `kind` and these `ids`. The result is empty if there is no figure for them.
+/// components with this `kind` and these `ids`, such as PartKind::service and {"web"}. The other kinds are `swarm` (the
+/// managers), `entry` (load balancers and proxies), `quorum` (a replicated store), `database` and `storage`. The result
+/// is empty if there is no figure for them.
 std::string downtime_gain_words(const rules::Facts& facts, application::PartKind kind,
                                 const std::vector<std::string>& ids);
 
