@@ -35,8 +35,10 @@ struct SkippedPath {
 struct FilesInFolder {
   /// The list is sorted by path.
   std::vector<std::string> files;
-  /// `left` lists the folders that were skipped, and the skipped files that have one of these extensions.
+  /// These folders and files were left out on purpose, for example because of .gitignore. Files with other extensions
+  /// than the four above are not listed.
   std::vector<SkippedPath> left;
+  /// Reading these folders and files failed.
   std::vector<SkippedPath> unreadable;
 };
 
@@ -45,7 +47,7 @@ struct FilesInFolder {
 FilesInFolder find_files(const std::string& folder);
 
 struct LintSettings {
-  /// Each choice configures rules, and later choices win.
+  /// Each choice selects rules, ignores rules or changes their severity, for all files or for some. Later choices win.
   std::vector<planner::lint::RuleChoice> choices;
   /// `findings` lists the errors in the settings.
   std::vector<planner::text::Finding> findings;
@@ -53,6 +55,7 @@ struct LintSettings {
   planner::text::Sources sources;
   /// `config` names the config file: swarmplan.toml, or the file of --config. The name is empty if none was read.
   std::string config;
+  /// If true, the file `config` has an error. An error in the [lint] section of a spec does not set the flag.
   bool config_invalid = false;
 };
 
@@ -79,8 +82,8 @@ struct LintRun {
 void write_baseline(const std::string& file, const std::vector<planner::text::Finding>& findings, const LintRun& run,
                     Streams& streams);
 
-/// Removes the findings that the baseline `file` lists. Returns their number, and the lines of the baseline whose
-/// findings have been fixed. Does nothing if `file` is an empty name.
+/// Removes the findings that the baseline `file` lists. Returns their number (Compared::known), and the lines of the
+/// baseline whose findings have been fixed (Compared::mended). Does nothing if `file` is an empty name.
 planner::lint::Compared apply_baseline(const std::string& file, const LintRun& run,
                                        std::vector<planner::text::Finding>& findings, Streams& streams);
 
@@ -110,8 +113,8 @@ struct Fixes {
 using LintFunction = std::function<planner::lint::Linted(const planner::text::Sources& sources)>;
 
 /// Fixes the stack files in memory, and calls `judge` to lint them again between rounds. `linted` has the findings in
-/// `sources`. If `options.merged` is true, every file counts as deployed together with others; otherwise only those do
-/// that share their folder with another stack file.
+/// `sources`. `options.unsafe` also allows fixes that are a guess. `options.merged` says that the files are deployed
+/// together, as with `-c a.yml -c b.yml`. Stack files that share a folder are always treated that way.
 Fixes find_fixes(const planner::text::Sources& sources, planner::lint::Linted linted,
                  const planner::lint::MendOptions& options, const LintFunction& judge);
 

@@ -2,7 +2,7 @@
 // Helps lint rules to find the data quorums of a stack file, and words the advice that pins replicas to separate nodes.
 // A data quorum is a replicated system, such as etcd or Galera, of which a certain number of members must be up. A
 // layout describes the nodes and zones of the cluster; the user may give one together with the stack file. A
-// FileAndLayout holds both. Without a layout, the parameter `layout` is an empty Cluster.
+// FileAndLayout holds the stack file and the layout. Without a layout, the parameter `layout` is an empty Cluster.
 #include <cstddef>
 #include <optional>
 #include <set>
@@ -52,8 +52,8 @@ struct CountedQuorum {
   int members = 0, needs = 0;  // The quorum works while `needs` of its `members` are up.
 };
 
-/// Returns the quorums of the file whose members can be counted. Returns none if a layout is given, because the rules
-/// on layouts then know more.
+/// Returns the quorums of the file whose members can be counted. Returns none if a layout is given, because other rules
+/// then check the quorums against the actual nodes.
 std::vector<CountedQuorum> quorums_without_layout(const FileAndLayout& in);
 
 /// Names the quorum in a message: "the etcd cluster of etcd1, etcd2 and etcd3".

@@ -21,12 +21,12 @@ bool was_rejected(const live::Slot& slot);
 /// Returns the task that a stop-first update is stopping while the new task waits without an error, or null.
 const live::DumpedTask* task_being_replaced(const live::Slot& slot);
 
-/// Returns the last task that has run, if the later tasks were rejected, and only by other nodes. Returns null
-/// otherwise.
+/// Detects a replica that ran on one node and has since been rejected only by other nodes, for example because they
+/// lack its image. Returns the last task that ran, or null if the history is different.
 const live::DumpedTask* task_before_rejections(const live::Slot& slot);
 
-/// Returns the last task that has run without an error, if the replica now fails with another image. Returns null
-/// otherwise.
+/// Detects a replica that fails since its image changed, for example from web:1 to web:2. Returns the last task that
+/// ran without an error, which has the old image, or null if the history is different.
 const live::DumpedTask* task_before_new_image(const live::Slot& slot);
 
 /// Returns how many seconds ago the replica began to run on another node after `task`, according to the table of

@@ -27,7 +27,8 @@ struct TraefikObject {
 struct TraefikLabels {
   std::vector<model::Pair> all;  // `all` lists every label that begins with "traefik.".
   std::vector<TraefikObject> routers, services, middlewares;
-  bool has_unseen = false;  // A variable stands for a whole label, so the lists may be incomplete.
+  /// If true, a whole label is a variable, as in `- ${EXTRA_LABEL}`, so the lists may be incomplete.
+  bool has_unseen = false;
 
   /// Finds a label by its full name, ignoring case. Returns null if there is none.
   const model::Pair* find(std::string_view name) const;

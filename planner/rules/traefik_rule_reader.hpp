@@ -17,8 +17,9 @@ struct TraefikMatcher {
 
 struct TraefikRule {
   enum class Form {
-    sound,       // The rule is a well-formed expression.
-    unseen,      // A variable stands for more than a value, so the rest of the rule cannot be checked.
+    sound,  // The rule is a well-formed expression.
+    /// Parsing stopped at a variable outside quotes, as in Host(`a`) && ${MORE}, so the rest cannot be checked.
+    unseen,
     incomplete,  // An operator lacks a matcher, perhaps because a variable is not set.
     malformed,   // The rule has another syntax error.
   };

@@ -37,11 +37,12 @@ struct RequiredLabel {
   bool operator==(const RequiredLabel&) const = default;
 };
 
-/// TraefikSetup combines the configurations of the Traefik services in the stack files. Labels do not say for which
-/// proxy they are, so a restriction is recorded only if all the proxies have it.
+/// TraefikSetup combines the configurations of the Traefik services in the stack files. A service's labels do not say
+/// which Traefik should read them, so a restriction, such as `constraint`, is recorded only if every Traefik has it.
 struct TraefikSetup {
-  int count = 0;                // This many Traefik services were combined. With 0, nothing below is known.
-  TraefikProviders reads = {};  // `reads` says whether Traefik reads service labels, container labels or both.
+  int count = 0;  // This many Traefik services were combined. With 0, nothing below is known.
+  /// `reads.services` is true if Traefik reads service labels, and `reads.containers` if it reads container labels.
+  TraefikProviders reads = {};
   docker::Releases releases = {{}, docker::kAfterAll};  // Traefik's version lies in this range.
   bool flags_decide = false;                            // No configuration file can overrule the flags.
   bool needs_enable = false;         // Services need traefik.enable=true, because exposedByDefault is false.

@@ -13,9 +13,10 @@ namespace planner::rules {
 struct UnreadLabels {
   std::string why;   // `why` gives the reason as a clause that can follow "because".
   std::string help;  // `help` tells the user how to fix the labels.
+  /// `where` points to the faulty label or, if a label is missing, to another Traefik label of the service.
   text::SourceRange where = {};
-  /// `unless` states a condition under which Traefik reads the labels after all; {} stands for the name of the service.
-  /// The text is empty if the reason is certain.
+  /// `unless` states a condition under which Traefik reads the labels after all, such as "a Traefik with other
+  /// constraints serves {}". The {} stands for the name of the service. The text is empty if the reason is certain.
   std::string unless = {};
   bool assumed = false;  // The reason follows from the default value in a ${VARIABLE:-default}.
 };

@@ -16,7 +16,7 @@ struct UpdatedService {
   const model::Service& service;
   const yaml::YamlField& written;  // The service's YAML gives the positions in the user's files.
   model::ServiceRole role;         // The role says what the service does and whether the application needs it.
-  /// The policy is `update_config` as deployed. Only a generated stack gets swarmplan's defaults.
+  /// The policy is `update_config` as deployed. It includes swarmplan's defaults only if the stack comes from a spec.
   model::UpdatePolicy policy;
   std::optional<int> tasks;  // The task count is nullopt if it depends on a variable or on unknown nodes.
   bool set_in_spec = false;  // The user changes the update settings in the spec, not in a compose file.

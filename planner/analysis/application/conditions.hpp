@@ -1,7 +1,8 @@
 #pragma once
 // Collects the conditions under which the verdict (which failures the application survives) holds. A condition is a
 // fact that swarmplan cannot see and a user can break, such as "every node has ./kiosk.conf". Most conditions belong to
-// a part, that is, one thing that the application needs, such as a service or a data quorum (a replicated store).
+// a part, that is, one thing that the application needs, such as a service or a data quorum (a replicated store). A
+// part is required if the application does not work without it.
 //
 // `cluster` is the parsed input (nodes, services and settings). `application` is built from it, and lists the parts and
 // the hosts on which they may run.
@@ -30,7 +31,8 @@ std::vector<OnlyIf> conditions_of(const model::Cluster& cluster, const Applicati
 std::vector<OnlyIf> conditions_of(const model::Cluster& cluster, const Application& application,
                                   const std::optional<HeartbeatRisk>& risk);
 
-/// Gives each service the condition that nodes have the labels which it asks for, if the input does not show them.
+/// Adds a condition such as "at least 3 nodes have the label db=true" to each service whose constraints need node
+/// labels that the input does not show.
 void add_label_conditions(const model::Cluster& cluster, Application& application);
 
 /// Returns the text of the condition with its placeholder filled in: "every node has ./kiosk.conf".

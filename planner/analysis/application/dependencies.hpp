@@ -14,7 +14,8 @@
 
 namespace planner::application {
 
-/// Fills in Part::dependencies and Part::optional, and corrects Part::required.
+/// Records which parts each part uses (Part::dependencies), whether the application needs it (Part::required), and if
+/// not, why (Part::optional). For example, a tool such as Grafana is normally not required.
 void link_parts(const model::Cluster& cluster, Application& application);
 
 /// Finds the users of a part, that is, the other parts that cannot work without it.
@@ -24,7 +25,8 @@ class Users {
   explicit Users(const Application& application);
 
   /// The `direct` users depend on the part themselves, and the `further` users through other parts. Both lists are in
-  /// the order of Application::parts. A quorum represents its member services, and the entry is left out.
+  /// the order of Application::parts. A quorum such as etcd is listed in place of its services etcd1, etcd2 and etcd3.
+  /// The entry is never listed.
   struct Of {
     std::vector<const Part*> direct, further;
   };

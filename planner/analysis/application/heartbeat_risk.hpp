@@ -20,14 +20,17 @@ struct HeartbeatRisk {
   double needed_s = 0;  // A heartbeat of this many seconds is long enough for that loss.
   /// If the loss is one failure domain, such as a zone, this domain holds the lost managers.
   std::optional<model::DomainIndex> domain = {};
-  text::SourceRange where = {};  // The input declares that domain here, or else the goal that names the loss.
-  /// A goal for the survival or the availability of the application covers a loss with this risk.
+  /// This is the position in the input of `domain` or, without a domain, of the goal that names the loss.
+  text::SourceRange where = {};
+  /// If true, the restarts can break a goal of the user: that the application survives such a loss, or that it reaches
+  /// a given availability.
   bool endangers_goal = false;
 };
 
-/// Returns the risk of the survivable loss that takes the most managers, among single failure domains and the losses
-/// that goals name. Returns nullopt if the heartbeat is long enough for all of them. find_verdict must have run on
-/// `application`, because it records which domains the managers do not survive (Part::fatal).
+/// Considers the loss of each single failure domain, and the losses that goals name. Returns the risk of the one that
+/// takes the most managers but leaves them a quorum. Returns nullopt if the heartbeat is long enough for all of them.
+/// find_verdict must have run on `application`, because it records which domains the managers do not survive
+/// (Part::fatal).
 std::optional<HeartbeatRisk> find_heartbeat_risk(const model::Cluster& cluster, const Application& application);
 
 /// Returns the risk of one given loss. Returns nullopt if the heartbeat is long enough, if the managers are unknown or

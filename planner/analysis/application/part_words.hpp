@@ -20,7 +20,8 @@ std::string headline_name(const Part& part);
 /// Returns a short enumeration, such as "the managers, the load balancers and 3 services".
 std::string parts_in_short(const std::vector<const Part*>& parts);
 
-/// Returns a clause that explains why several services stop: "no other node meets their constraints".
+/// Returns a clause that explains why several services stop: "no other node meets their constraints" for Cause::pinned.
+/// `cause` comes from the `outcome.cause` of their PartOutcome.
 std::string why_services_stop(Cause cause);
 
 /// Returns a clause that explains why the part stops, or why its state is unknown: "1 of its 3 members is left, and 2

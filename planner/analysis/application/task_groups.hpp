@@ -4,7 +4,8 @@
 // uses it to count the tasks that a failure takes at worst. A SetIndex refers to a list of hosts in Application::sets.
 //
 // `cluster` is the parsed input (nodes, services and settings), and `stack` has its services as they are deployed.
-// `application` is the model that is being built from both; it must already list the hosts.
+// `application` is the model that is being built from both; it must already list the hosts. A pool is a set of
+// identical nodes.
 #include <map>
 #include <optional>
 #include <set>
@@ -21,16 +22,22 @@ namespace planner::application {
 
 /// Describes the placement of the tasks of one service.
 struct Tasks {
-  Group group;     // Group::restarts_on and Group::servers are left for the caller to set.
+  /// The group says where the tasks are or may be. The caller must still set the hosts on which lost tasks restart
+  /// (Group::restarts_on), and those that serve their network storage (Group::servers).
+  Group group;
   int wanted = 0;  // The desired number of tasks includes those that are down or have no node.
+  /// Swarm may put a task on these hosts: they meet the constraints, and are up, active and large enough.
   SetIndex eligible{};
-  std::string unknown;    // If not empty, this constraint cannot be evaluated, so the eligible nodes are unknown.
+  /// This is the text of a placement constraint that cannot be evaluated, or empty if there is none. With such a
+  /// constraint, `eligible` is not reliable.
+  std::string unknown;
   bool may_grow = false;  // An autoscaled pool may run the tasks once it has a machine.
-  /// The constraints require these labels, which the input does not show. Any nodes may have them, as many as there are
-  /// tasks.
+  /// The constraints require these node labels, but the input does not show which nodes have them, as with the table of
+  /// `docker node ls`. The tasks may then be on any of the `eligible` hosts.
   std::set<std::string> unseen_labels = {};
-  bool used_up = false;  // No running task has a restart attempt left.
-  bool seen = false;     // The input shows where the tasks are.
+  /// If true, every running task has used up restart_policy.max_attempts.
+  bool used_up = false;
+  bool seen = false;  // The input shows where the tasks are.
 };
 
 class TaskGroups {
@@ -43,7 +50,8 @@ class TaskGroups {
   /// of a replicated store. Spread preferences are then ignored, and only hard limits keep the tasks apart.
   Tasks of(std::size_t service, bool votes);
 
-  /// Returns the look-up of eligible nodes, or null if there is no Swarm or no service.
+  /// Returns the object that finds the nodes which meet a service's constraints. Returns null if the hosts run without
+  /// a Swarm, or if there is no service.
   stackfile::EligibleNodes* nodes() { return nodes_ ? &*nodes_ : nullptr; }
 
  private:
@@ -74,15 +82,17 @@ class TaskGroups {
   using HostsByCapacity = std::map<int, SetIndex>;  // Groups hosts by the number of tasks that each can hold.
 
   Placeable placeable(const model::Service& service);
-  /// Returns a cache key that is shared by needs of which equally many tasks fit on each node.
+  /// Returns a cache key. Two services may share a key if each node can hold as many tasks of one as of the other.
   std::size_t class_of(const Needs& needs, int limit);
   const Usable& usable_for(const stackfile::Eligible& eligible, const Needs& needs);
   const HostsByCapacity& by_capacity(const Placeable& placed, SetIndex hosts);
   const Spread& spread_of(const model::Service& service, SetIndex hosts);
   bool is_seen(std::size_t service) const;
   Demand demand_of(const Placeable& placed);
-  /// Places one task on each service host of a decentralized plan, which has no Swarm.
+  /// Places one task on each host that runs the stack, for standalone hosts without a Swarm.
   Tasks on_hosts();
+  /// These four functions fill in `tasks.group`. In order, they handle voting members, ordinary replicas, replicas that
+  /// may find some nodes full, and services with one task on each host.
   void place_anywhere(const Placeable& placed, Tasks& tasks);
   void place_evenly(const Placeable& placed, Tasks& tasks);
   void place_crowded(const Placeable& placed, Tasks& tasks);
@@ -105,6 +115,7 @@ class TaskGroups {
   std::map<std::vector<int>, std::size_t> classes_;  // The key has the number of tasks that fit on each of `sizes_`.
   std::vector<Placeable> services_;
   std::map<std::string, int> values_;  // Counts the values of each spread label in the whole Swarm.
+  /// This object works out which hosts the reservations of other services may fill.
   std::optional<Crowding> crowding_;
   std::vector<std::vector<HostIndex>> seen_;  // Lists for each service the nodes of its tasks that are up.
   /// Maps each service to the fewest restarts that one of its running tasks has used.

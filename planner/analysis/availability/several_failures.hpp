@@ -7,8 +7,9 @@
 
 namespace planner::availability {
 
-/// Returns an upper bound of that probability, which holds for every placement. `risks` has the failure rates of all
-/// machines and failure domains, and `at_risk` names the part and the risks that can affect it.
+/// Returns an upper bound on the probability that two or more failures take the part down, wherever its tasks are.
+/// `risks` has the failure rates of all machines and failure domains, and `at_risk` names the part and the risks that
+/// can affect it.
 double bound_several_failures(const model::Topology& topology, const application::Application& application,
                               const Risks& risks, const PartAtRisk& at_risk);
 

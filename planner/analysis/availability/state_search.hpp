@@ -24,8 +24,9 @@ inline constexpr std::size_t kMostSearchedMachines = 24;
 /// With at most this many risks there are few states, so the search aims at a higher precision.
 inline constexpr std::size_t kFewRisks = 14;
 
-/// Returns that probability, with the probability of the skipped states as its error bound. The search ends after about
-/// `evaluations` evaluations of a part. Each state counts with the placement of tasks that is worst for it.
+/// Returns the `probability` that at least one of `parts` is down, and an `error_bound` that covers the skipped states.
+/// The search ends after about `evaluations` evaluations of a part. Each state counts with the placement of tasks that
+/// is worst for it.
 chance::LossProbability search_states(const application::Application& application, const Risks& risks,
                                       std::span<const PartAtRisk> parts, std::int64_t evaluations);
 

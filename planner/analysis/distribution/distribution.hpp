@@ -20,7 +20,8 @@ struct Bucket {
   int now = 0;               // This many members are up in the bucket today.
   int most = 0;              // The bucket can take at most this many members.
   std::vector<int> domains;  // The bucket lies in these domains. The list is sorted.
-  /// Arbitrary numbers identify the bucket's group, region and zone. A missing level repeats the next one.
+  /// These numbers identify the bucket's group of regions, its region and its zone. Without a region, the zone's number
+  /// stands in for it; without a group, the region's does.
   std::array<int, 3> places = {};
   int with_data = 0;  // This many of the `now` members run on nodes that hold application data.
 };
@@ -60,9 +61,11 @@ struct Problem {
   std::vector<Size> sizes;      // The search tries these sizes. They ascend, and none exceeds kMostMembers.
   std::vector<Goal> goals = {};
   std::vector<Partition> partitions = {};  // The loss of a single domain causes each of these partitions.
-  /// Today's members meet these goals, one for each level, and the result should keep meeting them.
+  /// These goals record what today's members survive at each level, such as "any two zones". The result should survive
+  /// as much, but `goals` rank higher.
   std::vector<Goal> kept = {};
-  /// The loss of two domains causes each of these partitions. Only levels with two losses in `kept` are listed.
+  /// The loss of two domains of one level causes each of these partitions. They are listed only for the levels at which
+  /// today's members survive at least two losses.
   std::vector<Partition> double_partitions = {};
   /// ms[a][b] is the round trip between zones a and b in milliseconds. The table is empty if the times are unknown.
   std::vector<std::vector<double>> ms = {};
@@ -85,7 +88,8 @@ struct Score {
   int changes = 0;  // `changes` counts the members that are added to or removed from a zone.
   int members = 0;
   /// `spread` lists the member counts of the groups, then of the regions, then of the zones, each in descending order,
-  /// so that a more even spread compares as smaller. A quick lower bound leaves the list empty.
+  /// so that a more even spread compares as smaller. Five members in three zones of one region give at best {5, 5, 2,
+  /// 2, 1}. The list is empty in the lower bounds that the search uses for pruning.
   std::vector<int> spread;
   double commit_ms = 0;    // A commit takes this long with the slowest leader.
   int displaced = 0;       // `displaced` counts the members of Bucket::with_data that must be removed.

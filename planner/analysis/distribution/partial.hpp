@@ -1,12 +1,13 @@
 #pragma once
 // Holds the state of the branch-and-bound search that places a quorum's members, and computes its lower bounds. The
 // search gives members to one bucket after another, where a bucket is a set of nodes of one zone that share all failure
-// domains. A `position` is an index into that order, and a completion puts the remaining members into the buckets from
-// `position` on. The level of a failure domain is its kind, such as zone or region.
+// domains. A `position` is the number of buckets that the search has already decided. A completion is any way to put
+// the remaining members into the remaining buckets. The level of a failure domain is its kind, such as zone or region.
 //
 // The Problem lists the buckets, today's members and the goals (losses that the quorum must survive). A Size gives the
 // number of members and how many must be up. A Score ranks a placement, first by its missed goals, and smaller is
-// better. Its spread lists the member counts of the groups of regions, the regions and the zones.
+// better. Score::spread measures evenness: it lists the number of members in each group of regions, each region and
+// each zone.
 #include <cstddef>
 #include <cstdint>
 #include <utility>
@@ -41,7 +42,8 @@ class PartialDistribution {
   /// Returns the names of the missed goals. All members must be placed, and `bound` must have been called.
   std::vector<std::string> missed_goals();
 
-  /// Returns how many members a completion must add beyond those that its zones hold today.
+  /// Returns how many of the remaining members must be new, because the zones of the remaining buckets have too few of
+  /// today's members to keep.
   int additions(std::size_t position) const;
 
   /// Returns the work that the bounds have cost so far, which counts against the step limit of the search.

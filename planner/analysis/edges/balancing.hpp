@@ -24,7 +24,7 @@ struct BalancedPorts {
 /// Collects the ports of all services, except those that depend on a variable.
 BalancedPorts balanced_ports(const model::Cluster& cluster);
 
-/// Has two flags for each place (group, region, zone or rack). Only regions have them set.
+/// Has two flags for each place (a group of regions, a region, a zone or a rack). Only regions have them set.
 struct BalancedRegions {
   IndexedVector<model::PlaceIndex, bool> balanced;  // The region's load balancers run HAProxy.
   IndexedVector<model::PlaceIndex, bool> homes;     // Some edge forwards requests to the region.

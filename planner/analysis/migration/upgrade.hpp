@@ -23,14 +23,15 @@ struct Upgrade {
   std::string target;
   /// These risks exist while old and new engines run side by side.
   std::vector<EngineRisk> mixed = {};
-  /// These facts apply to the target release, but do not yet apply to every engine.
+  /// The upgrade brings these risks: the target release has them, and at least one present engine does not.
   std::vector<EngineRisk> after = {};
   /// If the target has bugs that `swarmplan lint` warns of, this is the first later release without them.
   std::optional<docker::Release> better = {};
   /// The notes are whole sentences for the user.
   std::vector<std::string> notes = {};
-  /// The lint rules report these new findings in the user's services during and after the upgrade. The caller fills
-  /// them in, because this module cannot run the rules.
+  /// The lint rules report these new findings in the user's services while old and new engines run side by side
+  /// (`found_mixed`), and after the upgrade (`found_after`). The caller fills them in, because this module cannot run
+  /// the rules.
   std::vector<text::Finding> found_mixed = {}, found_after = {};
 };
 

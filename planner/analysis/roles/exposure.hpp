@@ -37,7 +37,7 @@ std::vector<int> fatal_domains(std::span<const Machine> machines, const Members&
 
 /// SafetyBaseline defines the level of safety that every intermediate state should keep.
 struct SafetyBaseline {
-  /// These domains may be fatal, because they are at the start or at the end. The list is sorted.
+  /// These domains are fatal at the start or at the end anyway, so they may be fatal in between. The list is sorted.
   std::vector<int> accepted;
   int least = 0;  // A state should have at least this many managers: 3, or fewer if the start or the end has fewer.
 };

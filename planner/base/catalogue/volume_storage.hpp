@@ -6,7 +6,8 @@
 namespace planner::catalogue {
 
 /// Says which nodes can access the data of a mount, ordered from the best case to the worst: all nodes, or only those
-/// of one region, those of one zone, or a single node. `none` means that the mount holds no data.
+/// of one region, those of one zone, or a single node. `none` means that the mount holds no data, and `unknown` that
+/// swarmplan cannot tell, as with an unfamiliar volume driver.
 enum class DataReach { none, all, unknown, region, zone, node };
 
 /// Classifies a volume driver as a stack file names it: "local", "rexray/ebs:0.11". An empty name means "local".

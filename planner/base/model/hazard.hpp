@@ -21,15 +21,16 @@ enum class Harm {
 /// with the same clause are printed as one. `report --against` compares the kind, the subject and the amount with those
 /// in an earlier report, so they must not change between releases.
 struct Condition {
-  /// The kind is the name of the rule that finds the condition, or a similar name such as the constants below.
+  /// This identifier is the name of the lint rule that finds the condition, or another fixed name such as "heartbeat".
   std::string kind = {};
   /// The user sees this wording: "every node has {}".
   std::string clause = {};
-  /// These names fill the last {} of `clause`.
+  /// These names, such as "./kiosk.conf", are printed in place of the last {} of `clause`.
   std::vector<std::string> things = {};
-  /// These names say what the condition applies to. If the list is empty, `things` does.
+  /// These names identify the condition when two reports are compared, and are not inserted into `clause`. For "at
+  /// least 3 nodes have the label db=true", the subject is the label. If the list is empty, `things` is used.
   std::vector<std::string> subject = {};
-  /// A larger amount makes the condition stricter, for example by requiring more nodes with a label.
+  /// The condition demands this number, such as 3 nodes or a heartbeat of 20 seconds. A larger one is stricter.
   double amount = 0;
 };
 
@@ -45,11 +46,12 @@ struct Hazard {
   /// This service is affected. The name is empty if the hazard affects the whole application.
   std::string service;
   Harm harm = Harm::none;
-  /// The harm either depends on a condition, depends on what Swarm happens to do, or is certain.
+  /// The value is `condition` if the harm depends on something outside the input, `doubt` if it depends on what Swarm
+  /// happens to do, and `certain` if it always occurs.
   text::Bearing::Kind kind = text::Bearing::Kind::condition;
   /// If `kind` is `condition`, the service is unharmed as long as this holds.
   Condition condition = {};
-  /// For the other kinds, this clause gives the user the reason.
+  /// If `kind` is `doubt` or `certain`, this clause gives the user the reason.
   std::string why = {};
   /// This advice says how to remove the hazard. It is empty if the finding is only a hint.
   std::string fix = {};

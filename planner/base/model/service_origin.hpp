@@ -8,8 +8,9 @@
 namespace planner::model {
 
 struct ServiceOrigin {
-  /// The index into the cluster's list of input files (ComposeSource::files) gives the first compose or stack file that
-  /// has the service. 0 means the main input instead: the TOML spec, or the dump of a running Swarm.
+  /// This is the first compose or stack file that defines the service, as an index into the cluster's input files
+  /// (ComposeSource::files). 0 means the main input: the user's TOML description of the Swarm, or Docker's output about
+  /// a running Swarm.
   int file = 0;
   /// The service has this key under `services`, without the stack's prefix: "web" for shop_web of --stack shop=FILE.
   std::string key;

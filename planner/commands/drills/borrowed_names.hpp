@@ -13,7 +13,8 @@
 namespace planner::drills {
 
 struct BorrowedName {
-  /// This name seems to be the real one of the image.
+  /// The image seems to really have this name. After `podman save nginx redis`, the name redis is borrowed, and its
+  /// owner is nginx.
   std::string owner;
   /// If false, the user may have added the tag on purpose.
   bool is_sure = false;

@@ -19,6 +19,7 @@ std::string commands_of_podman(std::span<const WantedImage> images, const std::s
                                const std::string& platform = "");
 
 /// Returns a skopeo command that copies the image straight from its registry, bypassing the image store of any engine.
+/// `architecture` is a name such as "arm64", or empty for the default.
 std::string command_of_skopeo(const WantedImage& image, const std::string& file, const std::string& architecture);
 
 }  // namespace planner::drills

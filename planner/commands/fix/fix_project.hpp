@@ -21,7 +21,7 @@ struct FixOptions {
   WhyNotWritable why_not_writable;
 };
 
-/// A result has either `errors`, or a `refusal`, or the other three fields.
+/// Holds one of three outcomes: `errors`, a `refusal`, or on success `project`, `report` and `record`.
 struct FixResult {
   /// These errors make the input invalid.
   std::vector<text::Finding> errors = {};

@@ -26,8 +26,8 @@ struct DataFolder {
   std::string mount_at = {};
   /// Unless `mounted` is `yes`, this clause for messages explains why.
   std::string why = {};
-  /// If `yes` depends on a major version that the image tag does not show, this clause states the assumed version:
-  /// "db runs PostgreSQL 17 or older, …".
+  /// The data folder can differ between major versions. If the image tag shows no version, and `mounted` is `yes` only
+  /// for some versions, this clause states the assumption: "db runs PostgreSQL 17 or older, …".
   std::string condition = {};
 };
 

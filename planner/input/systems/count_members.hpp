@@ -15,7 +15,8 @@ struct ClusterQuorum {
   /// The caller still has to fill in the quorum's `id`, `system` (the product's name) and `evidence` (how the cluster
   /// was recognised).
   model::DataQuorum quorum;
-  /// This word, such as "data", is appended to the id if that would clash with the id of the cluster's first quorum.
+  /// If the id is already taken by another quorum, the caller appends this word: "data" turns "mongo" into
+  /// "mongo-data".
   std::string suffix = {};
 };
 

@@ -26,7 +26,8 @@ struct Setting {
   bool is_flag() const { return written.starts_with('-'); }
   /// Returns false if the value is unknown, because a snapshot omits it or a variable or a template decides it.
   bool is_shown() const;
-  /// Returns true if the key equals `end`, or ends with an underscore followed by `end`.
+  /// Returns true if the key equals `end`, or ends with an underscore followed by `end`. For example, "initial_cluster"
+  /// matches the key "etcd_initial_cluster".
   bool has_key(std::string_view end) const;
 };
 
@@ -39,11 +40,11 @@ struct ProgramSettings {
   std::vector<std::string> words;
   /// The entrypoint and the command are joined into this line.
   std::string command;
-  /// The text consists of `command` and the values of all variables.
+  /// This string is `command`, followed by the value of each environment variable on a new line.
   std::string text;
   /// The image name includes its tag, but not the registry docker.io.
   std::string image;
-  /// The text lists the sources and targets of all mounts, configs and secrets.
+  /// This string has the sources and targets of all mounts, configs and secrets, separated by spaces.
   std::string files;
 
   /// Tries the keys in order, and returns the first setting for which Setting::has_key is true, or null.

@@ -11,8 +11,9 @@
 
 namespace planner::systems {
 
-/// Returns the text in the member's health check that passes only once the member has found its peers by name, or an
-/// empty string. Such a check deadlocks, because Swarm resolves the name of a task only after its check has passed.
+/// Detects a health check that passes only once the member has found its peers by name. Returns the words that show
+/// this, such as "endpoint health" for etcd, or an empty string. Such a check deadlocks, because Swarm resolves the
+/// name of a task only after its check has passed.
 std::string check_that_needs_peers(const System& system, const Member& member, const ServiceNames& names);
 
 /// Returns a published port that gives the service an address in the ingress network, which the server may wrongly

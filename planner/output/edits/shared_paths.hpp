@@ -18,9 +18,9 @@ std::string below_root(std::string_view source);
 /// Returns the path below the root for a bind mount, with its variables expanded.
 std::string below_root(const ServiceMount& bind);
 
-/// Returns a new name, derived from `folder`, for the volume that binds it. Docker does not apply new options to a
-/// volume that a node already has, so under the old name a service would keep using its local data. The old volume
-/// remains for a rollback.
+/// Returns a new name for a volume whose data moves to `folder`: "mnt-shared-db" for "/mnt/shared/db". Docker does not
+/// apply new options to a volume that a node already has, so under the old name a service would keep using its local
+/// data. The old volume remains for a rollback.
 std::string volume_name_for(const std::string& folder);
 
 /// Reserves folders below one root, so that none contains, or lies inside, the data of another mount.

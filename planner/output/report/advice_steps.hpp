@@ -15,7 +15,8 @@ namespace planner::report {
 struct ShortWords {
   /// This text is used if the step is not merged with others. If it is empty, the short report omits the step.
   std::string alone = {};
-  /// Steps with the same non-empty template are merged into one, with all their `names` in place of its {}.
+  /// This template words several similar steps at once: "If {} are clusters, declare ...". Steps with the same
+  /// non-empty template are merged into one, with all their `names` in place of the {}.
   std::string together = {};
   /// The step is about the parts with these names.
   std::vector<std::string> names = {};
@@ -23,7 +24,7 @@ struct ShortWords {
   std::vector<std::string> pinned = {};
 };
 
-/// The full report prints the fields from `words` to `after` in this order.
+/// Holds one numbered step. The full report prints the fields from `words` to `after` in this order.
 struct AdviceStep {
   /// These sentences give the advice.
   std::string words = {};
@@ -38,7 +39,8 @@ struct AdviceStep {
   /// These remarks and commands end the step. Each item is a sentence with optional lines to paste.
   std::vector<FixLines> after = {};
   ShortWords in_short = {};
-  /// If true, a deploy needs the step even if the application survives every single failure.
+  /// If true, the step must be done before deploying, such as labelling nodes or fixing a lint error. It is never shown
+  /// as optional, even if the application survives every single failure.
   bool before_deploy = false;
   /// If true, the step fixes a part that does not work even without a failure.
   bool starts_part = false;

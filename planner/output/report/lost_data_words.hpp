@@ -12,7 +12,8 @@
 
 namespace planner::report {
 
-/// Pairs each part with how much of its data it can lose.
+/// Pairs each part with how much of its data it can lose: `none`, `recent` (the last writes), `all`, or `unknown` if
+/// the input does not show how the data is replicated.
 using PartsLosing = std::vector<std::pair<const application::Part*, application::DataLost>>;
 
 /// Returns a text such as "if one node never returns, db can lose all its data.", where `lost` is the clause after

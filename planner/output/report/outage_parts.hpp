@@ -22,7 +22,7 @@ struct Damage {
   const rules::Facts& facts;
   /// The list names all nodes that are down, the managers first.
   std::vector<std::string> nodes = {};
-  /// The user has to start these nodes, which are also in `nodes`.
+  /// These managers and workers are down, and the user has to start them. They are also in `nodes`.
   std::vector<std::string> managers = {}, workers = {};
   /// These managers are Down but Reachable, so they run no tasks but still vote. They are also in `nodes`.
   std::vector<const live::DumpedNode*> voters = {};
@@ -38,10 +38,11 @@ struct Damage {
   ServicesNow restarted_empty = {};
   /// These services are like `restarted_empty`, but may have left the old node before it went down.
   ServicesNow moved = {};
-  /// The first list has services whose update waits for a pending task, and the second those whose last task exited
-  /// with 0.
+  /// `updates_waiting` has the services whose update waits for a pending task. `completed` has those whose last task
+  /// exited with 0.
   ServicesNow updates_waiting = {}, completed = {};
-  /// A stack file pins these services to nodes that are down.
+  /// A stack file pins these services to nodes that are down, although Docker's output does not show the services as
+  /// down. For example, the output may list only the nodes.
   std::vector<std::string> without_node = {};
   /// These replicated clusters, such as etcd, have too few members left to work.
   std::vector<const application::Part*> stopped_quorums = {};
