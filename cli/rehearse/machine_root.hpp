@@ -27,8 +27,9 @@ bool bind_mount(const std::string& from, const std::string& to, unsigned long fl
 /// Engine::disk.
 void create_node_disks(Engines& engines, const planner::drills::RehearsalPlan& plan);
 
-/// Makes `disk.root` the root of this process, which must have its own mount namespace. The sandbox's `folder` stays
-/// visible at the same path. Returns an empty string on success, or else the step that failed, with errno set.
+/// Makes `disk.root` the root of this process, which must have its own mount namespace. `folder` is the engine's own
+/// folder in the sandbox, and stays visible at the same path. Returns an empty string on success, or else the step that
+/// failed, with errno set.
 std::string enter_root(const MachineDisk& disk, const std::string& folder, const Programs& programs);
 
 /// Creates the mount sources in `paths` that the node lacks, either empty or as copies from the real machine. Throws

@@ -15,19 +15,22 @@
 
 namespace planner::application {
 
-/// A partition groups the places into numbered classes with the same connectivity.
+/// A partition groups the places into numbered classes with the same connectivity. For example, if the only link
+/// between two regions fails, the zones of each region form one class.
 struct Partition {
   IndexedVector<model::PlaceIndex, int> class_of_place;  // A place with the class -1 reaches nothing.
   std::vector<std::vector<bool>> reaches;                // `reaches[a][b]` is true if class a reaches class b.
   /// Lists, for each manager that may become the leader, the hosts that it does not reach. Managers that reach the same
-  /// classes share a list. There are no lists if the managers have no quorum.
+  /// classes share a list. There are no lists if the managers have no quorum. HostRuns are sorted ranges of host
+  /// indices.
   std::vector<HostRuns> unreached = {};
-  /// Lists the hosts that no manager of the quorum reaches; it is set only after links were cut. Any other host may
-  /// connect to a manager that the leader reaches.
+  /// Lists the hosts that reach neither a possible leader nor any manager that such a leader reaches. They are
+  /// certainly cut off, whereas a host that is only in `unreached` may stay connected through another manager. The
+  /// value is set only if the failure cuts network links.
   std::optional<HostRuns> apart = {};
 };
 
-/// Describes everything that is lost at the same moment. HostRuns are sorted ranges of host indices.
+/// Describes everything that is lost at the same moment.
 struct HostLoss {
   HostRuns down;
   HostRuns without_tasks;                           // These hosts are down or drained.
@@ -52,6 +55,7 @@ struct Links {
   std::size_t cost = 1;              // Estimates the work of one call of `find`, as the number of hosts and links.
   /// Caches the partitions by the hosts and places that are down.
   std::map<std::pair<HostRuns, std::vector<model::PlaceIndex>>, std::shared_ptr<const Partition>> known = {};
+  /// Caches, for each family of losses, whether one of them partitions the network.
   std::map<AnyLoss, Partitioning> partitioning = {};
 };
 

@@ -35,8 +35,10 @@ HostLoss loss_of(const Application& application, model::DomainIndex domain);
 HostLoss loss_of(const Application& application, model::NodeIndex node);
 HostLoss loss_of(const Application& application, std::span<const Losable> together, HostLoss before = {});
 
-/// Returns the loss of the flagged nodes, of the flagged autoscaled pools, and of the external hosts in `places`
-/// (regions, zones or racks), without a partition. Both vectors may be empty. The nodes in `places` must be flagged.
+/// Returns the loss of each node and each autoscaled pool (a set of identical nodes) whose element in `nodes` or
+/// `pools` is true. An empty vector selects none. `places` lists regions, zones or racks that are down. It adds only
+/// the hosts in them that are not nodes, so the caller must also select their nodes and pools. The result has no
+/// partition.
 HostLoss loss_of(const Application& application, const model::Topology& topology,
                  const IndexedVector<model::NodeIndex, bool>& nodes, const IndexedVector<model::PoolIndex, bool>& pools,
                  std::span<const model::PlaceIndex> places);
@@ -56,13 +58,16 @@ std::string_view name_of(State state);
 
 struct Outcome {
   State state = State::works;
-  Cause cause = Cause::none;  // The cause is set for State::unknown and worse states.
-  int left = 0;               // This many members are up right after the loss, with the worst placement.
-  int left_at_best = 0;       // This many members are up with the best placement.
+  /// Gives the reason for State::unknown and worse states. Examples are `too_few` (too few members are left), `pinned`
+  /// (no eligible node is left) and `data` (the data is on the lost nodes).
+  Cause cause = Cause::none;
+  int left = 0;          // This many members are up right after the loss, with the worst placement.
+  int left_at_best = 0;  // This many members are up with the best placement.
   /// The lost tasks work elsewhere, or DNS omits the lost load balancers, within this time. It may be set with
   /// State::works too. It is nullopt if nothing is lost, no replacement is certain, or no figure is known.
   std::optional<double> seconds = {};
-  /// If set, the entry takes its state and cause from this part that it includes, such as a proxy.
+  /// The pointer is set only in the outcome of the entry. It names the service, such as the proxy, from which the state
+  /// and the cause were copied; see include().
   const Part* through = nullptr;
   /// The part counts as stopped only because the managers do not reach it. It still serves clients that reach it.
   bool cut_off = false;
@@ -95,8 +100,8 @@ class LossEvaluator {
   LostHosts down_, without_tasks_;
 };
 
-/// Gives `entry`, the outcome of the entry, the state, cause and time of `included_outcome` if that is worse.
-/// `included` is a service through which requests come in.
+/// Makes the entry no better than a service through which its requests pass, such as Traefik. `included` is that
+/// service. If its outcome `included_outcome` is worse than `entry`, the state, cause and time are copied to `entry`.
 void include(const Part& included, const Outcome& included_outcome, Outcome& entry);
 
 enum class Frequency { never, sometimes, always };
@@ -135,7 +140,8 @@ bool is_determined(const Application& application, const Part& part);
 /// Returns the host of each member that is up, in ascending order. is_determined must be true for the part.
 std::vector<HostIndex> member_hosts(const Application& application, const Part& part);
 
-/// Returns the first part of that kind, or null if there is none.
+/// Returns the first part of that kind, or null if there is none. The kinds are `swarm` (the managers), `entry`,
+/// `quorum`, `service`, `database` and `storage`.
 const Part* find_part(const Application& application, PartKind kind);
 
 }  // namespace planner::application

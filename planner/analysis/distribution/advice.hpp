@@ -22,9 +22,11 @@ struct Arrangement {
   Counts counts;
   Size size;                              // The size says how many members there are, and how many must be up.
   std::vector<model::DomainIndex> fatal;  // The loss of any one of these domains stops the quorum.
-  /// `changes` counts the members that must be added to or removed from a zone to reach this placement.
+  /// `changes` counts the members that must be added to or removed from a zone to reach this placement. Moving one
+  /// member to another zone counts as 2.
   int changes = 0;
-  /// `bucket_changes` counts like `changes`, but includes moves inside a zone and members that are replaced.
+  /// `bucket_changes` counts like `changes`, but includes moves inside a zone and members that are replaced. Moving one
+  /// member to another bucket of its zone counts as 2 here, and as 0 in `changes`.
   int bucket_changes = 0;
   /// `missed_goals` names the missed goals by their keys in the user's [goals] table. With a new site, only the
   /// survival goals are checked.

@@ -21,30 +21,36 @@ enum class ServiceRequirement {
   optional,  // The service may stop.
 };
 
-/// Shows that the tasks of a service cannot move, and wait for their node: at most `nodes` nodes meet its settings, and
-/// none of them can take another of its tasks.
+/// Holds the evidence that the tasks of a service cannot move, and so wait for their node during a drain. At most
+/// `nodes` nodes meet its constraints, and none of them can take another of its tasks.
 struct PinnedPlacement {
   int nodes = 1;
-  std::vector<std::string> settings;  // Examples are "node.labels.db==true", "max=1" and "replicas=3".
+  /// The running service must have these settings: constraints such as "node.labels.db==true", "max=1" for
+  /// max_replicas_per_node, and "replicas=3".
+  std::vector<std::string> settings;
 };
 
 struct ApprovedService {
   std::string name;  // The service has this name in the stack.
   ServiceRequirement requirement = ServiceRequirement::needed;
   int replicas = 0;  // The count is 0 for a global service.
-  /// Lists the writable mounts, such as "volume:/data", if a task can safely move with them. The value is nullopt if a
-  /// task that moves would lose its data or its membership in a quorum.
+  /// Lists the writable mounts as type and target, such as "volume:/data", if a task can safely move with them. The
+  /// value is nullopt if a task that moves would lose its data or its membership in a quorum.
   std::optional<std::vector<std::string>> mounts = {};
   std::optional<PinnedPlacement> pinning = {};  // The value is set only if the tasks must not move, and are pinned.
   bool global = false;
-  bool has_data = false;         // The service has data that stays, or may stay, on its node.
-  bool interchangeable = false;  // A forced update (`docker service update --force`) may replace the tasks.
-  bool updatable = false;        // The tasks are interchangeable, and another node can take them.
-  bool no_restarts = false;      // The restart condition is none.
-  bool few_restarts = false;     // The restart policy may fail to replace a task that a drain stops.
-  bool starts_first = false;     // The service is updatable, has one replica, and updates with start-first.
-  bool checked = false;          // The service has a health check.
-  int delay_s = 0;               // An update waits this many seconds between two tasks.
+  bool has_data = false;  // The service has data that stays, or may stay, on its node.
+  /// It is safe to replace the tasks with `docker service update --force`, as for a stateless web server. That excludes
+  /// jobs, global services, voting members of a quorum and services with local data.
+  bool interchangeable = false;
+  /// Such an update can also move the tasks off a node: they are interchangeable, and another node can take them.
+  bool updatable = false;
+  bool no_restarts = false;  // The restart condition is none.
+  /// The restart condition is none or max_attempts is set, so Swarm may not replace a task that a drain stops.
+  bool few_restarts = false;
+  bool starts_first = false;  // The service is updatable, has one replica, and updates with start-first.
+  bool checked = false;       // The service has a health check.
+  int delay_s = 0;            // An update waits this many seconds between two tasks.
 
   /// Returns true if a forced update lets a new task begin to serve before it stops another. A delay does nothing for
   /// one replica.
@@ -69,7 +75,8 @@ struct ApprovedQuorum {
   /// This many of `members` must stay up. Members outside the Swarm are assumed to be up, and are already subtracted.
   int must_stay_up = 0;
   std::vector<ApprovedMember> members = {};
-  /// Swarm does not show when a member works again, because it runs directly on a node, or starts sealed as Vault does.
+  /// If true, the script cannot tell from Docker when a member works again. The member either runs directly on a node,
+  /// or must be unlocked after each start, as a sealed Vault must.
   bool unwatched = false;
 };
 

@@ -24,14 +24,18 @@ struct ProposalContext {
   /// `index` caches look-ups of the cluster's services, labels and mounts.
   const ClusterIndex& index;
   std::optional<std::size_t> service;  // If the part is a service, it has this index in Cluster::services.
-  application::Cause cause;            // The smallest loss that stops the part does so for this reason.
-  const std::vector<int>& claims;      // Counts for each node the labels that other proposals in the same test give it.
+  /// Says why the smallest loss that stops the part does so. Examples are `too_few` (too few tasks or servers are
+  /// left), `pinned` (no eligible node is left) and `data` (the data is on the lost nodes).
+  application::Cause cause;
+  /// The proposals for several parts are tested together. Element i counts the labels that the others have given to
+  /// node i, so that this proposal can prefer a different node. The list may be empty.
+  const std::vector<int>& claims;
 
   const model::Cluster& cluster() const { return now.cluster; }
   const model::Topology& topology() const { return now.cluster.topology; }
   int claims_on(model::NodeIndex node) const { return claims.empty() ? 0 : claims[at(node.value())]; }
-  /// Returns false if the input describes no nodes, or plans a Swarm without workers. The first worker of such a plan
-  /// would drain the managers and take over their services.
+  /// Returns false if the input describes no nodes, or plans a Swarm without workers. Adding the first worker to such a
+  /// plan would drain the managers, and move all their services to that worker.
   bool can_add_workers() const {
     return cluster().has_layout() && (cluster().live || model::count_roles(topology()).worker > 0);
   }
@@ -54,7 +58,8 @@ bool drop_place_constraints(const ProposalContext& context, Fix& fix);
 bool drop_label_constraints(const ProposalContext& context, Fix& fix);
 /// Limits a service, or the member services of a quorum, to one task on each node (max_replicas_per_node).
 bool keep_apart(const ProposalContext& context, Fix& fix);
-/// Applies keep_apart to a quorum that has exactly as many eligible nodes as members.
+/// Applies keep_apart to a quorum that has exactly as many eligible nodes as members, such as three servers on three
+/// labelled nodes. No member can then move to a node that lacks its data.
 bool keep_apart_in_place(const ProposalContext& context, Fix& fix);
 /// Adds a placement preference that spreads the tasks over the zones.
 bool spread_over_zones(const ProposalContext& context, Fix& fix);
@@ -106,13 +111,15 @@ std::string new_nodes_words(const model::Topology& topology, const Edit& edit);
 /// Returns the nodes that run, or may run, the tasks or servers of the part.
 std::vector<model::NodeIndex> nodes_of(const ProposalContext& context);
 
-/// Chooses up to three of `others`, so that as few failure domains as possible contain all of them and all of
-/// `present`. Returns at least one node unless either list is empty.
+/// Chooses up to three of the candidates `others` to join the nodes `present`, so that as few failure domains as
+/// possible contain the whole group. For example, if `present` is all in one zone, it picks a node outside that zone.
+/// Returns at least one node unless either list is empty.
 std::vector<model::NodeIndex> furthest_from(const ProposalContext& context,
                                             const std::vector<model::NodeIndex>& present,
                                             const std::vector<model::NodeIndex>& others);
 
-/// Adds untested advice (Fix::rest and related fields) for a part that stays weak after all proposals.
+/// Tells the user what else to do for a part that stays weak after all proposals. This advice is not tested, and goes
+/// into Fix::rest and related fields.
 void add_remaining_advice(const ProposalContext& context, Fix& fix);
 
 /// Returns true if the service mounts Docker's socket and may currently rely on reaching a manager through it.

@@ -11,7 +11,8 @@
 namespace planner::docker {
 
 struct Substituted {
-  /// The result has `$$` for each literal dollar sign. It is cut off soon after it exceeds kLongestValue bytes.
+  /// The result has `$$` for each literal dollar sign. It is cut off soon after it exceeds 128 KiB, the longest value
+  /// that Linux passes to a process.
   std::string text;
   /// If not empty, this names a required variable (`${NAME?message}`) that is not set, so Docker refuses the file.
   std::string missing;

@@ -29,7 +29,8 @@ enum class Replication {
   asynchronous,
   /// The primary and DataQuorum::synchronous_standbys other members have the write.
   standbys,
-  /// More than half have the write. If DataQuorum::copies is set, the write survives every loss that the system does.
+  /// More than half of the members have the write. If only some members hold each piece of data (DataQuorum::copies is
+  /// above 0), it means that no write is lost as long as the system keeps working.
   majority,
 };
 
@@ -43,13 +44,14 @@ struct DataQuorum {
   std::string id;
   /// Every task of these services is a member. The names are those in the Swarm's model (Cluster::services).
   std::vector<std::string> services;
-  /// These members count in addition to those tasks.
+  /// These members run outside the stack, and count in addition to the tasks of `services`.
   std::vector<OutsideMember> members;
   /// This many members must be up; nullopt means a majority.
   std::optional<int> needs;
   /// A setting, such as the quorum of Redis Sentinel, raises the number needed to at least this.
   std::optional<int> at_least;
-  /// The settings name this many further voters, whose location is not known.
+  /// The settings name this many voters that the input does not contain, so their location is not known. For example,
+  /// it is 2 if ETCD_INITIAL_CLUSTER lists five servers and the stack has three.
   int unseen = 0;
   /// The name is that of a known system, such as "etcd", or empty if the system is not recognised.
   std::string system;
@@ -57,28 +59,33 @@ struct DataQuorum {
   bool assumed = false;
   /// Tells the user how an assumed quorum was recognised: "the image etcd and its setting ETCD_INITIAL_CLUSTER".
   std::string evidence;
-  /// `where` is a position in this file. An empty name means the main input: the TOML spec or the dump of a Swarm.
+  /// The quorum is defined in the file `file`, at the position `where`. An empty name means the main input: the TOML
+  /// spec or the dump of a Swarm.
   std::string file;
   text::SourceRange where;
-  /// The services may be a cluster of an unknown system, so `needs` is 1 only as a lower bound. `evidence` is then a
-  /// clause: "its 3 tasks keep data".
+  /// If true, swarmplan only suspects a cluster and does not know its system, as with three services that have the same
+  /// unknown image and name each other. `needs` is then 1, although more may be needed, and `evidence` is a clause:
+  /// "each task keeps data".
   bool suspected = false;
   /// The only reason for `suspected` is that the tasks keep data on their nodes.
   bool by_data = false;
-  /// The members do not form a cluster, and each has data that the others lack. If the quorum is also `suspected`, it
-  /// has only one service.
+  /// The members do not form a cluster, and each has data that the others lack, as with three replicas of the plain
+  /// postgres image. If the quorum is also `suspected`, it has only one service.
   bool separate = false;
 
   // The remaining fields come from swarmplan's built-in description of the system.
-  /// At most this many members may be down, because the data has a limited number of copies.
+  /// At most this many members may be down, because the data has a limited number of copies. For example, it is 1 for
+  /// five Elasticsearch servers that keep two copies of each index.
   std::optional<int> tolerates = {};
-  /// More than `tolerates` may be down if they happen not to hold copies of the same data.
+  /// If true, the system may with luck survive the loss of more than `tolerates` members, namely if they do not hold
+  /// copies of the same data.
   bool may_be_spared = false;
   /// One member serves the clients, and another takes over when it fails.
   bool has_primary = false;
   /// This clause states what is assumed because the settings do not show it: "each index has 2 copies".
   std::string assumption = {};
-  /// The tolerance depends on `assumption`: with its default settings the system would tolerate no loss.
+  /// If true, the system survives a loss only if `assumption` holds, and its defaults do not ensure that. For example,
+  /// Kafka topics are assumed to have 3 copies, although Kafka's default is 1.
   bool relies_on_assumption = false;
   /// If every member is needed, this clause says why more members would not help: "each topic has 1 copy".
   std::string needs_all = {};
@@ -86,18 +93,20 @@ struct DataQuorum {
   std::string uncertainty = {};
   /// These services belong to the system but do not count as members, such as observers.
   std::vector<std::string> bystanders = {};
-  /// The system does not work without the quorums that have these ids.
+  /// The system does not work without the quorums that have these ids, as Patroni does not without etcd.
   std::vector<std::string> uses = {};
   Replication replication = Replication::unknown;
+  /// With Replication::standbys, this many members besides the primary must store a write.
   int synchronous_standbys = 0;
   /// These entries of `services` vote, but have no copy of the data.
   std::vector<std::string> arbiters = {};
   /// The least replicated piece of data has this many copies; 0 means that each member has all data.
   int copies = 0;
-  /// These services always start as the primary. They may restart before a replica is promoted, and the replicas then
-  /// copy whatever data they came back with.
+  /// These Redis services always start as the primary. They may restart before a replica is promoted, and the replicas
+  /// then copy whatever data they came back with.
   std::vector<std::string> first_primaries = {};
-  /// The input shows how soon a replica is promoted. If not, an unseen file sets that delay, which may be short enough.
+  /// If true, the input shows how long Redis Sentinel waits before it promotes a replica (down-after-milliseconds). If
+  /// false, a file outside the input sets that delay, which may be so short that `first_primaries` are not at risk.
   bool failover_wait_shown = true;
   /// The longest measured pauses are known if the system is one of swarmplan's tested stacks, with unchanged timeouts.
   std::optional<Pauses> measured = {};
@@ -106,7 +115,8 @@ struct DataQuorum {
   int needed_of(int count) const {
     return std::max({needs.value_or(count / 2 + 1), at_least.value_or(1), count - tolerates.value_or(count)});
   }
-  /// Returns false if the members are just ordinary services, of which any one is enough.
+  /// Returns true if the members act as a cluster: they vote, have a primary, or hold limited copies of the data.
+  /// Returns false if any one member is enough, as with the replicas of a web server.
   bool counts_members() const { return needs != 1 || has_primary || tolerates; }
 };
 

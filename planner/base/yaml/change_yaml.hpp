@@ -22,8 +22,9 @@ struct KeyChange {
 };
 
 /// Returns the edited text, or nullopt if it would lose comments or would not parse to the intended content. No path
-/// may be a prefix of another. If an anchor gains a key whose value is a mapping, each mapping that merges the anchor
-/// with `<<` overrides that key with `{}`. No comments are added to a JSON file.
+/// may be a prefix of another. No comments are added to a JSON file. YAML cannot remove an inherited key, so if a
+/// change adds a mapping such as `deploy` to the anchor `&base`, each mapping with `<<: *base` gets `deploy: {}` to
+/// override it.
 std::optional<std::string> with_changes(std::string_view yaml, std::span<const KeyChange> changes);
 
 }  // namespace planner::yaml

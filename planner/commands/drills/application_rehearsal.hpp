@@ -110,8 +110,9 @@ struct RehearsedApplication {
   /// A program may take this many seconds from its start to its first answer.
   double wait_s = 0;
 
-  /// If true, the planned drills are only candidates, with the preferred kind first. The rehearsal chooses among them
-  /// by where the tasks run.
+  /// If true, the user named no drills, so the planned ones are only candidates. The rehearsal looks where the tasks
+  /// run, and picks drills until each service with `is_drill_target` has lost a task. If false, all drills run in
+  /// order.
   bool chooses_drills = false;
 
   bool has_clients() const { return probe || !write.empty(); }
@@ -169,10 +170,11 @@ struct ServiceHit {
 /// ApplicationSeen records the effects of a drill on the application. Services are named as in
 /// ApplicationService::name.
 struct ApplicationSeen {
-  /// The value is set if --probe was given.
+  /// Summarises the HTTP requests. The value is set if --probe was given.
   std::optional<ClientSeen> requests = {};
-  /// The value is set if --write was given.
+  /// Summarises the runs of the --write command. The value is set if --write was given.
   std::optional<ClientSeen> writer = {};
+  /// Says how many of the acknowledged writes were missing when they were read back.
   std::optional<WritesSeen> writes = {};
   /// These services lost a task.
   std::vector<ServiceHit> hit = {};

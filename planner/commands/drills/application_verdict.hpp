@@ -35,8 +35,8 @@ std::optional<double> resolution_of(const ApplicationSeen& seen);
 /// that this does not happen.
 std::vector<std::string> broken_promises(const Drill& drill, const ApplicationSeen& seen, bool disturbed = false);
 
-/// Returns true if a service has started on another node without its data. Returns false if the report made a promise,
-/// because the report then knows that the service copies its data from its peers.
+/// Returns true if a service has started on another node without its data, and the report made no promise for this
+/// drill. The report promises to survive such a move only if the service copies its data from its peers.
 bool leaves_data_behind(const Drill& drill, const ApplicationSeen& seen);
 
 /// Returns true if a promise was broken and the load on the machine cannot explain it: writes are gone, or a service

@@ -26,12 +26,13 @@ class TaskProgress {
   /// Returns the list that was recorded last.
   const TaskCensus& census() const { return census_; }
 
-  /// Returns for how long the running tasks of the target services have been unchanged, and Swarm has had neither a
-  /// task of theirs nor any first attempt to start.
+  /// Returns for how many seconds the application has been at rest, or 0 if it is not. At rest means that the target
+  /// services keep the same running tasks, none of their tasks is starting, and no first attempt of any service is
+  /// starting. Tasks that Swarm cannot place are ignored.
   double at_rest_for(double now) const { return resting_since_ ? now - *resting_since_ : 0; }
 
-  /// Returns the time since a first attempt was last starting, or a slot first had a running task. A task that fails
-  /// repeatedly is not progress.
+  /// Returns the seconds since the last progress. Progress means that a first attempt is still starting, or that a slot
+  /// has a running task for the first time. A task that fails repeatedly is not progress.
   double without_progress_for(double now) const { return now - last_progress_; }
 
   /// Returns when Swarm had started the containers of all first attempts of target services that it could place, or

@@ -15,11 +15,12 @@ namespace planner::live {
 std::string name_key(std::string_view name);
 
 /// Returns the name_key() without leading zeros, and without hyphens and underscores unless they separate two numbers.
+/// For example, "AZ-01" gives "az1", and "rack_1_02" gives "rack1-2".
 std::string place_key(std::string_view name);
 
 /// Returns whether the value only says that the place is not known: "#N/A", "?", "TBD", a ditto mark, a variable.
-/// `level` is the kind of place that the value should name. It matters for "NA", which is a placeholder for a zone or
-/// rack, but otherwise means North America.
+/// `level` is the kind of place that the value should name, such as Level::region, Level::zone or Level::rack. It
+/// matters for "NA", which is a placeholder for a zone or rack, but otherwise means North America.
 bool is_placeholder(std::string_view value, model::Level level);
 
 /// Trims whitespace, including no-break and invisible spaces.

@@ -37,7 +37,8 @@ struct MountData {
   std::string shared_root = {};
   /// The mount holds only TLS certificates that a proxy can request again.
   bool certificates = false;
-  /// Shared storage is identified by this text, which is its server, or else its mount point or its driver.
+  /// Names the storage system behind a shared mount: its server ("nas1"), or else its mount point ("/mnt/pool"), its
+  /// file system type or its driver. Two volumes on one NFS server have the same text.
   std::string system = {};
 };
 
@@ -45,9 +46,11 @@ struct MountData {
 /// the volume for a day.
 struct ExclusiveVolume {
   std::string name = {};
-  /// The input shows the access mode. Otherwise Docker's defaults are assumed: scope "single" and sharing "none".
+  /// If true, the input shows the volume's access mode. Otherwise Docker's defaults are assumed: scope "single" and
+  /// sharing "none".
   bool access_known = false;
-  /// All tasks ask for the same volume. Otherwise each task gets its own, from a volume group or by a template.
+  /// If true, all tasks ask for the same volume. Otherwise each task gets its own, from a volume group or by a
+  /// template.
   bool of_all_tasks = true;
 };
 
@@ -61,13 +64,14 @@ struct KeptData {
   std::string uncertainty = {};
   /// These clauses state the assumptions: "all nodes reach the volume db, going by its type nfs".
   std::vector<std::string> assumed = {};
-  /// The network storage servers have these host names or addresses.
+  /// Lists the host names or addresses of the storage servers that the volumes name, such as an NFS server.
   std::vector<std::string> servers = {};
   /// The mount with the worst reach has this path on the node, if it has any.
   std::string path = {};
   /// The data of these mounts may stay behind when a task moves.
   std::vector<MountData> staying = {};
-  /// All nodes can access the storage that is named here, such as "the volume media" or "/mnt/pool".
+  /// Names, for messages, the volumes and directories in which the service keeps data that all nodes can access: "the
+  /// volume media" or "/mnt/pool".
   std::vector<std::string> storage = {};
   /// The service has no named volume and no bind mount for its data, so each new task starts empty.
   bool unmounted = false;
@@ -78,8 +82,10 @@ struct KeptData {
   /// If a database, cache or queue has mounts and none covers its data folder, it needs a volume at this path.
   std::string missing_mount = {};
   /// If a mount covers the data folder only in some versions of the program, this clause states the assumed version.
+  /// For example, PostgreSQL 18 moved its data folder, and an image tag may not show the version.
   std::string condition = {};
-  /// The list has MountData::system of each mount on shared storage, including read-only mounts.
+  /// Lists the storage system (MountData::system) of each shared mount, including read-only mounts. Unlike `servers`,
+  /// it also covers storage whose server is not known.
   std::vector<std::string> systems = {};
 
   /// Returns true if a task that moves to another node may find its data missing.
@@ -94,7 +100,7 @@ std::string left_behind_words(const KeptData& data);
 struct MountSource {
   /// The name is empty for a bind mount and for an anonymous volume.
   std::string volume = {};
-  /// `docker stack deploy` prefixes `volume` with the name of the stack.
+  /// If true, `docker stack deploy` prefixes `volume` with the name of the stack.
   bool of_stack = false;
   /// The location is a path on the node or "server:/export". It is empty if the driver chooses it.
   std::string location = {};
@@ -102,7 +108,8 @@ struct MountSource {
   std::string driver = {};
 };
 
-/// Finds where the data of the mounts and services of one stack is stored.
+/// Finds where the data of the mounts and services of one stack is stored. With the service label swarmplan.data, the
+/// user can state the DataReach instead, as in swarmplan.data=all.
 class DataPlaces {
  public:
   /// `volumes` are the top-level volume definitions of the stack, and `shared` are the directories that the user has

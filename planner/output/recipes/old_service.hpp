@@ -17,6 +17,8 @@ namespace planner::recipes {
 
 class OldService {
  public:
+  /// The kinds are `network`, `port`, `variable`, `label`, `mount`, `secret`, `config`, `option` (of the server's
+  /// command line), and `key` for any other YAML key.
   using Kind = OldSetting::Kind;
 
   /// `stack` is the YAML tree of the merged stack files and must outlive this object. `service` is an entry under its
@@ -24,13 +26,15 @@ class OldService {
   OldService(const yaml::YamlValue& stack, const yaml::YamlField& service, const ReadEnvFile& read);
 
   const std::string& name() const { return service_.name; }
-  /// service() and as_read() return the complete original service, even after settings are taken.
+  /// service() and as_read() return the complete original service, even after settings are taken. service() has it as
+  /// parsed fields, and as_read() as separate settings.
   const model::Service& service() const { return service_; }
   const OldSettings& as_read() const { return as_read_; }
 
   /// Returns the settings that have not been taken.
   std::span<const OldSetting> remaining() const { return remaining_; }
-  /// Returns null if no such setting remains.
+  /// Returns null if no such setting remains. A mount is named by its target, and a nested key by its path, such as
+  /// "deploy.placement".
   const OldSetting* find(Kind kind, std::string_view name) const;
 
   /// The take functions remove the matching settings from remaining() and return them.

@@ -1,9 +1,9 @@
 #pragma once
 // Provides helpers for the files of this folder, each of which describes one clustered product, such as etcd. Most
 // files define a reader, `read_NAME(settings, image, name)`, which extracts the cluster configuration from the flags
-// and environment variables of a service. `image` is the last component of the image name if that names the product,
-// and `name` is the name of the service. Both are in lower case. A Setting is one flag or variable, and ProgramSettings
-// holds all of them and the command of one service.
+// and environment variables of a service. `image` is the last component of the image name ("etcd" for bitnami/etcd), or
+// empty if that does not name the product. `name` is the name of the service. Both are in lower case. A Setting is one
+// flag or variable, and ProgramSettings holds all of them and the command of one service.
 #include <optional>
 #include <string>
 #include <string_view>
@@ -40,9 +40,9 @@ std::string_view configured(std::string_view text, std::string_view key);
 /// Returns no entries if an unresolved variable in the list may hold further members.
 std::vector<std::string> entries_of(std::string_view list, std::string_view mark);
 
-/// Returns how a PostgreSQL server with synchronous standbys really replicates its writes, that is, which servers have
-/// a write when it is acknowledged. `commit` is its setting synchronous_commit, which can turn the waiting off, or null
-/// if that is not set.
+/// Returns which servers have an acknowledged write, for a PostgreSQL server with synchronous standbys. `commit` is its
+/// setting synchronous_commit, or null if that is not set. The result is `asynchronous` (only the primary) for "off"
+/// and "local", `unknown` if the input does not show the value, and otherwise `standbys` (the standbys too).
 model::Replication replication_with(const Setting* commit);
 
 }  // namespace planner::systems::known
