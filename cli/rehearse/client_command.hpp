@@ -12,7 +12,8 @@ inline namespace rehearse {
 /// Appends "$1", which stands for the number to store, unless the line already uses it.
 std::string with_number(const std::string& line);
 
-/// Returns the first word of the line, or an empty string if only the shell can tell what that word means.
+/// Returns the first word of the line, such as "./write.sh". Returns an empty string if that word has shell syntax, as
+/// in `$CLIENT put` or `PORT=80 ./write.sh`.
 std::string program_of(const std::string& line);
 
 /// Throws Error, naming `option`, if the shell cannot parse the line or cannot start its program. Does not run the

@@ -17,8 +17,9 @@ namespace planner::rules {
 /// the input.
 bool informs_evaluator(const Rule& rule);
 
-/// Returns true if the rule must see the user's files as they are written, because the stack that swarmplan builds from
-/// them no longer shows the mistake.
+/// Returns true if the rule checks the YAML keys of a file, or finds what Docker refuses to deploy. Such a rule must
+/// see the user's files as they are written, because the stack that swarmplan builds from them no longer shows the
+/// mistake.
 bool needs_written_file(const Rule& rule);
 
 /// Returns the hazards that follow from `findings`, whose rules must satisfy informs_evaluator. `services` belong to

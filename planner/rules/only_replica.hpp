@@ -10,10 +10,10 @@ namespace planner::rules {
 /// Returns true if the service has an `update_config` without an `order`.
 bool leaves_update_order_open(const model::Service& service);
 
-/// Returns a hint (a finding of severity info) for each such service that the filter `wanted` accepts. A service that
-/// must not run twice, such as a database, gets no hint, because no setting helps it. `stack` gives the effective
-/// update settings of each service. `in` holds the parsed stack file that is being linted, which must have the same
-/// services in the same order.
+/// Returns a hint (a finding of severity info) for each single-replica, stop-first service that serves requests and
+/// that the filter `wanted` accepts. A service that must not run twice, such as a database, gets no hint, because no
+/// setting helps it. `stack` gives the effective update settings of each service. `in` holds the parsed stack file that
+/// is being linted, which must have the same services in the same order.
 std::vector<text::Finding> hints_on_only_replicas(const UpdatedStack& stack, const FileAndLayout& in,
                                                   bool (*wanted)(const model::Service&));
 

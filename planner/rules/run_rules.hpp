@@ -13,7 +13,8 @@
 
 namespace planner::rules {
 
-/// Inputs lists the inputs to check. Every field is optional, and a rule runs on those that its check function takes.
+/// Inputs lists the inputs to check. Every field is optional. A rule runs only if its kind of input is given: a rule on
+/// dumps, for example, needs a dump.
 struct Inputs {
   const Facts* facts = nullptr;      // `facts` points to an analysed spec or dump, with its stack and allow comments.
   const live::Dump* dump = nullptr;  // `dump` points to a dump that has not been analysed yet.
@@ -42,8 +43,8 @@ inline bool voids_dump(const Rule& rule) { return rule.voids_dump; }
 /// comment allows. Rules only read their inputs, so several threads may call this function at once.
 std::vector<text::Finding> run_rules(const Inputs& inputs, RuleFilter filter = runs_by_default);
 
-/// Removes each finding that repeats one in `findings` or a silenced one in `allowed`. Finding::same_as names the rules
-/// that a finding may repeat.
+/// Removes each finding whose mistake another rule already reports as a warning or error, either in `findings` or
+/// silenced in `allowed`. Each finding lists in Finding::same_as the rules that report the same mistake.
 void drop_repeated(std::vector<text::Finding>& findings, std::span<const Allowed> allowed);
 
 /// Sorts by file, position and rule.

@@ -25,7 +25,7 @@ TraefikProviders providers_of(const model::Service& service);
 /// Returns the services of `files` that enable one of the two providers.
 std::vector<const model::Service*> traefiks_in(std::span<const stackfile::StackFile> files);
 
-/// Returns such services of the stack file `in.stack`, followed by those of the files that are deployed with it.
+/// Works like traefiks_in, first on `in.stack` and then on the files that are deployed with it.
 std::vector<const model::Service*> traefiks_for(const FileAndLayout& in);
 
 /// Returns true if the lower-case label name `key` configures a router, as traefik.http.routers.web.rule does.

@@ -9,17 +9,21 @@
 
 namespace planner::application {
 
+/// Returns a part named `id` that has no members yet. `kind` is `swarm` (the managers), `entry` (the load balancers),
+/// `quorum` (a replicated store such as etcd), `service`, or the external `database` or `storage`.
 Part new_part(std::string id, PartKind kind);
 
-/// Returns the part marked as impossible to evaluate. `coverage` gives the kind of reason, and `why` is a clause for
-/// messages. The part is required unless `coverage` is Coverage::absent, which means that the input lacks it.
+/// Returns the part marked as impossible to evaluate. `coverage` gives the reason: `absent` (the input does not
+/// describe the part), `idle` (no member runs) or `unknown` (the members may be anywhere). `why` states the reason as a
+/// clause for messages. The part is marked as required by the application unless it is `absent`.
 Part unchecked(Part part, Coverage coverage, std::string why);
 
-/// Adds members on known hosts, which may be in any order. Those that are down count only in PartMembers::total.
+/// Adds to `part` one member on each of `hosts`, which may be in any order. A member whose host is down counts in
+/// `part.members.total`, but not in `part.members.up`.
 void add_fixed(const Application& application, std::vector<HostIndex> hosts, Part& part);
 
-/// Returns the part for the service hosts of a decentralized plan. Such a plan has no Swarm, and every service host
-/// runs the whole stack, so the hosts represent all services.
+/// Returns one part that stands for all services of a decentralized plan. Such a plan has no Swarm: several independent
+/// hosts each run the whole stack. These hosts are the members of the part.
 Part hosts_part(const model::Topology& topology, const Application& application);
 
 /// Returns a part of unknown state that represents the services whose compose files could not be read.

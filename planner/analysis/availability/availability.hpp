@@ -25,13 +25,16 @@ inline constexpr double kMarginOnMeasured = 1.5;
 /// Availability::by_part lists all shared storage that is not on a node under this id, with PartKind::storage.
 inline constexpr std::string_view kSharedStorageId = "shared storage";
 
-/// The search skips unlikely combinations of failures, and counts them as downtime. Unless the input is very large,
-/// they add less than this share of the result, or less than this many minutes a year.
+/// find_availability skips unlikely combinations of failures, and counts them as downtime. Unless the input is very
+/// large, they add at most the share kShareLeftOut of the result or kMinutesLeftOut a year, whichever is more.
 inline constexpr double kShareLeftOut = 1e-3;
 inline constexpr double kMinutesLeftOut = 1.0 / 60;
 
 struct PartDowntime {
+  /// The kind is `swarm` (the managers), `entry` (the load balancers), `quorum` (a replicated store such as etcd),
+  /// `service`, or the external `database` or `storage`.
   application::PartKind kind = application::PartKind::service;
+  /// The id names the part. For a service, it is the name of the service.
   std::string id;
   double minutes_per_year = 0;
 };

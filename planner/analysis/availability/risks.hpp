@@ -16,7 +16,7 @@ namespace planner::availability {
 using RiskIndex = Index<struct Risk>;
 
 struct Risk {
-  /// Names the domain or machine that fails.
+  /// The failure domain `what.domain` fails if that is set, and otherwise the machine `what.host`.
   application::Losable what;
   std::size_t level = 0;         // The index refers to Risks::levels.
   double p = 0;                  // The domain or machine is down for this share of the time.
@@ -26,7 +26,9 @@ struct Risk {
 /// A level is a kind of risk, such as "node", "zone" or "provider".
 struct RiskLevel {
   std::string name;
-  int depth = 1;  // One machine is in at most this many domains of the level, which may overlap.
+  /// Domains of one level may overlap. One machine is in at most this many of them: 2 if it is in two domains of a
+  /// level "power".
+  int depth = 1;
 };
 
 class Risks {

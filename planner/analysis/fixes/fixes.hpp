@@ -18,10 +18,11 @@ namespace planner::fixes {
 
 /// A fix holds the advice for one part. Its texts start in lower case, have no final full stop, and may be empty.
 struct Fix {
-  Edit edit = {};          // This change was tested together with the edits for the other parts.
-  std::string words = {};  // The text describes the edit, and what to know before making it.
-  std::string gain = {};   // The text states the benefit: "etcd survives the loss of one node or one zone".
-  std::string rest = {};   // The text says why the part stays weak after the edit, and what else it needs.
+  Edit edit = {};  // This change was tested together with the edits for the other parts.
+  /// The text describes the edit, and what to know before making it: "run two replicas of web, if it can run twice".
+  std::string words = {};
+  std::string gain = {};  // The text states the benefit: "etcd survives the loss of one node or one zone".
+  std::string rest = {};  // The text says why the part stays weak after the edit, and what else it needs.
   /// The only copy of the data is on one node, and `rest` is the standard text of shared_storage_words.
   bool only_copy = false;
   bool only_pins = false;    // The edit pins the service to the node of its data, and changes nothing else.
@@ -32,17 +33,18 @@ struct Fix {
   /// These services read the pinned service's volumes. They need the same pin, which the edit does not add.
   std::vector<std::string> readers = {};
 
-  /// Returns `words` and `gain` as one text.
+  /// Describes the tested edit and its benefit, by joining `words` and `gain`.
   std::string tried() const;
   /// Returns all texts as one, with the command that writes the replacement.
   std::string advice(const model::Cluster& cluster) const;
 };
 
-/// A part that needs no change of its own has this text as Fix::words.
+/// Fix::words has this text if the edits for other parts already help the part, and it has no edit of its own.
 inline constexpr std::string_view kAsOtherParts = "make the changes for the other parts";
 
 using Fixes = std::map<PartId, Fix>;
-/// Such a function gives the cluster assumed nodes that suit its services.
+/// If the input has only stack files and no nodes, this callback invents nodes that suit the services of `cluster`.
+/// find_fixes calls it on the changed copies that it tests.
 using MakeUpNodes = void (*)(model::Cluster& cluster);
 
 /// Says for how many weak parts of a large input the search tries changes.
@@ -51,9 +53,10 @@ enum class Scope {
   all,   // All parts are included, because each further round of `--fix` costs a whole report.
 };
 
-/// Returns a fix for each part that is stopped by a single loss or by a loss that a user's goal names, unless the
-/// managers or a proxy are the cause. If no part is weak, it returns fixes for the parts that a loss interrupts and
-/// that one or two settings would keep working. `make_up_nodes` is required if the input does not describe the nodes.
+/// Returns a fix for each part that stops when one node or failure domain is lost, or in a failure that the user has
+/// set a goal to survive. A part that stops only because the managers or a proxy stop gets none. If no part is weak,
+/// the fixes are for parts that are down until Swarm restarts them, where one or two settings would avoid that.
+/// `make_up_nodes` is required if the input does not describe the nodes.
 Fixes find_fixes(const EvaluatedCluster& evaluated, MakeUpNodes make_up_nodes = nullptr, Scope scope = Scope::some);
 
 /// Returns the advice to move the data of these services to shared storage.
@@ -63,8 +66,8 @@ std::string shared_storage_words(const model::Cluster& cluster, const std::vecto
 /// nodes. The text may be empty.
 std::string before_it_moves(const model::Service& service);
 
-/// Returns how the user declares a service's data to be `value`: "the label swarmplan.data=disposable", or the
-/// equivalent key if the input is a TOML spec.
+/// Names the setting with which the user classifies a service's data. For the `value` "disposable", the result is "the
+/// label swarmplan.data=disposable", or the equivalent key if the input is a TOML spec.
 std::string how_to_declare(const model::Cluster& cluster, std::string_view value);
 
 /// Joins two texts of a Fix as consecutive sentences. Either text may be empty.

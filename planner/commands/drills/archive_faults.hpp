@@ -26,7 +26,8 @@ struct GivenArchives {
   std::vector<WantedImage> wanted;
   /// `processor` describes the CPU and the emulators of the machine that will run the images.
   Processor processor;
-  /// The suggested commands may write to these file names. The list must have one more element than `wanted`.
+  /// The suggested commands save new archives under these file names. The list must have one more element than
+  /// `wanted`.
   std::vector<std::string> new_files;
 };
 

@@ -9,13 +9,14 @@
 
 namespace planner::pipeline {
 
-/// Returns each distinct set of labels once, with the services that ask for it, the assumed number of nodes, and
-/// whether it pins.
+/// Returns one entry for each distinct set of labels that a service requires, such as {"db=true"}. The entry lists the
+/// services that require the set, how many nodes are assumed to have it, and whether it pins those services.
 std::vector<model::AskedLabels> find_asked_labels(const model::Cluster& cluster);
 
-/// Makes the cautious assumption for a planned stop of nodes, which must be safe unconditionally: if the nodes are
-/// real, every label pins. If the nodes were made up because only stack files were given, they keep their labels, and
-/// the node counts are added to the assumptions that the user is shown.
+/// Prepares `cluster` for checking a planned stop of nodes, which must not silently rely on guessed labels. If the
+/// input describes the nodes, every label is marked as pinning its services. If swarmplan invented the nodes because
+/// only stack files were given, the labels stay as they are, and each that does not pin adds an assumption that the
+/// user is shown: "At least 2 nodes have web=true."
 void treat_labels_as_pins(model::Cluster& cluster);
 
 }  // namespace planner::pipeline

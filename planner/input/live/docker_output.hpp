@@ -47,7 +47,8 @@ bool is_swarm_state(std::string_view word);
 /// row can be recognized by this.
 bool has_id_and_state(tables::Words words);
 
-/// Joins the words with single spaces. They keep their punctuation, except for the leading > of a quoted email.
+/// Turns the words back into a line, with their original punctuation and single spaces between them. Drops the leading
+/// > marks of a quoted email.
 std::string typed_text(tables::Words words);
 
 /// The daemon can report that the Swarm has no leader, that a request timed out, that the node is not a manager, or

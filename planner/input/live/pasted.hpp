@@ -22,7 +22,8 @@ namespace planner::live {
 /// Holds a row of `docker node ls`.
 struct ListedNode {
   DumpedNode node;
-  /// The table's heading is in this line. 0 means that it is missing, and -1 that the row is JSON, which needs none.
+  /// This is the line number of the table's heading. It is 0 if the heading is missing, and -1 for a JSON row, which
+  /// needs none.
   int heading = 0;
   /// The row ends before MANAGER STATUS and ENGINE VERSION, so it may be a manager's row that was cut off.
   bool may_be_cut = false;
@@ -34,8 +35,10 @@ struct ListedTask {
   bool global = false;   // The task belongs to a global service.
   bool of_node = false;  // The table lists the tasks of only one node.
   text::SourceRange where{};
-  int list = 0;           // The line of the heading or command above the row identifies its table.
-  bool filtered = false;  // That command has a filter, which may leave out any task.
+  /// This is the line number of the table heading or shell command above the row. The rows of one table share it.
+  int list = 0;
+  /// The command that printed the table has a filter, so any task may be missing from it.
+  bool filtered = false;
 };
 
 /// Holds what `docker info` on one node says about the Swarm.
@@ -57,6 +60,7 @@ struct EngineInfo {
 /// Collects everything that was read from the pasted text.
 struct Pasted {
   std::vector<DumpedNode> described;  // These nodes come from `docker node inspect --pretty`.
+  /// These nodes come from `docker node ls`.
   std::vector<ListedNode> nodes;
   std::vector<std::string> promoted;  // The output of `docker node promote` reports these names or ids as promoted.
   std::vector<ListedTask> tasks;

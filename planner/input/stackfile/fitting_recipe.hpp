@@ -17,9 +17,10 @@ struct TestedRecipe {
   std::string_view product;
   /// Clients connect to the service of this name, unless the recipe replaces an existing service.
   std::string_view service;
-  /// This page and heading of the recipe's documentation explain how to import existing data. A proxy has none.
+  /// Points to the section of the recipe's documentation on importing existing data, such as `OPERATIONS.md, "Move
+  /// existing data in"`. It is empty for Traefik.
   std::string_view data_steps = {};
-  /// This page and heading explain how to restore the data after the deploy. The field may be empty.
+  /// Points in the same way to the section on restoring a backup into the deployed recipe. It may be empty.
   std::string_view restore_steps = {};
   /// These sentences tell the user what the recipe requires of an application, and introduce an SQL query that checks
   /// it. The field may be empty.

@@ -35,7 +35,8 @@ class RecipeLines {
 
   /// Adds an item to the end of the list with this key. The list is added if it is missing.
   void append(const Path& mapping, const std::string& key, const yaml::YamlValue& item);
-  /// Replaces the items that stand between the first two comments of the list.
+  /// Replaces the items between the first two comment lines of the list, which must begin with a comment. In Traefik's
+  /// `command`, these are the items under "# Your own flags".
   void set_first_group(const Path& list, const std::vector<std::string>& items);
   /// Replaces the consecutive items that contain the substring `part` with `items`.
   void replace_items(const Path& list, std::string_view part, const std::vector<std::string>& items);

@@ -22,7 +22,8 @@ struct TraefikFlag {
   bool is_on() const;
   /// Returns true if the name begins with the dot-separated segments of `pattern`, where * matches any one segment.
   bool is_under(std::string_view pattern) const;
-  /// Returns the second segment of the name, which names an entry point or a certificate resolver.
+  /// Returns the second segment of the name, which names an entry point or a certificate resolver: "web" for
+  /// entryPoints.web.address.
   std::string subject() const;
 };
 
@@ -34,7 +35,8 @@ std::vector<TraefikFlag> traefik_flags_in(const std::vector<std::string>& words)
 /// Source: https://doc.traefik.io/traefik/migrate/v2-to-v3-details/
 bool needs_syntax_of_version_2(const std::string& written);
 
-/// Changes @docker to @swarm where the value names a middleware, a service or the like.
+/// Changes a reference such as auth@docker in the value to auth@swarm, as Traefik 3 calls it in a Swarm. Only flags
+/// whose name ends in .middlewares, .service, .options or .serversTransport change.
 TraefikFlag with_swarm_provider(TraefikFlag flag);
 
 }  // namespace planner::recipes

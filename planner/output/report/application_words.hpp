@@ -17,8 +17,9 @@ bool has_application(const model::Cluster& cluster);
 /// Returns the name of each part, as a sentence would use it.
 std::vector<std::string> part_names(const std::vector<const application::Part*>& parts);
 
-/// Returns the name for a part that the input does not describe. If there are services, the database and the storage
-/// are called "external", because the stack may also contain its own.
+/// Names a part that the input does not describe. If has_application is true, the database and storage parts are called
+/// "external databases" and "external storage", to tell them from those in the stack. Otherwise the name is as in
+/// part_names.
 std::string outside_name(const model::Cluster& cluster, const application::Part& part);
 
 /// Returns why the application needs the part: "web and worker use it, and front needs it through them". The result is

@@ -25,6 +25,8 @@ struct NewRecipe {
 struct DeclinedFix {
   /// The fix was meant for the service or other component with this id.
   std::string part;
+  /// The fix would have replaced the service (`recipe`), moved its data (`shared_storage`), changed `settings` such as
+  /// replicas, or constrained the service to its node (`pin`).
   edits::AutoFix::Kind kind = edits::AutoFix::Kind::settings;
   /// The reason is worded to follow "because".
   std::string why;
@@ -42,7 +44,7 @@ struct FixRecord {
   std::string shared_root;
   /// The edited files rely on these node labels.
   std::vector<fixes::NodeLabel> labels;
-  /// These sentences say how the next deploy may lose data, and what else the user has to check.
+  /// `data_risks` says how the next deploy may lose data. `checks` says what else the user has to check or do.
   std::vector<edits::Phrase> data_risks, checks;
   std::vector<DeclinedFix> declined;
 };
