@@ -18,7 +18,7 @@ namespace cli {
 struct FileWrite {
   std::string path;
   std::string content;
-  /// `use` says whether the file is executable or private to its owner.
+  /// Set `use.executable` for a script, and `use.secret` for a file that only its owner may read.
   Use use{};
   /// If false, an existing file of that name is an error.
   bool replace = false;
@@ -60,9 +60,13 @@ class StagedFile {
     bool stays = false;
     ~Temporary();
   };
-  /// State records how `commit` changed the target, so that `undo` can revert it. `damaged` means that `undo` failed.
+  /// State records how `commit` changed the target, so that `undo` can revert it. The target is untouched (`staged`),
+  /// new (`created`), swapped with the temporary file (`exchanged`), replaced by a plain rename (`replaced`), or
+  /// written in place (`overwritten`). `damaged` means that `undo` failed.
   enum class State { staged, created, exchanged, replaced, overwritten, damaged };
 
+  /// Writes `content` to a temporary file, named after the target plus `ending`. Returns false if renaming it to the
+  /// target would lose hard links, the owner or extended attributes.
   bool write_with_old_metadata(Temporary& file, const char* ending, const std::string& content);
   void stage_in_place();
   /// Swaps the temporary file with the target.
@@ -73,8 +77,10 @@ class StagedFile {
   FileWrite write_;
   /// Symbolic links are resolved, so a link stays and the file that it points to changes.
   std::string target_;
+  /// `old_` has the metadata of the file that is replaced, if there is one.
   std::optional<struct stat> old_;
   const LockedFolder& folder_;
+  /// The target is open only if it is written in place.
   OpenFile in_place_{-1};
   Temporary old_copy_;
   /// The file has the new text, or the old text after an exchange. It must be removed before `old_copy_`.

@@ -10,9 +10,10 @@ namespace planner::rules {
 
 /// RuleSyntax selects the syntax against which a matcher is checked.
 struct RuleSyntax {
-  int version = 3;        // The version is 2 or 3.
-  bool tcp = false;       // The rule belongs to a TCP router instead of an HTTP router.
-  bool wildcards = true;  // Host(`*.example.com`) matches subdomains.
+  int version = 3;   // The version is 2 or 3.
+  bool tcp = false;  // The rule belongs to a TCP router instead of an HTTP router.
+  /// If true, the Traefik release supports wildcards, so that Host(`*.example.com`) matches subdomains.
+  bool wildcards = true;
 };
 
 /// Returns a clause that says why Traefik refuses a rule with this matcher, or "" if Traefik accepts the matcher.

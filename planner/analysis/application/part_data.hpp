@@ -12,8 +12,8 @@
 namespace planner::application {
 
 /// Stores `data`, which describes the service's mounts, in `part.service`. Derives from the eligible nodes in `tasks`
-/// whether the service is pinned, may leave its data behind, or restarts empty. PartService::restart_blocker must
-/// already be set.
+/// whether the service is pinned to one node, may leave its data behind, or restarts empty.
+/// `part.service.restart_blocker`, the reason why a restart on another node does not help, must already be set.
 void add_data(const model::Cluster& cluster, const Application& application, const model::Service& service,
               stackfile::KeptData data, const Tasks& tasks, Part& part);
 

@@ -12,7 +12,8 @@
 namespace planner::failure {
 
 /// Returns the complete model of the application: its parts, restart times and network links. `stack` must have been
-/// built from `cluster`. `placed` says whether the tasks of a running Swarm stay on their nodes or are placed anew.
+/// built from `cluster`. `placed` says whether the tasks of a running Swarm stay on their nodes (`as_seen`) or may be
+/// wherever a new deployment could put them (`anew`).
 application::Application find_application(const model::Cluster& cluster, const stackfile::Stack& stack,
                                           application::Placed placed = application::Placed::as_seen);
 

@@ -9,7 +9,8 @@
 namespace planner::fixes {
 
 /// Returns the catalogue entry that says whether, and with which mount settings, the vendor of the service's program
-/// supports network storage. Returns null if the catalogue lacks the program.
+/// supports network storage. Its field `terms` is empty if the vendor does not. Returns null if the catalogue lacks the
+/// program.
 const catalogue::StoreOnNetwork* vendor_terms(const model::Service& service);
 
 /// Returns a clause that says why the service must avoid network storage, or "" if no reason is known.

@@ -17,22 +17,25 @@ struct ClientAt {
   std::string_view country;
   /// Without coordinates, the client may be anywhere in the country.
   std::optional<model::Coordinates> point;
-  /// If the client is in a network of [dns].overrides, that override takes precedence over `country` and `point`.
+  /// The user can assign client networks to regions in [dns].overrides. This entry covers the client's network, and
+  /// takes precedence over `country` and `point`. The pointer is null if there is none.
   const model::DnsOverride* network = nullptr;
 };
 
 struct ProviderAnswer {
+  /// The name is "route53" or "powerdns", for example.
   std::string_view provider;
   /// The client is sent to this region. The value is nullopt if all regions that the provider lists for it are down.
   std::optional<model::PlaceIndex> serves;
-  /// The provider's health check removes a different set of edges (sites outside the Swarm that forward requests to it)
-  /// from DNS than swarmplan's report assumes.
+  /// An edge is a site outside the Swarm that forwards requests to it. Only some health checks notice an edge that is
+  /// up but cannot reach the Swarm. If true, this provider therefore keeps more or fewer edges in DNS than swarmplan's
+  /// report assumes.
   bool health_check_differs = false;
 };
 
-/// Returns an answer for each provider that the user's spec file selects and that can serve the cluster, in the order
-/// of kKnownProviders. `cluster` is that TOML file, parsed, and must have DNS settings (`cluster.dns`). `failure` says
-/// which of its nodes, zones and links are down.
+/// Returns an answer for each provider that the user's spec file selects and that can serve the cluster, in a fixed
+/// order (kKnownProviders). `cluster` is that TOML file, parsed, and must have DNS settings (`cluster.dns`). `failure`
+/// says which of its nodes, zones and links are down.
 std::vector<ProviderAnswer> provider_answers(const model::Cluster& cluster, const failure::Failure& failure,
                                              const ClientAt& client);
 

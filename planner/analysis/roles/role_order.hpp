@@ -34,9 +34,10 @@ enum class Detours { none, allowed };
 /// `kRoleOrderSteps` limits the work of the search. One step looks at one manager of one state.
 constexpr std::int64_t kRoleOrderSteps = 2'000'000;
 
-/// Returns the order with the fewest exposed states, then the fewest changes, then the fewest managers that leave after
-/// the leader. Unreachable managers are demoted first; those that are managers at the end are promoted later, so they
-/// must be back by then. At least one manager must be up at the start, and one at the end.
+/// Returns the order with the fewest exposed states, then the fewest changes, then the fewest managers that are demoted
+/// after the Raft leader, since each of those could be elected and force another election. Unreachable managers are
+/// demoted first; those that are managers at the end are promoted later, so they must be back by then. At least one
+/// manager must be up at the start, and one at the end.
 RoleOrder order_roles(std::span<const Machine> machines, Detours detours, std::int64_t steps = kRoleOrderSteps);
 
 /// Applies `change` to `members`, which lists the current managers as indices into `machines`.

@@ -8,8 +8,8 @@
 namespace planner::graph {
 
 /// Returns all vertices in an order in which an edge leads backward only if it closes a cycle. An edge goes from its
-/// first vertex to its second. A cycle is entered from the lowest vertex that reaches it. The search takes linear time
-/// and does not recurse.
+/// first vertex to its second. A depth-first search, started from vertex 0 upwards, decides which edge closes a cycle:
+/// the edges 0->2, 2->1 and 1->2 give 0, 2, 1. The search takes linear time and does not recurse.
 std::vector<int> forward_order(const Graph& graph);
 
 }  // namespace planner::graph

@@ -10,8 +10,9 @@ namespace planner::model {
 /// availability goals.
 Cluster infrastructure_of(const Cluster& cluster);
 
-/// Returns what lint rules may know of a Cluster whose nodes have unknown labels, or were made up because the user gave
-/// only stack files: the paths on shared storage, and the versions of Docker Engine if the nodes are real.
+/// Returns a Cluster that has only the paths on shared storage and, if the nodes are real, the versions of Docker
+/// Engine. Lint rules get it if the node labels are unknown, or if swarmplan made the nodes up because the user gave
+/// only stack files.
 Cluster without_nodes(const Cluster& cluster);
 
 }  // namespace planner::model

@@ -30,7 +30,8 @@ struct ServiceRole {
   std::vector<std::string> uses = {};
   /// If the service is a proxy, it passes requests to these services.
   std::vector<std::string> routes = {};
-  /// These entries of `uses` are each the only member of a replicated system whose address the service knows.
+  /// The service knows the address of only one member of a replicated system, such as etcd1 of three etcd servers, and
+  /// so stops with that member. The list names such members, which are also in `uses`.
   std::vector<std::string> bound_to = {};
   /// If the service is a primary, these services copy its data, but nothing promotes them when it fails.
   std::vector<std::string> replicas = {};
@@ -43,7 +44,7 @@ struct ServiceRole {
   bool store = false;
   /// The service is a store whose content can usually be rebuilt.
   bool cache = false;
-  /// The service runs the server of a replicated system, even if it is the only one.
+  /// The service runs a program that can form a data quorum, such as etcd, even if it has no peers.
   bool server = false;
   /// The service has routing labels for a proxy, which may be in another stack.
   bool routed = false;

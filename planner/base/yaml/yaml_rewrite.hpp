@@ -13,7 +13,8 @@ namespace planner::yaml {
 /// A new key or scalar, which is not in the text yet, has this position.
 constexpr text::SourceRange kNotWritten{.line = 0};
 
-/// Maps the key path of each change to the comment that replaces the key if it is removed. The comment may be empty.
+/// Has an entry for each key that the caller has changed, under its path, such as {"services", "web", "build"}. If the
+/// key was removed, the value is a comment to write in its place. The comment may be empty.
 using ChangedPaths = std::map<std::vector<std::string_view>, std::string_view>;
 
 struct Rewritten {
@@ -22,8 +23,9 @@ struct Rewritten {
 };
 
 /// Rewrites `yaml`, which parses to `before`, so that it parses to `wanted`. The text must come from text::framed(),
-/// which puts a line break before the first line. If an anchor gains a nested mapping, the mappings that merge the
-/// anchor override that key with `{}`, and these overrides are added to `wanted` too. The caller must check the result.
+/// which puts a line break before the first line. The function may add empty mappings to `wanted`: if the anchor
+/// `&base` gains a mapping `deploy`, a service with `<<: *base` that must not inherit it gets `deploy: {}`. The caller
+/// must check that the result parses to `wanted`.
 Rewritten rewrite_yaml(std::string_view yaml, const YamlValue& before, YamlValue& wanted, const ChangedPaths& changed);
 
 }  // namespace planner::yaml

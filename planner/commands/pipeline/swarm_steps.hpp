@@ -27,7 +27,7 @@ struct StepsAnswer {
   std::vector<text::Finding> findings;
   /// `content` holds the steps in the requested format.
   std::string content = {};
-  /// If true, no step had to be left out.
+  /// If false, planning failed, or the steps of `migrate` stop short of the target layout.
   bool complete = false;
 };
 

@@ -9,7 +9,7 @@ namespace planner::stackfile {
 
 /// Returns the image name in lower case, with its variables replaced by their defaults. A variable without a default
 /// that directly adjoins a name stands for a registry or a tag, and is left out: "${REGISTRY}etcd:v3.5" gives
-/// "etcd:v3.5". Any other variable becomes "$name".
+/// "etcd:v3.5". Any other variable stays, without braces: "etcd:${TAG}" gives "etcd:$tag".
 std::string plain_image(const model::Service& service);
 
 /// Returns the last path component of the image name: "etcd" for "quay.io/coreos/etcd:v3.5@sha256:…".

@@ -10,9 +10,9 @@
 
 namespace planner::stackfile {
 
-/// Converts the placement settings of swarmplan's own input format: node roles and architectures become constraints,
-/// and spread preferences get the labels that the nodes have. `nodes` lists the roles, architectures and location
-/// labels that exist in the Swarm.
+/// Converts the placement settings of swarmplan's own input format: node roles and architectures become constraints. A
+/// service that runs only on workers spreads over a label such as `worker-zone` instead of `zone`, if the nodes have
+/// it. `nodes` lists the roles, architectures and location labels that exist in the Swarm.
 model::Service with_placement(model::Service service, const SwarmNodes& nodes);
 
 /// Returns the networks of a service, each with its aliases, as a stack file lists them. If swarmplan has split a

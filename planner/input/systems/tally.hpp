@@ -11,9 +11,9 @@
 namespace planner::systems {
 
 struct Tally {
-  /// The unfinished quorum lists the selected services that have replicas. It also has two remarks for reports, each
-  /// from the first service of the group that has one: what was assumed about the settings, and why the result is
-  /// uncertain.
+  /// The caller completes this quorum. `quorum.services` lists the selected services, except those with 0 replicas. For
+  /// reports, `quorum.assumption` says what was assumed about the settings, and `quorum.uncertainty` why the result is
+  /// uncertain. Each comes from the first service of the group that has one.
   model::DataQuorum quorum;
   /// The list has the number of votes of each task, for the services whose number of tasks is known.
   std::vector<int> weights;
@@ -25,7 +25,8 @@ struct Tally {
   int listed = 0;
 
   int tasks() const { return static_cast<int>(weights.size()); }
-  /// Returns the number of tasks plus the voters that the settings name and the input lacks.
+  /// Returns the number of tasks plus the voters that are not among the user's services (`quorum.unseen`). If etcd's
+  /// settings list three peers and the stack runs two of them, the result is 3.
   int members() const { return tasks() + quorum.unseen; }
   bool empty() const { return quorum.services.empty(); }
   /// Returns true if there is, or may be, more than one server.

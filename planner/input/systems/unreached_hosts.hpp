@@ -20,8 +20,8 @@ struct UnreachedHost {
   std::string setting;
   /// The host name resolves to `used` on this network.
   std::string network;
-  /// The flag is false if the word may not be an address, or is in a shared variable that may be meant for another
-  /// image.
+  /// If false, `user` may not connect at all. Either `host` may be no address ("redis:7" could be an image), or
+  /// services with different images have the same variable and value, so it may be meant for another of them.
   bool certain = true;
 };
 

@@ -35,7 +35,8 @@ enum class Aspect : std::uint8_t {
   managers,
   /// The expected downtime has changed. The values are minutes a year.
   availability,
-  /// A condition of the verdict ("holds only if ...") is new or gone. The one value is its text.
+  /// A condition of the verdict ("holds only if ...") is new or gone. Its text is in `after` if it is new, and in
+  /// `before` if it is gone.
   condition,
   /// A part is new, is gone, or has another role. The values are "required" or "optional" where the part exists.
   part,
@@ -57,7 +58,8 @@ struct ReportChange {
   std::string loss = {};
   ChangedValue before = {}, after = {};
   bool worse = false;
-  /// If false, the earlier report shows only a range of states, and `before` is the nearest end of that range.
+  /// If false, the earlier report shows only that the state was in a range, such as from "works" to "recovers".
+  /// `before` is then the end of that range that is nearest to `after`.
   bool exact = true;
   /// Changes are sorted by this rank. A higher one means a worse present state.
   int gravity = 0;

@@ -53,7 +53,8 @@ class MountIndex {
   /// Returns true if `on_node` is the name_on_node of any mounted volume.
   bool has_name(const std::string& on_node) const { return all_names_.contains(on_node); }
 
-  /// Returns true if another volume of the files has the same name on the node.
+  /// Returns true if another volume of the files has the same name on the node, as when two stacks declare the same
+  /// external volume.
   bool has_twin(const std::string& volume) const { return all_names_.count(names_.at(volume)) > 1; }
 
  private:

@@ -40,7 +40,8 @@ std::vector<ScalingPool> scaling_pools(const model::Topology& topology);
 /// than the spec asks for.
 std::vector<ScalingPool> pools_with_other_release(const model::Topology& topology);
 
-/// Returns the id of the place at `level` (such as the region) that contains the pool, or "" if there is none.
+/// Returns the id of the place at `level` (`group` of regions, `region`, `zone` or `rack`) that contains the pool, or
+/// "" if there is none.
 std::string_view place_at(const model::Topology& topology, const model::Pool& pool, model::Level level);
 
 /// Converts bytes to MiB, rounding up.

@@ -16,7 +16,8 @@ namespace planner::recipes {
 struct ServerProgram {
   /// The executable has one of these names. Each has a space on both sides: " mariadbd mysqld ".
   std::string_view names;
-  /// A shell expansion after this option, such as "--requirepass", stays unresolved for the caller to handle.
+  /// This option, such as "--requirepass", takes the password. A "$$NAME" or "$$(cat FILE)" after it stays in the
+  /// arguments for the caller to handle, whereas elsewhere "$$NAME" is replaced by the variable's value.
   std::string_view password_option = {};
 };
 

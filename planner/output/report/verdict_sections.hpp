@@ -31,7 +31,7 @@ using application::Weakness;
 struct ReportContext {
   const rules::Facts& facts;
   const application::Verdict& verdict;
-  /// The length says how detailed the report is.
+  /// The report is short (`screen`), also gives reasons and lines to paste (`page`), or says everything (`details`).
   Length length;
   /// Describes the losses that take the managers' quorum, or is nullopt without managers. For a running Swarm, it
   /// allows for the managers that are down now.
@@ -50,8 +50,8 @@ struct ReportContext {
 /// Returns true if the report can name the nodes or domains whose loss is certain to stop the part.
 bool names_the_loss(const ReportContext& context, const Weakness& weak);
 
-/// Returns true if the part stops with a node that the report cannot name, and the input does not show the node labels.
-/// It is then unknown how many nodes meet the part's constraints.
+/// Returns true if stops_with_its_node holds, names_the_loss does not, and the input does not show the node labels. The
+/// report can then only guess how many nodes meet the part's placement constraints.
 bool guesses_labels(const ReportContext& context, const Weakness& weak);
 
 /// Returns true if the loss of any one node stops some part, whichever node it is.

@@ -12,9 +12,11 @@ inline constexpr std::string_view kNothingToSpare = "nothing-to-spare";
 inline constexpr std::string_view kAnyLoss = "After any loss: fill in the hosts";
 /// This section applies if an autolocked Swarm has lost its quorum permanently.
 inline constexpr std::string_view kLockedLoss = "Only if they never come back: a new Swarm";
-/// This section fixes a manager that has not rejoined. The heading continues with the expected output of a check.
+/// This section fixes a manager that has not rejoined. The heading continues with "`active/true`", which the runbook's
+/// `docker info` check prints on a working manager.
 inline constexpr std::string_view kFixManager = "A manager does not print";
 inline constexpr std::string_view kReplaceDead = "Replace the dead managers";
+/// This section applies once the lost hosts have been replaced by new machines with the same host names.
 inline constexpr std::string_view kNewHosts = "When new hosts of the same names are there";
 inline constexpr std::string_view kUnlock = "Swarm is encrypted and needs to be unlocked";
 inline constexpr std::string_view kExpiredHost = "A host with an expired certificate joins again";
