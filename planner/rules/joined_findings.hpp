@@ -12,7 +12,8 @@ namespace planner::rules {
 
 /// JoinedFinding groups findings that have the same file, rule, severity and fix, and either the same consequence or
 /// the same position. Texts count as the same if they differ only in the name of the service or zone that they are
-/// about. All findings of a file on restart policies also form one group, with a sentence for each consequence.
+/// about. A file's findings of the rule replica-not-replaced, which checks restart policies, also form one group, with
+/// a sentence for each consequence.
 struct JoinedFinding {
   std::vector<const text::Finding*> all;  // The list is never empty.
 

@@ -56,9 +56,10 @@ struct ServiceNow {
   bool rejected = false;      // No task runs, and the nodes have rejected the last task of each replica.
   bool unallocated = false;   // A task stays in the state New.
   std::string error = {};     // `error` quotes Docker's error for a replica that does not run.
-  /// These nodes would take a pending task if they were up (`waits_for`) or active (`drained`).
+  /// A pending task could run on these nodes, but those in `waits_for` are down, and those in `drained` are not active.
   std::vector<std::string> waits_for = {}, drained = {};
   std::optional<RestartAdvice> given_up = {};  // The advice is set if Swarm no longer restarts some replica.
+  /// If nodes now reject a replica, it last ran on this node, which is not down.
   std::optional<EarlierNode> ran_on = {};
   LocalData data = LocalData::unknown;
   bool database = false;                // The service runs the image of a database.

@@ -6,7 +6,10 @@
 // single loss does to the parts.
 //
 // The model is built from a Cluster, which is the parsed input: a running Swarm, stack files, or a spec (the user's
-// TOML plan). Its topology lists the nodes, the failure domains and the places (regions, zones and racks).
+// TOML plan). Its topology lists the nodes, the failure domains and the places (regions, zones and racks). A
+// decentralized plan is a spec in which each host runs its own copy of the stack, without a Swarm.
+//
+// The state of a part (enum State) says what a loss does to it: works, recovers, unknown, may_stop or stops.
 #include <cstddef>
 #include <cstdint>
 #include <memory>
@@ -52,8 +55,9 @@ using HostRuns = std::vector<HostRun>;
 /// The index refers to Application::sets.
 using SetIndex = Index<struct HostSet>;
 
-/// A branch is a set of hosts, such as one zone of a spread preference. It has between `least` and `most` members of a
-/// Group, and at most `per_host` on each host.
+/// A branch bounds how many tasks of a service Swarm places on one set of hosts: between `least` and `most` in all, and
+/// at most `per_host` on each host. For example, 4 replicas spread over 3 zones give a branch for each zone, with 1 to
+/// 2 tasks.
 struct Branch {
   SetIndex hosts{};
   int per_host = 1;
@@ -61,10 +65,11 @@ struct Branch {
   int most = 0;
 };
 
-/// Describes where a task finds free capacity, given that other services reserve resources too. The task may fit on the
-/// hosts in `open`. Other tasks can fill at most `full` of those hosts, and none of the hosts in `safe`.
+/// Describes where a task finds free capacity, given that other services reserve resources too.
 struct FreeCapacity {
+  /// The task may fit on the hosts in `open`. `safe` has those of them that other tasks cannot fill.
   SetIndex open{}, safe{};
+  /// Other tasks can fill at most this many of the hosts in `open`.
   int full = 0;
   bool at_deploy = false;  // A task may find no free capacity even before a loss.
 };
@@ -74,7 +79,8 @@ struct FreeCapacity {
 ///
 /// A loss takes the `fixed` members on its hosts. Of the others it takes at worst
 ///   sum of min(least, L) + min(count - sum of least, sum of (min(most, L) - min(least, L)))
-/// where the sums are over the branches, and L is `per_host` times the lost hosts of a branch.
+/// where the sums are over the branches, and L is `per_host` times the lost hosts of a branch. The first term
+/// counts the members that each branch must have, and the second those that Swarm may put in any branch.
 struct Group {
   /// The names are those in Cluster::services. The list is empty if the members are not tasks.
   std::vector<std::string> services;
@@ -91,7 +97,8 @@ struct Group {
   bool holds_volume = false;  // A task on a dead node keeps a cluster volume from its replacement.
   /// These hosts serve the group's network storage. The loss of one stops all members.
   std::vector<HostIndex> servers = {};
-  /// Says from where the members' data is accessible, such as one node or one zone. Data in memory counts as `node`.
+  /// Says which nodes can access the members' data: `all`, those of one `region` or `zone`, one `node`, or `unknown`.
+  /// `none` means that there is no data. Data in memory counts as `node`.
   stackfile::DataReach reach = stackfile::DataReach::node;
 };
 
@@ -116,7 +123,7 @@ enum class RestartBlocker {
 /// Says whether losses can be evaluated for a part, or else why not.
 enum class Coverage {
   checked,
-  absent,   // The input does not describe the part, or not in its own places. The verdict omits the part.
+  absent,   // The input lacks the part, or puts it in no region of the topology. The verdict omits the part.
   idle,     // No member runs, or no member can run.
   unknown,  // The members may be anywhere.
 };
@@ -146,7 +153,9 @@ enum class Cause {
   empty_primary,  // The primary may come back empty, and its replicas would copy the empty state.
 };
 
-/// Ranks the parts that the same loss stops. An earlier value matters more.
+/// Ranks the parts that the same loss stops. An earlier value matters more. `database` includes quorums whose members
+/// vote, except caches. `store` is any other data server that is not a cache, such as a queue. `files` is an ordinary
+/// service whose data may stay behind on a lost node.
 enum class Importance { database, store, files, other, cache };
 
 /// An uncertainty is a reason why the state of a part cannot be determined.
@@ -161,8 +170,12 @@ struct PartBasis {
   std::string not_checked;  // The clause says why the part is not checked: "the spec has no load balancer".
   bool assumed = false;     // The quorum was inferred from settings; the user did not declare it.
   std::string note;         // The clause says what the verdict takes for granted. It may be empty.
-  std::vector<model::Condition> conditions;  // A guarantee depends on these facts, which the input cannot show.
-  std::optional<model::Hazard> hazard;       // This lint finding, if any, decides the state of the part.
+  /// The verdict holds only if these statements are true, which the input cannot show. An example is "no client needs
+  /// the port that only db1 publishes".
+  std::vector<model::Condition> conditions;
+  /// This lint finding, if any, decides the state of the part. Its `harm` says that the service does not start
+  /// (`start`), that clients cannot reach it (`reach`), or that it does not fully recover from a failure (`comeback`).
+  std::optional<model::Hazard> hazard;
 };
 
 /// Says how many tasks, managers or servers a part has, how many it needs, and where they may be.
@@ -173,22 +186,26 @@ struct PartMembers {
   int up = 0;
   /// The part works while this many members are up.
   int needs = 1;
-  int needs_at_best = 0;  // This many members may be enough if the right ones are left; 0 means the same as `needs`.
+  /// This many members may be enough if the right ones are left, as in Kafka, where each piece of data is on only some
+  /// brokers. 0 means the same as `needs`.
+  int needs_at_best = 0;
   std::string needs_all;  // If a quorum needs all of its members, this clause may give the reason.
   /// Counts the members of a quorum that its settings name and the input lacks. They count in `up`, but their location
   /// is unknown. If the quorum needs one of them after a loss, its state is not known.
   int unseen = 0;
   std::vector<Group> groups;
-  model::Failover failover = model::Failover::unknown;  // Says how a standby of the external database takes over.
+  /// Says how a standby of the external database takes over: `automatic`, `manual` or `unknown`.
+  model::Failover failover = model::Failover::unknown;
 };
 
-/// Each of the first four fields, when it applies, makes the state unknown after a loss that does not stop the part.
+/// Lists the cases in which a loss does not provably stop the part, but its state is still reported as unknown.
 struct PartUncertainties {
   std::optional<SetIndex> unsure;           // Applies if the loss takes one of these hosts.
   std::optional<Uncertainty> if_lost;       // Applies if the loss takes a member.
   std::optional<Uncertainty> if_restarted;  // Applies if the part needs a member that Swarm restarts.
-  std::optional<Uncertainty> always;
-  std::optional<std::size_t> suspected;  // The part may be the cluster with this index in Cluster::quorums.
+  std::optional<Uncertainty> always;        // Applies to every loss.
+  /// If the part's tasks seem to form a cluster of an unknown system, this is its index in Cluster::quorums.
+  std::optional<std::size_t> suspected;
 };
 
 /// Describes what becomes of the tasks of a service, and of their data, after the loss of their node.
@@ -203,15 +220,15 @@ struct PartService {
   bool separate_data = false;   // There are several tasks, and each has data that the others lack.
 };
 
-/// The indices refer to Application::parts, and the lists are sorted. A quorum is listed in place of its member
-/// services. A member is listed too if a client names only that member.
+/// The indices refer to Application::parts, and the lists are sorted. If the services etcd1 to etcd3 form a quorum, the
+/// lists have the quorum's part instead of theirs. A client that connects only to etcd1 lists that service too.
 struct PartDependencies {
   std::vector<std::size_t> uses;       // The part cannot work without these parts, unless they are optional.
   std::vector<std::size_t> routes;     // A proxy passes requests to these parts, and works without them.
   std::vector<std::size_t> includes;   // The entry includes the proxies, or else the services that publish ports.
-  std::vector<std::size_t> supplies;   // A registry supplies the images of these services.
-  std::vector<std::size_t> replicas;   // These services copy a primary, and nothing promotes them.
-  std::optional<std::size_t> primary;  // Such a replica copies this primary.
+  std::vector<std::size_t> supplies;   // If the part is an image registry, these services pull from it.
+  std::vector<std::size_t> replicas;   // These services replicate this part, and nothing promotes them.
+  std::optional<std::size_t> primary;  // If the part is in the `replicas` of another part, this is that part.
 };
 
 /// The loss of any listed domain or node can stop the part until that domain or node is back. Both lists are sorted.
@@ -225,14 +242,17 @@ struct Part {
   PartKind kind = PartKind::service;
   /// A quorum and its member services have this index into Cluster::quorums.
   std::optional<std::size_t> quorum;
-  /// The part represents all services: it is their hosts (see is_hosts), or the services could not be read.
+  /// The part stands in for all services at once. It is either "service hosts", the hosts of a decentralized plan, or
+  /// "services", which is added if the compose files have errors.
   bool stands_for_all = false;
 
   /// The application works only while its required parts work. A part is not required if it is optional, if no loss
   /// affects it, if the input does not describe it, or if another part represents it. A quorum represents its members,
   /// unless a client names only one, and the hosts of a decentralized plan represent their services.
   bool required = true;
-  /// Says why the application works without the part. A member has the value of its quorum.
+  /// Says why the application works without the part: it is a `tool` such as a dashboard, a `job`, `off` (0 replicas
+  /// and unused), or `declared` optional by the user. Otherwise the value is `no`. A member has the value of its
+  /// quorum.
   model::Optional optional = model::Optional::no;
   Importance importance = Importance::other;
 
@@ -273,8 +293,8 @@ struct Links;  // Links computes and caches the network partitions that losses c
 
 struct Application {
   /// The parts are ordered by PartKind. A decentralized plan has no part for the managers; the entry, the database and
-  /// the storage are always there, checked or not. Jobs and placeholder services are left out, and so are services with
-  /// 0 replicas that the application does not need.
+  /// the storage are always there, checked or not. There are no parts for jobs, for unneeded services with 0 replicas,
+  /// or for the placeholder services that swarmplan adds to a spec that has none.
   std::vector<Part> parts;
 
   IndexedVector<HostIndex, MemberHost> hosts;

@@ -17,7 +17,7 @@
 
 namespace planner::distribution {
 
-/// The site that add_new_site adds has this zone id. No real place can have the same id.
+/// This zone id names a hypothetical extra location (see add_new_site). No real place can have the same id.
 constexpr std::string_view kNewSite = "new site";
 
 /// BucketPlace gives the place and the nodes that a bucket stands for.
@@ -29,11 +29,13 @@ struct BucketPlace {
 /// BucketedLayout pairs a search problem with the tables that map its indices back to the cluster. The problem's domain
 /// indices refer to Topology::domains, and its level indices to Topology::levels.
 struct BucketedLayout {
-  Problem problem;  // At first the problem has no sizes, and every bucket is empty and can take kMostMembers.
+  /// At first the problem has no quorum sizes to try, and every bucket is empty and can take kMostMembers (63) members.
+  Problem problem;
   std::vector<BucketPlace> places;                 // Each bucket has an entry, except that of the new site.
   std::vector<std::string> zones;                  // `zones` maps each zone index to the zone's id.
   IndexedVector<model::NodeIndex, int> bucket_of;  // A node that is in no bucket has -1.
-  /// `bucket_outside` maps each `outside` place of buckets_of to its bucket.
+  /// Maps a place to its bucket for machines that the layout does not list. The keys are the places that were passed to
+  /// buckets_of as `outside`.
   std::map<model::PlaceIndex, int> bucket_outside;
 };
 
@@ -42,7 +44,8 @@ struct BucketedLayout {
 BucketedLayout buckets_of(const model::Cluster& cluster, const std::function<bool(const model::Pool&)>& usable,
                           std::span<const model::PlaceIndex> outside = {});
 
-/// Converts a survival goal that the user has stated into the form that the search takes.
+/// Converts a survival goal of the user, such as surviving the loss of any one zone, into the form that the search
+/// takes.
 Goal goal_of(const model::Topology& topology, const model::SurvivalGoal& stated);
 
 /// Records an existing member in `bucket`. A member that is not `up` counts only in the total of its zone.
@@ -63,9 +66,9 @@ ByZone by_zone_today(const BucketedLayout& bucketed);
 std::vector<model::DomainIndex> fatal_domains(const BucketedLayout& bucketed, const model::Topology& topology,
                                               const Counts& counts, int needs);
 
-/// Tolerance says which losses a placement survives at one of the levels group (of regions), region, zone and rack.
+/// Tolerance says which losses a placement survives at one level. That level is rack, zone, region or group of regions.
 struct Tolerance {
-  int level = 0;
+  int level = 0;   // The index refers to Topology::levels.
   int losses = 0;  // This many domains of the level may fail at once. The count stops at two.
   /// This many more members may fail after the worst single loss. The value is negative if that loss stops the quorum.
   int spare = 0;

@@ -71,13 +71,15 @@ struct HeldBack {
 struct Migration {
   /// The hosts and failure domains of both layouts are merged here.
   Hosts all;
-  /// This stage describes the start with the failure domains that the start itself gives its nodes.
+  /// This stage equals stages[0], except that `fatal` uses the locations that the nodes have in the start. `stages`
+  /// uses those of the target, which differ if a node gets another zone label.
   Stage now = {};
   /// The first stage is the start, and each role change adds one.
   std::vector<Stage> stages = {};
   std::vector<MigrationStep> steps = {};
   std::vector<HeldBack> held_back = {};
-  /// The search for the order of role changes has a limit, so this says how far the order is proved optimal.
+  /// Says what the limited search for the order of role changes has proved: `nothing`, that no order has fewer exposed
+  /// stages (`fewest_exposed`), or also that no equally safe order is shorter (`fewest_changes`).
   roles::Proved proved = roles::Proved::fewest_changes;
   /// The generated script compares the Swarm with this expected state of the start's services before a risky step.
   failure::ApprovedState approved = {};
@@ -88,7 +90,8 @@ struct Migration {
 
   /// Counts the stages for which is_exposed() is true.
   int exposed_states() const;
-  /// Returns whether the steps reach the target.
+  /// Returns whether the steps reach the target. They do not if a step is held back, or if the target takes a machine
+  /// out of a user-declared failure domain, such as a power feed (`all.disputed`), which no step can do.
   bool is_complete() const { return held_back.empty() && all.disputed.empty(); }
 };
 

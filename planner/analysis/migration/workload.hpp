@@ -32,17 +32,19 @@ struct Effect {
   std::vector<std::string> data = {};
   /// These services of `stopped` are needed, and no other node may run them.
   std::vector<std::string> stranded = {};
-  /// Each clause tells the user of another needed part that stops or may stop.
+  /// Each message describes a needed part that stops or may stop for another reason than those in `stranded`: "etcd
+  /// would keep only 1 of its 3 members and needs 2".
   std::vector<std::string> stops = {};
-  /// Each clause tells the user of an optional part that stops, or of a part whose outcome is not known.
+  /// Each message describes an optional part that stops, or a part whose outcome is not known.
   std::vector<std::string> cautions = {};
   /// These services of `stopped` may lose their last task, and a new task may stay sealed.
   std::vector<std::string> sealed = {};
-  /// These services, which constraints had tied to the node with their data, could then start on this node without it.
+  /// Constraints tie these services to another node, which has their data. After the change, such as adding the label
+  /// db=true, this node meets the constraints too, so a task could start here without the data.
   std::vector<std::string> unpinned = {};
   /// These user-declared quorums have a member on this machine, which leaves the Swarm.
   std::vector<std::string> quorums = {};
-  /// Some part stops only if Swarm has placed its tasks unfavourably.
+  /// If true, some part in `stops` may keep working, depending on where Swarm has placed its tasks.
   bool may_be_spared = false;
 
   /// Returns whether the change is so harmful that the migration must leave it out.
@@ -81,7 +83,8 @@ class Workload {
     std::vector<docker::Constraint> constraints = {};
     /// The tasks run on these hosts. With nullopt, they may be on any eligible host.
     std::optional<std::set<std::size_t>> seen = {};
-    /// If the service is known only from a task list, this clause repeats what the target says about its data.
+    /// A service that is known only from a task list shows no mounts. If the target gives it data that stays on its
+    /// node, this text describes that data for messages.
     std::string data_in_target = {};
   };
 

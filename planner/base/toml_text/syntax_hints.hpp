@@ -24,7 +24,8 @@ bool is_redefinition(std::string_view description);
 text::Mistake explain_redefinition(const Notation& notation, std::size_t at, std::string_view description);
 
 /// Finds a redefinition that toml++ wrongly accepts: a header that declares a table again after dotted keys have added
-/// only tables to it. `document` is the result of the parser.
+/// only subtables to it. For example, `b.c.d = 1` under [a] defines a.b, so a later header [a.b] is invalid. `document`
+/// is the result of the parser.
 std::optional<text::Mistake> overlooked_redefinition(const Notation& notation, const toml::table& document);
 
 }  // namespace planner::toml_text

@@ -10,8 +10,9 @@
 
 namespace planner::drills {
 
-/// Pairs an image reference from a stack file with the tagged name to look for in the archives. An image that is named
-/// only by a digest gets a tag made from that digest.
+/// Returns the image reference from a stack file (`written`) with the name to look for in the archives (`tagged`). That
+/// name has no digest, because `docker save` keeps none. An image that is named only by a digest gets a tag made from
+/// that digest.
 WantedImage wanted_image(const std::string& written);
 
 /// Returns the fully qualified name, such as "docker.io/library/redis:latest" for redis.
@@ -42,8 +43,8 @@ struct SavedImage {
   std::vector<SavedLayer> layers;
 };
 
-/// FileOfArchive returns the text of a file in the archive, which is empty unless it is JSON. Returns nullopt if there
-/// is no such file.
+/// This callback reads a file of the archive. It returns the text of a JSON file, an empty string for any other file,
+/// such as a layer, and nullopt if there is no such file.
 using FileOfArchive = std::function<std::optional<std::string>(const std::string& path)>;
 
 /// Returns the images in the order in which `docker load` loads them, or nullopt if the archive has no manifest.json in

@@ -19,7 +19,8 @@ struct CountedManager {
 
 /// Describes managers to add that share the same failure domains.
 struct NewManagers {
-  /// No existing machine may have these host names. They are written only where a count would give a wrong name.
+  /// Each new manager has a host name here, such as "fra-c-manager-1", which no existing machine may have. The edit
+  /// writes the names into the spec only if naming the machines by position could give other names.
   std::vector<std::string> names;
   /// The new managers must list these failure domains from [domains], such as a provider or a power feed.
   std::vector<std::string> domains;

@@ -1,7 +1,8 @@
 #pragma once
 // Works out how many servers must be up in a clustered system, such as Kafka or Elasticsearch, that copies each piece
 // of its data to only some servers. The answer consists of quorums, each a set of servers of which a certain number
-// must be up.
+// must be up. For example, five Kafka brokers with 3 copies and min.insync.replicas=2 tolerate one loss, so 4 must be
+// up.
 #include <vector>
 
 #include "planner/input/systems/count_members.hpp"
@@ -9,10 +10,11 @@
 namespace planner::systems {
 
 /// Returns a quorum for each set of servers that share pieces of data, such as a data tier of Elasticsearch. A
-/// ClusterQuorum is such a quorum (model::DataQuorum) with a suffix for its id. `system` describes the product,
-/// including its usual number of copies. `group` has all services of one cluster, each with its settings. `voters` is
-/// the quorum, already computed, of the servers that vote in the cluster's elections. If a set consists of exactly the
-/// voters, the number of failures that its data tolerates is stored in `voters` instead.
+/// ClusterQuorum is such a quorum (model::DataQuorum) with a suffix for its id, such as "hot". `system` describes the
+/// product, including its usual number of copies. `group` has all services of one cluster, each with its settings.
+/// `voters` is the quorum, already computed, of the servers that vote in the cluster's elections. If a set consists of
+/// exactly the voters, the number of failures that its data tolerates is stored in `voters.tolerates`, and no quorum is
+/// returned for the whole set.
 std::vector<ClusterQuorum> count_copies(const System& system, const std::vector<Member>& group,
                                         model::DataQuorum& voters);
 

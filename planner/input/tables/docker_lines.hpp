@@ -21,7 +21,8 @@ struct DockerRow {
   /// The row describes a node, a task or a service.
   Listed listed{};
   std::array<std::string, static_cast<std::size_t>(Cell::unused) + 1> cells{};
-  /// The row ends before MANAGER STATUS although the table also has ENGINE VERSION, so it may have been cut off.
+  /// The row ends before the table's columns MANAGER STATUS and ENGINE VERSION. It looks like a worker's row, but may
+  /// be a manager's row that was cut off.
   bool may_be_cut = false;
 
   std::string& operator[](Cell cell) { return cells[static_cast<std::size_t>(cell)]; }

@@ -2,8 +2,8 @@
 // Parses a JSON report of any swarmplan release since 0.4.0 into the values that `report --against` compares. A
 // report's verdict says which failures an application on a Swarm survives. A part is one thing that the application
 // needs, such as a service or a quorum (a group of services, its members, that replicate each other). A level is a kind
-// of failure domain, such as "node" or "zone". A state says what the loss of one such domain does to a part, from
-// "works" to "stops".
+// of failure domain, such as "node" or "zone". A state says what the loss of one such domain does to a part. From best
+// to worst, the states are works, recovers (by itself), unknown, may_stop (with some task placements) and stops.
 #include <map>
 #include <optional>
 #include <set>
@@ -54,7 +54,8 @@ struct PartSummary {
   DataPlace data_place = DataPlace::volume;
   /// Maps each level to the state of the part after the worst loss of one domain.
   std::map<std::string, StateRange> states;
-  /// Maps each level to the amount of data that is gone if a domain never returns. It is empty for a part without data.
+  /// Maps each level to the data that is gone if a domain never returns: `none`, `recent` (the last writes), `unknown`
+  /// or `all`. The map is empty for a part without data.
   std::map<std::string, application::DataLost> data_lost;
   /// Maps a level to the explanation of the state, such as "it has only one task".
   std::map<std::string, std::string> reasons;
@@ -89,11 +90,12 @@ struct StoredMount {
 struct StoredData {
   std::vector<StoredMount> mounts;
   std::vector<std::string> constraints;
-  std::string data_folder;       // The program writes to this container path, which is empty if it is unknown.
-  std::set<std::string> nodes;   // These nodes may run the service. The set is empty if they are unknown.
-  std::set<std::string> places;  // If the data is tied to a zone or region, the set has those of `nodes`.
-  bool on_each_node = false;     // The service runs on each of `nodes`, so Swarm has no choice.
-  bool disposable = false;       // The user has declared that the data may be lost.
+  std::string data_folder;      // The program writes to this container path, which is empty if it is unknown.
+  std::set<std::string> nodes;  // These nodes may run the service. The set is empty if they are unknown.
+  /// If the data is accessible from only one zone or region, the set has the zones or regions that `nodes` are in.
+  std::set<std::string> places;
+  bool on_each_node = false;  // The service runs on each of `nodes`, so Swarm has no choice.
+  bool disposable = false;    // The user has declared that the data may be lost.
 };
 
 /// A part is identified by its kind and its id, in that order.

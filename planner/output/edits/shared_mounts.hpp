@@ -14,10 +14,10 @@ namespace planner::edits {
 
 /// Holds the decision on one mount.
 struct SharedMount {
-  /// The text says why the data cannot move. If it is not empty, all other fields are.
+  /// The text says why the data cannot move. If it is not empty, all other fields are empty.
   std::string obstacle = {};
-  /// The data comes from this volume, or from this host folder, which is the outermost mounted one around the bind
-  /// mount.
+  /// The data comes from this volume or host folder. Nested bind mounts move together: if both /srv/app and
+  /// /srv/app/uploads are mounted, the source of each is /srv/app.
   std::string source = {};
   /// The data moves to this folder on the shared storage.
   std::string folder = {};
