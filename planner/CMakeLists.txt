@@ -75,6 +75,8 @@ embed_recipes(planner examples/recipes)
 set(LIBRARY_CODE planner/base/text/fmt_code.cpp planner/base/toml_text/toml_code.cpp)
 target_sources(planner PRIVATE ${LIBRARY_CODE})
 set_source_files_properties(${LIBRARY_CODE} PROPERTIES COMPILE_OPTIONS -w)
+# Clang 20 and later refuse the format strings inside fmt before 11.1.
+set_source_files_properties(planner/base/text/fmt_code.cpp PROPERTIES COMPILE_DEFINITIONS FMT_CONSTEVAL=)
 target_include_directories(planner PUBLIC ${CMAKE_SOURCE_DIR})
 target_compile_options(planner PRIVATE ${FEWER_PASSES})
 target_link_libraries(planner PRIVATE own_warnings third_party nlohmann_json::nlohmann_json

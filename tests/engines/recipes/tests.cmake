@@ -4,8 +4,10 @@ add_script_test(recipe_images PART engines FIXTURE COMMAND engines/recipes/save_
 set_tests_properties(recipe_images saved_images PROPERTIES RESOURCE_LOCK traefik)  # Both may install Traefik.
 add_script_test(mariadb_images PART recipes FIXTURE COMMAND engines/recipes/save_mariadb ${RECIPE_IMAGES})
 
-# The first two allow no failed request, and the other two need most of two processors themselves.
-set(NEED_IDLE_MACHINE recipe_traefik_updates recipe_traefik_renewal recipe_mariadb_wordpress journey)
+set(NEED_IDLE_MACHINE
+  recipe_traefik_updates recipe_traefik_renewal     # No request may fail.
+  recipe_redis_power_cuts recipe_redis_network_cut  # No write may be lost, although the replication is asynchronous.
+  recipe_mariadb_wordpress journey)                 # These run a whole application.
 
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/cases.txt)
 file(STRINGS ${CMAKE_CURRENT_LIST_DIR}/cases.txt RECIPE_CASES REGEX "^[^#]")
@@ -25,7 +27,7 @@ endforeach()
 # `./dev test recipes ARCHIVE` runs the same cases with the images of an archive, on the system's engine.
 add_script_test(given_images_refused COMMAND engines/recipes/given_images_refused at_once)
 add_script_test(given_images_refused_after_loading PART engines COMMAND engines/recipes/given_images_refused after_loading)
-add_script_test(given_images_run PART recipes MINUTES 15 NEEDS recipe_images mariadb_images
+add_script_test(given_images_run PART second-engine MINUTES 15 NEEDS recipe_images mariadb_images
   COMMAND engines/recipes/given_images_run ${SWARMPLAN} ${RECIPE_IMAGES})
 
 # add_redis_order(CASE PART) lets members fail and return in a given order, without an engine. Valkey runs the same case.

@@ -68,8 +68,10 @@ function(add_recovery_test name part engine shapes)
   add_script_test(${name} PART ${part} MINUTES 10 COMMAND support/without_results ${name}
     env RUNS=1 "SHAPES=${shapes}" ${SWARM}/recovery_on_engines ${name}/results ${engine})
 endfunction()
-add_recovery_test(recovery_on_engines recovery ${NEWER_ENGINE} "5-2 7-3 7-2 5-1 3-1 7-1")
+# A run of 5-2 ends with a loss of the shape 3-1, so the full tier has one, two and three survivors.
+add_recovery_test(recovery_on_engines recovery ${NEWER_ENGINE} "5-2 7-3")
 add_recovery_test(recovery_on_old_engines recovery / 5-2)  # Old engines need one more restart.
+add_recovery_test(recovery_of_more_shapes second-engine ${NEWER_ENGINE} "7-2 5-1 3-1 7-1")
 add_recovery_test(recovery_on_second_engine second-engine / "7-3 7-2 5-1 3-1 7-1")
 foreach(trouble autolock promoted expired restored aged)
   add_script_test(${trouble}_on_engines PART recovery

@@ -1,5 +1,5 @@
 // These tests cover a heartbeat period that is too short for the loss of one domain's managers. They check the
-// condition, the finding, and the commands that set the period. tests/engines/swarm/heartbeat_on_engines shows the harm
+// condition, the finding, and the commands that set the period. tests/bench/heartbeat_on_engines shows the harm
 // and the fix on real engines.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
