@@ -35,10 +35,11 @@ void write_changed_files(std::span<const ChangedFile> files);
 /// write. Where a patch cannot do that, a note on standard error says what to do.
 void print_patch(std::span<const ChangedFile> files, Streams& streams);
 
-/// Prints the diff of one existing file for `patch -p0`. The header has the file's path as it was given.
+/// Prints the diff of one existing file, as `lint --diff` does. Unlike print_patch, it is meant for `patch -p0`, and
+/// the header has the file's path as it was given.
 void print_diff(const ChangedFile& file, Streams& streams);
 
-/// PlacedChange pairs a changed file with its real path.
+/// PlacedChange pairs a changed file with its place, which is its real path on disk.
 struct PlacedChange {
   const ChangedFile* file;
   /// The path is absolute and has no symbolic links.

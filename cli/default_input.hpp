@@ -24,8 +24,9 @@ std::vector<std::string> yaml_files_in(const std::filesystem::path& folder);
 
 /// ComposeFiles lists the candidates for the compose file of a folder.
 struct ComposeFiles {
-  /// `names` holds the first file with a standard name, such as compose.yaml. If there is none, the list has all files
-  /// that are named like a compose file and define services.
+  /// If `has_standard_name` is true, the list has one file: the first found with a standard name, such as compose.yaml.
+  /// Otherwise it has all YAML files that define services and have "compose", "stack" or "swarm", but not "override",
+  /// at the start of a word in their name.
   std::vector<std::string> names;
   bool has_standard_name = false;
 
@@ -33,6 +34,7 @@ struct ComposeFiles {
   std::string only() const { return names.size() == 1 ? names.front() : ""; }
 };
 
+/// Finds the candidates in `folder`, without searching its subfolders.
 ComposeFiles compose_files_in(const std::filesystem::path& folder);
 
 /// Tells the user if an override file, such as compose.override.yml, exists and was not read. Compose adds such a file

@@ -3,8 +3,8 @@
 // input is a layout, stack files, or both. A layout describes the nodes: it is either a spec (a TOML file) or a dump
 // (saved output of Docker about a running Swarm). A dump may be split over several files.
 //
-// `swarm` holds the options --live, --context and --stack, and the file arguments after the first. `streams` has the
-// command's standard input, output and error.
+// In the functions below, the parameter `swarm` holds the options --live, --context and --stack, and the file arguments
+// after the first. `streams` has the command's standard input, output and error.
 #include <string>
 #include <vector>
 
@@ -22,17 +22,19 @@ struct JudgedInput {
   LayoutText layout;
   /// Each item has the name and text of a stack file, and the stack's name if --stack gave one.
   std::vector<planner::model::GivenStack> stacks = {};
-  /// `typed` holds arguments that the user typed, so that the commands which the output suggests can repeat them. They
-  /// are the --context option and the names of a dump's files after the first, quoted for the shell.
+  /// `typed` holds pieces of the user's command line, quoted for the shell, so that the commands which the output
+  /// suggests can repeat them. Only two fields are set here: `typed.context`, such as " --context prod", and
+  /// `typed.parts`, which is " tasks.txt" for a dump given as `nodes.txt tasks.txt`.
   planner::model::Typed typed = {};
-  /// `as_saved` lists the errors for stack files that Docker cannot read as they are saved, for example because of
-  /// their encoding.
+  /// `as_saved` has one error for each file in `stacks` that swarmplan could read, but that Docker would refuse as it
+  /// is saved on disk, for example because of its encoding.
   std::vector<planner::text::Finding> as_saved = {};
 
-  /// Returns the stack files, and a callback that reads the files which the input refers to, such as an env_file. All
-  /// texts are recorded by file name in `read`, which must outlive the result. `variables` holds --env-file and
-  /// --interpolate. `places` holds the options that give a dump's nodes their zones and regions, such as --places. If
-  /// `root` is not empty, the callback reads only inside that folder.
+  /// Returns what the parser needs besides `layout`: the `stacks`, `typed` completed by typed_options, and a callback
+  /// that reads the files which the input refers to, such as an env_file. All texts are recorded by file name in
+  /// `read`, which must outlive the result. `variables` holds --env-file and --interpolate. `places` holds the options
+  /// that give a dump's nodes their zones and regions, such as --places. If `root` is not empty, the callback reads
+  /// only inside that folder.
   planner::model::InputFiles files(planner::text::Sources& read, const VariableArguments& variables,
                                    const planner::model::PlaceLabels& places, const std::string& root) const;
 };

@@ -18,9 +18,10 @@ planner::lint::LintInput lint_input_of(const std::string& layout_name,
                                        const std::vector<planner::model::GivenStack>& stacks,
                                        std::vector<planner::text::Finding> as_saved);
 
-/// Returns true if the user has [lint] settings that choose rules, or a config file that is invalid. A plain `lint` may
-/// then differ from the report, which always counts the findings of all default rules. `input` comes from
-/// lint_input_of, and `sources` maps its file names to their texts.
+/// Returns true if the user has [lint] settings that choose rules, or a config file that is invalid. The command
+/// `lint`, even without options, may then differ from the report, which always counts the findings of all default
+/// rules. `input` comes from lint_input_of, `sources` maps its file names to their texts, and `streams` has the
+/// standard input, output and error.
 bool has_lint_settings(planner::lint::LintInput input, const planner::text::Sources& sources, Streams& streams);
 
 /// Runs `lint` on `asked`, which comes from lint_input_of. `files` holds the report's stack files and reads the files

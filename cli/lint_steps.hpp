@@ -121,10 +121,12 @@ Fixes find_fixes(const planner::text::Sources& sources, planner::lint::Linted li
 /// Forms maps the name of each file that was read to how it is saved, such as its encoding and line endings.
 using Forms = std::map<std::string, planner::intake::Form>;
 
-/// Removes the files that would lose content if they were rewritten, and tells the user.
+/// Removes from `fixes` the files that cannot be written back faithfully, and tells the user. These files have colour
+/// codes, bytes that were read as Windows-1252, or skipped text around their content, such as a shell prompt.
 void drop_unrewritable_files(Fixes& fixes, const Forms& forms, Streams& streams);
 
-/// Changes all files or none. Throws Error with exit code 3 if one cannot be written.
+/// Changes all files or none. Throws Error with exit code 3 if one cannot be written. Unless `quiet` is set, tells the
+/// user how many findings were fixed in each file.
 void write_fixes(const Fixes& fixes, const Forms& forms, bool quiet, Streams& streams);
 
 /// Prints a diff of each file, which `patch -p0` accepts unless it was printed to a terminal. Returns exit code 1 if
@@ -142,8 +144,9 @@ std::vector<FormatAndFile> outputs_of(const LintArguments& arguments);
 /// Throws Error with exit code 2 if an output would overwrite one of the `inputs`.
 void refuse_overwriting_inputs(const std::vector<FormatAndFile>& outputs, const std::set<std::string>& inputs);
 
-/// Writes the findings to each output. Text and Markdown show `for_readers`, which may lack minor hints. The
-/// machine-readable formats show all of `linted`.
+/// Writes the findings to each output. The machine-readable formats show `linted`. Text and Markdown show
+/// `for_readers`, a copy of `linted` from which the caller may have removed the hints that need --verbose. `quiet`
+/// leaves out the notes that follow the findings.
 void print_findings(const std::vector<FormatAndFile>& outputs, const planner::lint::Linted& linted,
                     const planner::lint::Linted& for_readers, const planner::text::Sources& sources, bool quiet,
                     Streams& streams);

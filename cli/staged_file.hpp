@@ -22,7 +22,7 @@ struct FileWrite {
   Use use{};
   /// If false, an existing file of that name is an error.
   bool replace = false;
-  /// If set, the file is replaced only while it has exactly this content.
+  /// If set, the file is replaced only while it has exactly this content. Set `replace` as well.
   std::optional<std::string> before{};
 };
 
@@ -30,7 +30,7 @@ struct FileWrite {
 struct LockedFolder {
   OpenFile file;
   /// If true, this process holds the lock. It then uses fixed names for temporary files, and so replaces the leftovers
-  /// of a killed run.
+  /// of a killed run. If false, writing still proceeds, and the names end in the process ID.
   bool alone;
   explicit LockedFolder(const std::string& path);
 };

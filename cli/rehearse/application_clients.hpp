@@ -53,8 +53,8 @@ class ApplicationClients {
   /// Returns the log of the writer since the last `start`.
   RequestLog writes() const;
 
-  /// Returns true if the probe and the writer have had answers and no failure for some seconds. A client that the user
-  /// has not asked for counts as steady.
+  /// Returns true if the probe and the writer have had answers and no failure for the last 6 seconds. A client that the
+  /// user has not asked for counts as steady.
   bool are_steady() const;
 
   /// Runs --read a few times, or until one run prints all `numbers`. Returns the run that lacked the fewest.

@@ -1,8 +1,8 @@
 #pragma once
 // This file runs one drill, which is a deliberate failure or update in a test Swarm, against the user's application.
-// Test clients send requests and write numbers while the nodes are lost and after they return. The drill then counts
-// the acknowledged writes that are gone. `context` holds the test Swarm's configuration and its Docker engines, one for
-// each node.
+// Test clients send requests and store increasing numbers in the application while the nodes are lost and after they
+// return. The drill then counts the acknowledged writes that are gone. `context` holds the test Swarm's configuration
+// and its Docker engines, one for each node.
 #include <cstdint>
 #include <set>
 
@@ -24,8 +24,9 @@ struct RunningApplication {
   std::set<std::int64_t> stored = {};
 };
 
-/// Runs the drill and returns the observations. `number` counts the drills from 0, for the progress display. The
-/// application must be working, and the log of its clients must have the writes since the last drill.
+/// Runs the drill and returns the observations, with those of the clients in DrillSeen::application. `number` counts
+/// the drills from 0, for the progress display. The application must be working, and the log of its clients must have
+/// the writes since the last drill.
 planner::drills::DrillSeen run_application_drill(RunningApplication& running, const planner::drills::Drill& drill,
                                                  int number);
 

@@ -17,8 +17,8 @@ class CoveredInputs {
   CoveredInputs(const CoveredInputs&) = delete;
   CoveredInputs& operator=(const CoveredInputs&) = delete;
 
-  /// Bind-mounts each opened input at its original path. If a mount fails, the code that reads the input later reports
-  /// it as missing.
+  /// Bind-mounts each opened input at its original path. Call it after the sandbox's mounts have hidden (covered) the
+  /// inputs. If a mount fails, the code that reads the input later reports it as missing.
   void uncover() const;
 
  private:

@@ -23,13 +23,13 @@ constexpr const char* kLayersOnNode = "/.rehearsal/layers";
 /// on failure.
 bool bind_mount(const std::string& from, const std::string& to, unsigned long flags);
 
-/// Creates the root folder of each node and the folders that nodes share on the rehearsal's disk, and sets
-/// Engine::disk.
+/// Creates the root folder of each node and the folders that nodes share, all in /run/rehearsal/disk, and records them
+/// in Engine::disk, the node's MachineDisk.
 void create_node_disks(Engines& engines, const planner::drills::RehearsalPlan& plan);
 
 /// Makes `disk.root` the root of this process, which must have its own mount namespace. `folder` is the engine's own
-/// folder in the sandbox, and stays visible at the same path. Returns an empty string on success, or else the step that
-/// failed, with errno set.
+/// folder in the sandbox, outside `disk.root`. It is mounted at the same path in the new root. Returns an empty string
+/// on success, or else the step that failed, with errno set.
 std::string enter_root(const MachineDisk& disk, const std::string& folder, const Programs& programs);
 
 /// Creates the mount sources in `paths` that the node lacks, either empty or as copies from the real machine. Throws

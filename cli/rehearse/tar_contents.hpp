@@ -11,7 +11,8 @@ inline namespace rehearse {
 
 /// TarMember describes a file or a link in the archive.
 struct TarMember {
-  /// The text is empty if the file is not JSON or is very large.
+  /// `json` holds the text of a JSON file of up to 4 MiB, and is empty for other files. Once 128 MiB are kept in total,
+  /// it is also empty for all later files except manifest.json.
   std::string json;
   /// `link` holds the target if the member is a symbolic or hard link. The target of a hard link begins with "/".
   std::string link;

@@ -1,8 +1,8 @@
 #pragma once
 // Helps lint rules with assumed values: values in a stack file that come from the default of a variable, as in
 // ${PORT:-80}. An error that follows from such a value is only a warning, because the shell that deploys may set
-// another value. So a default never keeps swarmplan from printing a stack. A model::Text is a string from a stack file
-// that records its position and whether it depends on a variable.
+// another value. So a default never keeps swarmplan from generating a stack file, as an error would. A model::Text is a
+// string from a stack file that records its position and whether it depends on a variable.
 #include <algorithm>
 
 #include "planner/base/model/service.hpp"

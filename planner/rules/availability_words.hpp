@@ -11,11 +11,12 @@ namespace planner::rules {
 /// Returns the name of a part for use in a sentence: "db", "the managers" or "the entry".
 std::string name_in_downtime(application::PartKind kind, const std::string& id);
 
-/// Lists the few parts that cause most of the downtime: "db (240 min) and the managers (20 s)". Returns an empty string
-/// if no part causes any.
+/// Lists up to three parts that cause the most downtime, and counts the rest: "db (240 min) and the managers (20 min)".
+/// Parts with less than 5% of the downtime of the first are left out. Returns an empty string if no part causes any.
 std::string main_causes(const availability::Availability& found);
 
-/// Lists the required parts that are not guaranteed to work even when nothing has failed.
+/// Lists by name the parts in `found.never_guaranteed`: the required parts for which the analysis cannot promise that
+/// they work even when nothing has failed.
 std::string never_promised_words(const availability::Availability& found);
 
 /// Returns a clause that says why the user's availability goal is missed, with the allowed and the expected downtime.

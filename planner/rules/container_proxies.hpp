@@ -28,7 +28,8 @@ std::span<const ContainerProxy> container_proxies();
 /// deployed with it.
 std::vector<const model::Service*> services_running(const ContainerProxy& proxy, const FileAndLayout& in);
 
-/// Returns true if a service of `file` publishes a port and runs the image of any known reverse proxy.
+/// Returns true if a service of `file` publishes a port and runs the image of a reverse proxy or a tunnel. This is not
+/// limited to container_proxies(): Traefik and plain nginx count too.
 bool has_some_proxy(const stackfile::StackFile& file);
 
 }  // namespace planner::rules

@@ -8,12 +8,13 @@
 
 namespace planner::rules {
 
-/// Returns a lookup that tells which nodes can reach the data of each mount. It knows the file's volumes, and the paths
-/// that the layout or the command line declares as shared storage. The result keeps references into `in`.
+/// Returns a lookup that tells which nodes see the same data in a mount: for example one node for a local volume, and
+/// all for NFS. It knows the file's volumes, and the paths that the layout or the command line declares as shared
+/// storage. The result keeps references into `in`.
 stackfile::DataPlaces data_places(const FileAndLayout& in);
 
-/// Returns true if the user's label swarmplan.data says that the service leaves no data behind when a task moves to
-/// another node.
+/// Returns true if the service's label swarmplan.data says that a task leaves no data behind when it moves to another
+/// node, as the values "all" (all nodes share the data) and "disposable" do.
 bool states_no_data_stays(const FileAndLayout& in, const model::Service& service);
 
 /// Analyses which failures the application would survive if the file were deployed on the layout, and returns the

@@ -32,7 +32,8 @@ struct GivenUp {
 /// Returns the services with empty slots, in the order of the dump. The result points into `dump`.
 std::vector<GivenUp> given_up_in(const live::Dump& dump);
 
-/// Returns true if the service is meant to run once, and has done so. `cluster` must have been built from `dump`.
+/// Returns true if the service has finished its work and needs no restart: it is a one-off job or is declared optional,
+/// `ended_well` is true, and its restart attempts are not used up. `cluster` must have been built from `dump`.
 bool has_run_once(const live::Dump& dump, const model::Cluster& cluster, const GivenUp& given_up);
 
 /// Returns the reason why Swarm gave up, the command that starts the service again, and warnings about that command.

@@ -12,14 +12,14 @@
 
 namespace planner::rules {
 
-/// Returns true if the rule must run before the evaluator, because its findings become hazards. If such a rule takes
-/// the analysis results (Facts), it may read only Facts::cluster and Facts::stack, which hold the nodes and services of
-/// the input.
+/// Returns true if the rule must run before the evaluator, because its findings become hazards. Facts, the struct in
+/// which rules get the input and the analysis results, has no results at that time. So such a rule may read only
+/// Facts::cluster and Facts::stack, which hold the nodes and services of the input.
 bool informs_evaluator(const Rule& rule);
 
 /// Returns true if the rule checks the YAML keys of a file, or finds what Docker refuses to deploy. Such a rule must
 /// see the user's files as they are written, because the stack that swarmplan builds from them no longer shows the
-/// mistake.
+/// mistake. This is independent of informs_evaluator.
 bool needs_written_file(const Rule& rule);
 
 /// Returns the hazards that follow from `findings`, whose rules must satisfy informs_evaluator. `services` belong to

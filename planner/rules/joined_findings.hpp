@@ -42,7 +42,8 @@ struct FurtherPosition {
 /// Returns the findings after the first that add a position or a detail.
 std::vector<FurtherPosition> further_positions(const JoinedFinding& joined);
 
-/// Returns true if the finding has the severity info, and `lint` lists such findings of its rule only on request.
+/// Returns true if the finding has the severity info and its rule sets Rule::minor_hints. `lint` hides such findings
+/// unless the user asks for that rule.
 bool is_minor_hint(const text::Finding& finding);
 
 /// Counts the groups that have the given severity.

@@ -1,13 +1,14 @@
 #pragma once
 // Finds the services that serve requests with a single replica and update stop-first, so that each update interrupts
-// them. Two lint rules share this check.
+// them. A service serves requests if it publishes a port, a proxy routes to it, or another service calls it.
 #include <vector>
 
 #include "planner/rules/updated_stack.hpp"
 
 namespace planner::rules {
 
-/// Returns true if the service has an `update_config` without an `order`.
+/// Returns true if the service has an `update_config` without an `order`. Two lint rules divide the services by this
+/// test: one passes it to hints_on_only_replicas as `wanted`, and the other passes its negation.
 bool leaves_update_order_open(const model::Service& service);
 
 /// Returns a hint (a finding of severity info) for each single-replica, stop-first service that serves requests and

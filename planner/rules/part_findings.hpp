@@ -15,9 +15,10 @@ class PartFindings {
   explicit PartFindings(const Facts& facts);
 
   /// Returns a finding with a fix, at the line that defines the part. `hit` gives the part and what a failure does to
-  /// it. `lost` names the failed nodes or zones in the message, and is empty if the part has the problem without a
-  /// failure. `worst` is the failed machine or domain. It matters only if the part is an entry without hosts of its
-  /// own: the finding then points at the line that defines the pool or location of `worst.host`.
+  /// it. `lost` and `worst` both describe that failure. `lost` is its name in the message, such as "eu.a", and is empty
+  /// if the part has the problem without a failure. `worst` is the failed machine or failure domain, and is read only
+  /// for an entry without hosts of its own: the finding then points at the line that defines the pool (set of identical
+  /// nodes) or the location of the machine `worst.host`.
   text::Finding of(const application::PartOutcome& hit, const application::Losable& worst, std::string_view lost) const;
 
  private:

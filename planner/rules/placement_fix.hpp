@@ -18,8 +18,9 @@ const fixes::Fix* fix_of(const Facts& facts, const application::Part& part);
 /// Returns the result of fix_of as text, or an empty string if there is no fix.
 std::string part_fix_words(const Facts& facts, const application::Part& part);
 
-/// Returns the advice for `hit`, which is a part together with the effect of one failure on it. The text says how the
-/// part can survive that failure or, if the effect is unknown, how the user can remove the uncertainty.
+/// Returns the advice for `hit`, which is a part together with the effect of one failure on it. If the failure stops
+/// the part, the text says how it can survive. If the input does not show whether it stops, the text says how the user
+/// can settle that.
 std::string hit_fix_words(const Facts& facts, const application::PartOutcome& hit);
 
 }  // namespace planner::rules

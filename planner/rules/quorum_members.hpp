@@ -62,7 +62,8 @@ std::string cluster_words(const model::DataQuorum& quorum);
 /// Returns a verb phrase for the behaviour of the system when too few members are up, such as "stops".
 std::string_view without_quorum_words(const model::DataQuorum& quorum);
 
-/// Returns true if the layout declares `service` a member of a quorum, or if its settings are those of a member.
+/// Returns true if the layout declares `service` a member of a quorum, or if its settings are those of a member. Unlike
+/// ClusterMembers::has, it does not look for the other members in the stack file.
 bool may_be_member(const model::Service& service, const model::Cluster& layout);
 
 /// Returns advice on pinning the service's tasks to the nodes with their data, without putting several on one node.
@@ -70,7 +71,8 @@ bool may_be_member(const model::Service& service, const model::Cluster& layout);
 std::optional<std::string> pin_apart(const model::Service& service, const model::Cluster& layout);
 
 /// Returns the complete advice for a service whose local data stays behind when a task moves: pin it, or use shared
-/// storage. The text excludes databases from shared storage, because the rule single-writer-runs-twice warns of that.
+/// storage. The advice on pinning is that of pin_apart, if that gives any. The text excludes databases from shared
+/// storage, because the rule single-writer-runs-twice warns of that.
 std::string keep_with_data(const model::Service& service, const model::Cluster& layout);
 
 }  // namespace planner::rules

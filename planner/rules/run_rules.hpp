@@ -14,7 +14,7 @@
 namespace planner::rules {
 
 /// Inputs lists the inputs to check. Every field is optional. A rule runs only if its kind of input is given: a rule on
-/// dumps, for example, needs a dump.
+/// dumps, for example, needs a dump. Pass a dump either in `facts` or in `dump`; one that is in both is checked twice.
 struct Inputs {
   const Facts* facts = nullptr;      // `facts` points to an analysed spec or dump, with its stack and allow comments.
   const live::Dump* dump = nullptr;  // `dump` points to a dump that has not been analysed yet.
@@ -25,6 +25,7 @@ struct Inputs {
   std::string_view today = {};
 };
 
+/// A filter returns true for the rules to run. The next four functions are filters.
 using RuleFilter = bool (*)(const Rule&);
 
 /// Returns true for the best-practice rules in the folder practice/, which run only on request.

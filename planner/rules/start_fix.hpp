@@ -22,9 +22,10 @@ struct StartFix {
   std::string after = {};    // `after` adds a remark that starts with a capital letter, and may be empty.
 };
 
-/// Returns true if the service is stranded, and the user must bring back its node before fixing anything else. If the
-/// fix may let a task start on a new node, that holds unless the service is global and not known to keep data. For
-/// other fixes, it holds only for a replicated service that is known to keep data or to have run on the lost node.
+/// Returns true if the service is stranded, and the user must bring back its node before fixing anything else. The rule
+/// depends on cause_of. If the cause is unknown, or its fix may let a task start on a new node (TaskError::moves),
+/// every replicated service waits, and so does a global one that is known to keep data. Otherwise only a replicated
+/// service waits, and only if it is known to keep data or to have run on the lost node.
 bool waits_for_its_data(const ServiceNow& service);
 
 /// Returns the advice that removes the cause of the missing tasks. Do not use it if waits_for_its_data is true.

@@ -28,9 +28,12 @@ struct RestartAdvice {
 /// LeftBehind describes the nodes that are down and on which a service may have left its data.
 struct LeftBehind {
   std::vector<std::string> nodes = {};  // An empty list stands for any of the nodes that are down.
-  bool seen = false;                    // A task in the dump proves that the service ran there.
-  std::string restarted_on = {};        // `restarted_on` names the node on which Swarm has replaced that task, if any.
-  bool may_be_old = false;              // The input does not show whether that task ended before its node went down.
+  /// If true, a task in the dump proves that the service ran on `nodes`. If false, the service only could have run
+  /// there, and the two fields below are not set.
+  bool seen = false;
+  std::string restarted_on = {};  // `restarted_on` names the node on which Swarm has replaced that task, if any.
+  /// That task may have ended before its node went down, so the service may have moved away earlier.
+  bool may_be_old = false;
 };
 
 /// EarlierNode identifies the node on which a replica last ran, when that node is up and other nodes now reject the
@@ -62,20 +65,24 @@ struct ServiceNow {
   /// If nodes now reject a replica, it last ran on this node, which is not down.
   std::optional<EarlierNode> ran_on = {};
   LocalData data = LocalData::unknown;
-  bool database = false;                // The service runs the image of a database.
-  std::optional<LeftBehind> left = {};  // The value is nullopt if the service has not run on a node that is down.
+  bool database = false;  // The service runs the image of a database.
+  /// The value is set if the service ran, or may have run, on a node that is down, whether or not it keeps data there.
+  std::optional<LeftBehind> left = {};
 
   bool is_down() const { return wanted > 0 && running == 0 && !completed; }
   /// Returns true if some tasks run, but too few, and the others are not just starting.
   bool is_short() const { return running > 0 && running < wanted && !starting && !completed; }
   /// Returns true if the service may have data on a node that is down, so that it must not be moved.
   bool is_stranded() const { return left && data != LocalData::none; }
+  /// Returns true if the service has local data. A database is assumed to have some if the input does not tell.
   bool keeps_data() const { return data == LocalData::some || (database && data == LocalData::unknown); }
 };
 
 struct SwarmNow {
-  std::vector<std::string> lost_nodes = {};  // These nodes are down, and their machines have not joined again.
-  /// These nodes are probably down: the input does not list their state, but they do not stop their tasks when told to.
+  /// The input lists these nodes as down, and their machines have not joined again as new nodes.
+  std::vector<std::string> lost_nodes = {};
+  /// If the input has no list of node states, these nodes are presumed down: each has a task that stays Running
+  /// although its desired state is Shutdown, and none that runs as desired.
   std::vector<std::string> silent_nodes = {};
   std::vector<ServiceNow> services = {};  // Databases come first.
   bool has_all_services = false;          // The input comes from `swarmplan snapshot`, which lists every service.

@@ -14,10 +14,11 @@ struct TaskError {
   std::string_view meaning;
   std::string_view fix;
   /// This optional shell command is printed after the fix. It may have the placeholders {service}, {image} and {label}.
+  /// The last stands for the first node label that the service's constraints require, such as "db=true".
   std::string_view command = {};
-  bool moves = false;     // The fix lets a task start on a node on which it could not start before.
-  bool of_image = false;  // The image is at fault, so the image from before an update may still work.
-  bool of_path = false;   // The fix creates a missing bind-mount path, which then has no data.
+  bool moves = false;     // If true, the fix lets a task start on a node on which it could not start before.
+  bool of_image = false;  // If true, the image is at fault, so the image from before an update may still work.
+  bool of_path = false;   // If true, the fix creates a missing bind-mount path, which then has no data.
 };
 
 /// Returns the entry for Docker's message `error`, or null if it is not known. Most errors are also recognised by the

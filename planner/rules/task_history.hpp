@@ -15,7 +15,7 @@ bool has_error(const live::DumpedTask* task);
 /// Returns true if the task should run and has a node, but has not reached the state Running yet.
 bool is_being_started(const live::DumpedTask& task);
 
-/// Returns true if the latest task that tried to run was rejected.
+/// Returns true if a task was rejected and no newer task has run, in the sense of has_run.
 bool was_rejected(const live::Slot& slot);
 
 /// Returns the task that a stop-first update is stopping while the new task waits without an error, or null.
@@ -37,11 +37,13 @@ std::int64_t age_of_move(const live::Slot& slot, const live::DumpedTask& task);
 enum class Departure {
   with_loss,    // The loss of the node ended the task, or the replica has not run elsewhere since.
   before_loss,  // The replica had moved to another node long before.
-  not_known,
+  not_known,    // The replica has run elsewhere since, but the input does not show whether it moved before the loss.
 };
 
-/// Determines when the replica left `node`, which is down and on which `task` has run. `age_of_loss` gives the seconds
-/// since the node went down, as far as `docker service ps` shows them, and is 0 otherwise.
+/// Determines when the replica left `node`, which is down and on which `task` has run. A move is long before the loss
+/// if it is more than an hour earlier. If the input has no timestamps, age_of_move is compared with `age_of_loss`, the
+/// seconds since the node went down according to `docker service ps` (0 if it does not show them). In that case, a
+/// later task that is already Shutdown on another node also gives `before_loss`.
 Departure departure_of(const live::Slot& slot, const live::DumpedTask& task, const live::DumpedNode& node,
                        std::int64_t age_of_loss);
 

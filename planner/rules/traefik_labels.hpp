@@ -34,6 +34,7 @@ struct TraefikLabels {
   const model::Pair* find(std::string_view name) const;
 };
 
+/// Parses the labels of one service. A label such as traefik.enable, which defines no object, appears only in `all`.
 TraefikLabels read_traefik_labels(const std::vector<model::Pair>& labels);
 
 /// Splits the name of a label at its dots. A "$" replaces each variable that has no value.

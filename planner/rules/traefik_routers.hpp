@@ -29,17 +29,18 @@ struct RouterFault {
   /// `why` completes a sentence that begins with "the router web": "has the middleware zip, which no label defines".
   std::string why;
   std::string help;  // `help` tells the user how to fix the mistake.
+  /// The finding points at this text in the stack file.
   text::SourceRange where = {};
   /// `unless` states a condition, which the input does not show, under which the router works after all; {} stands for
-  /// the name of the service. The text is empty if the fault is certain.
+  /// the name of the service. The text is empty if there is no such condition.
   std::string unless = {};
   bool partial = false;  // Some of the router's requests may still arrive.
   bool assumed = false;  // The fault follows from the default value in a ${VARIABLE:-default}.
 };
 
 /// Appends a finding for each of the `faults`, which must all belong to `routed`. Each finding records whether the
-/// fault cuts the service off from its clients. A fault with `unless` has the severity info, and the others are
-/// warnings.
+/// fault is known to cut the service off from its clients, which one with `unless` or `partial` never is. A fault with
+/// `unless` has the severity info, and the others are warnings.
 void add_router_findings(const RoutedService& routed, const std::vector<RouterFault>& faults, const TraefikSetup& setup,
                          std::vector<text::Finding>& findings);
 

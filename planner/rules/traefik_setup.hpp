@@ -44,12 +44,15 @@ struct TraefikSetup {
   /// `reads.services` is true if Traefik reads service labels, and `reads.containers` if it reads container labels.
   TraefikProviders reads = {};
   docker::Releases releases = {{}, docker::kAfterAll};  // Traefik's version lies in this range.
-  bool flags_decide = false;                            // No configuration file can overrule the flags.
+  /// If true, the fields that come from flags are reliable: may_have_static_file is false for every Traefik, and all
+  /// agree on `keeps_old_syntax`.
+  bool flags_decide = false;
   bool needs_enable = false;         // Services need traefik.enable=true, because exposedByDefault is false.
   bool keeps_old_syntax = false;     // The option core.defaultRuleSyntax is v2.
-  bool serves_other_stacks = false;  // Traefik is on an external network.
+  bool serves_other_stacks = false;  // At least one Traefik is on an external network.
   std::optional<RequiredLabel> constraint = {};  // The value is set if the constraints ask for exactly one label.
-  std::set<std::string> providers = {};          // `providers` names the enabled providers, such as "swarm" and "file".
+  /// At least one Traefik enables each of these providers, such as "swarm" and "file".
+  std::set<std::string> providers = {};
 
   /// Returns Traefik's major version, or 0 if it is not known.
   int major() const;

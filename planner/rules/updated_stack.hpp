@@ -23,14 +23,16 @@ struct UpdatedService {
 
   /// Returns how many tasks Swarm replaces at once; 0 means all tasks.
   int parallelism() const;
+  /// Returns true if parallelism() is 0, or if `tasks` is known and does not exceed it.
   bool replaces_all_at_once() const;
   /// Returns true if the update order is start-first, or if a variable hides the order.
   bool may_start_first() const;
   /// Returns true if a health check or a delay paces the update. Otherwise Swarm goes on to the next task as soon as
   /// the new process exists.
   bool waits() const;
-  /// Returns true if an interruption is worth reporting. That excludes jobs, tools, optional services, and services
-  /// whose settings the input shows only in part.
+  /// Returns true if an interruption is worth reporting. That excludes jobs, services that the application does not
+  /// need (such as monitoring), swarmplan's placeholder services, and services that have no image or are known only
+  /// from a table of tasks.
   bool matters() const;
   /// Returns the source position of `update_config`, or else that of the service.
   text::SourceRange policy_position() const;

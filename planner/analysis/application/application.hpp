@@ -27,7 +27,7 @@
 namespace planner::application {
 
 /// The index refers to Application::hosts. The first hosts are the nodes of the topology, with the same numbers. The
-/// machines of autoscaled pools follow, and then the hosts of which only the location is known.
+/// machines of autoscaled pools follow, and then the hosts of which only the place is known.
 using HostIndex = Index<struct MemberHost>;
 
 /// A host can run members. It is a node, or a server outside the Swarm.
@@ -67,9 +67,10 @@ struct Branch {
 
 /// Describes where a task finds free capacity, given that other services reserve resources too.
 struct FreeCapacity {
-  /// The task may fit on the hosts in `open`. `safe` has those of them that other tasks cannot fill.
+  /// The task may fit on the hosts in `open`. `safe` is the subset of `open` that other tasks cannot fill.
   SetIndex open{}, safe{};
-  /// Other tasks can fill at most this many of the hosts in `open`.
+  /// Other tasks can fill at most this many of the hosts in `open` at once. So the task fits on at least max(size of
+  /// `open` - `full`, size of `safe`) hosts.
   int full = 0;
   bool at_deploy = false;  // A task may find no free capacity even before a loss.
 };
@@ -143,7 +144,7 @@ enum class Cause {
   volume,         // A task on a dead node keeps the cluster volume.
   // The remaining causes occur only with State::unknown.
   not_checked,    // PartBasis::not_checked says why.
-  place,          // The part depends on something whose location is not known.
+  place,          // The part depends on something whose place is not known.
   cluster,        // The tasks may form a cluster of an unknown system.
   storage,        // It is not known which nodes reach the data.
   placement,      // The input does not show the constraints or mounts.
@@ -190,9 +191,11 @@ struct PartMembers {
   /// brokers. 0 means the same as `needs`.
   int needs_at_best = 0;
   std::string needs_all;  // If a quorum needs all of its members, this clause may give the reason.
-  /// Counts the members of a quorum that its settings name and the input lacks. They count in `up`, but their location
+  /// Counts the members of a quorum that its settings name and the input lacks. They count in `up`, but their place
   /// is unknown. If the quorum needs one of them after a loss, its state is not known.
   int unseen = 0;
+  /// The groups say where the members that are up may be. Each Group::count is included in `up`. The `unseen` members
+  /// are in no group.
   std::vector<Group> groups;
   /// Says how a standby of the external database takes over: `automatic`, `manual` or `unknown`.
   model::Failover failover = model::Failover::unknown;
@@ -200,7 +203,9 @@ struct PartMembers {
 
 /// Lists the cases in which a loss does not provably stop the part, but its state is still reported as unknown.
 struct PartUncertainties {
-  std::optional<SetIndex> unsure;           // Applies if the loss takes one of these hosts.
+  /// Applies if the loss takes one of these hosts. They stand for the zones in which an external database or storage
+  /// may be, when its exact zone is not known.
+  std::optional<SetIndex> unsure;
   std::optional<Uncertainty> if_lost;       // Applies if the loss takes a member.
   std::optional<Uncertainty> if_restarted;  // Applies if the part needs a member that Swarm restarts.
   std::optional<Uncertainty> always;        // Applies to every loss.
@@ -223,7 +228,7 @@ struct PartService {
 /// The indices refer to Application::parts, and the lists are sorted. If the services etcd1 to etcd3 form a quorum, the
 /// lists have the quorum's part instead of theirs. A client that connects only to etcd1 lists that service too.
 struct PartDependencies {
-  std::vector<std::size_t> uses;       // The part cannot work without these parts, unless they are optional.
+  std::vector<std::size_t> uses;       // The part needs each of these parts, except those declared optional.
   std::vector<std::size_t> routes;     // A proxy passes requests to these parts, and works without them.
   std::vector<std::size_t> includes;   // The entry includes the proxies, or else the services that publish ports.
   std::vector<std::size_t> supplies;   // If the part is an image registry, these services pull from it.
@@ -263,7 +268,8 @@ struct Part {
   PartDependencies dependencies;
   FatalLosses fatal;
 
-  /// Returns true if a lint finding says that the part does not start, or that its clients do not reach it.
+  /// Returns true if a lint finding says that the part does not start, or that its clients do not reach it. The result
+  /// is false if `uncertainties.always` is set, because the state of the part is then unknown.
   bool hindered() const { return basis.hazard && basis.hazard->harm != model::Harm::comeback && !uncertainties.always; }
   bool checked() const { return basis.coverage == Coverage::checked; }
   /// Returns true for a service whose tasks are members of a quorum. The quorum, not this part, then decides whether
@@ -304,6 +310,7 @@ struct Application {
   IndexedVector<model::DomainIndex, HostRuns> in_domain;
   /// Lists the places that fail completely with each domain.
   IndexedVector<model::DomainIndex, std::vector<model::PlaceIndex>> places_of;
+  /// Lists the failure domains that contain each host.
   IndexedVector<HostIndex, std::vector<model::DomainIndex>> domains_of;
   /// Lists for each place the nodes of a running Swarm that may be in it, because no label says where they are.
   IndexedVector<model::PlaceIndex, std::shared_ptr<const HostRuns>> maybe_in;

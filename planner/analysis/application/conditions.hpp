@@ -26,8 +26,8 @@ struct OnlyIf {
 /// the whole application, from the required parts, and from the member services of required quorums.
 std::vector<OnlyIf> conditions_of(const model::Cluster& cluster, const Application& application);
 
-/// Returns the conditions for one specific loss. `risk` is set if Swarm's heartbeat is too short for that loss, which
-/// adds the condition that the user raises it.
+/// Returns the same conditions as above, except that the caller decides the one about Swarm's heartbeat. Set `risk` if
+/// the heartbeat period is too short for the loss in question, which adds the condition that the user raises it.
 std::vector<OnlyIf> conditions_of(const model::Cluster& cluster, const Application& application,
                                   const std::optional<HeartbeatRisk>& risk);
 
@@ -35,7 +35,8 @@ std::vector<OnlyIf> conditions_of(const model::Cluster& cluster, const Applicati
 /// labels that the input does not show.
 void add_label_conditions(const model::Cluster& cluster, Application& application);
 
-/// Returns the text of the condition with its placeholder filled in: "every node has ./kiosk.conf".
+/// Returns the template `condition.clause` with `condition.things` filled in: "every node has {}" becomes "every node
+/// has ./kiosk.conf".
 std::string clause_of(const model::Condition& condition);
 
 /// Returns the texts of the conditions. Conditions with the same text template are merged into one text.

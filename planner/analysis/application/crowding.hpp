@@ -1,7 +1,7 @@
 #pragma once
 // Works out on how many of a service's eligible nodes the tasks of other services can use up the capacity that it
 // needs. The failure analysis uses this bound to decide whether a new task is certain to find a node, wherever Swarm
-// has placed the other tasks.
+// has placed the other tasks. The analysis calls a node a host.
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -19,6 +19,7 @@ namespace planner::application {
 /// resources, and 1 of each host-mode port, with a key such as ":2379/tcp".
 using Needs = std::map<std::string, std::int64_t>;
 
+/// Returns what one task of the service reserves.
 Needs needs_of(const model::Service& service);
 
 /// Returns a port that the service publishes in host mode, such as "2379/tcp", or "" if it has none. Two tasks with the
@@ -34,9 +35,12 @@ struct Demand {
   SetIndex hosts{};  // This entry of Application::sets lists the eligible hosts.
   Needs needs;
   bool global = false;
+  /// A replicated service has this many replicas.
   int tasks = 0;
   int limit = 0;  // The service's own settings allow this many tasks on one node.
-  int even = 0;   // A node gets at most this many tasks if every task fits where Swarm first wants to put it.
+  /// A node gets at most this many tasks if Swarm can spread them evenly: 2 for five replicas on three nodes. If other
+  /// nodes are full, it may get more, up to `limit`.
+  int even = 0;
 
   friend auto operator<=>(const Demand&, const Demand&) = default;
 };
@@ -47,8 +51,9 @@ class Crowding {
   /// of hosts this object adds. Both must outlive this object. `demands` describes the competing services.
   Crowding(const model::Topology& topology, Application& application, const std::vector<Demand>& demands);
 
-  /// Returns the hosts on which a task of `demand` may fit, and how many of them other tasks can fill. Returns nullopt
-  /// if each host can hold all tasks that may come to it. `demand` must be one of those given to the constructor.
+  /// Returns the hosts on which a task of `demand` may fit (FreeCapacity::open), and how many of them other tasks can
+  /// fill (FreeCapacity::full). Returns nullopt if each host can hold all tasks that may come to it. `demand` must be
+  /// one of those given to the constructor.
   std::optional<FreeCapacity> free_capacity_of(const Demand& demand);
 
  private:
@@ -66,10 +71,12 @@ class Crowding {
     std::map<std::string_view, std::vector<Consumer>> consumers = {};  // The key is the name of a resource.
     bool fits_all = false;                                             // All tasks fit, wherever Swarm puts them.
   };
+  /// Records for each demand the most that its tasks can contribute to filling hosts.
   class Shares;
+  /// Says whether other tasks fill a host always, possibly or never.
   struct Pressure;
 
-  /// Returns true if one such host can hold `tasks` tasks of every service at once.
+  /// Returns true if one host of the kind can hold `tasks` tasks of every service at once.
   static bool fits(const HostKind& host_kind, int Demand::*tasks);
   /// Finds whether other tasks can leave such a host too full for `own`, and records their contributions in `shares`.
   static Pressure pressure_on(const HostKind& host_kind, const Demand& own, Shares& shares);

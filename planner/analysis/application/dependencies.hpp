@@ -15,7 +15,8 @@
 namespace planner::application {
 
 /// Records which parts each part uses (Part::dependencies), whether the application needs it (Part::required), and if
-/// not, why (Part::optional). For example, a tool such as Grafana is normally not required.
+/// not, why (Part::optional). A part that the user has declared optional is not required. A tool (such as Grafana) or a
+/// one-off job is required only if a required part uses it, or if such services make up the whole application.
 void link_parts(const model::Cluster& cluster, Application& application);
 
 /// Finds the users of a part, that is, the other parts that cannot work without it.
@@ -24,9 +25,9 @@ class Users {
   /// `application` must outlive this object.
   explicit Users(const Application& application);
 
-  /// The `direct` users depend on the part themselves, and the `further` users through other parts. Both lists are in
-  /// the order of Application::parts. A quorum such as etcd is listed in place of its services etcd1, etcd2 and etcd3.
-  /// The entry is never listed.
+  /// The `direct` users depend on the part themselves, and the `further` users only through other parts. Both lists are
+  /// in the order of Application::parts. A quorum such as etcd is listed in place of its services etcd1, etcd2 and
+  /// etcd3. The entry is never listed.
   struct Of {
     std::vector<const Part*> direct, further;
   };

@@ -18,7 +18,8 @@ namespace planner::application {
 struct HeartbeatRisk {
   int managers = 0;     // This many managers are lost at once.
   double needed_s = 0;  // A heartbeat of this many seconds is long enough for that loss.
-  /// If the loss is one failure domain, such as a zone, this domain holds the lost managers.
+  /// find_heartbeat_risk sets this to the lost failure domain, such as a zone. It stays empty for a goal that loses
+  /// several domains or nodes at once. heartbeat_risk_of sets neither this field nor the following ones.
   std::optional<model::DomainIndex> domain = {};
   /// This is the position in the input of `domain` or, without a domain, of the goal that names the loss.
   text::SourceRange where = {};

@@ -24,16 +24,17 @@ struct Partition {
   /// classes share a list. There are no lists if the managers have no quorum. HostRuns are sorted ranges of host
   /// indices.
   std::vector<HostRuns> unreached = {};
-  /// Lists the hosts that reach neither a possible leader nor any manager that such a leader reaches. They are
-  /// certainly cut off, whereas a host that is only in `unreached` may stay connected through another manager. The
-  /// value is set only if the failure cuts network links.
+  /// Lists the hosts that reach neither a possible leader nor any manager that such a leader reaches. They are in every
+  /// list of `unreached`, and are cut off whichever manager leads, whereas a host that is only in `unreached` may stay
+  /// connected through another manager. The value is set only if links fail themselves, rather than with a host or a
+  /// place.
   std::optional<HostRuns> apart = {};
 };
 
 /// Describes everything that is lost at the same moment.
 struct HostLoss {
-  HostRuns down;
-  HostRuns without_tasks;                           // These hosts are down or drained.
+  HostRuns down;                                    // These hosts have failed.
+  HostRuns without_tasks;                           // The set has `down` and the drained hosts.
   std::vector<model::PlaceIndex> places = {};       // These places are down as a whole.
   std::shared_ptr<const Partition> partition = {};  // The pointer is null if all remaining hosts reach each other.
 };
@@ -42,7 +43,8 @@ struct HostLoss {
 /// together with any one node.
 using AnyLoss = std::vector<std::pair<std::string, int>>;
 
-/// Says whether some loss of an AnyLoss partitions the network.
+/// Says whether some loss of an AnyLoss partitions the network. With `too_many_to_try` the answer is unknown,
+/// because the family has too many losses to check.
 enum class Partitioning { never, sometimes, too_many_to_try };
 
 /// Represents the network links between the places, and caches the partitions that losses cause.

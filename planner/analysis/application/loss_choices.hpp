@@ -22,8 +22,8 @@ struct Choice {
   bool machines = false;
 };
 
-/// Returns a choice for each level of `any`, such as "zone" or "node", that the topology has. Machines that do not
-/// affect the part only fill up a loss, so for "any two nodes" at most two of them are listed.
+/// Returns a choice for each level of `any`, such as "zone" or "node", that the topology has. Machines whose loss does
+/// not affect the part are listed only so that `count` can be reached: at most two of them for "any two nodes".
 std::vector<Choice> list_choices(const Application& application, const model::Topology& topology, const Part& part,
                                  const AnyLoss& any, const HostLoss& before);
 
@@ -36,8 +36,9 @@ void drop_alike(const Application& application, const Part& part, const HostLoss
 bool for_each_combination(const std::vector<Choice>& choices, std::int64_t steps,
                           const std::function<bool(const std::vector<Losable>&)>& visit);
 
-/// Returns whether some loss that matches `any`, on top of `before`, partitions the network: `never`, `sometimes`, or
-/// `too_many_to_try` if there are too many such losses to check.
+/// Returns whether some loss that matches `any`, on top of `before`, partitions the network, so that some surviving
+/// hosts cannot reach each other: `never`, `sometimes`, or `too_many_to_try` if there are too many such losses to
+/// check.
 Partitioning partitioning_of(const Application& application, const model::Topology& topology, const AnyLoss& any,
                              const HostLoss& before);
 

@@ -25,8 +25,9 @@ enum class DataLost {
 /// Returns the name that the JSON report uses, such as "recent".
 std::string_view name_of(DataLost lost);
 
-/// Returns true if the part keeps data and can be evaluated. Returns false for the member services of a quorum and for
-/// the replicas of a primary, because the quorum or the primary represents them.
+/// Returns true if the part keeps data, on disk or in memory. Returns false for a part that the failure analysis skips
+/// (see Part::checked), such as a service with 0 replicas. Also returns false for the member services of a quorum and
+/// for the replicas of a primary, because the quorum or the primary represents them.
 bool has_data(const model::Cluster& cluster, const Part& part);
 
 /// Returns how much data the loss destroys, with the worst placement of tasks. has_data must be true for the part.

@@ -15,6 +15,7 @@
 
 namespace planner::application {
 
+/// Returns the host that stands for a node. Both have the same number.
 inline HostIndex host_of(model::NodeIndex node) { return HostIndex(node.value()); }
 
 /// Adds a host for each node and for each machine that an autoscaled pool has at its minimum size. A pool with a
@@ -34,8 +35,10 @@ void index_domains(const model::Cluster& cluster, Application& application);
 /// Adds `host`, whose index must be greater than all indices in `runs`.
 void append(HostRuns& runs, HostIndex host);
 
+/// Returns the hosts that are in `a` or in `b`.
 HostRuns united(const HostRuns& a, const HostRuns& b);
 
+/// Returns whether `host` lies in one of the runs.
 bool contains(const HostRuns& runs, HostIndex host);
 
 /// Returns how many of `hosts`, which must be sorted, lie in `runs`.
@@ -49,7 +52,9 @@ class LostHosts {
   LostHosts(const Application& application, const HostRuns& runs) : application_(application), runs_(runs) {}
 
   const HostRuns& runs() const { return runs_; }
+  /// Returns how many hosts of the set are lost.
   int lost_of(SetIndex set) const;
+  /// Returns how many hosts of the set are not lost.
   int left_of(SetIndex set) const { return static_cast<int>(application_.sets[set].size()) - lost_of(set); }
 
  private:
@@ -64,8 +69,9 @@ IndexedVector<model::DomainIndex, int> most_in_domains(const Application& applic
 /// Returns each host that may hold members of the part, with an upper bound of their number. The list is sorted.
 std::vector<std::pair<HostIndex, int>> most_on_hosts(const Application& application, const Part& part);
 
-/// Returns the lists of hosts whose failure can affect the part, not counting its dependence on the managers. Hosts
-/// that are in the same lists are interchangeable. A list may occur twice.
+/// Returns every non-empty list of hosts to which the part refers: where its members may run, restart or find free
+/// capacity, its storage servers, and PartUncertainties::unsure. For this part, hosts that are in the same lists are
+/// interchangeable, apart from their role as managers. A list may occur twice.
 std::vector<const std::vector<HostIndex>*> hosts_of(const Application& application, const Part& part);
 
 }  // namespace planner::application

@@ -32,8 +32,8 @@ Part unread_part();
 /// Returns the part for the managers, of which a majority must be up.
 Part swarm_part(const model::Cluster& cluster, const Application& application);
 
-/// Returns the part for the entry, where requests come in: the load balancer nodes and the external endpoints. It adds
-/// a host to `application` for each endpoint.
+/// Returns the part for the entry, where requests come in: the load balancer nodes and the endpoints, which are managed
+/// load balancers outside the Swarm. It adds a host to `application` for each endpoint.
 Part entry_part(const model::Cluster& cluster, Application& application);
 
 }  // namespace planner::application

@@ -17,7 +17,8 @@ namespace planner::application {
 void add_data(const model::Cluster& cluster, const Application& application, const model::Service& service,
               stackfile::KeptData data, const Tasks& tasks, Part& part);
 
-/// Returns true if a task of the service that stops may leave data on its node.
+/// Returns true if a task that stops may leave data on its node, in a local volume or in storage that is not known to
+/// be shared. Unlike may_start_empty, this does not ask whether Swarm starts a new task without that data.
 bool may_leave_data(const Part& part);
 
 /// Handles a service whose replicas are independent databases and not a cluster. With node-local data, all replicas
@@ -25,11 +26,14 @@ bool may_leave_data(const Part& part);
 /// Part::required must be final.
 void need_separate_data(const model::Cluster& cluster, const Application& application, Part& part);
 
-/// Returns true if a new task of the service may start without the data of the old one.
+/// Returns true if a new task of the service may start without the data of the old one: it can move away from
+/// node-local data, has no volume for its data, or keeps the data only in memory.
 bool may_start_empty(const Part& part);
 
 /// Finds the primaries, such as that of Redis, that may restart empty before a replica is promoted, and then wipe their
-/// replicas. Marks the result of losing a member as unknown, or adds a condition that the report states.
+/// replicas. If the input shows how long Sentinel waits before a failover, marks the result of losing a member as
+/// unknown. Otherwise adds a condition to the report: that Sentinel waits at most 5 seconds. For a cache with replicas,
+/// adds the condition that the user can afford to lose its data.
 void flag_empty_primaries(const model::Cluster& cluster, Application& application);
 
 /// Records that the tasks use a cluster volume (CSI) that only one node may use at a time, if `volume` is set. Tasks

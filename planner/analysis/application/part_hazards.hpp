@@ -21,19 +21,23 @@ using HazardsByService = std::map<std::string, std::vector<model::Hazard>>;
 /// reach it", unless it breaks a proxy route that is in use.
 HazardsByService hazards_by_service(const model::Cluster& cluster);
 
-/// Returns the most severe hazard, which decides the state of the service. Returns null if all are only conditions.
+/// Returns the most severe hazard, which decides the state of the service. `certain` outranks `doubt`; within one kind,
+/// `start` and `reach` outrank `comeback`. Returns null if all are only conditions.
 const model::Hazard* worst_hazard(const std::vector<model::Hazard>& hazards);
 
-/// Returns true if, because of the hazard, no task of its service counts as working. `hazard` may be null. `seen` says
-/// that the input shows the tasks of a running Swarm, in which case those tasks count and the result is false.
+/// Returns true if, because of the hazard, no task of its service counts as working. That is so for a `certain` harm to
+/// `start` or `reach`. `hazard` comes from worst_hazard, and may be null. `seen` says that the input shows the tasks of
+/// a running Swarm, in which case those tasks count and the result is false.
 bool prevents_tasks(const model::Hazard* hazard, bool seen);
 
-/// Records the hazard in `part`, the affected service, whose tasks `group` counts and locates. Depending on the harm,
-/// it adds a condition, sets the number of working tasks in `group` to 0, or makes the state of the part unknown.
-/// `seen` is as for prevents_tasks.
+/// Records the hazard in `part`, the affected service, whose tasks `group` counts and locates. A `comeback` hazard adds
+/// the condition that the user restores a lost task, if the service has several tasks or belongs to a replicated store.
+/// Any other hazard sets the number of working tasks in `group` to 0 if prevents_tasks is true, and otherwise makes the
+/// state of the part unknown. `seen` is as for prevents_tasks.
 void apply_hazard(const model::Hazard& hazard, bool seen, Group& group, Part& part);
 
-/// Adds the hazards that are only conditions to the conditions of `part`.
+/// Adds the hazards that are only conditions to the conditions of `part`. Those on `comeback` are skipped for a service
+/// that is pinned to its node and does not belong to a replicated store.
 void add_conditions(const std::vector<model::Hazard>& hazards, Part& part);
 
 /// Every guarantee that relies on restarting a service with max_attempts has this condition. The {} stands for the name

@@ -5,7 +5,8 @@
 // the worst placement counts.
 //
 // `application` lists all parts and the hosts on which they may run. `topology` lists the Swarm's nodes and their
-// failure domains, such as zones. A HostLoss lists the hosts that are down or drained, and any network partition.
+// failure domains, such as zones. A host is a node, or a machine outside the Swarm such as a load balancer. A HostLoss
+// lists the hosts that are down or drained, and any network partition.
 #include <optional>
 #include <span>
 #include <string>
@@ -64,7 +65,8 @@ struct Outcome {
   int left = 0;          // This many members are up right after the loss, with the worst placement.
   int left_at_best = 0;  // This many members are up with the best placement.
   /// The lost tasks work elsewhere, or DNS omits the lost load balancers, within this time. It may be set with
-  /// State::works too. It is nullopt if nothing is lost, no replacement is certain, or no figure is known.
+  /// State::works too. It is nullopt if nothing is lost, no lost task is guaranteed to work again on another node, or
+  /// no figure is known.
   std::optional<double> seconds = {};
   /// The pointer is set only in the outcome of the entry. It names the service, such as the proxy, from which the state
   /// and the cause were copied; see include().
@@ -72,9 +74,11 @@ struct Outcome {
   /// The part counts as stopped only because the managers do not reach it. It still serves clients that reach it.
   bool cut_off = false;
 
+  /// Returns true if the part stops with at least one placement.
   bool stops() const { return state >= State::may_stop; }
   /// Returns true if Swarm's choice of nodes decides whether the part stops.
   bool by_choice() const { return state == State::may_stop; }
+  /// Returns true if the part is guaranteed to work, or to recover by itself.
   bool promised() const { return state <= State::recovers; }
 };
 

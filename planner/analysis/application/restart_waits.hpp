@@ -15,7 +15,8 @@ struct RestartWaits {
   double check_s = 0;  // The first health check runs after this time. Until then a task gets no request.
 
   /// Returns the longest total delay if `dead_nodes` of the service's eligible nodes fail. `drained` says that other
-  /// eligible nodes are drained.
+  /// eligible nodes are drained. The result is `check_s` plus the longer of `delay_s` and, if `drained`, `stop_s`.
+  /// `delay_s` counts twice if several nodes fail, because Swarm may first pick another dead node.
   double after(int dead_nodes, bool drained) const;
 };
 

@@ -26,7 +26,8 @@ struct Tasks {
   /// (Group::restarts_on), and those that serve their network storage (Group::servers).
   Group group;
   int wanted = 0;  // The desired number of tasks includes those that are down or have no node.
-  /// Swarm may put a task on these hosts: they meet the constraints, and are up, active and large enough.
+  /// Swarm may put a task on these hosts: they meet the constraints, are up and active, and are large enough for a
+  /// task's reservations.
   SetIndex eligible{};
   /// This is the text of a placement constraint that cannot be evaluated, or empty if there is none. With such a
   /// constraint, `eligible` is not reliable.
@@ -37,7 +38,7 @@ struct Tasks {
   std::set<std::string> unseen_labels = {};
   /// If true, every running task has used up restart_policy.max_attempts.
   bool used_up = false;
-  bool seen = false;  // The input shows where the tasks are.
+  bool seen = false;  // The group has the hosts that a snapshot of a running Swarm shows (see `as_seen` below).
 };
 
 class TaskGroups {

@@ -22,7 +22,7 @@ class TouchedParts {
   std::size_t parts_ = 0;
   /// These parts count as affected by every loss, mostly because they depend on too many hosts to list.
   std::vector<std::size_t> always_;
-  /// Lists for each host the other parts that depend on it.
+  /// Lists for each host the parts that depend on it, except those in `always_`.
   IndexedVector<HostIndex, std::vector<std::size_t>> on_host_;
 };
 

@@ -19,7 +19,8 @@
 
 namespace planner::application {
 
-/// Pairs a part with its outcome after one loss, or after the worst of several.
+/// Pairs a part with its outcome after one loss, or after the worst of several. The names below call such a pair a
+/// "hit".
 struct PartOutcome {
   const Part* part = nullptr;
   Outcome outcome;
@@ -36,7 +37,8 @@ struct LevelLosses {
   std::vector<std::pair<model::DomainIndex, PartOutcomes>> domains;
 };
 
-/// A weakness is a part with the smallest losses that stop it or, if none does, the losses that make its state unknown.
+/// A weakness is a part with the single losses that stop it, on the smallest level that has any ("node" before "zone").
+/// If no single loss stops the part, the weakness has those that make its state unknown.
 struct Weakness {
   PartOutcome hit;                // The outcome is that of the worst such loss.
   std::string level;              // All these losses have this level.
@@ -65,7 +67,9 @@ struct Verdict {
   std::vector<std::pair<std::string, State>> states;
   /// Element [i][j] is the worst state of Application::parts[j] on the level of `states[i]`.
   std::vector<std::vector<State>> states_of_parts;
-  const Part* weakest = nullptr;  // The pointer is null if no state is worse than State::recovers.
+  /// The weakest part is the first of `stopped`, or else of `weaknesses`, `unchecked` or `parts`, in that order. The
+  /// pointer is null if no state is worse than State::recovers.
+  const Part* weakest = nullptr;
 
   // Each required part is in exactly one of these three lists.
   std::vector<const Part*> stopped;    // These parts do not work even before a loss.
@@ -75,8 +79,9 @@ struct Verdict {
   /// Each part has the outcome of the single node loss that is worst for it.
   PartOutcomes any_node;
   std::vector<LevelLosses> levels;        // The levels are ordered from small to large.
-  std::vector<model::DomainIndex> whole;  // Each of these domains holds all nodes.
-  std::vector<Weakness> weaknesses;       // The weakest part comes first.
+  std::vector<model::DomainIndex> whole;  // Each of these domains holds all nodes, so `levels` omits it.
+  /// Parts that stop come before those with an unknown state. Within each group, smaller levels come first.
+  std::vector<Weakness> weaknesses;
 
   /// Replicated stores that the user has declared as quorums miss these goals of Goals::survive.
   std::vector<MissedGoal> missed_survival;
@@ -95,17 +100,19 @@ PartOutcomes hits_of_any(const Application& application, const model::Topology& 
 /// interruption in seconds.
 std::map<const Part*, double> interrupted_parts(const Verdict& verdict);
 
-/// Returns true if some single loss interrupts the database until it has failed over. That time is not known.
+/// Returns true if the loss of one domain interrupts a database with automatic failover until it has a new primary.
+/// That time is not known.
 bool database_fails_over(const Verdict& verdict);
 
 /// Describes the state of the whole application after one loss.
 struct ApplicationAfter {
   State state = State::works;        // The state is the worst among the required parts.
   std::vector<const Part*> because;  // These parts are in that state. The list is empty for State::works.
-  /// An auxiliary service, such as a dashboard, has no replica left, and the user has not declared it optional.
+  /// If true, a tool has no replica left. A tool is a service, such as a dashboard, that is not required although the
+  /// user has not declared it optional.
   bool tool_stops = false;
 
-  /// Returns true unless a required part may stop or such a service stops. An unknown state does not count as a stop.
+  /// Returns true unless a required part may stop or a tool stops. An unknown state does not count as a stop.
   bool holds() const { return state < State::may_stop && !tool_stops; }
 };
 

@@ -1,7 +1,8 @@
 #pragma once
 // Estimates for how many minutes a year the application is down, from the failure rates of nodes and failure domains in
 // the user's TOML spec. The application is down while any required part is down. A part is one thing that the
-// application needs, such as a service, the managers or the database.
+// application needs, such as a service, the managers or the database. Parts that it can work without, such as a
+// dashboard or a job, are not required.
 //
 // `cluster` is the parsed input (nodes, services and settings). `application` is built from it, and lists the parts and
 // the hosts on which they may run.
@@ -40,8 +41,8 @@ struct PartDowntime {
 };
 
 struct Availability {
-  /// These required parts are stopped, or in an unknown state, even without a failure. The other fields assume that
-  /// they work.
+  /// These required parts are stopped, or in an unknown state, even without a failure. Each is listed with a whole year
+  /// of downtime. The other fields assume that they work.
   std::vector<PartDowntime> never_guaranteed = {};
   double minutes_per_year = 0;  // No placement that Swarm may choose gives more downtime.
   /// Lists the downtime of each required part by itself, assuming that the managers can restart tasks. The longest
@@ -55,7 +56,7 @@ struct Availability {
 
   /// Returns `minutes_per_year`, or the whole year if `never_guaranteed` has a part.
   double guaranteed_minutes() const;
-  /// Returns the part that causes the most downtime, or null if no part causes any.
+  /// Returns the first part of `never_guaranteed`, or else the first of `by_part`, or null if both are empty.
   const PartDowntime* main_cause() const;
   /// Returns the yearly downtime of one part, or 0 if `by_part` lacks it.
   double minutes_of(application::PartKind kind, const std::string& id) const;
@@ -74,7 +75,7 @@ double percent_without(double minutes);
 /// Converts a percentage of availability to minutes of downtime a year.
 double minutes_allowed_by(double percent);
 
-/// Returns true if `availability` has a value and reaches the percentage of the goal.
+/// Returns true if `availability` has a value whose guaranteed_minutes() give at least `goal.percent` of availability.
 bool meets(const std::optional<Availability>& availability, const model::AvailabilityGoal& goal);
 
 }  // namespace planner::availability

@@ -8,10 +8,10 @@
 
 namespace planner::availability {
 
-/// Returns the probability that too many managers are down at once, with an error bound. `risks` has the failure rates
-/// of all machines and failure domains, and `at_risk` names a part of the application and the risks to consider.
-/// Returns nullopt if that part is not the managers, if network links can partition them, or if too many domains
-/// overlap for a precise result.
+/// Returns the probability that too many managers are down at once, with an error bound. A risk is a machine or failure
+/// domain that can fail, and `risks` has all of them with their failure rates. Only the subset `at_risk.risks` may fail
+/// here, and the others count as up. Returns nullopt if `at_risk.part` is not the managers, if network links can
+/// partition them, or if too many domains overlap for a precise result.
 std::optional<chance::LossProbability> count_manager_failures(const application::Application& application,
                                                               const Risks& risks, const PartAtRisk& at_risk);
 

@@ -39,8 +39,9 @@ class Risks {
   const Risk& operator[](RiskIndex index) const { return risks_[index]; }
   const std::vector<RiskLevel>& levels() const { return levels_; }
 
-  /// Returns the risks that can affect one part of the application, such as a service. The indices are sorted, so
-  /// domains come before machines.
+  /// Returns the risks of one part, such as a service: the machines on which it may run, restart or have its storage,
+  /// and their failure domains. If `application.links` is set, a failure elsewhere may partition the network, so all
+  /// other domains and the machines that relay traffic count too. The indices are sorted, with domains before machines.
   std::vector<RiskIndex> of(const application::Part& part) const;
 
  private:

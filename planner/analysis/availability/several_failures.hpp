@@ -13,8 +13,9 @@ namespace planner::availability {
 double bound_several_failures(const model::Topology& topology, const application::Application& application,
                               const Risks& risks, const PartAtRisk& at_risk);
 
-/// Returns true if each lost task of `group` (tasks of the part that are placed together) is certain to work again on
-/// another node, as long as a node with free capacity is left.
+/// Returns true if a lost task of `group` (tasks of the part that are placed together) works again once Swarm restarts
+/// it on another node. Returns false if the tasks cannot work elsewhere, if a dead task keeps a cluster volume from its
+/// replacement, or if the part's state is unknown after a task is lost or restarted. Free capacity is not checked.
 bool restarts_elsewhere(const application::Part& part, const application::Group& group);
 
 }  // namespace planner::availability

@@ -20,13 +20,15 @@ using Costs = std::map<RiskIndex, double>;
 /// on any of four nodes, but only one of those nodes can take it down.
 struct ChosenCosts {
   Costs costs;
-  int places = 0;  // At most this many risks of one level, such as nodes or zones, apply to a part.
-  int parts = 1;   // This many equivalent parts have these costs, and are placed independently.
+  /// For one part, at most this many entries of `costs` apply at each level: this many nodes, this many zones, and so
+  /// on. It is 1 for the single task above.
+  int places = 0;
+  int parts = 1;  // This many equivalent parts have these costs, and are placed independently.
 };
 
 struct SingleCosts {
-  Costs certain;  // These costs apply wherever Swarm puts the tasks.
-  std::vector<ChosenCosts> chosen;
+  Costs certain;                    // These costs apply wherever Swarm puts the tasks.
+  std::vector<ChosenCosts> chosen;  // These costs come on top of `certain`, and depend on the placement.
 };
 
 struct SingleFailures {
@@ -44,8 +46,9 @@ SingleFailures single_failures_of(const model::Cluster& cluster, const applicati
 /// Adds the costs of other parts, `more`, to `failures`. A failure that takes several parts down counts once.
 void merge(SingleFailures& failures, const SingleFailures& more);
 
-/// Returns the total share of the year that is downtime, including `share_of_several`, which simultaneous failures
-/// cause. The result is an upper bound for every placement, and is exact if nothing depends on the placement.
+/// Returns the total share of the year that is downtime, from both stops and pauses. It includes `share_of_several`,
+/// the share that the caller has computed for two or more simultaneous failures. The result is an upper bound for every
+/// placement, and is exact if nothing depends on the placement.
 double share_of(const SingleFailures& failures, const Risks& risks, double share_of_several);
 
 }  // namespace planner::availability

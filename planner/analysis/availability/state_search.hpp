@@ -12,16 +12,19 @@
 
 namespace planner::availability {
 
+/// Pairs a part with the risks that can affect it, as indices into the list of all risks (Risks).
 struct PartAtRisk {
   const application::Part* part = nullptr;
   /// The search lets these risks fail, and assumes that all others are up. The list is sorted.
   std::vector<RiskIndex> risks;
 };
 
-/// Parts that share machines are searched together only if they have at most this many machines in all.
+/// search_states puts parts that share machines into one search only if they have at most this many machines in all.
+/// For a single part with more machines, callers should use bound_several_failures instead.
 inline constexpr std::size_t kMostSearchedMachines = 24;
 
-/// With at most this many risks there are few states, so the search aims at a higher precision.
+/// The search may stop once the probability of the skipped states is a thousandth of the result, or one second a year.
+/// With at most this many risks there are few states, so it aims at a millionth of the result.
 inline constexpr std::size_t kFewRisks = 14;
 
 /// Returns the `probability` that at least one of `parts` is down, and an `error_bound` that covers the skipped states.

@@ -52,13 +52,16 @@ struct Obstacle {
 
 struct Advice {
   Arrangement now, best;  // `now` is the current placement, and `best` the best one on the existing sites.
-  std::optional<Arrangement> with_new_site;  // The value is nullopt if one more site does not help.
-  std::optional<Obstacle> obstacle;          // The value is nullopt if `best` has no fatal domain.
-  bool proved = true;  // If false, a search ended at its step limit, and a better placement may exist.
+  /// This is the best placement with one more site. The value is nullopt unless it improves on `best` in missed goals
+  /// or, with those equal, in fatal domains.
+  std::optional<Arrangement> with_new_site;
+  std::optional<Obstacle> obstacle;  // The value is nullopt if `best` has no fatal domain.
+  bool proved = true;                // If false, a search ended at its step limit, and a better placement may exist.
 };
 
 /// AllAdvice collects the advice for the quorums of a cluster. Unless a command asks for all quorums, only `managers`
-/// is set, and only if something is wrong with the managers.
+/// is set, and only if the managers miss a goal, are too few, too many or even in number, or have a fatal domain that
+/// does not contain the whole Swarm.
 struct AllAdvice {
   std::optional<Advice> managers;
   std::map<std::size_t, Advice> quorums;  // The keys are the data quorums' indices in Application::parts.

@@ -20,7 +20,8 @@ struct AdviceContext {
   std::string new_site = {};  // `new_site` names the zone that the user has chosen as an additional site, if any.
 };
 
-/// Returns true for a running Swarm whose input shows no zones. A new site then means only a new machine.
+/// Returns true for a running Swarm whose input shows no places (zones or racks). A new site, which is otherwise a new
+/// zone, then means only a new machine.
 bool has_no_places(const model::Topology& topology);
 
 /// Says how to get from the current placement to `target`: "move one manager from eu.a to eu.b". Returns an empty
@@ -35,10 +36,13 @@ std::string gain_words(const AdviceContext& context, const Arrangement& target);
 std::vector<std::string> loss_words(const AdviceContext& context, const Arrangement& target);
 
 /// Says why a domain stays fatal on the existing sites: "two groups are never enough, because either eu or us holds at
-/// least half of the managers". Returns an empty string if there is no such obstacle.
+/// least half of the managers". Returns an empty string if there is no such obstacle. A group, such as eu, is a set of
+/// regions.
 std::string obstacle_words(const AdviceContext& context);
 
-/// Returns true if the advice is to add a site, because the existing sites gain too little or the user has named one.
+/// Returns true if the advice is to add a site. That is so if the user has named one. It is also so if a new site
+/// helps, while the best placement on the existing sites reduces neither the number of missed goals (apart from
+/// max_managers) nor the number of levels, such as "zone" and "region", that have a fatal domain.
 bool recommends_new_site(const AdviceContext& context);
 
 /// Returns the complete advice: the change, its gain, and the reason why a domain stays fatal. The result is empty if

@@ -17,12 +17,12 @@
 
 namespace planner::distribution {
 
-/// This zone id names a hypothetical extra location (see add_new_site). No real place can have the same id.
+/// This zone id names the new site, a hypothetical extra zone (see add_new_site). No real place can have the same id.
 constexpr std::string_view kNewSite = "new site";
 
 /// BucketPlace gives the place and the nodes that a bucket stands for.
 struct BucketPlace {
-  model::PlaceIndex place{};            // The place is a zone or a rack.
+  model::PlaceIndex place{};            // The place is the nodes' rack, or their zone if they are in no rack.
   std::vector<model::NodeIndex> nodes;  // The list is empty if the bucket has only autoscaled or unlisted machines.
 };
 
@@ -40,7 +40,7 @@ struct BucketedLayout {
 };
 
 /// Makes buckets for the nodes of the `usable` pools, including the future nodes of autoscaled ones. Each place in
-/// `outside` also gets a bucket, for machines that the layout does not list.
+/// `outside` also gets a bucket, for machines that the layout does not list, such as an etcd member outside the Swarm.
 BucketedLayout buckets_of(const model::Cluster& cluster, const std::function<bool(const model::Pool&)>& usable,
                           std::span<const model::PlaceIndex> outside = {});
 

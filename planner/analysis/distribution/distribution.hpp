@@ -21,7 +21,8 @@ struct Bucket {
   int most = 0;              // The bucket can take at most this many members.
   std::vector<int> domains;  // The bucket lies in these domains. The list is sorted.
   /// These numbers identify the bucket's group of regions, its region and its zone. Without a region, the zone's number
-  /// stands in for it; without a group, the region's does.
+  /// stands in for it; without a group, the region's does. They serve to compute Score::spread, whereas `domains`
+  /// decides which losses hit the bucket.
   std::array<int, 3> places = {};
   int with_data = 0;  // This many of the `now` members run on nodes that hold application data.
 };
@@ -70,13 +71,14 @@ struct Problem {
   /// ms[a][b] is the round trip between zones a and b in milliseconds. The table is empty if the times are unknown.
   std::vector<std::vector<double>> ms = {};
   std::optional<double> commit_goal_ms = {};  // A Raft commit should take at most this long. The goal needs `ms`.
-  /// If set, this callback counts all goals that a distribution misses. It is needed when the search cannot evaluate
-  /// some of the goals itself.
+  /// If set, this callback counts all goals that a distribution misses, including those in `goals`. Its result replaces
+  /// the search's own count in Score::missed. It is needed when the search cannot evaluate some of the goals itself.
   std::function<int(const Counts&)> missed{};
   std::int64_t missed_steps = 0;  // One call of `missed` costs this many search steps.
   bool even = true;               // If false, the search ignores Score::spread and is faster.
 };
 
+/// The search handles quorums of at most this many members.
 constexpr int kMostMembers = 63;
 
 /// Score ranks a distribution: the fields are compared in order, and the smaller score is better. Among equal scores,
@@ -91,9 +93,11 @@ struct Score {
   /// so that a more even spread compares as smaller. Five members in three zones of one region give at best {5, 5, 2,
   /// 2, 1}. The list is empty in the lower bounds that the search uses for pruning.
   std::vector<int> spread;
-  double commit_ms = 0;    // A commit takes this long with the slowest leader.
-  int displaced = 0;       // `displaced` counts the members of Bucket::with_data that must be removed.
-  int bucket_changes = 0;  // `bucket_changes` counts the members that are added to or removed from a bucket.
+  double commit_ms = 0;  // A commit takes this long with the slowest leader.
+  int displaced = 0;     // `displaced` counts the members of Bucket::with_data that must be removed.
+  /// `bucket_changes` counts the members that are added to or removed from a bucket. A move between two buckets of one
+  /// zone counts as 2 here, and as 0 in `changes`.
+  int bucket_changes = 0;
 
   friend auto operator<=>(const Score&, const Score&) = default;
 };

@@ -19,7 +19,8 @@ class EvenSpread {
 
   /// Spreads `left` more members as evenly as possible over the buckets from order[position] on. `taken` lists the
   /// buckets that already have members, and `counts` gives the members of every bucket. Returns the member counts of
-  /// the groups, then of the regions, then of the zones, each in descending order.
+  /// the groups, then of the regions, then of the zones, each in descending order. For example, three members in two
+  /// zones of one region give {3, 3, 2, 1}.
   std::vector<int> best(const std::vector<int>& taken, const Counts& counts, std::size_t position, int left);
 
  private:

@@ -20,6 +20,8 @@ struct AddedManagers {
   std::vector<std::string> domains;
 };
 
+/// RoleChanges lists the workers to promote, the managers to demote or remove, and the managers to add. No node is in
+/// two lists.
 struct RoleChanges {
   std::vector<model::NodeIndex> promote, demote;
   std::vector<model::NodeIndex> remove;  // The spec only counts these managers, so they are deleted instead of demoted.
@@ -33,7 +35,8 @@ struct MachineHints {
   std::set<std::string> named;
   /// These nodes hold data or a member of a system such as etcd, so other nodes change their role first.
   std::set<model::NodeIndex> busy;
-  /// `leader` names the Raft leader, which is demoted after the other managers that are equally busy.
+  /// `leader` is the host name of the Raft leader. Managers outside `busy` are demoted before those in it, and the
+  /// leader is the last of whichever of these two sets it is in.
   std::string leader;
 };
 

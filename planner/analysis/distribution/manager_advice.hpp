@@ -27,9 +27,10 @@ std::set<model::NodeIndex> nodes_in_use(const application::Application& applicat
 /// is, one Swarm rather than independent hosts.
 Advice advise_on_managers(const model::Cluster& cluster, const std::set<model::NodeIndex>& in_use = {});
 
-/// Returns true if something is wrong with the number or the places of the managers, so that a finding or a report will
-/// ask for advice. `quorum` says which losses the managers survive, and `limits` whether they meet the user's limits on
-/// their number and on commit latency.
+/// Returns true if advise_on_managers should be called. That is so if the number of managers is even, below three, or
+/// above the user's limit (by default kMostRecommended), or if they miss a goal for survival or commit latency. It is
+/// also so if the loss of one failure domain ends the quorum, unless that domain has all managers and workers. `quorum`
+/// says which losses the managers survive, and `limits` whether they meet the limits on their number and on latency.
 bool needs_advice(const model::Cluster& cluster, const quorum::Quorum& quorum, const failure::Limits& limits);
 
 }  // namespace planner::distribution

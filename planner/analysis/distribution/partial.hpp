@@ -1,13 +1,14 @@
 #pragma once
 // Holds the state of the branch-and-bound search that places a quorum's members, and computes its lower bounds. The
 // search gives members to one bucket after another, where a bucket is a set of nodes of one zone that share all failure
-// domains. A `position` is the number of buckets that the search has already decided. A completion is any way to put
-// the remaining members into the remaining buckets. The level of a failure domain is its kind, such as zone or region.
+// domains. A `position` says that the first `position` buckets of the constructor's `order` are decided. A completion
+// is any way to put the remaining members into the remaining buckets. The level of a failure domain is its kind, such
+// as zone or region.
 //
-// The Problem lists the buckets, today's members and the goals (losses that the quorum must survive). A Size gives the
-// number of members and how many must be up. A Score ranks a placement, first by its missed goals, and smaller is
-// better. Score::spread measures evenness: it lists the number of members in each group of regions, each region and
-// each zone.
+// The Problem lists the buckets, today's members (those that the quorum has before the search) and the goals (losses
+// that the quorum must survive). A Size gives the number of members and how many must be up. A Score ranks a placement,
+// first by its missed goals, and smaller is better. Score::spread measures evenness: it lists the number of members in
+// each group of regions, each region and each zone.
 #include <cstddef>
 #include <cstdint>
 #include <utility>
@@ -20,8 +21,8 @@ namespace planner::distribution {
 
 class PartialDistribution {
  public:
-  /// `order` lists the bucket indices, with the buckets of each zone next to each other. Both arguments must outlive
-  /// this object.
+  /// `order` lists the bucket indices in the order in which the search decides them, with the buckets of each zone next
+  /// to each other. Both arguments must outlive this object.
   PartialDistribution(const Problem& problem, const std::vector<int>& order);
 
   /// Sets the size of the quorum to place. No member may have been placed yet.

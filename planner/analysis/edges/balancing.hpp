@@ -2,7 +2,7 @@
 // Works out which load balancers need an HAProxy configuration, for which ports, and whether the spec (the user's TOML
 // description of the cluster) has enough detail to write one. HAProxy is needed in a decentralized layout, where
 // standalone hosts run the stack without a Swarm, and at edges. An edge is a region outside the Swarm, close to users,
-// that forwards requests to its "home" regions. `cluster` is the parsed spec, and `topology` is its list of locations
+// that forwards requests to its "home" regions. `cluster` is the parsed spec, and `topology` is its list of places
 // and nodes.
 #include <string>
 #include <vector>
@@ -11,11 +11,14 @@
 
 namespace planner::edges {
 
-/// Lists the published ports that the load balancers can reach.
+/// Lists the published ports to which the load balancers can forward. In a Swarm, a port in host mode counts only if
+/// its service runs on the load balancer nodes. In a decentralized layout, a port counts only if its service runs on
+/// the hosts with the role `service`.
 struct BalancedPorts {
   /// HAProxy forwards these ports. The list is sorted and has no duplicates.
   std::vector<int> tcp;
-  /// These TCP ports belong to services that also run at the edges.
+  /// This subset of `tcp` has the ports of the services that also run at the edges. It is unsorted, and may repeat a
+  /// port.
   std::vector<int> at_edges;
   /// HAProxy forwards only TCP, so other ports are just described for the user: "53/udp of dns".
   std::vector<std::string> others;
@@ -30,10 +33,11 @@ struct BalancedRegions {
   IndexedVector<model::PlaceIndex, bool> homes;     // Some edge forwards requests to the region.
 };
 
+/// Marks each edge as `balanced`, and in a decentralized layout every region. A region can have both flags.
 BalancedRegions balanced_regions(const model::Cluster& cluster);
 
-/// Returns the places whose managed (cloud) load balancer serves `region`. These can be its zones, the region itself,
-/// and the places that contain it.
+/// Returns the places that have a managed entry, that is, a cloud provider's load balancer, for `region`. These can be
+/// its zones, the region itself, and the places that contain it.
 std::vector<model::PlaceIndex> managed_entries(const model::Topology& topology, model::PlaceIndex region);
 
 /// Returns why `swarmplan plan` writes no load balancer configuration, or an empty string if it writes one.

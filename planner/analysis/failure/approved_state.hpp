@@ -35,18 +35,20 @@ struct ApprovedService {
   ServiceRequirement requirement = ServiceRequirement::needed;
   int replicas = 0;  // The count is 0 for a global service.
   /// Lists the writable mounts as type and target, such as "volume:/data", if a task can safely move with them. The
-  /// value is nullopt if a task that moves would lose its data or its membership in a quorum.
+  /// list is empty if there are none. The value is nullopt if a task that moves would lose its data or its membership
+  /// in a quorum.
   std::optional<std::vector<std::string>> mounts = {};
-  std::optional<PinnedPlacement> pinning = {};  // The value is set only if the tasks must not move, and are pinned.
+  /// The value is set only if `mounts` is nullopt and the tasks are pinned.
+  std::optional<PinnedPlacement> pinning = {};
   bool global = false;
-  bool has_data = false;  // The service has data that stays, or may stay, on its node.
+  bool has_data = false;  // The service has data that stays, or may stay, on its node. `mounts` is then nullopt.
   /// It is safe to replace the tasks with `docker service update --force`, as for a stateless web server. That excludes
   /// jobs, global services, voting members of a quorum and services with local data.
   bool interchangeable = false;
   /// Such an update can also move the tasks off a node: they are interchangeable, and another node can take them.
   bool updatable = false;
   bool no_restarts = false;  // The restart condition is none.
-  /// The restart condition is none or max_attempts is set, so Swarm may not replace a task that a drain stops.
+  /// Either `no_restarts` is true or max_attempts is set, so Swarm may not replace a task that a drain stops.
   bool few_restarts = false;
   bool starts_first = false;  // The service is updatable, has one replica, and updates with start-first.
   bool checked = false;       // The service has a health check.
@@ -71,7 +73,7 @@ struct ApprovedMember {
 };
 
 struct ApprovedQuorum {
-  std::string id;
+  std::string id;  // This is the DataQuorum::id, or the name of a service that is deployed once for each zone.
   /// This many of `members` must stay up. Members outside the Swarm are assumed to be up, and are already subtracted.
   int must_stay_up = 0;
   std::vector<ApprovedMember> members = {};

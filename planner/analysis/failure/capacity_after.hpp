@@ -17,8 +17,11 @@ namespace planner::failure {
 
 struct CapacityGoalAfter {
   std::string goal;  // The goal has a name such as "capacity.zone".
-  bool met = true;   // A goal is met if all services still fit, or if it does not cover this failure.
-  /// Says whether the tasks fit on the remaining nodes.
+  /// The goal is met if all tasks still fit. It is also met if the failure goes beyond the loss that the goal names, as
+  /// when two zones fail and the goal is about one.
+  bool met = true;
+  /// Says whether the tasks fit on the remaining nodes. `after.fits` is `yes` if they do. The value is the same for all
+  /// goals.
   capacity::CapacityAfter after;
 };
 

@@ -25,14 +25,16 @@ class ClusterIndex {
   /// Returns the index of the service in Cluster::services, or nullopt if there is no such service.
   std::optional<std::size_t> service(std::string_view name) const;
 
-  /// Returns the look-up that says which nodes can reach the data of a mount or a service.
+  /// Returns the look-up that says where the data of a mount or a service is accessible, for example only on one node
+  /// (a local volume) or on all nodes (NFS).
   const stackfile::DataPlaces& data_places() const;
 
   /// Returns the node label keys that are taken: swarmplan sets them, a node has them, or a constraint names them.
   const std::set<std::string>& label_keys() const;
 
-  /// Returns the names of the nodes that can get the label, in an order that alternates between zones. The result is
-  /// the same for every key that is not yet in use.
+  /// Returns the names of the nodes that can get the label, in an order that alternates between zones. These are the
+  /// Swarm nodes that are up and active, are not load balancers, and have no value for `key` yet. The result is the
+  /// same for every key that is not yet in use.
   const std::vector<std::string>& nodes_to_label(const std::string& key) const;
 
   /// Returns the services of the stack that have a constraint on the node label.

@@ -20,8 +20,11 @@ struct ServiceEdit {
   /// The edit sets max_replicas_per_node to 1.
   bool one_per_node = false;
   bool restarts = false;  // The edit removes max_attempts, and turns the restart condition none into any.
-  bool job = false;       // The service becomes a job, or optional if the input cannot express a job.
-  /// The tasks run on these nodes afterwards. The list is used only if the input shows running tasks.
+  /// The edit declares that the service runs once, so that the application does not depend on it. Where the service
+  /// cannot be made a Swarm job, as in a running Swarm, it is declared optional instead.
+  bool job = false;
+  /// The analysis assumes that the tasks run on these nodes after the edit. The list changes no setting, and is used
+  /// only if the input shows running tasks.
   std::optional<std::vector<std::string>> runs_on = {};
   /// The edit sets `replicas` to 2.
   bool second_replica = false;
@@ -40,7 +43,7 @@ struct NodeLabel {
 
 struct NewNode {
   std::string name;
-  /// The pool (a template for identical nodes) gives the node its location, role, size and labels.
+  /// The pool (a template for identical nodes) gives the node its place (such as a zone), role, size and labels.
   model::Pool pool;
   std::vector<model::DomainIndex> domains;  // The node joins these user-declared failure domains, such as a provider.
 };
@@ -52,12 +55,13 @@ struct Edit {
   std::vector<NodeLabel> labels = {};
   /// A new network link connects each pair of places (regions or zones).
   std::vector<std::pair<model::PlaceIndex, model::PlaceIndex>> links = {};
-  /// Maps a replicated store, by its index in Cluster::quorums, to the new locations of all its members that run
-  /// outside the stack. Each location is the id of a place or a host name.
+  /// The key is the index in Cluster::quorums of a replicated store, such as etcd. The value says where each of its
+  /// members outside the stack runs after the edit, by the id of a place or by a host name.
   std::map<std::size_t, std::vector<std::string>> members = {};
   bool active_managers = false;  // The managers get the availability `active`, so that they run tasks.
 };
 
+/// Returns true if the edit adds at least one node and changes nothing else.
 bool only_adds_nodes(const Edit& edit);
 
 /// Returns true if the edit requires no change from the user.
@@ -66,7 +70,8 @@ bool is_empty(const Edit& edit);
 /// Returns true if the nodes are equal in every property that the failure analysis uses.
 bool is_same_node(const NewNode& a, const NewNode& b);
 
-/// Adds what `more` changes to `edit`.
+/// Adds what `more` changes to `edit`. Where both set a service's `spread` or `runs_on`, or a store's `members`, `more`
+/// wins.
 void merge(Edit& edit, const Edit& more);
 
 /// Returns the cluster as swarmplan reads it once the user has made the change.

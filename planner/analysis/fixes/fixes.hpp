@@ -25,17 +25,22 @@ struct Fix {
   std::string rest = {};  // The text says why the part stays weak after the edit, and what else it needs.
   /// The only copy of the data is on one node, and `rest` is the standard text of shared_storage_words.
   bool only_copy = false;
-  bool only_pins = false;    // The edit pins the service to the node of its data, and changes nothing else.
-  std::string finding = {};  // The text says how to fix a lint finding that harms the part even before a loss.
+  /// The flag implies `pins`, and says that `words` advises nothing but that pin. `readers` is then empty.
+  bool only_pins = false;
+  /// If a lint finding harms the part even without a failure, this text has the advice of that finding, as in "fix for
+  /// db: …". It is printed before `rest`.
+  std::string finding = {};
   /// A managed service or a tested stack can replace the part. This advice is printed after `rest`.
   std::optional<Replacement> replacement = {};
-  bool pins = false;  // The edit pins the service to the node of its data, and may do more.
+  /// The edit pins the service: it constrains the service to the node that has its data. It may do more.
+  bool pins = false;
   /// These services read the pinned service's volumes. They need the same pin, which the edit does not add.
   std::vector<std::string> readers = {};
 
   /// Describes the tested edit and its benefit, by joining `words` and `gain`.
   std::string tried() const;
-  /// Returns all texts as one, with the command that writes the replacement.
+  /// Joins tried(), `finding`, `rest` and the advice on `replacement`. If the replacement is a tested stack, the text
+  /// ends with the swarmplan command that generates it.
   std::string advice(const model::Cluster& cluster) const;
 };
 
@@ -50,7 +55,7 @@ using MakeUpNodes = void (*)(model::Cluster& cluster);
 /// Says for how many weak parts of a large input the search tries changes.
 enum class Scope {
   some,  // The number is limited, because a report cannot show more.
-  all,   // All parts are included, because each further round of `--fix` costs a whole report.
+  all,   // There is no limit. This suits `report --fix`, which applies the edits and would otherwise run again.
 };
 
 /// Returns a fix for each part that stops when one node or failure domain is lost, or in a failure that the user has

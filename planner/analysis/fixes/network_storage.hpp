@@ -8,12 +8,13 @@
 
 namespace planner::fixes {
 
-/// Returns the catalogue entry that says whether, and with which mount settings, the vendor of the service's program
-/// supports network storage. Its field `terms` is empty if the vendor does not. Returns null if the catalogue lacks the
-/// program.
+/// Returns the catalogue entry for the service's program, such as PostgreSQL, or null if there is none. Its field
+/// `terms` is a sentence on what the vendor requires of network storage. It is empty if the vendor does not support
+/// such storage at all.
 const catalogue::StoreOnNetwork* vendor_terms(const model::Service& service);
 
-/// Returns a clause that says why the service must avoid network storage, or "" if no reason is known.
+/// Returns a clause that says why the service must avoid network storage: either it is known to use SQLite, or
+/// vendor_terms finds an entry with empty `terms`. Otherwise returns "".
 std::string why_not_on_network(const model::Service& service);
 
 }  // namespace planner::fixes

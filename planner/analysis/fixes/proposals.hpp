@@ -52,7 +52,7 @@ using Proposal = bool (*)(const ProposalContext& context, Fix& fix);
 bool let_restart(const ProposalContext& context, Fix& fix);
 /// Gives more nodes the label that the service requires.
 bool label_more_nodes(const ProposalContext& context, Fix& fix);
-/// Removes the constraints that name one node or one location, such as a zone.
+/// Removes the constraints that name one node or one place, such as a zone.
 bool drop_place_constraints(const ProposalContext& context, Fix& fix);
 /// Removes the same constraints, and also those that require other node labels.
 bool drop_label_constraints(const ProposalContext& context, Fix& fix);
@@ -90,14 +90,16 @@ bool add_node_elsewhere(const ProposalContext& context, Fix& fix);
 bool add_node_beside(const ProposalContext& context, Fix& fix);
 /// Adds a node to each of up to three zones or racks, for a part that lacks capacity.
 bool add_node_to_each_zone(const ProposalContext& context, Fix& fix);
-/// Adds network links between the locations that a loss would disconnect.
+/// Adds network links between the places that a loss would disconnect.
 bool add_links(const ProposalContext& context, Fix& fix);
 
 /// Returns an unused node label key. It is the name of the service, with a suffix if that key is taken.
 std::string free_label(const ProposalContext& context, const model::Service& service);
 
-/// Pins a service that would restart without its data to one node, and returns false if that does not apply. `labels`
-/// maps mounts to the labels of the services pinned so far, because services with the same mount belong on one node.
+/// Pins a service that would restart without its data: adds to `fix` a label for the node with the data, and a
+/// constraint that requires it. Returns false if that does not apply. `labels` maps the name of each mount to the node
+/// label that an earlier call chose for it. The function reuses and extends it, so that services with the same mount
+/// stay on one node.
 bool pin_to_data(const ProposalContext& context, std::map<std::string, NodeLabel>& labels, Fix& fix);
 
 /// Adds a node in `place` to `edit`, and returns its name. The node resembles those of the pool `like`, and has the
@@ -128,7 +130,7 @@ bool may_need_manager(const ProposalContext& context, const model::Service& serv
 /// Sets max_replicas_per_node to 1. The old task counts against that limit, so start-first updates become stop-first.
 void limit_to_one_per_node(const model::Service& service, ServiceEdit& edit);
 
-/// Returns true if the service is evidently not a job: it publishes a port, has a health check, or is a proxy or a
+/// Returns true if the part's service is not a job: it publishes a port, has a health check, or is a proxy or a
 /// store.
 bool keeps_running(const ProposalContext& context);
 

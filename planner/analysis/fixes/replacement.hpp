@@ -30,6 +30,7 @@ struct Replacement {
   /// The recipe runs a different product than the service, so it is offered only as a further option.
   bool changes_product = false;
 
+  /// Returns true if there is a recipe for the same product that the service runs.
   bool has_own_recipe() const { return recipe != nullptr && !changes_product; }
 };
 
@@ -46,16 +47,19 @@ RecipeCommand command_for(const model::Cluster& cluster, const Replacement& repl
 /// Returns the paths of the stack or compose files that define or override the service.
 std::vector<std::string> files_with(const model::Cluster& cluster, const model::Service& service);
 
-/// Returns the replacement for a database, a cache or a queue that has one copy of its data. `database` chooses the
-/// wording "managed database" over "managed service".
+/// Returns the replacement for a store (a database, a cache or a queue) that has one copy of its data. `database`
+/// chooses the wording "managed database" over "managed service".
 Replacement replacement_of_store(const model::Cluster& cluster, const ClusterIndex& index, std::size_t service,
                                  bool database);
 
-/// Names the cluster that can replace a store: "a PostgreSQL cluster", or "a cluster on three nodes".
+/// Names the group of replicating servers that can replace a store: "a PostgreSQL cluster", or "a cluster on three
+/// nodes".
 std::string cluster_words(const model::Cluster& cluster, const Replacement& replacement);
 
-/// Returns the replacement for the first Traefik whose single task is a weakness of the application, or nullopt if
-/// there is none. Replacement::words gives the reason. The recipe needs three managers.
+/// Returns the replacement for the first required Traefik that has one task and one of these faults: it sees only its
+/// own node's containers, it needs a manager but may run on a worker, it stops with its node, or its restart interrupts
+/// an application that survives every single loss. Replacement::words names the fault. Returns nullopt if there is no
+/// such Traefik, or if the Swarm has fewer than three managers.
 std::optional<Replacement> replacement_of_proxy(const EvaluatedCluster& evaluated);
 
 /// Returns true if the Traefik recipe in `proxy` removes the cause of the lint finding `hazard`.

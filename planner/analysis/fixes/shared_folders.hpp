@@ -1,8 +1,8 @@
 #pragma once
-// Checks whether the application would survive the loss of any one node or failure domain if a few bind-mounted
-// directories were network storage. swarmplan cannot see whether all nodes share a host directory, so the report uses
-// the result to ask the user. An EvaluatedCluster refers to the parsed input (the Cluster, with its nodes and services)
-// and to the analysis of which failures it survives.
+// Checks whether the application would survive the loss of any one node or failure domain if the bind-mounted
+// directories that hold its data were shared, that is, on network storage that all nodes mount. swarmplan cannot see
+// whether all nodes share a host directory, so the report uses the result to ask the user. An EvaluatedCluster refers
+// to the parsed input (the Cluster, with its nodes and services) and to the analysis of which failures it survives.
 #include <string>
 #include <vector>
 

@@ -49,7 +49,8 @@ inline PartId id_of(const application::Part& part) { return {part.kind, part.id}
 struct PartVerdict {
   /// These losses can stop the part.
   std::set<std::string> stops;
-  /// This subset of `stops` omits the losses that stop the part only through the managers or through a proxy.
+  /// This subset of `stops` omits the losses that stop the part only because the managers lose their quorum or a proxy
+  /// stops.
   std::set<std::string> own;
   /// The state of the part is unknown after these losses.
   std::set<std::string> unknown;
@@ -65,13 +66,15 @@ struct VerdictSummary {
   /// Swarm may start these services, including members of quorums, on a node that lacks their data.
   std::set<std::string> leave_data = {};
   std::set<PartId> interrupted = {};  // A single loss interrupts these parts until Swarm has restarted them.
-  /// These parts have no eligible node, and no missed goal reports that. They count as stopped by "one node".
+  /// These required parts do not run even before a loss, because no node is eligible. They have "one node" in
+  /// PartVerdict::stops and PartVerdict::own. The set omits a part that misses one of the user's survival goals.
   std::set<PartId> idle = {};
 
   /// Returns PartVerdict::own, or an empty set if `parts` lacks the id.
   const std::set<std::string>& own_losses(const PartId& id) const;
 };
 
+/// Sums up the verdict for the comparisons below. The result does not refer to `evaluated`, and may outlive it.
 VerdictSummary summary_of(const EvaluatedCluster& evaluated);
 
 /// Returns true if the change leaves this part with more missing tasks, or with a loss that it no longer survives.

@@ -28,14 +28,15 @@ struct ProviderAnswer {
   /// The client is sent to this region. The value is nullopt if all regions that the provider lists for it are down.
   std::optional<model::PlaceIndex> serves;
   /// An edge is a site outside the Swarm that forwards requests to it. Only some health checks notice an edge that is
-  /// up but cannot reach the Swarm. If true, this provider therefore keeps more or fewer edges in DNS than swarmplan's
-  /// report assumes.
+  /// up but cannot reach the Swarm. swarmplan's report assumes one kind of check for all providers. If true, this
+  /// provider has the other kind, and so keeps more or fewer edges in DNS after this failure than the report says.
   bool health_check_differs = false;
 };
 
-/// Returns an answer for each provider that the user's spec file selects and that can serve the cluster, in a fixed
-/// order (kKnownProviders). `cluster` is that TOML file, parsed, and must have DNS settings (`cluster.dns`). `failure`
-/// says which of its nodes, zones and links are down.
+/// Returns an answer for each provider that the user's spec file selects, in a fixed order (kKnownProviders). It omits
+/// a provider that cannot express the configuration, such as Bunny if no load balancer has an IP address. `cluster` is
+/// the parsed spec, and must have DNS settings (`cluster.dns`). `failure` says which of its nodes, zones and links are
+/// down.
 std::vector<ProviderAnswer> provider_answers(const model::Cluster& cluster, const failure::Failure& failure,
                                              const ClientAt& client);
 

@@ -29,13 +29,15 @@ struct ProviderLimit {
 bool names_provider(const model::Dns& dns, std::string_view provider);
 
 /// Returns "bunny", "gdnsd", "octodns", "powerdns" or "route53" if `name` equals it apart from case, and otherwise "".
+/// Every `provider` parameter in this file takes one of these five names.
 std::string_view known_provider(std::string_view name);
 
 /// Returns why the provider cannot serve this cluster at all. Like every check that returns a ProviderLimit, it
 /// requires `cluster.dns` to be set.
 std::optional<ProviderLimit> provider_refuses(const model::Cluster& cluster, std::string_view provider);
 
-/// Returns why `plan` writes no file for the provider (a limit, or a gap in the spec), or "" if it writes one.
+/// Returns why `plan` writes no file for the provider, or "" if it writes one. Either names_provider is false, the spec
+/// lacks something such as the DNS zone, or provider_refuses returns a limit.
 std::string why_no_file(const model::Cluster& cluster, std::string_view provider);
 
 /// Returns how Bunny's health check falls short of the one that the spec asks for.

@@ -1,8 +1,8 @@
 #pragma once
 // Matches the nodes of two cluster layouts by host name, so that a migration from the first (the start) to the second
-// (the target) can work on one list of machines. A layout is a Swarm's nodes with their roles and locations. The code
-// also merges their failure domains: the sets of nodes that can fail together. A domain is a place, such as a zone, or
-// is declared by the user, such as a power feed.
+// (the target) can work on one list of machines. A layout is a Swarm's nodes with their roles and places (regions,
+// zones and racks). The code also merges their failure domains: the sets of nodes that can fail together. A domain is a
+// place, such as a zone, or is declared by the user, such as a power feed.
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -41,7 +41,8 @@ struct Host {
   std::string public_address = {};
   /// The host is down at the start.
   bool down = false;
-  /// The host may belong to an autoscaled pool of the target, so the migration leaves it alone.
+  /// The host is a running worker without a `to`, which the migration leaves alone. Either it belongs to an autoscaled
+  /// pool of the target, or the target has such a pool that does not say which nodes are its own.
   bool scaled = false;
 };
 
@@ -55,13 +56,15 @@ struct NamedDomain {
 struct Hosts {
   /// The hosts of the target come first, in its order, followed by those that only the start has.
   std::vector<Host> hosts;
-  /// Element i gives the domains of host i, and says whether it is a manager before and after the migration.
+  /// Element i says whether host i is a manager before and after the migration, and lists its domains from both
+  /// layouts, as match_hosts merges them.
   std::vector<roles::Machine> machines;
   /// The domains of the target come first.
   std::vector<NamedDomain> domains;
   /// These hosts have different zones in the two layouts.
   std::vector<std::size_t> relocated;
-  /// This copy of `machines` has each host in the domains that the start gives it.
+  /// This copy of `machines` has each host in the domains that the start gives it, so a relocated host is in its old
+  /// zone. At a level that the start lacks, the host keeps the domain of the target.
   std::vector<roles::Machine> at_start;
   /// Each pair is a host and a declared domain that exists in both layouts, but contains the host only in the start.
   /// For example, both have the power feed "a", but only the start connects w1 to it.
@@ -78,7 +81,7 @@ std::string host_identity_conflict(const Side& from, const Side& to);
 /// Merges the two layouts, assuming that no machine physically moves. If they give a machine different places, the
 /// target's place applies; if they give it different declared domains, both apply. A domain of the start maps to the
 /// target's domain of the same name. Failing that, a place maps to the target's place of the same level that contains
-/// all its remaining nodes. Any other domain stays separate.
+/// all of its nodes that are in both layouts. Any other domain stays separate.
 Hosts match_hosts(const Side& from, const Side& to);
 
 }  // namespace planner::migration

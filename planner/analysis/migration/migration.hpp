@@ -2,7 +2,7 @@
 // Plans the steps of `swarmplan migrate`, which take a Swarm from one layout (the start) to another (the target) in an
 // order that keeps the managers' quorum and the services up. A layout is the set of nodes with their roles, labels and
 // locations. A Side holds one layout and its services, read from a TOML file or a running Swarm: `from` is the start,
-// and `to` the target.
+// and `to` the target. A host is a machine that is a node in either layout, or in both.
 //
 // Unreachable managers are demoted first, because they count towards the majority. New nodes join as drained workers
 // and get their labels. Then nodes are promoted and demoted, in an order that avoids fragile sets of managers
@@ -33,7 +33,7 @@ struct Stage {
   /// `members` lists the reachable and the unreachable managers, as indices into `Migration::all.hosts`.
   roles::Members members;
   std::vector<int> fatal;    // The loss of any one of these domains loses the quorum.
-  std::vector<int> exposed;  // These domains are fatal now, but neither in the start nor in the target.
+  std::vector<int> exposed;  // This subset of `fatal` is fatal neither in the start nor in the target.
   bool too_few = false;      // There are fewer than 3 managers, and fewer than in both the start and the target.
 
   /// Returns whether the Swarm is more fragile at this stage than before and after the migration.
@@ -61,7 +61,7 @@ struct MigrationStep {
 };
 
 /// Records a step that is left out of the plan, because it would stop a service or a replicated data store, or let a
-/// pinned service move away from its data.
+/// pinned service move away from its data. The fields mean the same as in MigrationStep.
 struct HeldBack {
   std::size_t host = 0;
   Action action = Action::drain;
@@ -98,7 +98,8 @@ struct Migration {
 /// Plans the migration. Both layouts must have a manager, and the start must have a quorum.
 Migration plan_migration(const Side& from, const Side& to);
 
-/// Returns what the user must know besides the steps. `services` says whether either layout lists any services.
+/// Returns what the user must know besides the steps; plan_migration() stores it in Migration::notes. `services` says
+/// whether either layout lists any services.
 std::vector<std::string> notes_on(const Migration& migration, const Side& from, const Side& to, bool services);
 
 /// Returns whether `to` states a dispatcher heartbeat that differs from that of `from`. No step sets the heartbeat.

@@ -1,6 +1,6 @@
 #pragma once
 // Models the Swarm between two steps of a migration, when it has nodes of both the old layout (`from`) and the new one
-// (`to`). A layout is the set of nodes with their roles, labels and locations, and a Side refers to one layout and its
+// (`to`). A layout is the set of nodes with their roles, labels and places, and a Side refers to one layout and its
 // services. The result is an ordinary model::Cluster (the model of a Swarm's nodes and services), so the code that
 // evaluates node failures can say what the next step would stop.
 #include <cstddef>

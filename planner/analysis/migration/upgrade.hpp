@@ -21,9 +21,10 @@ struct EngineRisk {
 struct Upgrade {
   /// The version to install may be complete, as "29.1.3" is, or partial, as "29" is.
   std::string target;
-  /// These risks exist while old and new engines run side by side.
+  /// These risks exist only while old and new engines run side by side. None of them is also in `after`.
   std::vector<EngineRisk> mixed = {};
-  /// The upgrade brings these risks: the target release has them, and at least one present engine does not.
+  /// These risks are new after the upgrade: the target release may have them, and at least one present engine is not
+  /// known to have them.
   std::vector<EngineRisk> after = {};
   /// If the target has bugs that `swarmplan lint` warns of, this is the first later release without them.
   std::optional<docker::Release> better = {};
@@ -38,7 +39,8 @@ struct Upgrade {
 /// Compares the present `engines` (nodes grouped by version) with `target`, which must be a valid version.
 Upgrade evaluate_upgrade(std::span<const model::EngineGroup> engines, const std::string& target);
 
-/// Returns whether an engine of this version certainly runs the target release already: "29.1.3" matches "29".
+/// Returns whether every release that `version` may mean is one that `target` may mean. The version "29.1.3" matches
+/// the target "29", but the version "29" does not match the target "29.1.3".
 bool runs_release(std::string_view version, std::string_view target);
 
 }  // namespace planner::migration

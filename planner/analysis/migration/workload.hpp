@@ -22,7 +22,9 @@
 
 namespace planner::migration {
 
-/// Describes what a change of one node does to the application. Services have their deployed names: "shop_web".
+/// Describes what a change of one node does to the application. Services have their deployed names: "shop_web". A part
+/// is "needed" if the application requires it. A tool such as a dashboard also counts as needed if it stops with every
+/// task placement, unless the user has declared it optional.
 struct Effect {
   /// The tasks of these services on the node stop.
   std::vector<std::string> stopped = {};
@@ -35,9 +37,9 @@ struct Effect {
   /// Each message describes a needed part that stops or may stop for another reason than those in `stranded`: "etcd
   /// would keep only 1 of its 3 members and needs 2".
   std::vector<std::string> stops = {};
-  /// Each message describes an optional part that stops, or a part whose outcome is not known.
+  /// Each message describes a part that stops but is not needed, or a part whose outcome is not known.
   std::vector<std::string> cautions = {};
-  /// These services of `stopped` may lose their last task, and a new task may stay sealed.
+  /// These services of `stopped` may lose their last task, and a new task may stay sealed until it is unsealed by hand.
   std::vector<std::string> sealed = {};
   /// Constraints tie these services to another node, which has their data. After the change, such as adding the label
   /// db=true, this node meets the constraints too, so a task could start here without the data.
@@ -62,14 +64,16 @@ class Workload {
 
   /// Returns whether either layout has services to evaluate.
   bool known() const { return !services_.empty(); }
+  /// Returns the state of the host after the changes applied so far.
   const NodeState& state(std::size_t host) const { return nodes_[host]; }
   /// Predicts the effect of giving the host the role, labels and availability of `next`.
   Effect effect(std::size_t host, const NodeState& next) const;
   /// Makes that change, so that later predictions build on it.
   void apply(std::size_t host, NodeState next);
 
-  /// Returns the replica counts, mounts and quorums that the migration script expects of the start's services before a
-  /// risky step. Call it after the last step, because a new node may be one on which a task would lack its data.
+  /// Returns the replica counts, mounts and quorums of the start's services. The migration script checks the running
+  /// Swarm against them before a step such as a drain. Call it after the last apply(), because a new node may be one on
+  /// which a task would lack its data.
   failure::ApprovedState approved() const;
 
  private:

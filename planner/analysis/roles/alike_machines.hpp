@@ -25,9 +25,10 @@ struct MachineGroup {
   int managers = 0;  // This many of the machines are reachable managers now.
 };
 
-/// Groups the machines that have the same wanted role and the same domains, and leaves out those that cannot be
-/// managers. The comparison ignores the domains that `baseline`, computed from the same machines, accepts. It also
-/// ignores a domain inside another one that is not accepted, because a rack is never fatal unless its zone is.
+/// Groups the machines that have the same wanted role and the same domains. A machine is left out unless it is a
+/// reachable manager now, a manager at the end, or marked Machine::spare. The comparison ignores the domains that
+/// `baseline`, computed from the same machines, accepts. Of the remaining domains it uses only the outermost: if a zone
+/// and its rack both remain, it ignores the rack, which is never fatal unless the zone is.
 std::vector<MachineGroup> group_alike(std::span<const Machine> machines, const SafetyBaseline& baseline);
 
 }  // namespace planner::roles

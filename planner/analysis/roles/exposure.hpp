@@ -14,7 +14,7 @@ struct Machine {
   bool before = false;            // The node is a manager at the start.
   bool after = false;             // The node is a manager at the end.
   bool spare = false;             // The node is a manager at neither time, but may be one temporarily.
-  bool lost = false;              // The node is a manager that is unreachable at the start.
+  bool lost = false;              // The manager is unreachable at the start. `before` must be true too.
   bool leader = false;            // The node is the Raft leader at the start.
 };
 

@@ -12,7 +12,7 @@ struct StoreOnNetwork {
   std::string_view image;
   /// This sentence says what the storage must provide. It is empty if the vendor does not support network storage.
   std::string_view terms;
-  /// A file lock keeps a second server on another node from using the same directory.
+  /// If true, the product takes a file lock that keeps a second server on another node out of the same directory.
   bool locks = false;
 };
 

@@ -22,7 +22,9 @@ model::Value<int> read_int(const yaml::YamlValue* value, int most = 2'147'483'64
 model::Count read_size(const yaml::YamlValue* value);
 /// Reads a number of CPUs, such as "0.5".
 model::Value<double> read_processors(const yaml::YamlValue* value);
+/// Reads a number that may have a fraction, such as "0.25".
 model::Value<double> read_real(const yaml::YamlValue* value);
+/// Reads true, yes, on or y as true, and false, no, off or n as false, ignoring case.
 model::Value<bool> read_flag(const yaml::YamlValue* value);
 
 /// Returns the text as a stack file must spell it: with its variables, and with `$$` for a dollar sign.

@@ -18,7 +18,7 @@ struct Substituted {
   std::string missing;
   /// The file gives this error message for the missing variable.
   std::string message;
-  /// These variables have neither a value nor a default.
+  /// These variables are used as plain `$NAME` or `${NAME}` and are not set. Unlike `missing`, they are no error.
   std::vector<std::string> unset;
 };
 

@@ -46,12 +46,14 @@ struct DataQuorum {
   std::vector<std::string> services;
   /// These members run outside the stack, and count in addition to the tasks of `services`.
   std::vector<OutsideMember> members;
-  /// This many members must be up; nullopt means a majority.
+  /// This many members must be up; nullopt means a majority. `at_least` and `tolerates` can raise the number, and
+  /// needed_of combines all three.
   std::optional<int> needs;
   /// A setting, such as the quorum of Redis Sentinel, raises the number needed to at least this.
   std::optional<int> at_least;
-  /// The settings name this many voters that the input does not contain, so their location is not known. For example,
-  /// it is 2 if ETCD_INITIAL_CLUSTER lists five servers and the stack has three.
+  /// The settings name this many voters that the input does not contain, so their place is not known. They count in
+  /// addition to `services` and `members`. For example, it is 2 if ETCD_INITIAL_CLUSTER lists five servers and the
+  /// stack has three.
   int unseen = 0;
   /// The name is that of a known system, such as "etcd", or empty if the system is not recognised.
   std::string system;
@@ -64,8 +66,8 @@ struct DataQuorum {
   std::string file;
   text::SourceRange where;
   /// If true, swarmplan only suspects a cluster and does not know its system, as with three services that have the same
-  /// unknown image and name each other. `needs` is then 1, although more may be needed, and `evidence` is a clause:
-  /// "each task keeps data".
+  /// unknown image and name each other. `assumed` is then true as well. `needs` is 1, although more may be needed, and
+  /// `evidence` is a clause: "each task keeps data".
   bool suspected = false;
   /// The only reason for `suspected` is that the tasks keep data on their nodes.
   bool by_data = false;
@@ -82,7 +84,8 @@ struct DataQuorum {
   bool may_be_spared = false;
   /// One member serves the clients, and another takes over when it fails.
   bool has_primary = false;
-  /// This clause states what is assumed because the settings do not show it: "each index has 2 copies".
+  /// This clause states what is assumed because the settings do not show it: "each index has 2 copies". It is unrelated
+  /// to the flag `assumed`.
   std::string assumption = {};
   /// If true, the system survives a loss only if `assumption` holds, and its defaults do not ensure that. For example,
   /// Kafka topics are assumed to have 3 copies, although Kafka's default is 1.

@@ -10,9 +10,9 @@ namespace planner::model {
 /// availability goals.
 Cluster infrastructure_of(const Cluster& cluster);
 
-/// Returns a Cluster that has only the paths on shared storage and, if the nodes are real, the versions of Docker
-/// Engine. Lint rules get it if the node labels are unknown, or if swarmplan made the nodes up because the user gave
-/// only stack files.
+/// Returns the Cluster for lint rules that cannot rely on the nodes: either the node labels are unknown, or swarmplan
+/// made the nodes up because the user gave only stack files. The result keeps only the paths at which shared storage is
+/// mounted, such as /mnt/nfs, and, unless the nodes were made up, the versions of Docker Engine.
 Cluster without_nodes(const Cluster& cluster);
 
 }  // namespace planner::model

@@ -46,8 +46,9 @@ struct Hazard {
   /// This service is affected. The name is empty if the hazard affects the whole application.
   std::string service;
   Harm harm = Harm::none;
-  /// The value is `condition` if the harm depends on something outside the input, `doubt` if it depends on what Swarm
-  /// happens to do, and `certain` if it always occurs.
+  /// `kind` says how sure the `harm` is, and is unrelated to Condition::kind. The value is `condition` if the harm
+  /// depends on something outside the input, `doubt` if it depends on what Swarm happens to do, and `certain` if it
+  /// always occurs.
   text::Bearing::Kind kind = text::Bearing::Kind::condition;
   /// If `kind` is `condition`, the service is unharmed as long as this holds.
   Condition condition = {};

@@ -28,7 +28,8 @@ struct ServiceRole {
   /// "storage" stand for the database and the storage that the user's TOML description of the Swarm declares apart from
   /// the services.
   std::vector<std::string> uses = {};
-  /// If the service is a proxy, it passes requests to these services.
+  /// If the service is a proxy, it passes requests to these services. The list is separate from `uses`, not a subset of
+  /// it.
   std::vector<std::string> routes = {};
   /// The service knows the address of only one member of a replicated system, such as etcd1 of three etcd servers, and
   /// so stops with that member. The list names such members, which are also in `uses`.
@@ -38,15 +39,18 @@ struct ServiceRole {
   Optional optional = Optional::no;
   /// The service is a reverse proxy.
   bool proxy = false;
-  /// Clients outside the Swarm can reach the service.
+  /// The service takes requests from outside the Swarm: it publishes a port, runs a tunnel, or is a proxy on the host
+  /// network.
   bool published = false;
-  /// The service is a database, a cache or a queue.
+  /// The service is a database, a cache, a queue or a member of a data quorum.
   bool store = false;
-  /// The service is a store whose content can usually be rebuilt.
+  /// The service is a store whose content can usually be rebuilt: it runs Redis or a similar program, or has "cache" in
+  /// its name. `store` is then true as well.
   bool cache = false;
   /// The service runs a program that can form a data quorum, such as etcd, even if it has no peers.
   bool server = false;
-  /// The service has routing labels for a proxy, which may be in another stack.
+  /// The service asks a proxy for requests, for example by Traefik labels. If that proxy is in the input, its `routes`
+  /// lists the service.
   bool routed = false;
   bool makes_backups = false;
   Sealed sealed = Sealed::no;

@@ -39,12 +39,14 @@ class Value {
   const T& operator*() const { return value_; }
   const T* operator->() const { return &value_; }
   T value_or(T other) const { return *this ? value_ : other; }
+  /// Compares the result of dereferencing, even if the value is not known.
   bool operator==(std::conditional_t<std::is_same_v<T, std::string>, std::string_view, T> other) const {
     return value_ == other;
   }
 
   Given how() const { return how_; }
   bool is_given() const { return how_ != Given::no; }
+  /// Returns true if the value is the default of a variable, which the shell that deploys may override.
   bool is_assumed() const { return how_ == Given::by_default; }
   bool has_variable() const { return how_ == Given::by_default || how_ == Given::at_deploy; }
 

@@ -52,6 +52,7 @@ inline bool has_at(std::string_view text, std::size_t at, char character) {
   return at < text.size() && text[at] == character;
 }
 
+/// Returns whether `at` is at a CR or LF, or at or past the end of the text.
 inline bool is_end_of_line(std::string_view text, std::size_t at) {
   return at >= text.size() || text[at] == '\n' || text[at] == '\r';
 }

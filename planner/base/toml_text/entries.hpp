@@ -15,13 +15,15 @@ namespace planner::toml_text {
 using Path = std::vector<std::string>;
 
 struct Entry {
-  /// An entry is a [header], a `key = value` line, a key in an inline table or a one-line zone, or an item of a list.
+  /// `header` is a [header], `line` is a `key = value` line, `in_braces` is a key in an inline table or a one-line
+  /// zone, and `item` is an item of a list.
   enum class Form { header, line, in_braces, item };
   Form form = Form::line;
   Path path;
   /// The header, key or item begins here.
   std::size_t start = 0;
-  /// Each part of the dotted key begins at one of these offsets. The parts are the last names of `path`.
+  /// Each part of the dotted key begins at one of these offsets. For `b.c = 1` under [a], `path` is {"a", "b", "c"},
+  /// and the offsets are those of b and c.
   std::vector<std::size_t> parts;
   /// The range covers the value or, for a header, the header itself.
   ByteRange value;

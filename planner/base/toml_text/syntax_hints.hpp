@@ -12,10 +12,12 @@
 
 namespace planner::toml_text {
 
-/// Explains a syntax error. toml++ stopped at the offset `at` in `notation.toml`, with the message `description`.
+/// Explains a syntax error for which is_redefinition() is false. toml++ stopped at the offset `at` in `notation.toml`,
+/// with the message `description`.
 text::Mistake explain_syntax_error(const Notation& notation, std::size_t at, std::string_view description);
 
-// A redefinition is a header or key that exists already, or an addition to a closed table or list. TOML forbids both.
+// A redefinition is a header or key that exists already, or an addition to a table or list that was written inline,
+// such as `a.c = 2` after `a = {b = 1}`. TOML forbids both.
 
 /// Returns whether this message of toml++ is about a redefinition.
 bool is_redefinition(std::string_view description);

@@ -23,7 +23,7 @@ struct OpenBracket {
   int depth = 0;
 };
 
-/// Holds the state of a scan. A statement is a header, or a top-level `key = value`.
+/// Holds the state of a scan. A statement is a header such as `[a.b]`, or a `key = value` outside any inline table.
 struct TokenScan {
   std::string_view text;
   /// The scan continues at this offset.
@@ -62,6 +62,7 @@ char open_bracket(const TokenScan& scan);
 /// Returns whether a word or string at this point is part of a key.
 bool expects_name(const TokenScan& scan);
 
+/// Returns the part of `scan.text` that the range covers.
 std::string_view text_in(const TokenScan& scan, const ByteRange& stretch);
 
 /// Returns the end of the value without quotes at `at`, or `at` itself if there is none. A date and a time with one

@@ -27,9 +27,13 @@ class FieldIndex {
   std::unordered_map<std::string_view, std::size_t> positions_;
 };
 
+/// Returns true if the trees have the same meaning. For example, web equals "web", but 80 differs from "80". The order
+/// of list items matters.
 bool means_the_same(const YamlValue& a, const YamlValue& b);
 
-/// Compares two lists. Returns which item of `after` replaces each item of `before`, and which items are new.
+/// Compares two lists. Returns which item of `after` replaces each item of `before`, and which items are new. Equal
+/// items are paired first, and those between them by position: from [a, b, c] to [a, x, c, d], x replaces b, and d is
+/// new.
 text::ItemPairs paired_items(const YamlValue& before, const YamlValue& after);
 
 }  // namespace planner::yaml

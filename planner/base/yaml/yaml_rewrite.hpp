@@ -14,7 +14,8 @@ namespace planner::yaml {
 constexpr text::SourceRange kNotWritten{.line = 0};
 
 /// Has an entry for each key that the caller has changed, under its path, such as {"services", "web", "build"}. If the
-/// key was removed, the value is a comment to write in its place. The comment may be empty.
+/// key was removed, the value is a comment to write in its place. The comment may be empty. For a key that was added or
+/// given a new value, only the path matters.
 using ChangedPaths = std::map<std::vector<std::string_view>, std::string_view>;
 
 struct Rewritten {

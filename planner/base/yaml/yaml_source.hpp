@@ -31,7 +31,8 @@ struct Slot {
   bool lacks_colon = false;
   /// The key or dash begins here.
   std::size_t begin = 0;
-  /// The lead-in ends here: it includes the colon or dash, and the anchor and tag of the value.
+  /// The text that leads up to the value (the key and colon or the dash, and any anchor and tag) ends here. In `key:
+  /// &anchor content`, that is after `&anchor`.
   std::size_t lead = 0;
   /// The value itself runs from here to `end`. Both equal `lead` if no value is written.
   std::size_t content = 0;
@@ -46,6 +47,7 @@ class YamlSource {
   explicit YamlSource(std::string_view yaml);
 
   std::string_view text() const { return index_.text; }
+  /// Returns the text from `begin` up to, but not including, `end`.
   std::string_view part(std::size_t begin, std::size_t end) const { return text().substr(begin, end - begin); }
   const std::vector<YamlNode>& nodes() const { return nodes_; }
   /// Returns the key of the mapping's entry with this index.

@@ -64,8 +64,10 @@ struct ApplicationService {
   bool has_local_data = false;
   /// If true, the service may store writes, perhaps only in memory, so a restart may lose them.
   bool may_hold_writes = false;
+  /// If true, the service is meant to finish and exit, as a database migration does.
   bool is_job = false;
-  /// If true, the service is down after it has exited, even with exit code 0.
+  /// If true, the service publishes a port or runs a data store, so it is down after it has exited, even with exit code
+  /// 0. A job is never a server. A service may be neither, such as a queue worker.
   bool is_server = false;
   std::vector<PlannedMount> mounts = {};
   /// If set, these constraints replace the original ones, which may name node IDs, addresses or CPU architectures.
@@ -99,7 +101,7 @@ struct RehearsedApplication {
   std::vector<ExternalObject> externals;
   std::vector<ApplicationService> services;
   std::vector<WantedImage> images;
-  /// Each node gets a copy of these files and folders.
+  /// Each node gets a copy of these files and folders, which are collected from all PlannedMount::copy_of.
   std::vector<std::string> copied;
   /// All tasks together are expected to need this many bytes.
   std::int64_t memory = 0;
@@ -107,7 +109,9 @@ struct RehearsedApplication {
   std::optional<Probe> probe;
   /// The shell commands of --write and --read are either both set or both empty.
   std::string write, read;
-  /// A program may take this many seconds from its start to its first answer.
+  /// A program may take this many seconds from its start to its first answer (--wait). After a failure, a drill first
+  /// waits for Swarm to replace the tasks, and then up to this long for the clients to get answers. Below, "the wait"
+  /// means both.
   double wait_s = 0;
 
   /// If true, the user named no drills, so the planned ones are only candidates. The rehearsal looks where the tasks
@@ -123,7 +127,8 @@ struct ApplicationPrediction {
   /// The state says whether the application works, recovers by itself, has an unknown outcome, may stop, or stops. The
   /// values compare in this order.
   application::State state = application::State::unknown;
-  /// Swarm should start the lost tasks on other nodes within this many seconds.
+  /// Swarm should start the lost tasks of needed services on other nodes within this many seconds. The value is nullopt
+  /// if the report predicts no such time.
   std::optional<double> restart_s = {};
   /// If true, a data cluster loses a member, and may pause for an election.
   bool may_fail_over = false;
@@ -159,8 +164,8 @@ struct WritesSeen {
   std::string read_failure = {};
 };
 
-/// ServiceHit says how many of its tasks a service lost in a drill. Both numbers are 0 if the drill is a rolling
-/// update.
+/// ServiceHit says that a service lost `tasks_lost` of the `tasks` that it had before a drill. Both numbers are 0 if
+/// the drill is a rolling update.
 struct ServiceHit {
   std::string name;
   int tasks_lost = 0;
@@ -176,15 +181,16 @@ struct ApplicationSeen {
   std::optional<ClientSeen> writer = {};
   /// Says how many of the acknowledged writes were missing when they were read back.
   std::optional<WritesSeen> writes = {};
-  /// These services lost a task.
+  /// These services lost a task, or were updated by the drill.
   std::vector<ServiceHit> hit = {};
-  /// These needed services lost all their tasks.
+  /// These services of `hit` are needed, and lost all their tasks. They may have got new ones afterwards.
   std::vector<std::string> interrupted = {};
   /// These needed services still had no task at the end of the wait.
   std::vector<std::string> without_task = {};
   /// These services have local data, and started on another node without it.
   std::vector<std::string> moved_data = {};
-  /// Swarm took this many seconds to start all tasks that it could place.
+  /// Swarm took this many seconds from the failure to start all tasks that it could place. The time is measured only if
+  /// `interrupted` is not empty and ApplicationPrediction::promised() is true.
   std::optional<double> restarted_s = {};
   /// If true, the application answered again once all nodes were back.
   bool came_back = true;

@@ -14,14 +14,15 @@
 
 namespace planner::drills {
 
-/// Predicts whether the application keeps working and how soon its tasks restart, as the command `simulate` does.
-/// `cluster` models the Swarm, and `application` the services and stores that run on it. `failure` lists the lost nodes
-/// and cut links. `simulation` is the result of simulate_failure() for it: the effect on the nodes and the managers.
+/// Predicts whether the application keeps working and how soon its tasks restart, as the command `simulate` does. The
+/// prediction is a promise only if its state is `works` or `recovers`. `cluster` models the Swarm, and `application`
+/// the services and stores that run on it. `failure` lists the lost nodes and cut links. `simulation` is the result of
+/// simulate_failure() for it: the effect on the nodes and the managers.
 ApplicationPrediction predict_application(const model::Cluster& cluster, const application::Application& application,
                                           const failure::Failure& failure, failure::Simulation simulation);
 
-/// Returns the observed state: `works`, `recovers` or `stops`. The results of the clients decide. Without clients, the
-/// tasks of the required services decide.
+/// Returns the observed state: `works` (no pause), `recovers` (a pause that ended) or `stops` (still failing at the
+/// end). The results of the clients decide. Without clients, the tasks of the required services decide.
 application::State state_seen(const ApplicationSeen& seen);
 
 /// Returns the longest time without a successful answer, in seconds, or nullopt if there are no clients.
@@ -39,8 +40,8 @@ std::vector<std::string> broken_promises(const Drill& drill, const ApplicationSe
 /// drill. The report promises to survive such a move only if the service copies its data from its peers.
 bool leaves_data_behind(const Drill& drill, const ApplicationSeen& seen);
 
-/// Returns true if a promise was broken and the load on the machine cannot explain it: writes are gone, or a service
-/// lost all its tasks although the application was predicted to keep working.
+/// Returns true if a promise was broken and the load on the machine that runs the test Swarm cannot explain it: writes
+/// are gone, or a service lost all its tasks although the application was predicted to keep working.
 bool is_broken_on_any_machine(const Drill& drill, const ApplicationSeen& seen);
 
 /// Summarises the drill for the user, with the most important fact first. An example is "db came back empty: 212 of 212

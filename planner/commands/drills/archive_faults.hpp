@@ -27,7 +27,7 @@ struct GivenArchives {
   /// `processor` describes the CPU and the emulators of the machine that will run the images.
   Processor processor;
   /// The suggested commands save new archives under these file names. The list must have one more element than
-  /// `wanted`.
+  /// `wanted`, to allow for one archive for each image and one shared archive.
   std::vector<std::string> new_files;
 };
 

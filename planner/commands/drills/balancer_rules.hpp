@@ -9,6 +9,7 @@
 
 namespace planner::drills {
 
+/// The routing mesh forwards the port `published` of every node to the port `target` of a task.
 struct IngressPort {
   std::string protocol = "tcp";
   int target = 0;
@@ -21,7 +22,9 @@ struct IngressPort {
 struct TaskEndpoint {
   /// The service's virtual IP is empty with the endpoint mode dnsrr.
   std::string virtual_address;
+  /// The task has this IP address on the network.
   std::string address;
+  /// The service publishes these ports through the routing mesh.
   std::vector<IngressPort> ports = {};
   /// If true, the task is about to stop. It keeps its connections, but gets no new ones.
   bool disabled = false;

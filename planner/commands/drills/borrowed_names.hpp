@@ -16,7 +16,8 @@ struct BorrowedName {
   /// The image seems to really have this name. After `podman save nginx redis`, the name redis is borrowed, and its
   /// owner is nginx.
   std::string owner;
-  /// If false, the user may have added the tag on purpose.
+  /// If true, the tag is evidently wrong, as when the official name redis is on an nginx image whose configuration
+  /// never mentions redis. If false, the user may have added the tag on purpose.
   bool is_sure = false;
 };
 

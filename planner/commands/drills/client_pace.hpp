@@ -26,7 +26,10 @@ class ClientPace {
   /// Records the end of a request; `answered` means that it succeeded. Ignores a request that is not in flight.
   void ended(std::int64_t request, bool answered, double now);
 
-  /// Returns true if the next request should be sent now.
+  /// Returns true if the next request should be sent now. Until the first success, requests go one at a time, 2 to 5
+  /// seconds apart. After that, at most ten go out per second, and fewer as an outage goes on. The client rests after a
+  /// request for as long as it took, up to 2 seconds. If the request hangs, the next one waits at least `limit` /
+  /// kMostInFlight seconds from its start.
   bool is_due(double now) const;
 
  private:

@@ -15,8 +15,8 @@ struct Processor {
 
 enum class Runs { natively, emulated, never };
 
-/// Returns Docker's name for the architecture. Returns an empty string if the kernel's name is unknown or ambiguous, as
-/// on a 32-bit system.
+/// Returns Docker's name for `processor.architecture`. Returns an empty string unless that is a known 64-bit
+/// architecture.
 std::string docker_architecture(const Processor& processor);
 
 /// Says how an image built for `architecture` runs on the machine. Returns `natively` if either architecture is

@@ -44,6 +44,7 @@ struct Gap {
   double to = 0;
 };
 
+/// Returns the longest interval between `from` and `to` in which no successful request ended.
 Gap longest_gap_in(std::span<const LoggedRequest> requests, double from, double to);
 
 /// Summarises the requests that ended between `from` and `to`: how many there were, how many failed, and the longest

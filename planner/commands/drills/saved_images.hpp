@@ -18,8 +18,9 @@ WantedImage wanted_image(const std::string& written);
 /// Returns the fully qualified name, such as "docker.io/library/redis:latest" for redis.
 std::string full_name(const std::string& image);
 
-/// ImageWriter identifies the tool that saved an image, going by the names of its layer files. skopeo counts as
-/// `podman`.
+/// ImageWriter identifies the tool that saved an image, going by the names of its layer files. `containerd_store` is
+/// Docker with the containerd image store, and `podman` is Podman or skopeo. `other` covers the rest, including
+/// Docker's classic image store.
 enum class ImageWriter { other, containerd_store, podman };
 
 struct SavedLayer {

@@ -39,11 +39,11 @@ struct NodePath {
   std::string copy_of = {};
   /// `is_file` says whether a path that starts empty is a file or a folder.
   bool is_file = false;
-  /// The service runs as this user, such as "1000:1000".
+  /// The service that mounts the path runs as this user, such as "1000:1000".
   std::string user = {};
-  /// The service has this name in the Swarm.
+  /// The name of that service in the Swarm replaces {{.Service.Name}} in `path`.
   std::string service = {};
-  /// The service has this many replicas.
+  /// That service has this many replicas, so {{.Task.Slot}} ranges from 1 to `slots`.
   int slots = 1;
 };
 

@@ -1,6 +1,6 @@
 #pragma once
 // This file reads and queries a census, which is the list of all tasks of the application at one moment of a rehearsal.
-// A rehearsal causes failures (drills) in a test Swarm, and uses the census to choose drills until each important
+// A rehearsal causes failures (drills) in a test Swarm, and uses the census to choose drills until each required
 // service has lost a task. `plan` lists the nodes of that Swarm (engines), the user's services and the drills, each of
 // which names the engines that it affects. Engines and services are identified by their indices in these lists.
 #include <cstddef>
@@ -66,7 +66,7 @@ std::vector<std::size_t> bunched_services(const RehearsalPlan& plan, const TaskC
 /// managers.
 std::vector<EngineIndex> engines_lost(const RehearsalPlan& plan, const Drill& drill);
 
-/// Returns the sorted engines that keep their tasks in a drill.
+/// Returns the sorted engines that keep their tasks in a drill, which are all those that engines_lost() omits.
 std::vector<EngineIndex> engines_left(const Drill& drill);
 
 /// Returns the index in `plan.drills` of the drill that kills a task of the most services in `unhit`, which have not

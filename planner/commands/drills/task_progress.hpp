@@ -28,7 +28,8 @@ class TaskProgress {
 
   /// Returns for how many seconds the application has been at rest, or 0 if it is not. At rest means that the target
   /// services keep the same running tasks, none of their tasks is starting, and no first attempt of any service is
-  /// starting. Tasks that Swarm cannot place are ignored.
+  /// starting. A task is starting until its container runs and has passed its health check. Tasks that Swarm cannot
+  /// place are ignored.
   double at_rest_for(double now) const { return resting_since_ ? now - *resting_since_ : 0; }
 
   /// Returns the seconds since the last progress. Progress means that a first attempt is still starting, or that a slot
@@ -49,10 +50,10 @@ class TaskProgress {
   bool is_being_prepared() const;
 
   /// Returns true if a target service fails for a reason that a slow machine cannot explain: no node suits its task, or
-  /// its tasks end repeatedly, and not because of a timeout or a health check.
+  /// at least three of its tasks have ended by themselves, and not because of a timeout or a health check.
   bool fails_on_any_machine() const;
 
-  /// Returns true if nodes have repeatedly rejected the tasks of a target service, and none of its tasks runs.
+  /// Returns true if nodes have rejected at least three tasks of a target service, and none of its tasks runs.
   bool is_rejected() const;
 
  private:

@@ -28,7 +28,8 @@ class Batch {
   const std::string& obstacle() const { return draft_.obstacle; }
 
   /// Edits the files of `project`, adds the files of the recipes, and returns an empty string. If a file is not
-  /// writable, or cannot be edited without side effects, it returns the reason, and `project` must be discarded.
+  /// writable, belongs to several stacks, or cannot be edited without also changing other values, it returns the
+  /// reason, and `project` must be discarded.
   std::string apply_to(Project& project, const WhyNotWritable& why_not_writable) const;
 
   /// Returns the instructions and the lines to paste for a user who has to make the edits by hand.

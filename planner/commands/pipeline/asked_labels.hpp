@@ -1,8 +1,9 @@
 #pragma once
 // Estimates how many nodes have the labels that placement constraints ask for, when the input does not show the labels
 // of the nodes. A label either pins its services, so that their tasks have no other node to move to, or marks a group
-// of at least two nodes among which the tasks can move. A Cluster is the model of the whole Swarm, with its nodes and
-// services.
+// of at least two nodes among which the tasks can move. It pins if one of its services may keep data on its node or is
+// a member of a replicated system such as etcd, or if its key identifies a node, as in host=db1. A Cluster is the model
+// of the whole Swarm, with its nodes and services.
 #include <vector>
 
 #include "planner/base/model/cluster.hpp"

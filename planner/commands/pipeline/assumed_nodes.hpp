@@ -7,9 +7,10 @@
 
 namespace planner::pipeline {
 
-/// Sets `replicas` of each global service whose constraints ask for a label to the assumed number of nodes with that
-/// label. The number is one if the label ties a single data store, or a single member of a replicated one, to its node.
-/// Otherwise it is three, or the configured size of the replicated store if that is larger.
+/// A global service runs one task on each node that meets its constraints. If those ask for a label, this function
+/// guesses how many nodes have it, and stores that number in `replicas` of the service. The guess is one for a single
+/// data store, or a single member of a replicated one. Otherwise it is three, or the configured size of the replicated
+/// store if that is larger. assume_nodes calls this function itself.
 void assume_global_tasks(std::vector<model::Service>& services);
 
 /// Fills `cluster.topology` with nodes that satisfy the constraints of the services, and lists the assumptions for the

@@ -14,16 +14,19 @@ namespace planner::pipeline {
 /// is too large to copy, so the function moves from it and restores it before returning.
 void find_hazards(model::Cluster& cluster, stackfile::Stack& stack, const model::InputFiles& inputs);
 
-/// Works like find_hazards for planned stops of nodes, but keeps only the hazards to recovery. A planned stop must also
-/// protect a service that seems unable to start or to be reached.
+/// Replaces find_hazards in the commands that stop nodes on purpose, `maintain` and `migrate`. It keeps only the
+/// hazards to recovery. A service that seems unable to start or to be reached thus counts as working, and those
+/// commands protect it too.
 void find_hazards_of_stops(model::Cluster& cluster, stackfile::Stack& stack, const model::InputFiles& inputs);
 
-/// Runs the rules that apply to running services on the services of the cluster, whichever kind of input defined them.
+/// Lints the cluster's services as if they were already deployed, even if they come from stack files. Only the rules
+/// that also apply to a running Swarm (Rule::running) are used. Returns all their findings, whether or not they are
+/// hazards.
 std::vector<text::Finding> findings_after_deploy(const model::Cluster& cluster);
 
-/// Adds the hazards about pending tasks to `facts.cluster`. `facts` holds a Cluster and the results of its analysis.
-/// Its `capacity` (whether the tasks fit on the nodes) and `dump` (Docker's output, if the Swarm is running) must have
-/// been filled in. A simulation does not need these hazards, because it counts pending tasks itself.
+/// Adds the hazards about pending tasks to `facts.cluster.hazards`. `facts` holds a Cluster and the results of its
+/// analysis. Its `capacity` (whether the tasks fit on the nodes) and `dump` (Docker's output, if the Swarm is running)
+/// must have been filled in. A simulation does not need these hazards, because it counts pending tasks itself.
 void add_hazards_of_tasks(rules::Facts& facts);
 
 }  // namespace planner::pipeline

@@ -10,8 +10,9 @@
 namespace planner::pipeline {
 
 /// Reads the user's stack files, `inputs.stacks`, with the variables in `inputs`. `layout` is the parsed content of
-/// `file`, or nullopt if there is no layout. The stack files replace the layout's own services. A spec still declares
-/// which services replicate each other, and the dependencies and data of services with the same name.
+/// `file`, or nullopt if there is no layout. The stack files replace the layout's own services. What a spec declares
+/// about replication, dependencies and data still applies: if it says that web uses db, that holds for the services web
+/// and db of the stack files.
 Opened open_stacks(std::optional<Opened> layout, std::string_view file, const model::InputFiles& inputs);
 
 }  // namespace planner::pipeline

@@ -21,10 +21,12 @@ std::string names_of_engines(const drills::RehearsalPlan& plan);
 /// input `file`. `inputs.variables` must have PWD.
 std::set<std::string> paths_from_working_folder(std::string_view text, std::string_view file, model::InputFiles inputs);
 
-/// Sets `planned.plan.application`, and adds notes and errors to `planned`. The plan must already list its engines, and
-/// `inputs.variables` must be set. `report` is the analysis of the Swarm to boot, with its nodes and services.
-/// `application` says which of these services are required, and `question` has the user's options for `rehearse`, such
-/// as --probe. The mount sources in `also_copied` are copied to the nodes, as relative paths are.
+/// Sets `planned.plan.application`, which says what to deploy and test, and adds notes and errors to `planned`. The
+/// plan must already list its engines, and `inputs.variables` must be set. `report` is the analysis of the Swarm to
+/// boot, with its nodes and services. The parameter `application` is the failure model of these services, and says
+/// which of them must keep working. `question` has the user's options for `rehearse`, such as --probe. Mount sources
+/// with a relative path are copied to the nodes, and so are those in `also_copied`, which is the result of
+/// paths_from_working_folder().
 void describe_application(PlannedRehearsal& planned, const report::Report& report,
                           const application::Application& application, const ApplicationQuestion& question,
                           const model::InputFiles& inputs, const std::set<std::string>& also_copied);

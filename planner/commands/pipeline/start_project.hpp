@@ -39,14 +39,15 @@ struct RecipeRequest {
   std::string service;
   /// Each pair has the name and the text of one of the user's stack files.
   std::vector<std::pair<std::string, std::string>> files;
-  /// If true, the user named the files explicitly, so they must have the service.
+  /// If true, the user named the files explicitly, so the request is refused if they lack the service. If false, a
+  /// missing service is allowed, and the recipe then replaces nothing.
   bool files_named = false;
   /// This callback reads a file by its path. It is used for the env files of the replaced service.
   model::FileLookup read = {};
 };
 
 struct PreparedRecipe {
-  /// `findings` lists the errors of files that are not valid YAML.
+  /// `findings` lists the errors of files that are not valid YAML. If there are any, no other field is set.
   std::vector<text::Finding> findings;
   /// `refusal` says why the request cannot be carried out. The text is empty if it can.
   std::string refusal;
@@ -54,7 +55,7 @@ struct PreparedRecipe {
   std::string service;
   /// These files define the old service.
   std::vector<std::string> found_in;
-  /// `written` holds the texts of the generated files, and notes for the user.
+  /// `written` holds the texts of the generated files, and notes for the user. It is empty after a refusal.
   recipes::WrittenRecipe written;
   /// If true, the recipe's services run only on nodes that have certain labels.
   bool needs_labels = false;

@@ -1,7 +1,8 @@
 #pragma once
 // This file implements the command `suggest`, which finds the best distribution of the managers and of the members of
-// replicated stores, such as etcd, over the sites (zones). The input is a spec (the TOML file that describes a Swarm),
-// Docker's output about a running Swarm, or stack files. The result is text, JSON or the changed spec.
+// replicated stores, such as etcd, over the sites (zones). Distributions are ranked first by the user's survival goals
+// that they miss, such as surviving the loss of any one zone. The input is a spec (the TOML file that describes a
+// Swarm), Docker's output about a running Swarm, or stack files. The result is text, JSON or the changed spec.
 #include <string>
 #include <string_view>
 #include <vector>

@@ -18,20 +18,22 @@ FileKind kind_of(std::string_view name, std::string_view text);
 /// Returns whether the text has tables or messages of the docker client, and no spec or stack file begins before them.
 bool is_docker_text(std::string_view text);
 
-/// Returns whether some line begins JSON other than a stack file, and no spec, stack file or env file begins before it.
+/// Returns whether JSON, such as the output of `docker inspect`, begins at some line. Other text, such as a shell
+/// prompt, may precede it. A stack file in JSON does not count, and neither does JSON inside a spec, a stack file or an
+/// env file.
 bool holds_json(std::string_view text);
 
 /// Returns the first JSON error in one file of a dump, or nullopt if there is none or the file is empty or has tables.
 std::optional<text::Finding> syntax_error_of_dump(std::string_view text, std::string_view file);
 
-/// Names the kind of file that a command expects. `layout` is a spec or a dump, `table` gives the regions and zones of
-/// hosts, `baseline` lists accepted lint findings, `settings` is a TOML file with [lint], and `variables` is an env
-/// file.
+/// Names the kind of file that a command expects. `layout` is a spec or a dump, `table` is the file of --places with
+/// the regions and zones of hosts, `baseline` lists accepted lint findings, `settings` is a TOML file with [lint], and
+/// `variables` is an env file.
 enum class Wanted { spec, dump, layout, stack, table, baseline, settings, variables };
 
-/// Returns an error if the text is clearly not of the wanted kind. The error says what the text is, and which command
-/// takes it. An unclear case gives nullopt, and is left to the parser. `who` is the command or option that wants the
-/// file; it may be empty.
+/// Returns an error if the text is recognised as another kind than `wanted`, such as a stack file in place of a spec.
+/// The error says what the text is, and which command takes it. An unrecognised text gives nullopt, and is left to the
+/// parser. `who` is the command or option that wants the file; it may be empty.
 std::optional<text::Finding> refuse_kind(std::string_view text, std::string_view file, Wanted wanted,
                                          std::string_view who = {});
 

@@ -12,7 +12,8 @@ namespace planner::intake {
 /// Builds the shrunken text. Everything but the tasks keeps its text, line and column, so error positions stay right.
 class LargeDump {
  public:
-  /// Takes the next bytes of the file; the first piece shows the encoding. Returns false once the dump is too large.
+  /// Takes the next bytes of the file; the first piece shows the encoding. Returns false once a size limit is exceeded,
+  /// such as 4 GiB of input or text::kLargestDump bytes of shrunken text.
   bool add(std::string_view bytes);
 
   /// Returns the shrunken text as UTF-8, together with the file's original encoding. The caller passes this Input to

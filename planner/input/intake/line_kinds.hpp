@@ -7,8 +7,9 @@
 
 namespace planner::intake {
 
-/// These helpers recognize Markdown code fences, shell prompts and messages of other programs, and split and trim
-/// lines.
+/// is_fence recognizes a Markdown code fence, and is_prompt a shell prompt. noise_in describes such a line or a message
+/// of another program ("a prompt"), and returns "" for content. take_line removes and returns the first line of a text,
+/// and trimmed strips whitespace from both ends.
 using tables::is_fence, tables::is_prompt, tables::noise_in, tables::take_line, tables::trimmed;
 
 /// Returns whether the line is a TOML header, or a top-level key of a stack file such as `services:`.

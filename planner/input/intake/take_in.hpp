@@ -17,7 +17,8 @@ namespace planner::intake {
 struct Form {
   /// The file has this encoding and byte order mark.
   SavedAs saved{};
-  /// These unrelated lines were emptied in the text, or will be skipped by the parser of Docker's tables.
+  /// These lines, such as shell prompts and login banners, are not content. They were emptied in the text, or will be
+  /// skipped by the parser of Docker's tables.
   std::vector<SkippedLine> skipped{};
   /// This line is the first that had escape sequences; 0 means that none had.
   int coloured_line = 0;
@@ -35,9 +36,9 @@ struct Input {
   Form form{};
 };
 
-/// Says whether bytes that are not UTF-8 are kept, or are guessed to be Windows-1252. The values of TOML specs, stack
-/// files and env files get deployed, so nothing is guessed there: their parsers report such a byte. In the output of
-/// docker commands, the encoding is always guessed.
+/// Says whether bytes that are not UTF-8 are kept, or are guessed to be Windows-1252, the Windows variant of Latin-1.
+/// Use `keep` for TOML specs, stack files and env files: their values get deployed, so their parsers must report such a
+/// byte. For JSON and for Docker's tables and messages, `keep` acts like `guess`.
 enum class Latin1 { keep, guess };
 
 /// Decodes and cleans the content of the file named `file`. A text with Docker's tables or messages keeps its prompts

@@ -21,8 +21,8 @@ struct QuorumSpec {
   /// The key is the NAME in the table's header.
   std::string key;
   text::SourceRange where;
-  /// Every task of the `services` is a member. `members` names the location (such as a zone) or host of each member
-  /// outside the stack.
+  /// The group consists of all tasks of the `services`, plus one server outside the stack for each entry of `members`.
+  /// Such an entry names the host or the location (such as a zone) of that server.
   Texts services, members;
   /// This many members must be up. Without a value, a majority must be up.
   Integer needs;
@@ -31,8 +31,8 @@ struct QuorumSpec {
 /// Returns the number of tasks of a service, or nullopt if that is not known.
 using TaskCount = std::function<std::optional<int>(const model::Service&)>;
 
-/// Returns an error for each service name that is not among `services`, and for each `needs` that exceeds the number of
-/// members. `file` is the file name that the errors show.
+/// Returns an error for each service name that is not among `services`, and for each `needs` that exceeds the size of
+/// its group. `file` is the file name that the errors show.
 std::vector<text::Finding> check_quorums(std::span<const QuorumSpec> quorums, std::span<const model::Service> services,
                                          const TaskCount& tasks_of, std::string_view file);
 

@@ -7,7 +7,7 @@
 namespace planner::layout {
 
 /// Returns the text with `dispatcher_heartbeat` in [network] set to `seconds`. The spec must be valid. Returns the text
-/// unchanged if it cannot be edited faithfully.
+/// unchanged if the edited text would not parse to the same content apart from that key.
 std::string with_heartbeat(std::string_view spec, double seconds);
 
 }  // namespace planner::layout

@@ -20,7 +20,8 @@ struct CountedManager {
 /// Describes managers to add that share the same failure domains.
 struct NewManagers {
   /// Each new manager has a host name here, such as "fra-c-manager-1", which no existing machine may have. The edit
-  /// writes the names into the spec only if naming the machines by position could give other names.
+  /// writes the names into the spec if naming the machines by position could give other names, or if
+  /// ManagerEdits::name_new is set.
   std::vector<std::string> names;
   /// The new managers must list these failure domains from [domains], such as a provider or a power feed.
   std::vector<std::string> domains;
@@ -36,8 +37,9 @@ struct PlaceManagers {
 };
 
 struct ManagerEdits {
-  /// Both lists hold host names from `nodes`.
+  /// These machines from the spec's `nodes` lists, given by host name, gain or lose the manager role.
   std::vector<std::string> promote, demote;
+  /// These changes add new managers and remove counted ones.
   std::vector<PlaceManagers> places;
   /// If this is true, the names of new managers are written even where a count would give the same names.
   bool name_new = false;

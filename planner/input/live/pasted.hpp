@@ -32,12 +32,14 @@ struct ListedNode {
 /// Holds a row of `docker service ps`. The task refers to its service and node by name here, not by id.
 struct ListedTask {
   DumpedTask task;
-  bool global = false;   // The task belongs to a global service.
-  bool of_node = false;  // The table lists the tasks of only one node.
+  bool global = false;  // The task belongs to a global service.
+  /// The command above the table lists the tasks of only one node, as `docker node ps` does.
+  bool of_node = false;
   text::SourceRange where{};
   /// This is the line number of the table heading or shell command above the row. The rows of one table share it.
   int list = 0;
-  /// The command that printed the table has a filter, so any task may be missing from it.
+  /// That command has another kind of filter, so any task may be missing. At most one of `of_node` and `filtered` is
+  /// set.
   bool filtered = false;
 };
 
@@ -60,7 +62,7 @@ struct EngineInfo {
 /// Collects everything that was read from the pasted text.
 struct Pasted {
   std::vector<DumpedNode> described;  // These nodes come from `docker node inspect --pretty`.
-  /// These nodes come from `docker node ls`.
+  /// These nodes come from `docker node ls`. A node may appear several times here, and in `described` too.
   std::vector<ListedNode> nodes;
   std::vector<std::string> promoted;  // The output of `docker node promote` reports these names or ids as promoted.
   std::vector<ListedTask> tasks;

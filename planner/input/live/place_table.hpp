@@ -15,14 +15,14 @@
 namespace planner::live {
 
 /// Looks up each node of `dump`, the parsed state of the Swarm, in the table. `request` holds the user's options, with
-/// the content of FILE in `request.table`. The result has a location for each node, or an error message with its line.
+/// the content of FILE in `request.table`. The result has the places of each node, or an error message with its line.
 Places places_in_table(const Dump& dump, const model::PlaceLabels& request);
 
 /// Returns whether the text has the heading line of such a table.
 bool names_places(std::string_view table);
 
-/// Returns sentences that warn of unused columns that look like places, and of cells that are empty or have a
-/// placeholder such as "TBD". Each sentence names its line.
+/// Returns sentences that warn of ignored columns whose heading is a kind of place, such as "room" or "city", of empty
+/// region and zone cells, and of placeholders such as "TBD". Each sentence names its line.
 std::vector<std::string> notes_on_places(std::string_view table);
 
 }  // namespace planner::live

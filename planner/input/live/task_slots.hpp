@@ -14,10 +14,12 @@ namespace planner::live {
 /// and the others follow from newest to oldest.
 using Slot = std::vector<const DumpedTask*>;
 
-/// Returns whether the task's desired state says that it should run, now or soon.
+/// Returns true unless the task's desired state is "shutdown", "remove" or "complete".
 bool is_meant_to_run(const DumpedTask& task);
 
-/// Returns whether the service's restart policy can leave a slot without a task, or is not known.
+/// Returns whether Swarm may give up replacing the service's tasks: the restart condition is "none" or "on-failure",
+/// max_attempts is above 0, or the dump does not show the restart policy. The result is false for a job, and for a
+/// service that is known to have 0 replicas.
 bool may_be_given_up(const DumpedService& service);
 
 /// Groups the tasks of one service into slots. `global` says whether the service is in global mode.
@@ -26,8 +28,9 @@ std::vector<Slot> slots_of(const std::vector<const DumpedTask*>& tasks, bool glo
 /// Returns the slots of each service for which may_be_given_up() is true, keyed by service id.
 std::map<std::string_view, std::vector<Slot>> slots_by_service(const Dump& dump);
 
-/// Returns how many restarts already count against max_attempts if the node of the slot's first task fails. Where the
-/// dump cannot distinguish a restart from an update, the result errs on the low side.
+/// Returns how many of the restart policy's max_attempts the slot has used. It counts the consecutive restarts that led
+/// to `slot.front()`, within the policy's `window` and since the last update of the service. Where the dump cannot
+/// distinguish a restart from an update, the result errs on the low side.
 int restarts_used(const DumpedService& service, const Slot& slot);
 
 /// Returns whether `swarmplan snapshot` wrote the dump, which then has every task that is meant to run.

@@ -26,17 +26,18 @@ struct NodeRange {
 
 /// Lists the nodes that meet the constraints of a service, including those that are drained, paused, down or too small.
 struct Eligible {
-  /// The ranges are in the order of the pools.
+  /// Each run is a range of consecutive eligible nodes. The runs are in the order of the pools.
   std::vector<NodeRange> runs;
-  /// If a constraint cannot be evaluated from the topology, such as one on node.id, its text is here. `runs` then has
-  /// all nodes that may meet it.
+  /// This is the text of one constraint that cannot be evaluated, such as one on node.id, or empty if there is none.
+  /// `runs` includes all nodes that may meet it.
   std::string undecided;
-  /// The flag is false if a constraint has a variable without a value, or if Swarm refuses a constraint.
+  /// The flag is false if a constraint has a variable without a value, or if Swarm refuses a constraint. `undecided`
+  /// then has that constraint, and `runs` ignores it.
   bool readable = true;
   /// These constraints could be evaluated.
   std::vector<docker::Constraint> decided = {};
   /// If the input does not show node labels (Topology::labels_unknown), this set has the labels that the service
-  /// requires, such as "db=true". `runs` ignores those constraints.
+  /// requires, such as "db=true". `runs` ignores those constraints, and they are in neither `decided` nor `undecided`.
   std::set<std::string> unseen = {};
 };
 
@@ -64,6 +65,7 @@ class EligibleNodes {
 
   /// Returns all nodes of the Swarm, as one range for each pool.
   const std::vector<NodeRange>& all() const { return all_; }
+  /// Returns the cached pool_attributes of the pool.
   const docker::NodeAttributes& attributes(model::PoolIndex pool) const { return attributes_[pool]; }
 
  private:

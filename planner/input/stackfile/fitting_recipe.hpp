@@ -15,24 +15,26 @@ struct TestedRecipe {
   std::string_view name;
   /// Messages show this name, such as "PostgreSQL".
   std::string_view product;
-  /// Clients connect to the service of this name, unless the recipe replaces an existing service.
+  /// Clients connect to the service of this name, such as "db", unless the recipe replaces an existing service.
   std::string_view service;
   /// Points to the section of the recipe's documentation on importing existing data, such as `OPERATIONS.md, "Move
   /// existing data in"`. It is empty for Traefik.
   std::string_view data_steps = {};
   /// Points in the same way to the section on restoring a backup into the deployed recipe. It may be empty.
   std::string_view restore_steps = {};
-  /// These sentences tell the user what the recipe requires of an application, and introduce an SQL query that checks
-  /// it. The field may be empty.
+  /// These sentences tell the user what the recipe requires of an application, such as a primary key for every table.
+  /// They end by announcing an SQL query that checks it, which is not part of this text. The field may be empty.
   std::string_view demands = {};
 };
 
+/// Returns all recipes: "postgres", "redis", "traefik" and "mariadb".
 std::span<const TestedRecipe> tested_recipes();
 
-/// Returns null for an unknown name.
+/// Returns the recipe with this TestedRecipe::name, or null if there is none.
 const TestedRecipe* find_recipe(std::string_view name);
 
-/// Returns the recipe that can replace the service for its clients, or null if there is none.
+/// Returns the recipe for the server that the service runs, or null if there is none. MySQL gets "mariadb", and Valkey
+/// gets "redis". Redis replicas, Sentinels and Traefik 1 get none.
 const TestedRecipe* recipe_for(const model::Service& service);
 
 /// Returns true if the recipe would replace MySQL with MariaDB. Only the user may make that choice.
@@ -43,6 +45,7 @@ inline constexpr std::string_view kFromMySqlToMariaDb =
     "The recipe runs MariaDB in place of MySQL, so check that your application supports MariaDB. The data moves only "
     "as a dump. MariaDB stores JSON as text, and lacks the operators -> and ->> and indexes on expressions.";
 
+/// product_of returns this name if the Redis recipe runs Valkey.
 inline constexpr std::string_view kValkey = "Valkey";
 
 /// Returns the product that the recipe runs in place of this service. That is TestedRecipe::product, except that the
@@ -56,6 +59,7 @@ std::string why_no_recipe(const model::Service& service);
 /// Returns the folder into which `init` writes the recipe by default, such as "recipes/postgres".
 std::string default_folder(const TestedRecipe& recipe);
 
+/// The stack file in a recipe's folder has this name.
 inline constexpr std::string_view kRecipeStackFile = "stack.yml";
 
 }  // namespace planner::stackfile

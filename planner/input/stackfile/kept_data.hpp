@@ -68,7 +68,7 @@ struct KeptData {
   std::vector<std::string> servers = {};
   /// The mount with the worst reach has this path on the node, if it has any.
   std::string path = {};
-  /// The data of these mounts may stay behind when a task moves.
+  /// Lists the mounts whose reach is worse than `all`. Their data may stay behind when a task moves.
   std::vector<MountData> staying = {};
   /// Names, for messages, the volumes and directories in which the service keeps data that all nodes can access: "the
   /// volume media" or "/mnt/pool".
@@ -79,13 +79,15 @@ struct KeptData {
   bool certificates = false;
   /// The service mounts this cluster volume, which only one node can use at a time.
   std::optional<ExclusiveVolume> exclusive_volume = {};
-  /// If a database, cache or queue has mounts and none covers its data folder, it needs a volume at this path.
+  /// If a database, cache or queue has mounts and none covers its data folder, it needs a volume at this path in the
+  /// container. `unmounted` is then true as well.
   std::string missing_mount = {};
   /// If a mount covers the data folder only in some versions of the program, this clause states the assumed version.
   /// For example, PostgreSQL 18 moved its data folder, and an image tag may not show the version.
   std::string condition = {};
-  /// Lists the storage system (MountData::system) of each shared mount, including read-only mounts. Unlike `servers`,
-  /// it also covers storage whose server is not known.
+  /// Lists the storage system (MountData::system) of each shared mount, including read-only mounts. For a volume media
+  /// on the NFS server nas1, `storage` has "the volume media", and both `servers` and `systems` have "nas1". Storage
+  /// whose server is not known has an entry in `systems`, but none in `servers`.
   std::vector<std::string> systems = {};
 
   /// Returns true if a task that moves to another node may find its data missing.
@@ -98,13 +100,13 @@ std::string left_behind_words(const KeptData& data);
 
 /// Identifies the source of a mount. Two mounts with the same volume name or the same location have the same data.
 struct MountSource {
-  /// The name is empty for a bind mount and for an anonymous volume.
+  /// Names the mounted volume. It is empty for a bind mount and for an anonymous volume.
   std::string volume = {};
   /// If true, `docker stack deploy` prefixes `volume` with the name of the stack.
   bool of_stack = false;
   /// The location is a path on the node or "server:/export". It is empty if the driver chooses it.
   std::string location = {};
-  /// The name is empty for the local driver.
+  /// Names the volume's driver. It is empty for the local driver.
   std::string driver = {};
 };
 
@@ -118,10 +120,10 @@ class DataPlaces {
   /// Takes both lists from the parsed stack whose services will be queried.
   explicit DataPlaces(const Stack& stack) : DataPlaces(stack.definitions.volumes, stack.shared) {}
 
-  /// Returns which nodes can access the source of a mount, whether or not the service writes data to it.
+  /// Describes the storage behind a mount and which nodes can access it, whether or not the service writes data to it.
   MountData source_of(const model::Service& service, const model::Mount& mount) const;
 
-  /// Resolves the source of a mount through the volume definitions.
+  /// Returns the volume name and location of a mount, by which callers tell whether two mounts have the same data.
   MountSource identity_of(const model::Mount& mount) const;
 
   /// Works like source_of, but gives DataReach::none to a mount that keeps no data of the service, such as a read-only

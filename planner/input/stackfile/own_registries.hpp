@@ -17,7 +17,9 @@ struct OwnRegistry {
   std::string address;
   /// This service runs the registry. It is null for a loopback address whose port no service in the input publishes.
   const model::Service* service = nullptr;
-  /// Only the port matches the service, so the host may be a node of this Swarm or another machine.
+  /// If true, `service` is a registry that publishes the port of `address`, but nothing shows that the host is a node
+  /// of this Swarm, as with "build1:5000". It is false for a loopback address, and for a host that a proxy routes to
+  /// `service`.
   bool guessed = false;
 };
 

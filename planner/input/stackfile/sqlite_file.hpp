@@ -19,9 +19,9 @@ struct SqliteFile {
 /// swarmplan.data=disposable.
 std::optional<SqliteFile> find_sqlite(const model::Service& service);
 
-/// Works like find_sqlite, but returns the database only if its mount is a network file system or is declared to be
-/// shared. `places` looks up the storage behind a mount, and must be built from the volume definitions of the service's
-/// stack.
+/// Works like find_sqlite, but returns the database only if its mount is a network file system or the user declares it
+/// shared, for example with the label swarmplan.data=all. `places` looks up the storage behind a mount, and must be
+/// built from the volume definitions of the service's stack.
 std::optional<SqliteFile> find_sqlite_on_network(const model::Service& service, const DataPlaces& places);
 
 /// Returns the caveat that a report adds to its claims about which failures the application survives, when

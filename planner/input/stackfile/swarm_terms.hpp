@@ -22,7 +22,8 @@ std::vector<model::Attachment> attachments_of(const model::Service& service);
 
 /// Applies the conversions of `docker stack deploy`: networks, volumes, secrets and configs get their names in the
 /// Swarm, a command line is split into words, and defaults are written out. `stack` is the service's own stack, which
-/// supplies the name prefix and the top-level definitions.
+/// supplies the name prefix and the top-level definitions. It does not call with_placement, which is applied earlier,
+/// when the Stack is built.
 model::Service as_deployed(const Stack& stack, model::Service service);
 
 /// Describes a number that the analysis depends on, but that a variable sets at deploy time.

@@ -12,9 +12,12 @@ namespace planner::systems {
 /// Returns a quorum for each set of servers that share pieces of data, such as a data tier of Elasticsearch. A
 /// ClusterQuorum is such a quorum (model::DataQuorum) with a suffix for its id, such as "hot". `system` describes the
 /// product, including its usual number of copies. `group` has all services of one cluster, each with its settings.
-/// `voters` is the quorum, already computed, of the servers that vote in the cluster's elections. If a set consists of
-/// exactly the voters, the number of failures that its data tolerates is stored in `voters.tolerates`, and no quorum is
-/// returned for the whole set.
+/// `voters` is the quorum, already computed, of the servers that vote in the cluster's elections.
+///
+/// If the servers with the data are exactly the voters, they get no second quorum. Instead, `voters.tolerates` is set
+/// to the number of failures that the data tolerates. The exception is a cluster of four to nine servers that keeps
+/// one copy in each of three configured localities (such as zones) of up to three servers. It gets several quorums of
+/// three servers, one from each locality.
 std::vector<ClusterQuorum> count_copies(const System& system, const std::vector<Member>& group,
                                         model::DataQuorum& voters);
 

@@ -1,7 +1,7 @@
 #pragma once
 // Works out how many servers of one cluster, such as an etcd cluster or a MongoDB replica set, must be up. The answer
 // consists of quorums, each a set of servers of which a certain number must be up. In both functions, `system`
-// describes the product, and `group` has the services that form the cluster, with their settings.
+// describes the product, and `group` has the services that form the cluster, each as a Member with its settings.
 #include <string>
 #include <vector>
 
@@ -25,7 +25,8 @@ struct ClusterQuorum {
 std::vector<ClusterQuorum> count_members(const System& system, const std::vector<Member>& group);
 
 /// Records in `quorum` how the cluster replicates its writes, and which servers are arbiters. Any server may become the
-/// primary, so the least safe settings count.
+/// primary, so the least safe settings count. Call it for each quorum that count_members returns, or for one that the
+/// user has declared.
 void add_replication(const System& system, const std::vector<Member>& group, model::DataQuorum& quorum);
 
 }  // namespace planner::systems

@@ -24,8 +24,8 @@ struct NamedService {
   bool has_unread_variables = false;
 };
 
-/// Pairs a service that runs a server with the cluster settings that were read from its command and environment, such
-/// as its peers and its votes.
+/// A Member is one server: a service that runs the clustered product. `config` has the cluster settings that were read
+/// from its command and environment, such as its peers and its votes.
 struct Member {
   const NamedService* named = nullptr;
   MemberConfig config = {};
@@ -33,7 +33,8 @@ struct Member {
 
 /// Splits `servers`, which all run the same product, into clusters. Each server is in exactly one cluster, and the
 /// order is kept. `all` has every service of the input, because a client's connection string or a setup script may list
-/// the members. If `by_name` is true, the same configured cluster name is enough to join servers of one stack.
+/// the members. Set `by_name` for a product whose servers find each other by a cluster name alone. The same configured
+/// name is then enough to join servers of one stack.
 std::vector<std::vector<Member>> group_servers(std::vector<Member> servers, std::span<const NamedService> all,
                                                bool by_name);
 

@@ -38,6 +38,7 @@ enum class Voting {
 
 /// Describes a system's internal data that has its own replication factor, such as Kafka's consumer offsets.
 struct OwnData {
+  /// The internal data has this many copies.
   int copies = 0;
   /// A write needs this many copies. With 0, it needs as many as for other data.
   int needed = 0;
@@ -54,33 +55,36 @@ struct MemberConfig {
   std::vector<std::string> peers = {};
   /// A setting that names all voters, such as etcd's --initial-cluster, names this many. Without one, it is 0.
   int listed = 0;
-  /// The server waits for this many voters, as with Consul's -bootstrap-expect. The cluster may have more.
+  /// The server waits for this many voters, as with Consul's -bootstrap-expect, or 0 if no setting says so. Unlike
+  /// `listed`, this is only a minimum: the cluster may have more.
   int expected = 0;
   /// The server has this many votes, which may be 0.
   int weight = 1;
-  /// A setting requires this many members to be up, such as the quorum of Redis Sentinel.
+  /// A setting requires this many members to be up, such as the quorum of Redis Sentinel. This applies on top of the
+  /// Voting rule. Without such a setting, it is 0.
   int at_least = 0;
   /// The server is told that it is in this failure domain, as with CockroachDB's --locality.
   std::string locality = {};
   /// `weight` is a guess, because the input does not show whether the server votes.
   bool guessed = false;
-  /// The name of the image is the only evidence of a cluster.
+  /// If true, the evidence in `sign` is only the name of the image, such as mariadb-galera, and not a setting.
   bool by_image = false;
-  /// Servers of this system may count as a cluster even if `sign` is empty. For example, the services etcd1, etcd2 and
-  /// etcd3 of one stack count as a cluster without any settings.
+  /// If true, the server needs no evidence: even if `sign` is empty, it may form a cluster with servers of similar
+  /// names. For example, the services etcd1, etcd2 and etcd3 of one stack count as a cluster without any settings.
   bool plain = false;
-  /// A configuration file, which swarmplan does not read, is the only evidence of a cluster.
+  /// If true, the evidence in `sign` is only a configuration file, which swarmplan does not read.
   bool by_file = false;
   /// The server keeps copies of the data, so it is not an arbiter or a pure controller.
   bool holds_data = true;
-  /// Each piece of data has this many copies. The number is 0 if the settings do not show it.
+  /// Each piece of data has this many copies. With 0, the settings do not show it, and Copies::assumed applies.
   int copies = 0;
+  /// Each entry describes data that has its own number of copies instead of `copies`.
   std::vector<OwnData> own_data = {};
   /// The server holds only the data of these tiers, such as "hot". With an empty list it holds any data.
   std::vector<std::string> tiers = {};
   /// The server may become the primary. Otherwise it can only vote.
   bool may_lead = true;
-  /// The server may become a synchronous standby.
+  /// The server may become a synchronous standby, which confirms each write before the primary acknowledges it.
   bool may_confirm = true;
   /// The task of this Redis Sentinel also runs one of the data servers among which it elects a primary.
   bool beside_server = false;
@@ -96,7 +100,8 @@ struct MemberConfig {
   std::optional<int> synchronous = {};
   /// `synchronous` is assumed to be 1, because Patroni's configuration is in a variable whose value is not known.
   bool configuration_hidden = false;
-  /// This many members may be down, if the settings determine that number.
+  /// If set, at most this many members may be down, as with MinIO's parity. This applies on top of the Voting rule and
+  /// of `at_least`.
   std::optional<int> tolerates = {};
   /// If set, the server's settings replace the default in System::voting, as Galera's pc.ignore_sb does.
   std::optional<Voting> voting = {};
@@ -167,7 +172,8 @@ struct System {
   /// A service that runs one of these programs of `servers`, such as "mongod", is a server whatever its image is
   /// called.
   std::string_view own_programs = {};
-  /// A database with one of these words anywhere in its settings may be in a cluster of this system.
+  /// These words, such as "galera wsrep", hint at a cluster of this system wherever they occur in a database's
+  /// settings. Only names_known_cluster reads them; unlike `signs`, they do not make a server a member.
   std::string_view cluster_words = {};
   /// This text tells users which members vote, and how many are needed.
   std::string_view rule;
@@ -201,19 +207,22 @@ struct System {
   bool majority_confirms = false;
   /// A write waits for all members, until an unresponsive member has been excluded.
   bool all_confirm = false;
+  /// Only a system that keeps each piece of data on some of its members, as Kafka does, sets this field.
   Copies copies = {};
   /// Says which members have a write by the time it is acknowledged: only the primary (`asynchronous`), the primary and
   /// some standbys (`standbys`), or more than half (`majority`). With `no_data`, the members only vote.
   model::Replication replication = model::Replication::unknown;
-  /// A client that is given one member learns the others from that member.
+  /// If true, a client that is given one member learns the others from it. If false, a client that names only one
+  /// member depends on that member.
   bool clients_learn = false;
   /// The system elects its primary through one of these other systems, as Patroni does through etcd. Commas separate
   /// the names.
   std::string_view uses = {};
   /// The system in `uses` watches the servers and promotes one, as Sentinel does. Without it they are not a cluster.
   bool promoted_by_uses = false;
-  /// If true, a member of another cluster depends on the one server of this system that it names. For example, a Kafka
-  /// broker that names only one of three ZooKeeper servers stops with that server.
+  /// The dependency that is described at `clients_learn` is normally ignored if the client is itself a member of
+  /// another cluster. If true, it counts there too. For example, a Kafka broker that names only one of three ZooKeeper
+  /// servers stops with that server.
   bool binds_other_stores = false;
   SettingWords settings = {};
 
@@ -229,9 +238,10 @@ struct System {
   std::string_view identity = {};
 };
 
+/// Returns the descriptions of all systems.
 std::span<const System> known_systems();
 
-/// Returns null for an unknown name.
+/// Returns the system with this System::name, or null if there is none.
 const System* find_system(std::string_view name);
 
 /// Returns true if writes to the cluster pause whenever it loses a member (System::all_confirm). `quorum` describes one
@@ -241,6 +251,7 @@ bool waits_for_all_members(const model::DataQuorum& quorum);
 /// Returns true if the text contains one of the System::cluster_words of any system.
 bool names_known_cluster(std::string_view text);
 
+/// Says which system a service runs, and what its settings show about its cluster.
 struct Server {
   const System* system = nullptr;
   MemberConfig config = {};

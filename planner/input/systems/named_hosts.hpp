@@ -19,8 +19,8 @@ class ServiceNames {
   explicit ServiceNames(std::span<const NamedService> services);
 
   /// Returns the services that `host` means for a task of `stack`, as indices into the constructor's list. `host` is in
-  /// lower case, and may be "tasks.db", "db.backend" or "STACK_db". A service of another stack counts only if it has
-  /// that name on a network that `stack` joins.
+  /// lower case, and may be "tasks.db", "db.backend" or "STACK_db". If `stack` has no service of that name, the result
+  /// comes from another stack, provided that exactly one has the name on a network that `stack` joins.
   std::span<const std::size_t> resolve(std::string host, const std::string& stack) const;
 
   /// Works like resolve, but matches only the exact name, and ignores networks.
@@ -48,8 +48,9 @@ class ServiceNames {
 /// Holds a word from a command or a variable that may be a host name.
 struct HostWord {
   std::string name;
-  /// If this is false, the word may also be a database name or a subcommand. It then counts as a host only if it
-  /// resolves to a database, a cache or a queue.
+  /// If true, the word counts as a host whichever service it resolves to, like "db" in "db:5432" or DB_HOST=db. If
+  /// false, it may also be a subcommand or a database name, like "shop" in POSTGRES_DB=shop. It then counts as a host
+  /// only if it resolves to a database, a cache or a queue.
   bool certain = false;
 };
 

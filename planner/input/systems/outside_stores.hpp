@@ -11,9 +11,9 @@
 
 namespace planner::systems {
 
-/// Returns the sorted host names of the missing stores that seem to be in the Swarm. Only a name without a dot counts,
-/// because no public DNS resolves it. `roles[i]` says whether `services[i]` is itself a store, or is optional like a
-/// tool or a job. The settings of such services are skipped.
+/// Returns the sorted host names of the stores that are outside the input but seem to be in the Swarm, such as "db".
+/// Only a name without a dot counts, because no public DNS resolves it. `roles[i]` says whether `services[i]` is itself
+/// a store, or is optional like a tool or a job. The settings of such services are skipped.
 std::vector<std::string> outside_stores(std::span<const NamedService> services,
                                         std::span<const model::ServiceRole> roles);
 

@@ -35,8 +35,8 @@ struct Setting {
 struct ProgramSettings {
   /// Flags come first, because they take precedence over variables.
   std::vector<Setting> settings;
-  /// The entrypoint and the command have these words, apart from those with ":" or "=". A path is cut to its last
-  /// component.
+  /// These are the words of the entrypoint and the command, except those that contain ":" or "=". A path is cut to its
+  /// last component: "/usr/bin/etcd" gives "etcd".
   std::vector<std::string> words;
   /// The entrypoint and the command are joined into this line.
   std::string command;
@@ -59,6 +59,8 @@ struct ProgramSettings {
   bool runs(Words names) const;
 };
 
+/// Collects the settings from the entrypoint, the command and the environment, including flags inside variables such as
+/// JAVA_OPTS.
 ProgramSettings settings_of(const model::Service& service);
 
 /// Normalises a name: "--initial-cluster" and "INITIAL.CLUSTER" both give "initial_cluster".

@@ -24,9 +24,10 @@ class StoreHosts {
   /// `names` resolves host names to `services`. Both must outlive this object.
   StoreHosts(std::span<const NamedService> services, const ServiceNames& names);
 
-  /// Returns the possible host names in the command and the variables of the store. Each HostWord has a name, and says
-  /// whether that is certainly a host. One of the common_variables counts only if it names a peer of the store, or a
-  /// server through which the store elects its primary, as Patroni does through etcd.
+  /// Returns the possible host names in the command and the variables of the store. If HostWord::certain is false, the
+  /// word may also be a database name or a subcommand. The common_variables are taken to be the application's. They are
+  /// skipped unless they name another member of the store's cluster, or a server through which the store elects its
+  /// primary, as Patroni does through etcd.
   std::vector<HostWord> of(const NamedService& store);
 
  private:

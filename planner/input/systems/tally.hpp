@@ -21,15 +21,19 @@ struct Tally {
   bool size_unknown = false;
   /// This many selected services have 0 replicas.
   int stopped = 0;
-  /// The settings list this many voters, or 0 if they have no complete list. Only tally_of_voters sets the field.
+  /// A setting that names all voters, such as etcd's --initial-cluster, names this many, including those that tasks()
+  /// counts. The value is 0 without such a setting. Only tally_of_voters sets the field.
   int listed = 0;
 
+  /// Returns the number of tasks of the selected services, leaving out services whose number is unknown.
   int tasks() const { return static_cast<int>(weights.size()); }
   /// Returns the number of tasks plus the voters that are not among the user's services (`quorum.unseen`). If etcd's
   /// settings list three peers and the stack runs two of them, the result is 3.
   int members() const { return tasks() + quorum.unseen; }
+  /// Returns true if no service is selected, or all selected ones have 0 replicas.
   bool empty() const { return quorum.services.empty(); }
-  /// Returns true if there is, or may be, more than one server.
+  /// Returns true if there is, or may be, more than one server. If the settings list exactly one voter, the result is
+  /// false however many tasks run.
   bool several() const { return !empty() && listed != 1 && (size_unknown || members() > 1 || listed > 1); }
 };
 

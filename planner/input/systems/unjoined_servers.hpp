@@ -10,8 +10,8 @@
 
 namespace planner::systems {
 
-/// Returns true for a server of a known database or clustered product that runs the public image, and has no setting,
-/// file or script that could join it to another server.
+/// Returns true for a server of a known database or clustered product that runs a stock image (such as postgres, not a
+/// custom build), and has no setting, file or script that could join it to another server.
 bool is_unjoined(const NamedService& named);
 
 /// Sets DataQuorum::separate for each of the `quorums` (groups of supposedly replicating servers) that consists only of

@@ -16,7 +16,8 @@ struct UnusableLabel {
   /// the label's value at deploy time.
   text::Finding finding;
   /// This clause for reports says why nothing can be guaranteed for the service. It is empty if the intended label
-  /// could not have made the result of the analysis worse.
+  /// could not have made the result of the analysis worse. For example, a misplaced swarmplan.optional=true only leaves
+  /// the service required.
   std::string uncertainty;
 };
 

@@ -17,8 +17,9 @@ namespace planner::tables {
 /// Says what the rows of a table list.
 enum class Listed { nodes, tasks, services };
 
-/// Says what a column means. `name` also stands for HOSTNAME, and `status` for a task's CURRENT STATE. `unused` marks
-/// columns that swarmplan ignores, such as PORTS.
+/// Says what a column means. Most values are named after the column's title. `engine` is ENGINE VERSION, and `desired`
+/// is DESIRED STATE. `name` also stands for HOSTNAME, and `status` for a task's CURRENT STATE. `unused` marks columns
+/// that swarmplan ignores, such as PORTS.
 enum class Cell {
   id,
   name,
@@ -46,6 +47,7 @@ struct DockerTable {
 /// Returns the three tables, in the order of Listed.
 std::span<const DockerTable> docker_tables();
 
+/// Returns whether `cell` is the meaning of the column.
 inline bool means(const Column& column, Cell cell) { return column.meaning == static_cast<int>(cell); }
 
 /// Describes the heading line of a pasted table: which table it is, and which columns it has.

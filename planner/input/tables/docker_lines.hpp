@@ -18,7 +18,7 @@ using Lines = std::span<const std::string_view>;
 
 /// Holds the cells of a row, indexed by the meaning of their column. A missing cell is empty.
 struct DockerRow {
-  /// The row describes a node, a task or a service.
+  /// The value is `nodes`, `tasks` or `services`, and says which table the row is from.
   Listed listed{};
   std::array<std::string, static_cast<std::size_t>(Cell::unused) + 1> cells{};
   /// The row ends before the table's columns MANAGER STATUS and ENGINE VERSION. It looks like a worker's row, but may
@@ -46,8 +46,9 @@ struct RowRead {
   std::string why_not{};  // If `row` is empty, this clause says why the first line is not a row.
 };
 
-/// Parses a row from as many of the lines as fit the columns of `heading`, which belongs to the same table. `width` is
-/// the least width of the terminal: only a line of at least that many characters can have been wrapped inside a word.
+/// Parses a row from as many of the lines as fit the columns of `heading`, which belongs to the same table. The
+/// terminal was at least `width` characters wide, so a shorter line was not wrapped inside a word. Pass
+/// HeadingRead::width if the table has a heading line.
 RowRead read_row(Lines lines, const Heading& heading, int width);
 
 /// Removes `prefix` from the start of the line, ignoring differences in numbers and in whitespace. A line without that

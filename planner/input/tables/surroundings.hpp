@@ -9,9 +9,11 @@ namespace planner::tables {
 /// Takes the first line off the text, and returns it without its line end.
 std::string_view take_line(std::string_view& text);
 
+/// Returns the text without its leading and trailing whitespace.
 std::string_view trimmed(std::string_view text);
 /// Returns the text without its leading whitespace.
 std::string_view from_first_word(std::string_view text);
+/// Returns whether one of `starts` is a prefix of the line. Leading whitespace is not skipped.
 bool begins_with_any(std::string_view line, std::initializer_list<std::string_view> starts);
 
 /// Returns whether `name` can be a TOML key or a user name: it has only letters, digits, quotes, "_", "-" and ".".

@@ -29,7 +29,7 @@ std::vector<Word> words_of(std::string_view line);
 /// Works like words_of(), but drops the words that are only marks, such as "*", "<--" and "-----".
 std::vector<Word> bare_words_of(std::string_view line);
 
-/// Returns the start of the line up to its first separator.
+/// Returns the start of the line, with any marks, up to the first place where words_of() would split it.
 std::string_view first_raw_word(std::string_view line);
 
 /// Joins the `text` of the words with single spaces.
@@ -65,8 +65,8 @@ struct RowFit {
   std::string why_not{};       // This clause says why the row does not fit: "it lacks its STATUS".
 };
 
-/// Assigns each word to the column that it stands under. If that fails, it tries all assignments that keep the words in
-/// order, and succeeds if exactly one of them makes every cell valid.
+/// Splits a row into cells, first with cells_by_position(). If that fails, it tries all assignments that keep the words
+/// in order, and succeeds if exactly one of them makes every cell valid.
 RowFit fit_row(Words row, std::span<const Column> columns);
 
 }  // namespace planner::tables

@@ -36,11 +36,13 @@ struct PlannedMaintenance {
   bool knows_services() const { return !approved.services.empty(); }
 };
 
-/// Returns the plan as a Story, a document of sections and paragraphs that is wrapped at `columns`. With
-/// `only_warnings`, the document omits the steps that the script performs by itself.
+/// Describes the maintenance in a Story, a document of sections and paragraphs that is wrapped at `columns`. With
+/// `only_warnings`, it gives the version that maintain.sh prints, without the steps that the script performs by itself.
 report::Story maintenance_story(const PlannedMaintenance& maintained, int columns, bool only_warnings);
 
+/// Returns the whole maintenance_story() as text.
 Terminal emit_maintenance_text(const PlannedMaintenance& maintained, int columns);
+/// Returns the output of `maintain --format json`.
 JsonText emit_maintenance_json(const PlannedMaintenance& maintained);
 /// Returns maintain.sh, which works through the batches and checks the Swarm before each one.
 Shell emit_maintenance_script(const PlannedMaintenance& maintained);

@@ -26,7 +26,9 @@ struct PlannedMigration {
 /// `only_warnings`, the document omits the steps that have no warning.
 report::Story migration_story(const PlannedMigration& migrated, int columns, bool only_warnings);
 
+/// Returns the plan as text that is wrapped at `columns`.
 Terminal emit_migration_text(const PlannedMigration& migrated, int columns);
+/// Returns the plan as a JSON document.
 JsonText emit_migration_json(const PlannedMigration& migrated);
 /// Returns migrate.sh, which runs the steps and checks the Swarm before each one.
 Shell emit_migration_script(const PlannedMigration& migrated);

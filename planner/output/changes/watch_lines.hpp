@@ -27,9 +27,9 @@ Shell warnings_function(report::Story story);
 /// of the approved state. `lines` has a machine_line() for each node.
 Shell nodes_function(const Shell& lines);
 
-/// Returns the line of `approved_nodes` for one node. The node is expected to be in `state`, which is "active" (Ready,
-/// with availability Active), "ready" (Ready, if it is in the Swarm) or "any". The script connects to `ssh_address`, or
-/// to `address` if `ssh_address` is empty.
+/// Returns the line of `approved_nodes` for the node `name`. `state` says what the script requires of the node:
+/// "active" (Ready, with availability Active), "ready" (either Ready or not in the Swarm at all) or "any" (nothing).
+/// The script connects to `ssh_address` or, if that is empty, to the node's own `address`.
 Shell machine_line(const std::string& name, std::string_view state, const std::string& address,
                    const std::string& ssh_address);
 

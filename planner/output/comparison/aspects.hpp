@@ -13,14 +13,15 @@ namespace planner::comparison {
 /// Finds the services that no longer mount the volume or the folder that has their data.
 std::vector<ReportChange> mount_changes(const ReportPair& reports);
 
-/// Finds the services whose placement has changed, so that they may not run on the node that has their data.
+/// Finds the services whose placement has changed, so that a task might start on a node that lacks their data.
 std::vector<ReportChange> node_changes(const ReportPair& reports);
 
 /// Finds the conditions that are new, stricter or gone. A condition is something that must be true for the verdict of a
 /// report to hold, such as "every node has the image of web".
 std::vector<ReportChange> condition_changes(const ReportPair& reports);
 
-/// Finds notable changes in the longest restart time of each service, and in the yearly downtime of the application.
+/// Finds the services whose longest restart time has grown or shrunk by a factor of more than 1.5. Also reports the
+/// application's yearly downtime if it has changed by more than both 1% and one minute, or if only one report has it.
 std::vector<ReportChange> downtime_changes(const ReportPair& reports);
 
 }  // namespace planner::comparison

@@ -38,7 +38,8 @@ class MountIdentity {
   const ReportSummary& after_;
 };
 
-/// Returns a map key for the source. The key is made from its path or export, or else from its volume name.
+/// Returns a map key for the source. The key is made from its path or export, or else from its volume name. It ignores
+/// the driver and the stack's prefix, so comparing keys does not replace has_same_data.
 std::string key_of(const stackfile::MountSource& source);
 
 }  // namespace planner::comparison

@@ -2,8 +2,8 @@
 // Compares an earlier report with the present one for `report --against`, and prints what changed and what got worse. A
 // report's verdict says which failures an application on a Swarm survives. A part is one thing that the application
 // needs, such as a service, a replicated cluster or the managers. A level is a kind of failure domain, such as "node"
-// or "zone". A state says what the loss of one such domain does to a part: "works", "recovers", "unknown", "may_stop"
-// or "stops".
+// or "zone". A state says what the loss of one such domain does to a part: "works", "recovers" (by itself, after an
+// interruption), "unknown", "may_stop" (depending on where Swarm has placed the tasks) or "stops", from best to worst.
 #include <cstdint>
 #include <string>
 #include <variant>
@@ -24,10 +24,11 @@ enum class Aspect : std::uint8_t {
   one_domain,
   /// A loss has another effect on the part. The values are states, and a new part has no `before`.
   state,
-  /// A permanent loss destroys more or less data: "none", "recent", "unknown" or "all". A part without data has no
-  /// value.
+  /// A permanent loss destroys more or less data: "none", "recent" (the last writes), "unknown" or "all". A part
+  /// without data has no value.
   data_lost,
-  /// The data is stored differently: in a "volume", in a volume that may be "left_behind", or only in the "task".
+  /// The data is stored differently: in a "volume", in a volume that is "left_behind" on its node if the task moves, or
+  /// only in the container of the "task".
   volume,
   /// The longest restart time has changed. The values are seconds.
   restart,
@@ -61,7 +62,7 @@ struct ReportChange {
   /// If false, the earlier report shows only that the state was in a range, such as from "works" to "recovers".
   /// `before` is then the end of that range that is nearest to `after`.
   bool exact = true;
-  /// Changes are sorted by this rank. A higher one means a worse present state.
+  /// This rank orders ReportChanges::changes. A higher one means a worse present state.
   int gravity = 0;
   /// The reason is worded to follow "because". For Aspect::data_left, it describes the whole change in sentences.
   std::string why = {};
@@ -76,7 +77,7 @@ struct ReportChanges {
   bool services_compared = true;
   /// If false, the earlier report lacks the volumes, the folders and the restart times.
   bool data_compared = true;
-  /// The worst change comes first.
+  /// The changes with `worse` come first. Within both groups, Aspect::data_left leads, followed by falling `gravity`.
   std::vector<ReportChange> changes;
 
   /// Returns true if anything got worse.

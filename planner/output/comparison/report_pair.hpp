@@ -17,8 +17,8 @@ class ReportPair {
   /// Matches the parts. Both reports must outlive this object.
   ReportPair(const ReportSummary& earlier, const ReportSummary& present);
 
-  /// Returns the name that a part or a member of a quorum had in the earlier report. That is `id` unless it was
-  /// renamed.
+  /// Returns the name that a part or a member of a quorum had in the earlier report. Here and below, `id` is its name
+  /// in the present report. The two are equal unless it was renamed.
   const std::string& earlier_name(const std::string& id) const;
 
   /// Returns the earlier version of a part of the present report, or null if the part is new.
@@ -35,6 +35,7 @@ class ReportPair {
   /// Returns true if is_better holds for any id.
   bool has_better_part() const { return !better_.empty(); }
 
+  /// `before` is the earlier report, and `after` the present one.
   const ReportSummary& before;
   const ReportSummary& after;
 

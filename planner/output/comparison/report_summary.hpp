@@ -1,9 +1,10 @@
 #pragma once
 // Parses a JSON report of any swarmplan release since 0.4.0 into the values that `report --against` compares. A
 // report's verdict says which failures an application on a Swarm survives. A part is one thing that the application
-// needs, such as a service or a quorum (a group of services, its members, that replicate each other). A level is a kind
-// of failure domain, such as "node" or "zone". A state says what the loss of one such domain does to a part. From best
-// to worst, the states are works, recovers (by itself), unknown, may_stop (with some task placements) and stops.
+// needs, such as a service or a quorum (a group of services, its members, that replicate each other). A part is
+// unchecked if the input said too little to evaluate it. A level is a kind of failure domain, such as "node" or "zone".
+// A state says what the loss of one such domain does to a part. From best to worst, the states are works, recovers (by
+// itself), unknown, may_stop (with some task placements) and stops.
 #include <map>
 #include <optional>
 #include <set>
@@ -89,6 +90,7 @@ struct StoredMount {
 /// Describes where one service keeps its data, as an entry of `stored_data` in the JSON does.
 struct StoredData {
   std::vector<StoredMount> mounts;
+  /// The service has these placement constraints.
   std::vector<std::string> constraints;
   std::string data_folder;      // The program writes to this container path, which is empty if it is unknown.
   std::set<std::string> nodes;  // These nodes may run the service. The set is empty if they are unknown.
@@ -127,9 +129,9 @@ struct ReportSummary {
   bool complete = true;
   /// If false, the report is from 0.5.0 or older, and lacks the stored data, the restarts and the kinds of conditions.
   bool shows_data = true;
-  /// The cluster has several domains on each of these levels, which go from small to large.
+  /// The cluster has several domains on each of these levels, which go from small to large: "node", then "zone".
   std::vector<std::string> levels;
-  /// The cluster has only one domain on each of these levels.
+  /// The cluster has only one domain on each of these levels, such as "region" if all nodes are in one region.
   std::set<std::string> single;
   /// Maps each level to the state of the whole application.
   std::map<std::string, application::State> verdict;

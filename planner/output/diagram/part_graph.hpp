@@ -13,8 +13,9 @@
 namespace planner::diagram {
 
 /// Says how a part fares after a failure. A part `recovers` if it works again by itself after an interruption. It is
-/// `blocked` if it runs but depends on a part that stops. The `may_` values depend on where Swarm has placed the tasks.
-/// The order is from best to worst, and page/word_parts.js has the same list.
+/// `blocked` if it runs but depends on a part that stops. It is `unknown` if the analysis can show neither that it
+/// survives nor that it stops. The `may_` values depend on where Swarm has placed the tasks. The order is from best to
+/// worst, and page/word_parts.js has the same list.
 enum class PartState { works, recovers, unknown, may_be_blocked, may_stop, blocked, stops };
 
 /// Returns the name that the style sheet uses for the state, such as "may-stop".
@@ -61,6 +62,7 @@ struct PartGraph {
   std::vector<std::string> notes;
 };
 
+/// The first title heads the whole graph, and the second labels the group of boxes that have PartBox::apart.
 inline constexpr std::string_view kGraphTitle = "Who needs whom";
 inline constexpr std::string_view kApartTitle = "The application does not need these";
 

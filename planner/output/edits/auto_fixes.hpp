@@ -19,7 +19,9 @@ struct AutoFix {
     recipe,          // A recipe, which is a tested stack that runs the service replicated, replaces the service.
     shared_storage,  // The data of the service moves to storage that all nodes share.
     settings,        // Settings change, such as replicas, constraints or the heartbeat.
-    pin,             // The service is pinned to its node. It survives no more failures, but never starts empty.
+    /// The service is pinned to the node that has its data. It still stops with that node, but cannot start elsewhere
+    /// on an empty volume.
+    pin,
   };
 
   std::string part;  // The fix is for the part with this id.
@@ -54,8 +56,8 @@ Change change_for_hazard(const WrittenInput& input, const model::Hazard& hazard)
 /// Returns all automatic fixes, including those with an obstacle. The best fix of a part precedes its alternatives.
 std::vector<AutoFix> find_auto_fixes(const WrittenInput& input, const std::vector<text::Finding>& findings);
 
-/// Returns true if some automatic fix is safe and has no obstacle. `--fix` may still decline it, because only `--fix`
-/// checks whether a recipe takes over all settings of the service.
+/// Returns true if some automatic fix has neither `is_unsafe` nor `obstacle` set. `--fix` may still decline it, because
+/// only `--fix` checks whether a recipe takes over all settings of the service.
 bool has_auto_fix(const WrittenInput& input, const std::vector<text::Finding>& findings);
 
 }  // namespace planner::edits

@@ -18,7 +18,7 @@ namespace planner::edits {
 struct Sharing {
   /// The shared storage is mounted at this path on every node, such as "/mnt/shared".
   std::string root = {};
-  /// Maps the name of each volume to its new folder below `root`.
+  /// Maps the name of each volume to its new folder, whose path includes `root`: "db" to "/mnt/shared/db".
   std::map<std::string, std::string> volumes = {};
   /// Maps the host path of each bind mount to its new folder. None of the paths lies inside another.
   std::map<std::string, std::string> paths = {};
@@ -48,7 +48,8 @@ struct Change {
   std::optional<double> heartbeat = {};
 };
 
-/// Adds the contents of `more` to `change`. A node label that both have is set once.
+/// Adds the contents of `more` to `change`. A node label that both have is set once. If both set `sharing.root`,
+/// `managed`, `swarm_provider` or `heartbeat`, the value of `more` wins.
 void merge(Change& change, const Change& more);
 
 }  // namespace planner::edits

@@ -39,12 +39,14 @@ struct DataMove {
   std::vector<std::string> services = {};  // The services with these names mount the data.
 };
 
+/// Holds all edits and manual steps of one change. `spec`, `machines` and `links` are separate edits of the spec. A
+/// file index refers to ComposeSource::files, where 0 is the spec and the stack files follow.
 struct Draft {
   std::vector<SpecKey> spec = {};
   std::vector<SpecMachine> machines = {};
   /// Each item is a new network link for the spec, given as a TOML list of the two places that it connects.
   std::vector<std::string> links = {};
-  /// Maps the index of a stack file in the list of input files (ComposeSource::files) to the edits of that file.
+  /// Maps the index of a stack file to the edits of that file.
   std::map<int, std::vector<yaml::KeyChange>> stacks = {};
   /// The files of these stacks get a higher `version` (see version_change).
   std::set<std::string> new_versions = {};
@@ -53,10 +55,11 @@ struct Draft {
   /// If true, `commands` includes a `docker service update`.
   bool updates_services = false;
 
+  /// The user must copy this data before the next deploy.
   std::vector<DataMove> moves = {};
   /// These sentences warn of mounts that will still point to the old location of moved data.
   std::vector<Phrase> left_behind = {};
-  /// Maps the index of a file, where 0 is the spec, to short descriptions of its edits, such as "removed db".
+  /// Maps the index of a file to short descriptions of its edits, such as "removed db".
   std::map<int, std::vector<Phrase>> summary = {};
   /// The text says why a needed edit could not be drafted. It is empty if the draft is complete.
   std::string obstacle = {};

@@ -43,8 +43,8 @@ class MountIndex {
   /// Returns the mounts of `path` and of all paths below it.
   ServiceMounts under(const std::string& path) const;
 
-  /// Returns the outermost mounted folder that contains `path`, or else `path` itself. Mounts of the whole node, as
-  /// monitoring agents have them, do not count.
+  /// Returns the outermost mounted folder that contains `path`, or else `path` itself. Mounts of system or log folders,
+  /// such as / or /var/log in a monitoring agent, do not count.
   std::string outermost(const std::string& path) const;
 
   /// Returns the name of the volume as `docker volume ls` shows it.

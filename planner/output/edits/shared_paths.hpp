@@ -32,8 +32,8 @@ class SharedPaths {
   /// Reserves `folder`, whose path includes the root. Returns false if it overlaps a mounted or reserved folder.
   bool take(const std::string& folder);
 
-  /// Reserves and returns a folder for the volume. It appends a number if the name is taken, or if a bind mount would
-  /// need that folder when it moves.
+  /// Reserves and returns a folder for the volume: "/mnt/shared/db" for "db". It appends a number, as in "db-2", if the
+  /// name is taken, or if a bind mount such as "./db" would need that folder when it moves.
   std::string take_for_volume(const std::string& volume);
 
  private:

@@ -14,7 +14,8 @@ namespace planner::edits {
 /// The report uses this root in its examples if the user has declared no shared storage.
 inline constexpr std::string_view kUsualRoot = "/mnt/shared";
 
-/// Returns the first path that the user has declared as shared and that can serve as the root, or an empty string.
+/// Returns the first path that the user has declared as shared, for use as the root. It skips "/", paths that contain
+/// ":" or "$", and paths that a service mounts as a whole. Returns an empty string if no path is left.
 std::string root_for_data(const WrittenInput& input);
 
 /// Holds the plan for one service, or the reason why there is none.
@@ -26,7 +27,7 @@ struct StorageMove {
   /// If the program must be the only writer of its files, this warning says that a network partition can start a second
   /// task. Otherwise it is empty.
   std::string risk = {};
-  /// If true, no file lock is known to keep such a second task out of the files.
+  /// If true, no file lock is known to keep such a second task out of the files. It is false if `risk` is empty.
   bool may_corrupt = false;
 };
 

@@ -31,7 +31,7 @@ class WrittenInput {
   /// Returns true if a spec, and not a running Swarm, describes the nodes and their labels.
   bool has_spec() const { return cluster.has_layout() && !cluster.live; }
 
-  /// Returns true if the spec has a table for the service.
+  /// Returns true if the service has a TOML table in the spec, and false if it is defined only in stack files.
   bool is_in_spec(const model::Service& service) const;
 
   /// Returns the files that are deployed together. `stack` is a name from `--stack NAME=FILE`, or empty without that

@@ -29,15 +29,16 @@ struct ScalingPool {
   const model::Pool* pool = nullptr;
   /// The key depends on the spec's order: "eu.a-worker-2" is the second autoscaled pool of workers in eu.a.
   std::string key;
-  /// The id, such as "eu.a-worker-pool=large", stays the same if the spec is reordered.
+  /// The id stays the same if the spec is reordered. It joins the place, the role and any label or CIDR that
+  /// identifies the nodes of the pool: "eu.a-worker-pool=large" for the engine label pool=large.
   std::string id;
 };
 
 /// Returns the autoscaled pools in the order of the spec.
 std::vector<ScalingPool> scaling_pools(const model::Topology& topology);
 
-/// Returns the autoscaled pools on which an unedited cloud-init.yaml would install a different release of Docker Engine
-/// than the spec asks for.
+/// All machines share one cloud-init.yaml, which by default installs the release of Docker Engine that most autoscaled
+/// pools ask for. Returns the autoscaled pools that ask for another release, sorted by id.
 std::vector<ScalingPool> pools_with_other_release(const model::Topology& topology);
 
 /// Returns the id of the place at `level` (`group` of regions, `region`, `zone` or `rack`) that contains the pool, or

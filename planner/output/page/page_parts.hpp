@@ -18,7 +18,7 @@ namespace planner::page {
 struct SuggestedManager {
   /// The node is nullopt for a manager to add.
   std::optional<model::NodeIndex> node;
-  /// The place is nullopt if the manager belongs on a site that the cluster does not have yet.
+  /// The place is nullopt if the manager belongs in a zone that the cluster does not have yet.
   std::optional<model::PlaceIndex> place;
   /// A manager to add would be in these declared domains. The indices refer to Topology::domains.
   std::vector<int> declared;
@@ -35,8 +35,8 @@ struct Suggestion {
   std::vector<SuggestedManager> managers;
 };
 
-/// Returns the best placement on the existing sites, followed by the best one with a new site. The list is empty if
-/// there is nothing to change.
+/// Returns the best placement in the existing zones, followed by the best one with an additional zone. The list is
+/// empty if there is nothing to change.
 std::vector<Suggestion> suggestions_of(const rules::Facts& facts);
 
 /// Returns the worst state that the summary at the top of the report mentions, which sets the summary's colour. A State
@@ -60,7 +60,8 @@ Xml tiles_html(const diagram::Diagram& diagram, const std::vector<Suggestion>& s
 /// stops. page_types.js documents the format.
 JsonText script_facts(const rules::Facts& facts, const std::vector<Suggestion>& suggestions);
 
-/// Adds the keys about network links, edge locations and DNS to the `json` that script_facts builds.
+/// Adds the keys about network links, edge regions (whose machines are outside the Swarm) and DNS to the `json` that
+/// script_facts builds.
 void add_network_facts(const rules::Facts& facts, Json& json);
 
 }  // namespace planner::page

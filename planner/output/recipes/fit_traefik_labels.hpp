@@ -1,6 +1,6 @@
 #pragma once
-// Copies the labels of the user's existing Traefik service, such as the route to its dashboard, into the Traefik
-// recipe. A recipe is a tested, highly available stack file that replaces the service.
+// Moves the labels of the user's existing Traefik service, such as the route to its dashboard, into the Traefik recipe.
+// A recipe is a tested, highly available stack file that replaces the service.
 #include <vector>
 
 #include "planner/output/recipes/fitting.hpp"

@@ -16,9 +16,10 @@ bool replaces_valkey(const Fitting& fitting);
 /// Changes the image, the user and the program names of the recipe's servers to those of Valkey.
 void switch_to_valkey(Fitting& fitting);
 
-/// Returns the words of VALKEY_EXTRA_FLAGS, which the official image's entrypoint appends to the old server's
-/// command-line `arguments`, and marks that variable as handled. Returns an empty list, and leaves the variable
-/// unhandled, if the entrypoint may not have run or the value contains quotes or backslashes.
+/// Returns the words of the old service's variable VALKEY_EXTRA_FLAGS, which the official image's entrypoint appends to
+/// the server's command-line `arguments`. Removes the variable from `fitting.old`, so that it is not reported as left
+/// out of the recipe. Changes nothing and returns an empty list if the service does not run Valkey, sets its own
+/// `entrypoint` or starts the server through a shell or script, or if the value contains quotes or backslashes.
 std::vector<std::string> take_extra_flags(Fitting& fitting, const ServerArguments& arguments);
 
 }  // namespace planner::recipes

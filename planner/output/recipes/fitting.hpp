@@ -1,10 +1,10 @@
 #pragma once
 // Declares the steps that "fit" a recipe, a tested stack file for a highly available service: they copy into it the
 // settings of the user's old service, which it replaces. A database recipe runs three servers, called members, behind a
-// proxy. A step "takes" each old setting that it handles. A setting that no step takes is "left over" and, unless it is
-// known not to matter, is reported to the user. An OldSetting is one such setting, such as a port, a mount or a
-// variable, and OldService tracks those not yet taken. A RecipeLines::Path lists the YAML keys that lead to a value in
-// the recipe.
+// proxy. A step "takes" each old setting that it handles. To "move" a setting is to take it and write it into the
+// recipe. A setting that no step takes is "left over" and, unless it is known not to matter, is reported to the user.
+// An OldSetting is one such setting, such as a port, a mount or a variable, and OldService tracks those not yet taken.
+// A RecipeLines::Path lists the YAML keys that lead to a value in the recipe.
 #include <optional>
 #include <string>
 #include <string_view>
@@ -44,6 +44,7 @@ struct Fitting {
 
   /// Returns the YAML path of the service that clients connect to.
   RecipeLines::Path front() const { return {"services", std::string(recipe.service)}; }
+  /// Returns the YAML path of that service's labels.
   RecipeLines::Path front_labels() const { return {"services", std::string(recipe.service), "deploy", "labels"}; }
   /// Returns the YAML paths of the three member services.
   std::vector<RecipeLines::Path> members() const;
@@ -85,8 +86,8 @@ bool is_host_network(const OldService& old, const OldSetting& setting);
 /// `port` is the old setting that chose the server's port, if any. Without it, `default_port` applies, such as 5432.
 void fit_proxy(Fitting& fitting, int default_port, std::optional<OldSetting> port);
 
-/// Takes the old `image` setting if the image is a known one. Otherwise warns that the recipe does not use that image,
-/// and ends the warning with `consequence`, which says what may be missing.
+/// Takes the old `image` setting if the image is the official one, pgvector's or Bitnami's. Otherwise warns that the
+/// recipe does not use that image, and ends the warning with `consequence`, which says what may be missing.
 void take_image_or_warn(Fitting& fitting, std::string_view consequence);
 
 /// Raises the image tag of the recipe's `service` to the release `old`, if that release is later.
@@ -109,7 +110,8 @@ struct FilePlaces {
   std::vector<RecipeLines::Path> mounts;
   /// No moved mount may overlap this data directory of the recipe.
   std::string_view data = {};
-  /// The servers may run as a different user than the old one, so secrets and configs are made readable by all.
+  /// If true, the recipe's servers may run as a different user than the old server, so secrets and configs are made
+  /// readable by all.
   bool other_user = true;
 };
 
@@ -139,8 +141,8 @@ struct MemberVariables {
 };
 
 /// Copies the known variables to the members. With `has_scripts` it copies all that are not reserved, because init
-/// scripts may read any variable. An unofficial image may have read any variable too, so its unknown ones are left
-/// over.
+/// scripts may read any variable. An unofficial image may have read any variable too, so with such an image all
+/// variables outside `known` are left over, even if they are copied.
 void fit_other_variables(Fitting& fitting, const MemberVariables& variables, bool has_scripts);
 
 /// Returns true for a mount at /etc/localtime or /etc/timezone.

@@ -16,8 +16,8 @@ namespace planner::recipes {
 struct ServerProgram {
   /// The executable has one of these names. Each has a space on both sides: " mariadbd mysqld ".
   std::string_view names;
-  /// This option, such as "--requirepass", takes the password. A "$$NAME" or "$$(cat FILE)" after it stays in the
-  /// arguments for the caller to handle, whereas elsewhere "$$NAME" is replaced by the variable's value.
+  /// This option, such as "--requirepass", takes the password. take_arguments normally replaces "$$NAME" with the value
+  /// from the service's environment. Directly after this option, it leaves "$$NAME" and "$$(cat FILE)" unchanged.
   std::string_view password_option = {};
 };
 

@@ -44,8 +44,8 @@ class OldService {
 
   /// Puts a setting that the recipe cannot use back into remaining().
   void leave(OldSetting setting) { remaining_.push_back(std::move(setting)); }
-  /// Adds a command-line option, originally written as `words`, to remaining(). `name` is empty if the words are not an
-  /// option.
+  /// Adds a command-line option, originally written as `words`, to remaining(). `name` is empty for words that name no
+  /// option, such as a positional argument.
   void leave_option(std::string name, std::string value, std::vector<std::string> words);
 
   /// Must be called for each variable whose value is written into the new stack file. It records whether the value came

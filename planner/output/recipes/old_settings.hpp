@@ -18,13 +18,14 @@ struct OldSetting {
   enum class Kind { key, network, port, variable, label, option, mount, secret, config };
 
   Kind kind = Kind::key;
-  /// A mount is named by its target, and a nested key by its path, such as "deploy.placement".
+  /// A variable, label, network, secret or config has its own name. A mount is named by its target, a port by its text
+  /// ("80:8080") or its `target`, and a key by its dotted `path` ("deploy.placement").
   std::string name;
   /// These YAML keys lead from the service to the value, or to the list that contains the value.
   std::vector<std::string> path;
   /// The value of a network is its list of aliases.
   yaml::YamlValue value;
-  /// A variable's value comes from this env file. The path is empty for all other settings.
+  /// If the setting is a variable from an env file, this names that file. Otherwise it is empty.
   std::string env_file{};
   /// An option was written as these command-line words.
   std::vector<std::string> words{};

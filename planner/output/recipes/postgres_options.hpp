@@ -18,7 +18,7 @@ struct PostgresOption {
 std::vector<PostgresOption> postgres_options_in(const std::vector<std::string>& words);
 
 /// Returns true if the option can be copied. That excludes parameters that the cluster sets itself, values that are too
-/// low for it, and references to files or libraries that its image may lack.
+/// low for it (such as max_connections below 25), and references to files or libraries that its image may lack.
 bool suits_patroni(const PostgresOption& option);
 
 }  // namespace planner::recipes

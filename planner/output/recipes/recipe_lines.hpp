@@ -43,6 +43,7 @@ class RecipeLines {
 
   /// Replaces every occurrence of `old` in the file with `fresh`.
   void replace(std::string_view old, std::string_view fresh);
+  /// Removes every line of the file for which `unwanted` returns true.
   void remove_lines(const std::function<bool(std::string_view line)>& unwanted);
 
  private:

@@ -27,7 +27,7 @@ struct WrittenRecipe {
   std::vector<std::string> check_query;
   /// The stack file may contain a password, so only its owner should be able to read it.
   bool has_password = false;
-  /// The stack file contains a value that was copied from an env file.
+  /// The stack file contains a value that was copied from an env file. Any such value may be a secret.
   bool has_env_values = false;
 };
 
@@ -37,7 +37,8 @@ WrittenRecipe write_recipe(const stackfile::TestedRecipe& recipe, const std::str
                            const yaml::YamlValue& stack, std::optional<OldService> old);
 
 /// Returns the key of the node label, such as "db-member", whose values 1, 2 and 3 pin the recipe's three database
-/// servers to their nodes. The result is empty for Traefik, which has no such servers.
+/// servers to their nodes. The result is empty for Traefik, which has no such servers. The parameters are those of
+/// write_recipe.
 std::string member_label(const stackfile::TestedRecipe& recipe, const std::string& service,
                          const yaml::YamlValue& stack);
 

@@ -1,6 +1,7 @@
 #pragma once
 // Extends the JSON Schema of the spec, the user's TOML description of a cluster, so that editors flag misspelt keys.
-// The added conditions reject nothing that swarmplan accepts. `root` is the top-level schema object.
+// The added conditions reject nothing that swarmplan accepts. `root` is the top-level schema object, and
+// `definitions` holds the named subschemas to which it refers with "#/definitions/NAME".
 #include "planner/output/languages/json_text.hpp"
 
 namespace planner::reference {
@@ -10,8 +11,9 @@ namespace planner::reference {
 /// a place: its value is not a table, or it resembles a known key (`worker` for `workers`) and contains no nodes.
 void add_typos_of_places(Json& root, Json& definitions);
 
-/// Restricts the keys of goals such as `survive = { zone = 1 }` to group, region, zone, rack, node and domain, unless
-/// the spec declares its own kinds of failure domains.
+/// A level is a kind of failure domain, such as `zone` in the goal `survive = { zone = 1 }`. This function restricts
+/// the keys of such goals to the built-in names `group`, `region`, `zone`, `rack`, `node` and `domain`. The restriction
+/// does not apply to a spec that declares its own levels under [domains].
 void add_typos_of_levels(Json& root);
 
 }  // namespace planner::reference

@@ -11,15 +11,16 @@
 
 namespace planner::report {
 
-/// Returns true if the input describes a Swarm, and has real services and not only placeholders.
+/// Returns true if the input describes a Swarm, and has services of the user's own. The placeholder services that
+/// swarmplan adds to an input without services do not count.
 bool has_application(const model::Cluster& cluster);
 
 /// Returns the name of each part, as a sentence would use it.
 std::vector<std::string> part_names(const std::vector<const application::Part*>& parts);
 
-/// Names a part that the input does not describe. If has_application is true, the database and storage parts are called
-/// "external databases" and "external storage", to tell them from those in the stack. Otherwise the name is as in
-/// part_names.
+/// Names a part that cannot be checked because the input says nothing about it, such as a database outside the stack.
+/// If has_application is true, the database and storage parts are called "external databases" and "external storage",
+/// to tell them from those in the stack. Otherwise the name is as in part_names.
 std::string outside_name(const model::Cluster& cluster, const application::Part& part);
 
 /// Returns why the application needs the part: "web and worker use it, and front needs it through them". The result is

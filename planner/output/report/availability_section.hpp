@@ -15,7 +15,8 @@ namespace planner::report {
 std::vector<Block> availability_blocks(const rules::Facts& facts, Length length);
 
 /// Returns example TOML lines for the failure rates that the spec lacks. The section is empty if the input is not a
-/// spec. A spec that already has some rates, or has no application, gets the lines only if `details` is true.
+/// spec. A spec that already has some rates, or has no application, gets the lines only if `details` is true, which
+/// means that the report has Length::details.
 Section missing_rates_section(const rules::Facts& facts, bool details);
 
 /// Returns a sentence, with a leading space, on how the advised fixes change the downtime of the services or other

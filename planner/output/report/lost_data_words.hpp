@@ -30,8 +30,8 @@ PartsLosing parts_at_risk(const rules::Facts& facts, const std::vector<model::Do
 /// Returns the text of a table cell, such as "all of db; the last writes of redis", or "none".
 std::string lost_data_cell(const PartsLosing& parts);
 
-/// Returns the table cell for losing several domains of the level at once. It reads "not checked", unless the loss of
-/// one domain can already take all data of each part.
+/// Returns the table cell for losing several domains of the level at once. If the loss of one domain can already take
+/// all data of every part that has data, it is the lost_data_cell for that loss. Otherwise it reads "not checked".
 std::string joint_data_cell(const rules::Facts& facts, std::string_view level);
 
 /// Returns the paragraph "Data:", in which levels with the same result share a sentence, or nothing if no part has

@@ -24,7 +24,8 @@ struct Damage {
   std::vector<std::string> nodes = {};
   /// These managers and workers are down, and the user has to start them. They are also in `nodes`.
   std::vector<std::string> managers = {}, workers = {};
-  /// These managers are Down but Reachable, so they run no tasks but still vote. They are also in `nodes`.
+  /// These managers are Down but Reachable, so they run no tasks but still vote. They are in `nodes`, but not in
+  /// `managers`.
   std::vector<const live::DumpedNode*> voters = {};
   /// These nodes have the status Unknown. They are not in `nodes`.
   std::vector<std::string> unknown = {};
@@ -32,11 +33,13 @@ struct Damage {
   std::vector<const live::DumpedNode*> old_entries = {};
   /// If all workers or all nodes are down at once, this value gives the likely common cause and its fix.
   std::optional<rules::DownTogether> together = {};
-  /// These services run no task, or fewer tasks than they should.
+  /// The services in `down` run no task, and those in `short_of_replicas` run some, but too few. A service is in at
+  /// most one of `down`, `short_of_replicas`, `updates_waiting` and `completed`.
   ServicesNow down = {}, short_of_replicas = {};
   /// Swarm has restarted these services on another node, while their data is on a node that is down.
   ServicesNow restarted_empty = {};
-  /// These services are like `restarted_empty`, but may have left the old node before it went down.
+  /// These services are like `restarted_empty`, but may have left the old node before it went down. No service is in
+  /// both lists.
   ServicesNow moved = {};
   /// `updates_waiting` has the services whose update waits for a pending task. `completed` has those whose last task
   /// exited with 0.
@@ -55,7 +58,8 @@ struct Damage {
   ServicesNow troubled() const;
   /// Returns the names of the services in `down` and in `without_node`.
   std::vector<std::string> services_down() const;
-  /// Returns true if there is no outage to report.
+  /// Returns true if there is no outage to report: `nodes`, `unknown`, `old_entries`, `completed` and troubled() are
+  /// all empty.
   bool is_none() const;
 };
 
@@ -72,6 +76,7 @@ struct OutageStep {
 
 using OutageSteps = std::vector<OutageStep>;
 
+/// Returns the name of each service, in the same order.
 std::vector<std::string> service_names(const ServicesNow& services);
 
 /// Joins names and shortens a long list: "a and b", "a, b, c and 47 more".

@@ -12,8 +12,8 @@
 
 namespace planner::report {
 
-/// Returns the short wording of `fix`, the change that the analysis in `facts` proposes for `part`. For `finding`, pass
-/// `fix.finding`, the text on how to correct a lint finding that keeps the part from working, or an empty string if
+/// Returns the short wording of `fix`, the change that the analysis in `facts` proposes for `part`. `finding` is advice
+/// on correcting a lint finding that harms the part even without a failure. Pass `fix.finding`, or an empty string if
 /// another item of the report already gives that advice.
 ShortWords short_words_of(const rules::Facts& facts, const application::Part& part, const fixes::Fix& fix,
                           const std::string& finding);

@@ -9,9 +9,9 @@
 
 namespace planner::report {
 
-/// Returns all sections between the title and the last line. The input must be a Swarm in which nothing is down now.
-/// `context` must be built from `report.facts`, the analysis; it adds the level of detail and the failures that take
-/// the managers' quorum.
+/// Returns all sections between the title and the closing line "Result: ...", including details_pointer. The input must
+/// be a Swarm in which nothing is down now. `context` must be built from `report.facts`, the analysis; it adds the
+/// level of detail and the failures that take the managers' quorum.
 std::vector<Section> short_sections(const Report& report, const ReportContext& context);
 
 /// Returns the section that lists the commands for seeing more, such as `report --details` and `lint`. `more_steps` is

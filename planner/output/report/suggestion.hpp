@@ -24,7 +24,8 @@ struct Suggestion {
   bool written = false;
   /// The text says why swarmplan cannot edit the spec. It is empty if it can.
   std::string not_editable = {};
-  /// The suggested spec adds machines with these host names.
+  /// The suggested spec adds machines with these host names. They are the additions of `roles` and the managers in
+  /// `new_site`.
   std::vector<std::string> added = {};
   /// Each text describes something that is worse in the suggested layout than in the present one.
   std::vector<std::string> worse = {};

@@ -70,17 +70,20 @@ bool stops_with_its_node(const Weakness& weak);
 /// machines have none.
 bool has_node_names(const ReportContext& context, const Weakness& weak);
 
-/// Names the largest kinds of loss that were checked, such as "one region or provider": the largest kind of location
-/// (such as region or zone), and each kind of failure domain that the user has declared.
+/// Names the largest kinds of loss that were checked, such as "one region or provider": the largest geographical kind
+/// of failure domain (such as region or zone, or "node" if there is none), and each kind that the user has declared
+/// (such as provider).
 std::string largest_losses(const ReportContext& context);
 
 /// Appends the headlines on the parts that a single loss stops, such as "LOSING fra.a STOPS db".
 void add_weaknesses(const ReportContext& context, Section& section);
 
-/// Returns one paragraph of the short report for all parts in `weak`, which must be sorted with the weakest first.
+/// Returns one paragraph of the short report for all parts in `weak`, which must keep the order of Verdict::weaknesses.
 Paragraph weak_parts_in_short(const ReportContext& context, const std::vector<const Weakness*>& weak);
 
-/// Returns true if the report says that every checked part survives every single loss.
+/// Returns true if the report says that every checked part survives every single loss. This is stricter than
+/// has_no_weak_part: it is also false for a cluster of one node, if there is no working part to check, or if the
+/// managers' survival is not proved.
 bool is_all_clear(const ReportContext& context);
 
 /// Returns the network links, such as "fra - ams", whose failure alone takes the quorum of the managers.

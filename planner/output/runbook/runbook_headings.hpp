@@ -10,7 +10,8 @@ namespace planner::runbook {
 inline constexpr std::string_view kNothingToSpare = "nothing-to-spare";
 /// This section restores a lost quorum, with placeholders for the host names.
 inline constexpr std::string_view kAnyLoss = "After any loss: fill in the hosts";
-/// This section applies if an autolocked Swarm has lost its quorum permanently.
+/// This section applies if an autolocked Swarm has lost its quorum permanently, and there is no backup. "They" are the
+/// lost managers.
 inline constexpr std::string_view kLockedLoss = "Only if they never come back: a new Swarm";
 /// This section fixes a manager that has not rejoined. The heading continues with "`active/true`", which the runbook's
 /// `docker info` check prints on a working manager.

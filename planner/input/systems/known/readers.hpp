@@ -27,13 +27,13 @@ inline std::string name_of(const Setting* setting) { return setting == nullptr ?
 /// Returns true if the setting exists and its value is not false, no, off or 0.
 inline bool is_on(const Setting* setting) { return setting != nullptr && !setting->is_off(); }
 
-/// Returns true if the command is a script that may decide at each start which options the server gets.
+/// Returns true if the command has a shell conditional, and so may give the server other options at each start.
 inline bool chooses_options(const ProgramSettings& in) {
   return contains_any(in.command, {"if ", "case ", "||", "&&"});
 }
 
-/// Returns the value of a key in JSON or HCL text, which is one word or the content of a list. The result is empty if
-/// the key is missing.
+/// Returns the value of a key in JSON or HCL text, such as "3" for `bootstrap_expect = 3`. A list is returned from its
+/// opening bracket up to, but without, the closing one. The result is empty if the key is missing.
 std::string_view configured(std::string_view text, std::string_view key);
 
 /// Splits a list of cluster members, and returns the entries that contain `mark`, such as "@" in "1@kafka1:9093".
