@@ -10,7 +10,7 @@ namespace planner::model {
 
 /// Says what the problem that a lint rule finds can do to a service.
 enum class Harm {
-  unstated,  // Every rule must replace this default.
+  unstated,  // A lint rule has this value until its author sets one, which every rule must.
   none,      // The problem does not affect availability.
   start,     // The service does not start, or cannot do its work.
   reach,     // Clients cannot reach the service.

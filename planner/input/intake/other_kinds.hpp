@@ -15,7 +15,8 @@ struct Content {
   std::string_view name;
   /// This advice is a format string, in which {0} is the name of the file.
   std::string_view fix;
-  /// If some command does accept such a file, this says as what: Wanted::variables for an env file, for example.
+  /// The file is accepted where a command expects this kind of input: `variables` for --env-file, `table` for --places,
+  /// or `baseline` for --baseline. Nullopt means that no command accepts it.
   std::optional<Wanted> taken_as = {};
   /// The kind was recognized at this line; 0 stands for the whole file.
   int line = 0;
@@ -24,8 +25,8 @@ struct Content {
 /// Recognizes a file by its name and text. Returns nullopt if the kind is unclear, and for every valid main input.
 std::optional<Content> other_content(std::string_view file, std::string_view text);
 
-/// Recognizes a text that has both docker's output and a stack file, and returns nullopt for any other. Such a text
-/// must be refused, because the parser of either half would skip the other.
+/// Recognizes a text that has both a stack file and docker's output, such as the table of `docker node ls`, and returns
+/// nullopt for any other. Such a text must be refused, because the parser of either half would skip the other.
 std::optional<Content> stack_beside_table(std::string_view text);
 
 /// Returns the first line that is not blank, a comment or the start of a YAML document, without blanks around it.
