@@ -1,5 +1,6 @@
 // Finds which regions still reach each other after a loss, which home region serves each edge, and where DNS sends the
-// users. It follows failure/reach.cpp, edges/outage.cpp and geodns/region_load.cpp; tests/comparisons/page compares the results.
+// users. It follows failure/reach.cpp, edges/outage.cpp and geodns/region_load.cpp.
+// tests/comparisons/page compares the results.
 /* exported partitionAfter, edgesAfter, sharesAfter, neighbours, flood */
 "use strict";
 

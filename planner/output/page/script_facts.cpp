@@ -36,8 +36,8 @@ Json group_facts(const application::Group& group) {
           {"branches", std::move(branches)},
           {"restartsOn", number_or_none(group.restarts_on)},
           {"capacity", free_capacity ? Json(std::vector{free_capacity->open.value(), free_capacity->safe.value(),
-                                                    free_capacity->full, free_capacity->at_deploy ? 1 : 0})
-                                 : Json(nullptr)},
+                                                        free_capacity->full, free_capacity->at_deploy ? 1 : 0})
+                                     : Json(nullptr)},
           {"attempts", group.attempts},
           {"waits", std::vector{group.waits.after(1, false), group.waits.after(2, false)}},
           {"holdsVolume", group.holds_volume},

@@ -4,6 +4,7 @@
 # shellcheck disable=SC2154  # the tests set the variables
 
 inputs=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+schema=$inputs/../../../schemas/rehearse.schema.json
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 # shellcheck source=tests/engines/swarm/engines.sh
@@ -29,7 +30,7 @@ rehearse() {
   (cd "$inputs" && exec "$swarmplan" rehearse "${@:2}" --images "$images" ${engine:+--engine "$engine"} --format json) \
     >"$work/result" 2>"$work/said" || code=$?
   ((code == $1)) || fail "rehearse ${*:2} ended with $code, not with $1"
-  /usr/bin/python3 -m jsonschema --instance "$work/result" "$inputs/../../../schemas/rehearse.schema.json" 2>>"$work/said" ||
+  /usr/bin/python3 -m jsonschema --instance "$work/result" "$schema" 2>>"$work/said" ||
     fail 'the JSON does not fit its schema'
   jq -r '.never_up // (.drills[] | "\(.drill): \(.application.summary)")' "$work/result"
 }
