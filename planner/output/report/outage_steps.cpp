@@ -217,39 +217,42 @@ OutageSteps steps_without_nodes(const Damage& damage) {
           {do_not_move_sentence(troubled, " until you know the cause")}};
 }
 
-/// Returns the steps, the most urgent first. The step on what not to touch always comes early enough to be printed.
-OutageSteps steps_now(const Damage& damage) {
+/// Returns the steps that are always printed. The step for services that have restarted empty comes on top of the usual
+/// number, so that it neither drops out nor displaces another.
+OutageSteps urgent_steps(const Damage& damage) {
   if (!damage.shows_nodes()) return steps_without_nodes(damage);
-  const ServicesNow stranded = stranded_services(damage);
-  const ServicesNow waiting = waiting_services(stranded);
+  const ServicesNow waiting = waiting_services(stranded_services(damage));
   OutageSteps steps = damage.lacks_quorum() ? quorum_steps(damage) : OutageSteps();
   if (!damage.lacks_quorum()) {
     for (const Repair& repair : repairs_of(damage.report)) steps.push_back(repair_step(repair));
     add_start_steps(damage, waiting, steps);
-    if (!damage.restarted_empty.empty()) steps.push_back(restarted_step(damage.restarted_empty));
   }
-  if (OutageStep hands_off = hands_off_step(damage, waiting); !hands_off.words.empty()) {
-    steps.resize(std::min(steps.size(), most_steps(damage) - 1));
-    steps.push_back(std::move(hands_off));
-  }
-  if (!damage.lacks_quorum() && !damage.together) {
-    std::ranges::move(service_steps(damage), std::back_inserter(steps));
-    if (!damage.unknown.empty()) steps.push_back(unknown_step(damage.unknown));
-    if (!nodes_to_start(damage).empty()) steps.push_back(remove_step(damage, stranded));
-    if (!damage.old_entries.empty()) steps.push_back(old_entry_step(damage.old_entries));
-  }
+  OutageStep hands_off = hands_off_step(damage, waiting);
+  steps.resize(std::min(steps.size(), hands_off.words.empty() ? most_steps(damage) : most_steps(damage) - 1));
+  if (!damage.lacks_quorum() && !damage.restarted_empty.empty())
+    steps.push_back(restarted_step(damage.restarted_empty));
+  if (!hands_off.words.empty()) steps.push_back(std::move(hands_off));
   return steps;
 }
 
+/// Adds the steps that are printed only if the urgent ones leave room.
+void add_later_steps(const Damage& damage, OutageSteps& steps) {
+  if (!damage.shows_nodes() || damage.lacks_quorum() || damage.together) return;
+  std::ranges::move(service_steps(damage), std::back_inserter(steps));
+  if (!damage.unknown.empty()) steps.push_back(unknown_step(damage.unknown));
+  if (!nodes_to_start(damage).empty()) steps.push_back(remove_step(damage, stranded_services(damage)));
+  if (!damage.old_entries.empty()) steps.push_back(old_entry_step(damage.old_entries));
+}
+
 /// Returns the services whose steps come too late to be printed, and those that must wait for a node before their fix.
-ServicesNow fixes_left_out(const Damage& damage, const OutageSteps& steps) {
+ServicesNow fixes_left_out(const Damage& damage, const OutageSteps& steps, std::size_t printed) {
   ServicesNow services;
   if (damage.lacks_quorum() || damage.together) return services;
   for (const rules::ServiceNow* service : damage.troubled())
     if (const rules::TaskError* cause = rules::cause_of(*service);
         rules::waits_for_its_data(*service) && cause != nullptr && !cause->moves)
       services.push_back(service);
-  for (std::size_t i = most_steps(damage); i < steps.size(); ++i)
+  for (std::size_t i = printed; i < steps.size(); ++i)
     services.insert(services.end(), steps[i].fixes.begin(), steps[i].fixes.end());
   return services;
 }
@@ -258,9 +261,11 @@ ServicesNow fixes_left_out(const Damage& damage, const OutageSteps& steps) {
 
 Section outage_steps(const Damage& damage) {
   Section section{"What to do now", {}, Purpose::changes};
-  OutageSteps steps = steps_now(damage);
-  const ServicesNow left_out = fixes_left_out(damage, steps);
-  steps.resize(std::min(steps.size(), most_steps(damage)));
+  OutageSteps steps = urgent_steps(damage);
+  const std::size_t printed = std::max(steps.size(), most_steps(damage));
+  add_later_steps(damage, steps);
+  const ServicesNow left_out = fixes_left_out(damage, steps, printed);
+  steps.resize(std::min(steps.size(), printed));
   const int depth = steps.size() == 1 ? 0 : 1;
   int number = 0;
   for (const OutageStep& step : steps) {

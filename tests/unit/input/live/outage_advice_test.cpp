@@ -97,6 +97,17 @@ TEST_CASE("all databases that run without their data are in the result and in on
   CHECK(result.size() <= 81);
 }
 
+TEST_CASE("other steps do not displace the one that stops a database without its data") {
+  const std::string rows =
+      tasks({"a.1 postgres:17 w2 Running Running 3 minutes ago", "a.1 postgres:17 w1 Shutdown Running 3 days ago",
+             "b.1 mysql:8 Running Pending 3 minutes ago", "b.1 mysql:8 w1 Shutdown Running 3 days ago"});
+  const std::string said = report_text(node_ls("Down Active Reachable", "Down Active") + rows);
+  CHECK(has(said, "1. Start w1"));
+  CHECK(has(said, "2. For m2"));
+  CHECK(has(said, "docker service scale a=0"));
+  CHECK(has(said, "4. Do not move or update b"));
+}
+
 TEST_CASE("a stop-first update is not an outage") {
   const std::string rows =
       tasks({"web.1 web:2 w1 Ready Ready 3 seconds ago", "web.1 web:1 w1 Shutdown Running 3 seconds ago"});
