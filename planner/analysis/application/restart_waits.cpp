@@ -10,6 +10,7 @@
 #include "planner/base/docker/docker_values.hpp"
 #include "planner/base/docker/engine_facts.hpp"
 #include "planner/base/docker/timing.hpp"
+#include "planner/base/docker/variables.hpp"
 
 namespace planner::application {
 namespace {
@@ -57,8 +58,10 @@ RestartWaits restart_waits_of(const model::Service& service, std::span<const mod
 
 bool has_unresolved_waits(const model::Service& service) {
   const auto is_open = [](const model::Text& duration) { return duration.how() == model::Given::at_deploy; };
-  return (service.restart && is_open(service.restart->delay)) ||
-         (service.healthcheck && is_open(service.healthcheck->interval));
+  if (is_open(service.stop_grace_period) || (service.restart && is_open(service.restart->delay))) return true;
+  if (!service.healthcheck) return false;
+  return is_open(service.healthcheck->interval) || is_open(service.healthcheck->start_period) ||
+         docker::holds_variable(check_setting(service, "start_interval"));
 }
 
 }  // namespace planner::application
