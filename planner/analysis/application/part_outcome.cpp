@@ -124,6 +124,10 @@ Cause cause_of(const Part& part, const Count& count, bool managers) {
              : Cause::too_few;
 }
 
+int needed_at_best(const Part& part) {
+  return part.members.needs_at_best > 0 ? part.members.needs_at_best : part.members.needs;
+}
+
 /// Evaluates one part. Each step adds one source of uncertainty to the step that it calls.
 struct PartEvaluator {
   const Application& application;
@@ -172,9 +176,7 @@ Outcome PartEvaluator::without(const LostHosts& down, const LostHosts& without_t
     // Swarm knows nothing of the zone of a volume, but may happen to choose a node in it.
     const bool by_luck =
         outcome.cause == Cause::data && part.service.data.reach != stackfile::DataReach::node && loss.places.empty();
-    const bool at_best =
-        by_luck || outcome.left_at_best + (time ? count.movable.at_best : 0) >=
-                       (part.members.needs_at_best > 0 ? part.members.needs_at_best : part.members.needs);
+    const bool at_best = by_luck || outcome.left_at_best + (time ? count.movable.at_best : 0) >= needed_at_best(part);
     outcome.state = outcome.cause == Cause::free_capacity && !count.touched ? State::unknown
                     : at_best                                               ? State::may_stop
                                                                             : State::stops;
@@ -204,7 +206,7 @@ Outcome PartEvaluator::among_themselves() const {
   outcome.left_at_best = side.at_best + part.members.unseen;
   if (outcome.left >= part.members.needs) return outcome;
   if (!outcome.stops()) outcome.cause = Cause::partition;
-  outcome.state = outcome.left_at_best >= part.members.needs ? State::may_stop : State::stops;
+  outcome.state = outcome.left_at_best >= needed_at_best(part) ? State::may_stop : State::stops;
   return outcome;
 }
 

@@ -22,9 +22,12 @@ std::string why_a_quorum_stops(const PartOutcome& hit, std::string_view where) {
       fmt::format("{}{} {}", managers ? "" : "its ", part.members.total, managers ? "managers" : "members");
   if (outcome.cause == Cause::already)
     return fmt::format("{} of {} {} up, and {}", part.members.up, all, is_or_are(part.members.up), needed);
+  const bool depends_on_copies =
+      outcome.by_choice() && outcome.left_at_best < part.members.needs && part.members.needs_at_best > 0;
   if (outcome.cause == Cause::partition)
-    return fmt::format("the network is partitioned, the largest side has {} of {}, and {}", outcome.left, all, needed);
-  if (outcome.by_choice() && outcome.left_at_best < part.members.needs && part.members.needs_at_best > 0)
+    return fmt::format("the network is partitioned, the largest side has {} of {}, and {}", outcome.left, all,
+                       depends_on_copies ? "the others may hold the only current copies of some data" : needed);
+  if (depends_on_copies)
     return fmt::format("{} of {} may be {}, and they may hold the only current copies of some data",
                        part.members.up - outcome.left, all, where);
   if (outcome.by_choice() && part.members.needs == part.members.total) return fmt::format("all {} must stay up", all);

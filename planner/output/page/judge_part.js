@@ -129,7 +129,7 @@ function amongThemselves(after, part, loss, partition) {
   const [left, best] = largestSide(after, part, loss, partition).map((members) => members + part.unseen);
   if (left >= part.needs) return { ...outcome, left, best };
   const cause = stops(outcome) ? outcome.cause : "partition";
-  return { ...outcome, left, best, cause, state: best >= part.needs ? "may_stop" : "stops" };
+  return { ...outcome, left, best, cause, state: best >= part.needsAtBest ? "may_stop" : "stops" };
 }
 
 /** @type {(after: After, loss: Loss) => number} Returns the seconds to replace tasks, or 0 without a quorum. */

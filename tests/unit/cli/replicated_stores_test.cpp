@@ -182,6 +182,13 @@ TEST_CASE("arbiters, weights, defaults and releases decide who counts") {
   CHECK(run({"simulate", "cluster.toml", "--fail", "b1", "--fail", "c1"}).code == 0);
 }
 
+TEST_CASE("a store that may survive the loss of a zone may also survive its isolation") {
+  const GivenStack given(members("db", kSix, "image: cockroachdb/cockroach, command: 'start --join=db1,db2,db3'"));
+  const Names cut{"simulate", "cluster.toml", "--cut", "fra.a:fra.b", "--cut", "fra.a:fra.c"};
+  CHECK(GivenStack::part(GivenStack::json_of(cut), "db")["state"] == "may_stop");
+  CHECK(has(GivenStack::words(cut), "4 of its 6 members, and the others may hold the only current copies"));
+}
+
 TEST_CASE("the settings that keep a cluster from forming are found, and their harmless neighbours are not") {
   const auto checked = [](const char* test) { return kEtcdKeys + fmt::format(", healthcheck: {{test: '{}'}}", test); };
   const std::string redpanda =
