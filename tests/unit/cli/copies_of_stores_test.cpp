@@ -34,6 +34,12 @@ TEST_CASE("a declaration holds if something may join the servers, and is listed 
   }
 }
 
+TEST_CASE("a locally built image may have the settings that join its servers") {
+  const GivenStack given(members("s", kThree, "image: my-etcd"), kDeclared);
+  CHECK(application()["verdict"]["zone"] == "works");
+  CHECK_FALSE(has(report(), "no setting joins its members"));
+}
+
 TEST_CASE("a cookie alone does not join the nodes of RabbitMQ") {
   const std::string keys = "image: 'rabbitmq:4', environment: [RABBITMQ_ERLANG_COOKIE=x]";
   const auto report_on = [](const std::string& services) {
