@@ -103,6 +103,7 @@ text::Finding stopped_already(const Facts& facts, const application::Part& part)
   text::Finding finding = QuorumCheck{facts, part}.finding("node", {""}, {});
   finding.place = part.id;
   const int down = part.members.total - part.members.up;
+  if (!part_fix_words(facts, part).empty()) finding.help = "; " + finding.help;
   finding.help = fmt::format("start the {} of {} that {} down or without a node{}",
                              down == 1 ? "member" : text::number_word(down) + " members", part.id,
                              down == 1 ? "is" : "are", finding.help);

@@ -40,6 +40,14 @@ TEST_CASE("a locally built image may have the settings that join its servers") {
   CHECK_FALSE(has(report(), "no setting joins its members"));
 }
 
+TEST_CASE("the advice for a stopped quorum is set apart from the fix for its goal") {
+  const GivenStack given(
+      "  db: {image: x/y, deploy: {replicas: 3, labels: [swarmplan.quorum=q], "
+      "placement: {max_replicas_per_node: 1, constraints: [node.hostname==a1]}}}\n",
+      "[goals]\nsurvive = { zone = 1 }\n");
+  CHECK(has(GivenStack::json_of({"lint", "cluster.toml"}).dump(), "down or without a node; "));
+}
+
 TEST_CASE("a cookie alone does not join the nodes of RabbitMQ") {
   const std::string keys = "image: 'rabbitmq:4', environment: [RABBITMQ_ERLANG_COOKIE=x]";
   const auto report_on = [](const std::string& services) {
