@@ -11,6 +11,7 @@
 #include "planner/base/docker/engine_facts.hpp"
 #include "planner/base/docker/timing.hpp"
 #include "planner/base/docker/variables.hpp"
+#include "planner/input/stackfile/update_policy.hpp"
 
 namespace planner::application {
 namespace {
@@ -29,9 +30,8 @@ std::string_view check_setting(const model::Service& service, std::string_view k
 
 /// A check without a test changes that of the image, so it counts too.
 double first_check_after(const model::Service& service, std::span<const model::EngineGroup> engines) {
-  if (!service.healthcheck || docker::docker_boolean(check_setting(service, "disable")) == true) return 0;
+  if (!service.healthcheck || stackfile::disables_health_check(service)) return 0;
   const model::Healthcheck& check = *service.healthcheck;
-  if (!check.test.empty() && check.test.front() == "NONE") return 0;
   const double interval = seconds_or(*check.interval, docker::kCheckInterval);
   if (seconds_or(*check.start_period, 0) == 0) return interval;
   const double stated = seconds_or(check_setting(service, "start_interval"), 0);

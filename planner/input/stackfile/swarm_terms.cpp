@@ -9,6 +9,7 @@
 #include "planner/base/docker/template.hpp"
 #include "planner/base/model/node_labels.hpp"
 #include "planner/input/stackfile/read_service.hpp"
+#include "planner/input/stackfile/update_policy.hpp"
 
 namespace planner::stackfile {
 namespace {
@@ -81,10 +82,7 @@ model::Service as_deployed(const Stack& stack, model::Service service) {
       mount.source = name_in_swarm(stack, objects.volumes, mount.source, true);
   complete_grants(stack, objects.secrets, service.secrets);
   complete_grants(stack, objects.configs, service.configs);
-  const yaml::YamlValue* health = service.other_keys.get("healthcheck");
-  const yaml::YamlValue* disable = health == nullptr ? nullptr : health->get("disable");
-  if (service.healthcheck && disable != nullptr && docker::docker_boolean(disable->text) == true)
-    service.healthcheck->test = {"NONE"};
+  if (service.healthcheck && disables_health_check(service)) service.healthcheck->test = {"NONE"};
   return service;
 }
 

@@ -31,12 +31,16 @@ model::UpdatePolicy rollback_policy(const model::Service& service) {
   return filled(service.rollback, {1, {}, "pause", "30s", update_policy(service).order});
 }
 
-bool has_health_check(const model::Service& service) {
-  if (!service.healthcheck || service.healthcheck->test.empty()) return false;
+bool disables_health_check(const model::Service& service) {
+  if (!service.healthcheck) return false;
   const yaml::YamlValue* check = service.other_keys.get("healthcheck");
   const yaml::YamlValue* disable = check == nullptr ? nullptr : check->get("disable");
-  if (disable != nullptr && docker::docker_boolean(disable->text) == true) return false;
-  return service.healthcheck->test.front() != "NONE";
+  if (disable != nullptr && docker::docker_boolean(disable->text) == true) return true;
+  return !service.healthcheck->test.empty() && service.healthcheck->test.front() == "NONE";
+}
+
+bool has_health_check(const model::Service& service) {
+  return service.healthcheck && !service.healthcheck->test.empty() && !disables_health_check(service);
 }
 
 int delay_of(const std::optional<model::UpdatePolicy>& policy) {

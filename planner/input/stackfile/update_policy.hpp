@@ -11,6 +11,9 @@ model::UpdatePolicy update_policy(const model::Service& service);
 /// Rolls back as fast as one task at a time allows. If that fails too, a person must look.
 model::UpdatePolicy rollback_policy(const model::Service& service);
 
+/// Returns true if `disable: true` or the test NONE turns the health check off, including that of the image.
+bool disables_health_check(const model::Service& service);
+
 /// True if the service itself has a health check. One that is built into its image is not seen.
 bool has_health_check(const model::Service& service);
 

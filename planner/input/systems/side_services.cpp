@@ -11,6 +11,7 @@
 #include "planner/base/catalogue/known_programs.hpp"
 #include "planner/base/catalogue/volume_storage.hpp"
 #include "planner/base/text/ascii.hpp"
+#include "planner/input/stackfile/update_policy.hpp"
 
 namespace planner::systems {
 namespace {
@@ -35,8 +36,7 @@ bool takes_requests(const NamedService& named) { return !named.service->ports.em
 
 /// A job may have a check that waits for the file that it writes.
 bool has_check_of_server(const model::Service& service) {
-  if (!service.healthcheck || service.healthcheck->test.empty() || service.healthcheck->test.front() == "NONE")
-    return false;
+  if (!stackfile::has_health_check(service)) return false;
   std::string check;
   for (const model::Text& word : service.healthcheck->test) check += plain_text(word) + " ";
   return !contains_any(check, {"[ -f ", "[ -e ", "test -f ", "test -e "});

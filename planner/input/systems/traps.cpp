@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "planner/input/stackfile/database_server.hpp"
+#include "planner/input/stackfile/update_policy.hpp"
 
 namespace planner::systems {
 namespace {
@@ -32,9 +33,7 @@ bool is_new_with_each_task(std::string_view name) { return has_word(name, {".tas
 std::string check_that_needs_peers(const System& system, const Member& member, const ServiceNames& names) {
   const model::Service& service = *member.named->service;
   if (!service.healthcheck || member.named->on_host_network || !member.config.needs_names) return "";
-  if (const yaml::YamlValue* health = service.other_keys.get("healthcheck");
-      health != nullptr && health->get("disable"))
-    return "";
+  if (stackfile::disables_health_check(service)) return "";
   const auto is_service = [&](const std::string& peer) { return !names.resolve(peer, member.named->stack).empty(); };
   if (!member.config.peers.empty() && std::ranges::none_of(member.config.peers, is_service)) return "";
   std::string check;

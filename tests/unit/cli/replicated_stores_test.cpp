@@ -189,6 +189,12 @@ TEST_CASE("a store that may survive the loss of a zone may also survive its isol
   CHECK(has(GivenStack::words(cut), "4 of its 6 members, and the others may hold the only current copies"));
 }
 
+TEST_CASE("a health check with disable: false still keeps a cluster from forming") {
+  const GivenStack given(
+      members("etcd", kThree, kEtcdKeys + ", healthcheck: {test: 'etcdctl endpoint health', disable: false}"));
+  CHECK(has(GivenStack::words({"report", "cluster.toml"}), "the health check of etcd1 needs its peers"));
+}
+
 TEST_CASE("the settings that keep a cluster from forming are found, and their harmless neighbours are not") {
   const auto checked = [](const char* test) { return kEtcdKeys + fmt::format(", healthcheck: {{test: '{}'}}", test); };
   const std::string redpanda =
