@@ -25,7 +25,7 @@ services:
       test: [CMD, wget, -q, -O, /dev/null, "http://127.0.0.1/"]
       interval: 2s
     deploy:
-      replicas: 2
+      replicas: 4
       update_config:
         order: start-first
       labels:
