@@ -6,8 +6,8 @@ include(planner/rules/registry.cmake)
 add_library(planner STATIC $<TARGET_OBJECTS:rule_pages> ${CMAKE_BINARY_DIR}/rule_registry.cpp)
 
 # Values and formats that everything else uses.
-module(planner/base/text HOTTEST ascii)
-module(planner/base/yaml USES text HOT print_yaml yaml_edit yaml_nodes yaml_tree)
+module(planner/base/text HOTTEST ascii visible_text)
+module(planner/base/yaml USES text HOT yaml_edit yaml_nodes yaml_tree HOTTEST print_yaml)
 module(planner/base/model USES text yaml)
 module(planner/base/docker USES model HOT compose_keys)
 module(planner/base/toml_text USES text)

@@ -34,7 +34,8 @@ std::vector<const model::Service*> traefiks_in(std::span<const stackfile::StackF
 }
 
 std::vector<const model::Service*> traefiks_for(const FileAndLayout& in) {
-  const std::vector<const model::Service*> own = traefiks_in({&in.stack, 1});
+  std::vector<const model::Service*> own = traefiks_in({&in.stack, 1});
+  if (in.files.size() == 1 && in.files.data() == &in.stack && in.traefiks == nullptr) return own;
   std::vector<const model::Service*> all = own;
   for (const model::Service* traefik : in.traefiks != nullptr ? *in.traefiks : traefiks_in(in.files))
     if (std::ranges::count(own, traefik) == 0) all.push_back(traefik);

@@ -20,12 +20,13 @@ namespace {
 
 /// Returns nullopt if all places that are up reach each other.
 std::optional<application::Partition> partition_after(const model::Cluster& cluster, const links::SiteMap& map,
+                                                      const links::TunnelWays& tunnels,
                                                       const application::Application& parts, const Failure& failure) {
   std::vector<model::PlaceIndex> also;
   for (const application::MemberHost& host : parts.hosts)
     if (!host.down && (also.empty() || also.back() != host.place)) also.push_back(host.place);
   std::erase_if(also, [&](model::PlaceIndex place) { return is_lost(cluster.topology, failure, place); });
-  Reachability reached = reachability(cluster, map, failure, also);
+  Reachability reached = reachability(cluster, map, tunnels, failure, also);
   const auto reaches_all = [](const std::vector<bool>& row) { return std::ranges::find(row, false) == row.end(); };
   if (std::ranges::all_of(reached.reaches, reaches_all)) return std::nullopt;
   return application::Partition{std::move(reached.class_of_place), std::move(reached.reaches)};
@@ -43,7 +44,8 @@ std::shared_ptr<application::Links> links_of(const model::Cluster& cluster, cons
   layout->links = cluster.links;
   const auto links = std::make_shared<application::Links>();
   links->cost = parts.hosts.size() + cluster.links.size();
-  links->find = [layout, map = sites_of(cluster), none = read_failure(cluster.topology, {}).failure](
+  const links::TunnelWays tunnels = tunnels_along_links(cluster);
+  links->find = [layout, tunnels, map = sites_of(cluster), none = read_failure(cluster.topology, {}).failure](
                     const application::Application& all, const application::HostLoss& loss) {
     Failure failure = none;
     failure.places = loss.places;
@@ -54,16 +56,14 @@ std::shared_ptr<application::Links> links_of(const model::Cluster& cluster, cons
         if (!host.node && host.pool && is_lost(layout->topology, failure, host.place))
           failure.down_pools[*host.pool] = true;
       }
-    return partition_after(*layout, map, all, failure);
+    return partition_after(*layout, map, tunnels, all, failure);
   };
   links->already_partitioned = links->find(parts, {}).has_value();
-  if (!links::has_tunnels(cluster)) return links;
-  const links::TunnelWays ways = links::tunnel_ways(cluster);
   std::set<int> passed;
-  for (const links::TunnelWay& route : ways.ways)
+  for (const links::TunnelWay& route : tunnels.ways)
     if (route.to.size() > 1) passed.insert(route.through);
   for (const int region : passed)
-    if (const std::optional<model::NodeIndex> relay = links::relay_of(cluster.topology, ways.regions[at(region)]))
+    if (const std::optional<model::NodeIndex> relay = links::relay_of(cluster.topology, tunnels.regions[at(region)]))
       links->relays.push_back(application::host_of(*relay));
   return links;
 }
@@ -135,7 +135,7 @@ application::HostLoss loss_of(const model::Cluster& cluster, const application::
   loss.without_tasks = application::united(loss.down, drained.down);
   if (failure.cuts.empty()) return application::with_links(application, std::move(loss));
   if (std::optional<application::Partition> already_partitioned =
-          partition_after(cluster, sites_of(cluster), application, failure))
+          partition_after(cluster, sites_of(cluster), tunnels_along_links(cluster), application, failure))
     loss.partition = application::seen_by_leaders(application, loss, std::move(*already_partitioned), true);
   return loss;
 }

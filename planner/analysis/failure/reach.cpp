@@ -21,7 +21,6 @@
 #include <set>
 
 #include "planner/analysis/links/sides.hpp"
-#include "planner/analysis/links/tunnel_ways.hpp"
 #include "planner/analysis/quorum/quorum.hpp"
 #include "planner/base/text/index.hpp"
 
@@ -64,19 +63,17 @@ std::vector<int> components_after(const model::Cluster& cluster, const links::Si
   return links::sides(routing, {down, {}});
 }
 
-/// Site by site: whether the tunnels carry packets between them. Empty without tunnels, and without links, because each
-/// tunnel is direct then.
+/// Site by site: whether the tunnels carry packets between them. Empty if `ways` is.
 std::vector<std::vector<bool>> joined_by_tunnels(const model::Cluster& cluster, const links::SiteMap& map,
-                                                 const Failure& failure) {
+                                                 const links::TunnelWays& ways, const Failure& failure) {
   std::vector<std::vector<bool>> joined;
-  if (cluster.links.empty() || !links::has_tunnels(cluster)) return joined;
+  if (ways.regions.empty()) return joined;
   const std::vector<bool> down = parts_down(map, cluster.topology, failure);
   const auto up = [&](int part) { return part < 0 || !down[at(part)]; };
   std::set<std::pair<int, int>> hops;
   for (const links::RoutingLink& link : cut_routing(cluster, map, failure.cuts).links)
     for (const links::Join& join : link.joins)
       if (up(join.from_part) && up(join.to_part)) hops.insert({{join.from, join.to}, {join.to, join.from}});
-  const links::TunnelWays ways = links::tunnel_ways(cluster);
   const auto site = [&](int region) { return map.site_of_place[ways.regions[at(region)]]; };
   const auto holds = [&](int from, int to) {
     const std::vector<int> regions = links::regions_on_way(ways, from, to);
@@ -132,12 +129,13 @@ struct Classes {
   }
 };
 
-Classes classify(const model::Cluster& cluster, const links::SiteMap& map, const Failure& failure,
-                 std::span<const model::PlaceIndex> also = {}) {
+Classes classify(const model::Cluster& cluster, const links::SiteMap& map, const links::TunnelWays& tunnels,
+                 const Failure& failure, std::span<const model::PlaceIndex> also = {}) {
   const model::Topology& topology = cluster.topology;
   const std::vector<int> components = components_after(cluster, map, failure);
-  Classes classes{
-      {}, IndexedVector<model::PlaceIndex, int>(topology.places.size(), -1), joined_by_tunnels(cluster, map, failure)};
+  Classes classes{{},
+                  IndexedVector<model::PlaceIndex, int>(topology.places.size(), -1),
+                  joined_by_tunnels(cluster, map, tunnels, failure)};
   std::map<ClassKey, int> known;
   const auto class_of = [&](model::PlaceIndex place) {
     const int site = map.site_of_place[place];
@@ -198,9 +196,17 @@ std::vector<bool> parts_down(const links::SiteMap& map, const model::Topology& t
   return down;
 }
 
-Reachability reachability(const model::Cluster& cluster, const links::SiteMap& map, const Failure& failure,
-                          std::span<const model::PlaceIndex> also) {
-  const Classes classes = classify(cluster, map, failure, also);
+links::TunnelWays tunnels_along_links(const model::Cluster& cluster) {
+  return cluster.links.empty() || !links::has_tunnels(cluster) ? links::TunnelWays() : links::tunnel_ways(cluster);
+}
+
+Reachability reachability(const model::Cluster& cluster, const links::SiteMap& map, const Failure& failure) {
+  return reachability(cluster, map, tunnels_along_links(cluster), failure, {});
+}
+
+Reachability reachability(const model::Cluster& cluster, const links::SiteMap& map, const links::TunnelWays& tunnels,
+                          const Failure& failure, std::span<const model::PlaceIndex> also) {
+  const Classes classes = classify(cluster, map, tunnels, failure, also);
   Reachability reached{classes.of_place, {}};
   for (const Class& from : classes.all) {
     std::vector<bool>& row = reached.reaches.emplace_back();
@@ -211,7 +217,7 @@ Reachability reachability(const model::Cluster& cluster, const links::SiteMap& m
 
 Reach reach_after(const model::Cluster& cluster, const links::SiteMap& map, std::span<const model::NodeIndex> managers,
                   const Failure& failure) {
-  const Classes classes = classify(cluster, map, failure);
+  const Classes classes = classify(cluster, map, tunnels_along_links(cluster), failure);
   Reach reach{sides_of(classes), std::vector<bool>(managers.size(), false), 0};
   std::vector<int> reached(classes.all.size(), 0);
   for (std::size_t i = 0; i < classes.all.size(); ++i)

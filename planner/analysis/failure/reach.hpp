@@ -5,6 +5,7 @@
 
 #include "planner/analysis/failure/failure.hpp"
 #include "planner/analysis/links/site_map.hpp"
+#include "planner/analysis/links/tunnel_ways.hpp"
 
 namespace planner::failure {
 
@@ -30,9 +31,15 @@ struct Reachability {
   std::vector<std::vector<bool>> reaches;                // class by class
 };
 
+Reachability reachability(const model::Cluster& cluster, const links::SiteMap& map, const Failure& failure);
+
+/// Returns the routes of the tunnels. There are none without tunnels, or without links, where each tunnel is direct.
+links::TunnelWays tunnels_along_links(const model::Cluster& cluster);
+
+/// This form suits many failures of one cluster: `tunnels` comes from tunnels_along_links.
 /// The places in `also` get a class even without a Swarm node that is up, unless they have links and are at an edge.
-Reachability reachability(const model::Cluster& cluster, const links::SiteMap& map, const Failure& failure,
-                          std::span<const model::PlaceIndex> also = {});
+Reachability reachability(const model::Cluster& cluster, const links::SiteMap& map, const links::TunnelWays& tunnels,
+                          const Failure& failure, std::span<const model::PlaceIndex> also);
 
 /// Returns for each part whether the failure takes it, or a place around it, entirely.
 std::vector<bool> parts_down(const links::SiteMap& map, const model::Topology& topology, const Failure& failure);

@@ -80,6 +80,12 @@ std::size_t decode(std::string_view text, std::size_t at, char32_t& code) {
   return code < least || code > 0x10FFFF || (code >= 0xD800 && code <= 0xDFFF) ? 0 : length;
 }
 
+/// Returns the number of leading characters that take one byte and one column each.
+std::size_t printable_ascii_prefix(std::string_view text) {
+  const auto is_plain = [](char c) { return c >= ' ' && c <= '~'; };
+  return static_cast<std::size_t>(std::ranges::find_if_not(text, is_plain) - text.begin());
+}
+
 VisibleCharacter written_out(std::string text, std::size_t bytes) {
   const int columns = static_cast<int>(text.size());
   return {std::move(text), columns, bytes};
@@ -98,8 +104,7 @@ VisibleCharacter visible_character(std::string_view text, std::size_t at) {
 }
 
 std::string visible_text(std::string_view text) {
-  const auto is_plain = [](char c) { return c >= ' ' && c <= '~'; };
-  std::string result(text.begin(), std::ranges::find_if_not(text, is_plain));
+  std::string result(text.substr(0, printable_ascii_prefix(text)));
   for (std::size_t at = result.size(); at < text.size();) {
     const VisibleCharacter character = visible_character(text, at);
     result += text[at] == '\t' ? "<U+0009>" : character.text;
@@ -109,8 +114,9 @@ std::string visible_text(std::string_view text) {
 }
 
 int width_of(std::string_view text) {
-  int width = 0;
-  for (std::size_t at = 0; at < text.size();) {
+  const std::size_t plain = printable_ascii_prefix(text);
+  int width = static_cast<int>(plain);
+  for (std::size_t at = plain; at < text.size();) {
     const VisibleCharacter character = visible_character(text, at);
     width += character.columns;
     at += character.bytes;

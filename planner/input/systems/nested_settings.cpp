@@ -11,6 +11,10 @@ constexpr std::size_t kLongestValue = 100;
 
 bool begins_name(char c) { return c >= 'a' && c <= 'z'; }
 bool ends_name(char c) { return !begins_name(c) && !text::is_digit(c) && c != '_' && c != '-' && c != '.'; }
+bool is_space_or_quote(char c) { return c == ' ' || c == '\t' || c == '\r' || c == '\\' || c == '"' || c == '\''; }
+bool is_bracket(char c) { return c == '{' || c == '}' || c == '[' || c == ']'; }
+bool begins_value(char c) { return !is_space_or_quote(c) && c != ':' && c != '='; }
+bool ends_value(char c) { return is_space_or_quote(c) || is_bracket(c) || c == ',' || c == ';'; }
 
 /// Returns the position of the first character from `from` on that matches, or else the length of the line.
 std::size_t first_that(bool (*matches)(char), std::string_view line, std::size_t from) {
@@ -42,10 +46,10 @@ void add_settings_of_line(std::string_view line, std::vector<Setting>& settings)
   for (std::size_t begin = first_that(begins_name, line, 0), end = 0; begin < line.size();
        begin = first_that(begins_name, line, end)) {
     end = first_that(ends_name, line, begin);
-    const std::size_t value_begin = std::min(line.find_first_not_of(" \t\r\\\"':=", end), line.size());
+    const std::size_t value_begin = first_that(begins_value, line, end);
     const std::string_view name = line.substr(begin, end - begin), before = line.substr(0, begin);
     const std::string_view rest = line.substr(value_begin, kLongestValue);
-    const std::string_view value = rest.substr(0, rest.find_first_of(" \t\r,;{}[]\\\"'"));
+    const std::string_view value = rest.substr(0, first_that(ends_value, rest, 0));
     const bool of_shell = before.ends_with('$') || before.ends_with("${");
     if (!of_shell && is_assignment(name, line.substr(end, value_begin - end), value))
       settings.push_back({std::string(name), key_of(name), std::string(value)});
