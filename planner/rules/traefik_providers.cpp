@@ -1,11 +1,20 @@
 #include "planner/rules/traefik_providers.hpp"
 
 #include <algorithm>
+#include <functional>
 
 #include "planner/base/text/ascii.hpp"
 #include "planner/rules/service_words.hpp"
 
 namespace planner::rules {
+namespace {
+
+template <typename T>
+bool is_element_of(std::span<const T> all, const T* one) {
+  return std::less_equal()(all.data(), one) && std::less()(one, all.data() + all.size());
+}
+
+}  // namespace
 
 /// Version 3 has the provider swarm. In versions 1 and 2, Swarm mode is an option of the provider docker.
 TraefikProviders providers_of(const model::Service& service) {
@@ -34,11 +43,15 @@ std::vector<const model::Service*> traefiks_in(std::span<const stackfile::StackF
 }
 
 std::vector<const model::Service*> traefiks_for(const FileAndLayout& in) {
-  std::vector<const model::Service*> own = traefiks_in({&in.stack, 1});
-  if (in.files.size() == 1 && in.files.data() == &in.stack && in.traefiks == nullptr) return own;
-  std::vector<const model::Service*> all = own;
-  for (const model::Service* traefik : in.traefiks != nullptr ? *in.traefiks : traefiks_in(in.files))
-    if (std::ranges::count(own, traefik) == 0) all.push_back(traefik);
+  std::vector<const model::Service*> all = in.traefiks != nullptr ? *in.traefiks : traefiks_in(in.files);
+  if (is_element_of(in.files, &in.stack)) {
+    const std::span services(in.stack.services);
+    std::stable_partition(all.begin(), all.end(),
+                          [&](const model::Service* each) { return is_element_of(services, each); });
+  } else {
+    const std::vector<const model::Service*> own = traefiks_in({&in.stack, 1});
+    all.insert(all.begin(), own.begin(), own.end());
+  }
   return all;
 }
 

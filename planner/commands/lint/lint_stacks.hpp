@@ -37,7 +37,7 @@ class StackJudge {
   std::vector<rules::Checked> check(std::span<const stackfile::StackFile> some,
                                     std::span<const stackfile::StackFile> deployment) const;
 
-  /// The same for one file, for who has the Traefiks of the others already.
+  /// Checks one file. `traefiks` has the Traefiks of all files in `deployment`.
   rules::Checked check(const stackfile::StackFile& file, std::span<const stackfile::StackFile> deployment,
                        const std::vector<const model::Service*>& traefiks) const;
 

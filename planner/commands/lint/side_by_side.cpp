@@ -41,10 +41,11 @@ std::vector<rules::Checked> check_side_by_side(const StackJudge& judge, std::vec
   std::set<std::tuple<std::string, int, int, std::string>> said;  // One file may be deployed as several stacks.
   const std::vector<const model::Service*> traefiks = rules::traefiks_in(all);
   for (std::size_t i = 0; i < stacks.size(); ++i) {
-    std::vector<const model::Service*> of_others = traefiks;
-    for (const model::Service& own : all[count + i].services) std::erase(of_others, &own);
+    std::vector<const model::Service*> seen = traefiks;
+    for (const model::Service& own : all[count + i].services) std::erase(seen, &own);
     std::swap(all[count + i], stacks[i].merged);
-    checked.push_back(judge.check(all[count + i], all, of_others));
+    for (const model::Service* own : rules::traefiks_in({&all[count + i], 1})) seen.push_back(own);
+    checked.push_back(judge.check(all[count + i], all, seen));
     std::swap(all[count + i], stacks[i].merged);
     pipeline::name_origins(checked.back().findings, stacks[i].given.files);
     std::erase_if(checked.back().findings, [&](const text::Finding& finding) {

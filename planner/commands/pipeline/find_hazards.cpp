@@ -13,6 +13,7 @@
 #include "planner/input/stackfile/rehearsable.hpp"
 #include "planner/rules/hazards.hpp"
 #include "planner/rules/run_rules.hpp"
+#include "planner/rules/traefik_providers.hpp"
 
 namespace planner::pipeline {
 namespace {
@@ -40,7 +41,12 @@ std::vector<text::Finding> findings_in_stack(const model::Cluster& cluster, stac
   const model::Cluster no_nodes = model::without_nodes(cluster);
   capacity::StackOnLayout on_layout;
   if (has_nodes) on_layout.rooms = capacity::rooms_of(cluster.topology, file.services);
-  const rules::FileAndLayout input{file, has_nodes ? &on_layout : nullptr, has_nodes ? cluster : no_nodes, {&file, 1}};
+  const std::vector<const model::Service*> traefiks = rules::traefiks_in({&file, 1});
+  const rules::FileAndLayout input{.stack = file,
+                                   .judged = has_nodes ? &on_layout : nullptr,
+                                   .layout = has_nodes ? cluster : no_nodes,
+                                   .files = {&file, 1},
+                                   .traefiks = &traefiks};
   std::vector<text::Finding> findings = rules::run_rules({.files = {&input, 1}}, filter);
   stack.tree = std::move(file.root);
   return findings;

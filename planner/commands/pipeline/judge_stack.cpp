@@ -13,6 +13,7 @@
 #include "planner/input/stackfile/read_stack.hpp"
 #include "planner/rules/allow.hpp"
 #include "planner/rules/run_rules.hpp"
+#include "planner/rules/traefik_providers.hpp"
 
 namespace planner::pipeline {
 namespace {
@@ -63,7 +64,8 @@ StackJudged judge_stack(report::Report& report, const std::vector<stackfile::Sta
   stack.planned = !cluster.live;
   stackfile::look_up_sizes(stack, size_of);
   std::vector<rules::FileAndLayout> inputs;
-  for (const stackfile::StackFile& file : files) inputs.push_back({file, nullptr, cluster, files});
+  const std::vector<const model::Service*> traefiks = rules::traefiks_in(files);
+  for (const stackfile::StackFile& file : files) inputs.push_back({file, nullptr, cluster, files, nullptr, &traefiks});
   capacity::StackOnLayout scheduled;
   if (cluster.live || !only_refused) {  // what deploy refuses does not depend on the nodes
     scheduled = {capacity::rooms_of(cluster.topology, stack.services), {}, report.facts.capacity};
