@@ -7,7 +7,6 @@
 #include "planner/base/docker/template.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/word_list.hpp"
-#include "planner/input/stackfile/local_image.hpp"
 
 namespace planner::stackfile {
 namespace {
@@ -71,8 +70,7 @@ bool is_public_image(const model::Service& service) {
       "hashicorp linuxserver minio mysql opensearchproject percona pgvector postgis redpandadata scylladb timescale "
       "valkey ";
   const std::string owner = image_owner(service), name = image_word(service);
-  if (name.empty() || name.starts_with('$')) return false;
-  return owner.empty() ? !has_local_image(service) : text::is_listed(owner, kOwners);
+  return !name.empty() && !name.starts_with('$') && (owner.empty() || text::is_listed(owner, kOwners));
 }
 
 }  // namespace planner::stackfile

@@ -21,8 +21,8 @@ std::string image_owner(const model::Service& service);
 /// Returns the tag, such as "v3.5", or an empty string if the image has none.
 std::string image_tag(const model::Service& service);
 
-/// Returns true for an official image, and for one from a known publisher such as Bitnami or a database vendor.
-/// Any other image may have its own settings built in.
+/// Returns true for an image without an owner, which counts as official, and for one from a known publisher such as
+/// Bitnami or a database vendor. Any other image may have its own settings built in.
 bool is_public_image(const model::Service& service);
 
 }  // namespace planner::stackfile

@@ -34,12 +34,6 @@ TEST_CASE("a declaration holds if something may join the servers, and is listed 
   }
 }
 
-TEST_CASE("a locally built image may have the settings that join its servers") {
-  const GivenStack given(members("s", kThree, "image: my-etcd"), kDeclared);
-  CHECK(application()["verdict"]["zone"] == "works");
-  CHECK_FALSE(has(report(), "no setting joins its members"));
-}
-
 TEST_CASE("the advice for a stopped quorum is set apart from the fix for its goal") {
   const GivenStack given(
       "  db: {image: x/y, deploy: {replicas: 3, labels: [swarmplan.quorum=q], "
