@@ -89,9 +89,9 @@ function detailOf(facts, { part, state, cause, left, best, seconds, through }) {
     return `${count}. DNS leaves out the others within ${Math.ceil(seconds)} s.`;
   }
   if (part.kind === "entry" || part.kind === "service") return `${count}.`;
-  if (state === "may_stop" && best < part.needs && part.needsAtBest < part.needs)
-    return `${count}. The others may hold the only current copies of some data.`;
   const side = cause === "partition" ? " on the largest side" : "";
+  if (state === "may_stop" && best < part.needs && part.needsAtBest < part.needs)
+    return `${count}${side}. The others may hold the only current copies of some data.`;
   return `${count}${side}, and ${part.needs} ${isOrAre(part.needs)} needed.`;
 }
 
