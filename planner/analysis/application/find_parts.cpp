@@ -347,8 +347,7 @@ void PartFinder::add_service(const model::Service& declared) {
   if (!part.service.pinned && !declared.is_global() && has_unresolved_waits(declared))
     part.basis.conditions.push_back(
         {"restart-variables",
-         "the variables in the restart delay, stop grace period and health check times of {} are at most "
-         "Docker's defaults",
+         "the variables in the restart delay and the health check times of {} are at most Docker's defaults",
          {part.id}});
   // A global service for another platform, such as an agent for Windows, waits for such nodes.
   const auto names_platform = [](const model::Text& each) { return each->starts_with("node.platform."); };

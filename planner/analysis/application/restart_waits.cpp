@@ -58,8 +58,8 @@ RestartWaits restart_waits_of(const model::Service& service, std::span<const mod
 
 bool has_unresolved_waits(const model::Service& service) {
   const auto is_open = [](const model::Text& duration) { return duration.how() == model::Given::at_deploy; };
-  if (is_open(service.stop_grace_period) || (service.restart && is_open(service.restart->delay))) return true;
-  if (!service.healthcheck) return false;
+  if (service.restart && is_open(service.restart->delay)) return true;
+  if (!service.healthcheck || stackfile::disables_health_check(service)) return false;
   return is_open(service.healthcheck->interval) || is_open(service.healthcheck->start_period) ||
          docker::holds_variable(check_setting(service, "start_interval"));
 }

@@ -24,8 +24,8 @@ struct RestartWaits {
 /// check depends.
 RestartWaits restart_waits_of(const model::Service& service, std::span<const model::EngineGroup> engines);
 
-/// Returns true if the restart delay, the stop grace period or a time of the health check is a variable whose value is
-/// not known until the stack is deployed. restart_waits_of then uses Docker's default.
+/// Returns true if the restart delay or a time of the health check is a variable whose value is not known until the
+/// stack is deployed. restart_waits_of then uses Docker's default.
 bool has_unresolved_waits(const model::Service& service);
 
 }  // namespace planner::application

@@ -59,6 +59,8 @@ constexpr Rewording kRewordings[] = {
     {"no client needs the route through # to #", "no client has to reach # through #"},
     {"no client needs the route that Traefik ignores to #", "no client has to reach # through Traefik"},
     {"the provider # of Traefik defines #", "Traefik's # provider defines #"},
+    {"the variables in the restart delay and the health check interval of # are at most Docker's defaults",
+     "the variables in the restart delay and the health check times of # are at most Docker's defaults"},
     {"#, in #", "#, in the cluster #"},
     {"you fix what `swarmplan lint` reports as service-pending", "the application can do without the tasks of *"},
     {"Traefik happens to choose a network on which it reaches #", "Traefik picks a network that reaches #"},

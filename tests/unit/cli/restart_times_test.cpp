@@ -52,12 +52,12 @@ TEST_CASE("a wait that only a variable gives is a condition") {
   CHECK(has(GivenStack::application()["only_if"].dump(), "the variables in the restart delay"));
 }
 
-TEST_CASE("a variable in the grace period or in the start of a health check is a condition") {
-  for (const char* keys : {"stop_grace_period: '${TIME}'", "healthcheck: {test: x, start_period: '${TIME}'}",
+TEST_CASE("a variable in the start of a health check is a condition") {
+  for (const char* keys : {"healthcheck: {test: x, start_period: '${TIME}'}",
                            "healthcheck: {test: x, start_period: 5m, start_interval: '${TIME}'}"}) {
     CAPTURE(keys);
     const GivenStack given(std::string("  web: {image: shop/web:1, ") + keys + "}\n");
-    CHECK(has(GivenStack::application()["only_if"].dump(), "stop grace period and health check times of web"));
+    CHECK(has(GivenStack::application()["only_if"].dump(), "health check times of web"));
   }
 }
 
