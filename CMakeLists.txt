@@ -1,6 +1,6 @@
 cmake_minimum_required(VERSION 3.25)
-project(swarmplan VERSION 0.5.0 DESCRIPTION "Plans Docker Swarm clusters across regions and zones" LANGUAGES CXX)
-set(SWARMPLAN_DATE 2026-12-29)  # of this version, for the manual page
+project(swarmplan VERSION 0.6.0 DESCRIPTION "Plans Docker Swarm clusters across regions and zones" LANGUAGES CXX)
+set(SWARMPLAN_DATE 2026-12-31)  # of this version, for the manual page
 
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)

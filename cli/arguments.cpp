@@ -52,7 +52,8 @@ constexpr ExitCodeDescription kExitCodes[] = {
      "a finding at or above --fail-on; simulate: the managers or a data quorum lose their quorum, another part of the "
      "application may stop, or a goal is broken; rehearse: a prediction was wrong, or the application did not come up; "
      "migrate: a step had to be left out; "
-     "drift: there is a difference; dns: no load balancer is left; --check and lint --diff: a file would change"},
+     "report --against: something got worse; "
+     "drift: there is a difference; dns: no load balancer is left; --check and --diff: a file would change"},
     {ExitCode::bad_input, "wrong arguments, or a file that is missing or invalid"},
     {ExitCode::machine, "a problem of the machine: a file cannot be written, no root, no Docker"},
 };

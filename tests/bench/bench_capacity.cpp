@@ -1,4 +1,4 @@
-// Milliseconds to judge capacity, now and after each loss: for docs/benchmarks.md; no assertions.
+// Milliseconds to judge capacity, now and after each loss: for docs/evidence.md; no assertions.
 #include <chrono>
 #include <cstdio>
 #include <string>

@@ -1,4 +1,4 @@
-// Milliseconds to count and list minimal cut sets: for docs/benchmarks.md; no assertions.
+// Milliseconds to count and list minimal cut sets: for docs/evidence.md; no assertions.
 #include <chrono>
 #include <cstdint>
 #include <cstdio>

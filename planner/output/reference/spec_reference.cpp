@@ -90,8 +90,8 @@ std::string emit_spec_reference() {
       "# Spec reference\n\n"
       "`swarmplan schema reference` prints this page. [guide.md](guide.md) explains how to write a spec;\n"
       "[glossary.md](glossary.md) defines the terms. The same declarations produce the decoder and\n"
-      "`schemas/cluster.schema.json`, which `swarmplan schema` prints for editors. It names a misspelt key as\n"
-      "unexpected, but does not check references; beside places, it only marks the value of some unknown keys.\n";
+      "`schemas/cluster.schema.json`, which `swarmplan schema` prints for editors. An editor then marks most misspelt\n"
+      "keys. Only `swarmplan lint` finds them all, and checks references.\n";
   std::set<const layout::Record*> seen;
   section(page, layout::kSpecRecord, seen);
   section(page, layout::kPlaceRecord, seen);
