@@ -50,7 +50,9 @@ TEST_CASE("the spec and the stack file of the README give the answers and the fi
 
   const std::string planned = block_of(readme, "text", "$ swarmplan plan ");
   check_shown(planned);
-  check_shown(block_of(readme, "text", "$ swarmplan report "));
+  const std::string reported = block_of(readme, "text", "$ swarmplan report ");
+  check_shown(reported);
+  check_shown(reported.substr(reported.find("$ swarmplan report stack.yml --fix")));
 
   const std::string listing = "$ ls plan\n";
   Names shown = words_of(planned.substr(planned.find(listing) + listing.size()));
