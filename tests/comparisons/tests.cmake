@@ -68,6 +68,7 @@ add_script_test(same_report_in_any_order COMMAND comparisons/docker_client/same_
 add_script_test(diagrams COMMAND comparisons/diagram/diagrams_test.py ${SWARMPLAN} ${TOP}/examples)
 add_script_test(page_under_node COMMAND comparisons/page/page_under_node.py ${SWARMPLAN})
 add_script_test(page_in_browser PART tools COMMAND comparisons/page/page_in_browser.py ${SWARMPLAN})
+add_script_test(manual_in_browser PART tools COMMAND comparisons/page/manual_in_browser.py)
 add_script_test(dns_provider_files COMMAND comparisons/dns/provider_files_test.py ${SWARMPLAN} ${HERE}/dns/providers.toml)
 foreach(tool octodns cfn-lint)
   add_script_test(dns_files_on_${tool} PART tools
