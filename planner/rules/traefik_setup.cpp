@@ -36,11 +36,16 @@ docker::Releases releases_by_flags(const std::vector<TraefikFlag>& flags) {
   return {{2}, docker::kAfterAll};
 }
 
-/// Reads constraints of the form Label(`name`, `value`).
-std::optional<RequiredLabel> required_label_in(const std::string& constraints) {
-  const std::vector<std::string> words = systems::split_at(constraints, "(),`\" ");
-  if (words.size() != 3 || words[0] != "Label" || systems::contains_any(constraints, {"$"})) return std::nullopt;
-  return RequiredLabel{words[1], words[2]};
+/// Reads constraints of the form Label(`name`, `value`) || Label(`name`, `value`). Any other form gives no labels.
+std::vector<RequiredLabel> required_labels_in(const std::string& constraints) {
+  if (systems::contains_any(constraints, {"$"})) return {};
+  std::vector<RequiredLabel> labels;
+  for (const std::string& alternative : systems::split_at(constraints, "|")) {
+    const std::vector<std::string> words = systems::split_at(alternative, "(),`\" ");
+    if (words.size() != 3 || words[0] != "Label") return {};
+    labels.push_back({words[1], words[2]});
+  }
+  return labels;
 }
 
 std::set<std::string> external_networks_in(const FileAndLayout& in) {
@@ -74,7 +79,7 @@ TraefikSetup setup_of_one(const model::Service& proxy, const std::set<std::strin
     if (path.size() > 1 && path[0] == "providers" && (path.size() > 2 || value != "false"))
       setup.providers.insert(path[1]);
     if (flag.name == own + ".exposedbydefault") setup.needs_enable = value == "false";
-    if (flag.name == own + ".constraints") setup.constraint = required_label_in(flag.value);
+    if (flag.name == own + ".constraints") setup.one_of_labels = required_labels_in(flag.value);
     if (flag.name == "core.defaultrulesyntax") setup.keeps_old_syntax = value != "v3";
   }
   return setup;
@@ -86,7 +91,7 @@ TraefikSetup setup_of_both(TraefikSetup one, const TraefikSetup& other) {
   one.flags_decide = one.flags_decide && other.flags_decide && one.keeps_old_syntax == other.keeps_old_syntax;
   one.needs_enable = one.needs_enable && other.needs_enable;
   one.serves_other_stacks = one.serves_other_stacks || other.serves_other_stacks;
-  if (one.constraint != other.constraint) one.constraint.reset();
+  if (one.one_of_labels != other.one_of_labels) one.one_of_labels.clear();
   one.providers.insert(other.providers.begin(), other.providers.end());
   return one;
 }

@@ -50,7 +50,7 @@ struct TraefikSetup {
   bool needs_enable = false;         // Services need traefik.enable=true, because exposedByDefault is false.
   bool keeps_old_syntax = false;     // The option core.defaultRuleSyntax is v2.
   bool serves_other_stacks = false;  // At least one Traefik is on an external network.
-  std::optional<RequiredLabel> constraint = {};  // The value is set if the constraints ask for exactly one label.
+  std::vector<RequiredLabel> one_of_labels = {};  // Unless it is empty, the constraints ask for one of these.
   /// At least one Traefik enables each of these providers, such as "swarm" and "file".
   std::set<std::string> providers = {};
 

@@ -43,16 +43,23 @@ std::optional<UnreadLabels> unread_without_enable(const TraefikLabels& labels, c
                       .assumed = enable->value.is_assumed()};
 }
 
+const model::Pair* label_for_constraint(const model::Service& service, const std::string& name) {
+  const auto label = std::ranges::find_if(service.labels, [&](const model::Pair& each) {
+    return each.name == name || (each.name.is_assumed() && each.name->starts_with(name + "="));
+  });
+  return label == service.labels.end() ? nullptr : &*label;
+}
+
 /// Constraints exist to share services between several Traefiks, so another value may be meant for another one.
 std::optional<UnreadLabels> unread_by_constraint(const model::Service& service, const TraefikLabels& labels,
                                                  const TraefikSetup& setup) {
-  if (!setup.constraint || !setup.reads.services || labels.has_unseen) return std::nullopt;
-  const auto& [name, value] = *setup.constraint;
-  const auto label = std::ranges::find_if(service.labels, [&, &name = name](const model::Pair& each) {
-    return each.name == name || (each.name.is_assumed() && each.name->starts_with(name + "="));
-  });
-  const bool is_missing = label == service.labels.end();
-  if (!is_missing && (!label->value || label->value->empty() || label->value == value)) return std::nullopt;
+  if (setup.one_of_labels.empty() || !setup.reads.services || labels.has_unseen) return std::nullopt;
+  for (const auto& [name, value] : setup.one_of_labels) {
+    const model::Pair* label = label_for_constraint(service, name);
+    if (label != nullptr && (!label->value || label->value->empty() || label->value == value)) return std::nullopt;
+  }
+  const auto& [name, value] = setup.one_of_labels.front();
+  const bool is_missing = label_for_constraint(service, name) == nullptr;
   const std::string wanted = text::shortened(name + "=" + value);
   return UnreadLabels{fmt::format("the constraints of Traefik ask for the label {}", wanted),
                       fmt::format("add the label {}", wanted), where_of_route(labels),

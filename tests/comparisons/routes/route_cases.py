@@ -159,6 +159,10 @@ LABELS = [
     Case("both families", (V2, V30), [*SOUND, "traefik.docker.lbswarm=true", "traefik.swarm.lbswarm=true"]),
     Case("constraints", V3, SOUND, UNREAD, "add the label side=public", (RULE, f"{RULE}\nside=public"),
          flags=["--providers.swarm.constraints=Label(`side`, `public`)"]),
+    Case("alternative constraints", V3, SOUND, UNREAD, "add the label side=public", (RULE, f"{RULE}\nside=public"),
+         flags=["--providers.swarm.constraints=(Label(`side`, `public`)) || Label(`team`, `shop`)"]),
+    Case("the second alternative", V3, [*SOUND, "team=shop"],
+         flags=["--providers.swarm.constraints=(Label(`side`, `public`)) || Label(`team`, `shop`)"]),
 ]
 
 FLAGS = [
