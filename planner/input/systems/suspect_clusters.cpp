@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <set>
 
@@ -93,6 +94,17 @@ bool tasks_name_each_other(const NamedService& named) {
   });
 }
 
+/// Returns true for the ports on which only the members of etcd, ZooKeeper or RabbitMQ talk to each other.
+/// A range counts by its end, as in 2379-2380, because a wide range may have such a port by chance.
+bool publishes_port_for_peers(const model::Service& service) {
+  constexpr std::array kPorts{2380, 2888, 3888, 25672};
+  const auto is_for_peers = [&](const model::PortMapping& port) {
+    return port.target && std::ranges::count(kPorts, *port.target + port.count - 1) > 0;
+  };
+  return std::ranges::any_of(service.ports, is_for_peers) &&
+         !catalogue::is_proxy_image(stackfile::plain_image(service));
+}
+
 bool siblings_name_each_other(const Siblings& siblings) {
   std::map<std::string, const NamedService*> owners;
   for (const NamedService* named : siblings)
@@ -161,7 +173,10 @@ class Suspects {
     const model::Service& service = *named.service;
     const bool named_peers = tasks_name_each_other(named);
     if (!keeps_own_data(service, data_)) {
-      if (named_peers) add(service, service.name, {service.name}, "the tasks name each other");
+      if (named_peers)
+        add(service, service.name, {service.name}, "the tasks name each other");
+      else if (publishes_port_for_peers(service))
+        add(service, service.name, {service.name}, "it publishes a port on which members of a cluster talk");
       return;
     }
     add(service, service.name, {service.name}, "each task keeps data");

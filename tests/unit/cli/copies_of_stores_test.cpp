@@ -42,6 +42,17 @@ TEST_CASE("the advice for a stopped quorum is set apart from the fix for its goa
   CHECK(has(GivenStack::json_of({"lint", "cluster.toml"}).dump(), "down or without a node; "));
 }
 
+TEST_CASE("replicas of an unknown image that publish a port for peers may be a cluster") {
+  const auto verdict = [](const char* image, const char* ports) {
+    const GivenStack given(fmt::format("  s: {{image: {}, ports: ['{}'], deploy: {{replicas: 3}}}}\n", image, ports));
+    return application()["verdict"]["node"].get<std::string>();
+  };
+  CHECK(verdict("shop/etcdtest", "2379-2380:2379-2380") == "unknown");
+  CHECK(verdict("shop/etcdtest", "2379:2379") == "works");
+  CHECK(verdict("shop/media", "2370-2390:2370-2390") == "works");
+  CHECK(verdict("haproxy", "2380:2380") == "works");
+}
+
 TEST_CASE("a cookie alone does not join the nodes of RabbitMQ") {
   const std::string keys = "image: 'rabbitmq:4', environment: [RABBITMQ_ERLANG_COOKIE=x]";
   const auto report_on = [](const std::string& services) {
