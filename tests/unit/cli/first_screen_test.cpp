@@ -1,5 +1,5 @@
 // The README, the guide and --help begin with the same spec. These tests save the inputs that the README shows, and run
-// its commands. The case `readme` of tests/engines/rehearsed/cases runs its rehearsal.
+// its commands. The case `fixed_readme` of tests/engines/rehearsed/cases runs its rehearsal.
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -68,7 +68,8 @@ TEST_CASE("the README shows the stack file and the command of examples/rehearsal
   const std::string readme = read_file(repository("README.md"));
   CHECK(block_of(readme, "yaml") == read_file(repository("examples/rehearsal/stack.yml")));
   const std::string shown = block_of(readme, "text", "$ sudo swarmplan rehearse ").substr(std::string("$ ").size());
-  const std::string commands = block_of(read_file(repository("examples/rehearsal/README.md")), "sh");
+  const std::string commands =
+      block_of(read_file(repository("examples/rehearsal/README.md")), "sh", "swarmplan report stack.yml --fix");
   CHECK(commands.ends_with(shown.substr(0, shown.find('\n') + 1)));
 }
 
