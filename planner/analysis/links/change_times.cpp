@@ -8,7 +8,7 @@
 // Example: c = 200 ms. One change takes 200 to 400 ms. In a row it takes 2 / (1 − 0.4) = 3.3 round trips in the mean;
 // each takes a whole number of them, so the median is at most 800 ms. The engines add their own work.
 //
-// Source: swarmkit manager/state/raft/transport/peer.go, run; measured in docs/distance.md.
+// Source: swarmkit manager/state/raft/transport/peer.go, run; measured in docs/evidence.md.
 // The store is locked until a change is committed (manager/state/store/memory.go). kOwnWorkMs and the rounding up of
 // the round trips in a row are fitted to half of the 60 random layouts of tests/engines/distance/measured.jsonl.
 #include "planner/analysis/links/change_times.hpp"

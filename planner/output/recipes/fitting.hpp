@@ -62,7 +62,7 @@ void fit_access(Fitting& fitting);
 /// Takes the placement settings that the recipe's own placement replaces. Call it after the steps that move mounts.
 void fit_placement(Fitting& fitting);
 
-/// Describes a program, such as Patroni, that shares a member's container with the database server. docs/recipes.md
+/// Describes a program, such as Patroni, that shares a member's container with the database server. docs/evidence.md
 /// says how its memory was measured.
 struct Companion {
   std::string_view name;

@@ -25,7 +25,7 @@ struct Unimportant {
   std::string_view values = {};  // A | separates the values. An empty list matches every value.
 };
 
-/// These settings are dropped because the recipe has its own or Swarm ignores them. docs/recipes.md shows this list.
+/// These settings are dropped because the recipe has its own or Swarm ignores them. docs/recipes.md has examples.
 constexpr Unimportant kUnimportant[] = {
     {"", Kind::key, "healthcheck stop_signal stop_grace_period restart init tty stdin_open shm_size"},
     {"", Kind::key, "depends_on expose profiles pull_policy security_opt x-*"},
