@@ -95,11 +95,12 @@ bool tasks_name_each_other(const NamedService& named) {
 }
 
 /// Returns true for the ports on which only the members of etcd, ZooKeeper or RabbitMQ talk to each other.
-/// A range counts by its end, as in 2379-2380, because a wide range may have such a port by chance.
 bool publishes_port_for_peers(const model::Service& service) {
   constexpr std::array kPorts{2380, 2888, 3888, 25672};
+  constexpr std::size_t kMostPorts = 10;  // A wide range may have such a port by chance.
+  if (service.ports.size() > kMostPorts) return false;
   const auto is_for_peers = [&](const model::PortMapping& port) {
-    return port.target && std::ranges::count(kPorts, *port.target + port.count - 1) > 0;
+    return port.target && std::ranges::count(kPorts, *port.target) > 0;
   };
   return std::ranges::any_of(service.ports, is_for_peers) &&
          !catalogue::is_proxy_image(stackfile::plain_image(service));
@@ -176,7 +177,7 @@ class Suspects {
       if (named_peers)
         add(service, service.name, {service.name}, "the tasks name each other");
       else if (publishes_port_for_peers(service))
-        add(service, service.name, {service.name}, "it publishes a port on which members of a cluster talk");
+        add(service, service.name, {service.name}, "the tasks listen on a well-known port for peers");
       return;
     }
     add(service, service.name, {service.name}, "each task keeps data");
