@@ -14,15 +14,14 @@ from browser import Browser
 TOP = pathlib.Path(__file__).resolve().parents[3]
 BROKEN_LINKS = ["absent.md", "report.md#absent", "#nowhere", "../examples/shop", "../../../mkdocs.yml"]
 
-FOUND = """() => new Promise((resolve, reject) => {
-  setTimeout(() => reject(new Error("the search found nothing")), 120000);
-  const look = () => {
-    const links = [...document.querySelectorAll("a.md-search-result__link")];
-    if (links.length > 0) resolve(links.map((link) => link.href));
-  };
-  new MutationObserver(look).observe(document.body, { childList: true, subtree: true });
+AWAIT_STATUS = """(words) => new Promise((resolve, reject) => {
+  const status = document.querySelector(".md-search-result__meta");
+  setTimeout(() => reject(new Error(`the search says: ${status.textContent}`)), 120000);
+  const look = () => status.textContent.includes(words) && resolve();
+  new MutationObserver(look).observe(status, { childList: true, subtree: true });
   look();
 })"""
+FOUND = """() => [...document.querySelectorAll("a.md-search-result__link")].map((link) => link.href)"""
 
 
 def copy_sources(folder):
@@ -41,8 +40,10 @@ def check_search(browser, site):
     browser.call("Emulation.setFocusEmulationEnabled", enabled=True)
     browser.open((site / "docs/guide.html").as_uri())
     browser.evaluate("() => document.querySelector('input[name=query]').focus()")
+    browser.evaluate(AWAIT_STATUS, "Type to start")  # The theme drops a query that comes before its index is ready.
     browser.call("Input.insertText", text="WSL")
     browser.press("End", 35)
+    browser.evaluate(AWAIT_STATUS, "matching")
     found = browser.evaluate(FOUND)
     assert any(link.startswith((site / "docs/install.html").as_uri()) for link in found), found
 
