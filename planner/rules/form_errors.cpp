@@ -43,8 +43,8 @@ constexpr std::array kErrors{
               "stack file can express.",
               "Write it in the form that Swarm accepts: `swarmplan schema compose` lists every key."},
     FormError{"unknown-file", "A file of another kind than the command needs, or of no known kind.",
-              "Use the command that the message names. Name specs *.toml, stack files *.yml or *.yaml, and dumps "
-              "(docker node inspect) *.json."},
+              "Use the command that the message names. Name specs `*.toml`, stack files `*.yml` or `*.yaml`, and dumps "
+              "(docker node inspect) `*.json`."},
 };
 
 }  // namespace

@@ -54,12 +54,14 @@ const model::Pair* label_for_constraint(const model::Service& service, const std
 std::optional<UnreadLabels> unread_by_constraint(const model::Service& service, const TraefikLabels& labels,
                                                  const TraefikSetup& setup) {
   if (setup.one_of_labels.empty() || !setup.reads.services || labels.has_unseen) return std::nullopt;
+  bool is_missing = true;
   for (const auto& [name, value] : setup.one_of_labels) {
     const model::Pair* label = label_for_constraint(service, name);
-    if (label != nullptr && (!label->value || label->value->empty() || label->value == value)) return std::nullopt;
+    if (label == nullptr) continue;
+    if (!label->value || label->value->empty() || label->value == value) return std::nullopt;
+    is_missing = false;
   }
   const auto& [name, value] = setup.one_of_labels.front();
-  const bool is_missing = label_for_constraint(service, name) == nullptr;
   const std::string wanted = text::shortened(name + "=" + value);
   return UnreadLabels{fmt::format("the constraints of Traefik ask for the label {}", wanted),
                       fmt::format("add the label {}", wanted), where_of_route(labels),
