@@ -5,6 +5,7 @@
 #include <array>
 #include <optional>
 
+#include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/stackfile/database_password.hpp"
 #include "planner/input/stackfile/database_product.hpp"
@@ -44,12 +45,18 @@ const model::Pair* empty_entry(const Environment& environment, const Needed& nee
   return nullptr;
 }
 
+/// Returns the only secret, or else the one that is named like the variable, or null. Another may hold a user's name.
+const model::FileGrant* secret_for(const model::Service& service, std::string_view variable) {
+  for (const model::FileGrant& secret : service.secrets)
+    if (service.secrets.size() == 1 || text::same_word(*secret.source, variable)) return &secret;
+  return nullptr;
+}
+
 std::string fix_for(const model::Service& service, const Environment& environment, const Needed& needed) {
   const std::string_view usual = needed.front().name;
   std::string fix = fmt::format("set {0}, or set {0}_FILE to the path of a secret", usual);
-  if (!service.secrets.empty()) {
-    const model::FileGrant& secret = service.secrets.front();
-    const std::string& target = secret.target->empty() ? *secret.source : *secret.target;
+  if (const model::FileGrant* secret = secret_for(service, usual)) {
+    const std::string& target = secret->target->empty() ? *secret->source : *secret->target;
     fix += fmt::format(", such as {}{}. The image does not read a secret that no variable names",
                        target.starts_with('/') ? "" : "/run/secrets/", text::shortened(target));
   }

@@ -129,6 +129,13 @@ TEST_CASE("an env file counts if it has the password, or cannot be read") {
         1);
 }
 
+TEST_CASE("among several secrets, the fix names only that of the password") {
+  CHECK(
+      found("image: postgres, secrets: [user, postgres_password]").at(0).help.find("/run/secrets/postgres_password") !=
+      std::string::npos);
+  CHECK(found("image: postgres, secrets: [user, key]").at(0).help.find("/run/secrets") == std::string::npos);
+}
+
 TEST_CASE("the fix says that a secret needs a variable") {
   const Findings findings = found("image: postgres, secrets: [pw]");
   REQUIRE(findings.size() == 1);
