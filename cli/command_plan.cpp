@@ -112,6 +112,7 @@ ExitCode check(const PlanArguments& arguments, const planner::pipeline::Planned&
   outdated += layout_words(differences, planned, is_stream(arguments.spec) ? "-" : arguments.spec);
   outdated += Message("{}: not up to date; swarmplan plan {} -o {} writes it, with --force also over edited files\n",
                       arguments.directory, arguments.spec, arguments.directory);
+  outdated += Message("If the plan was written with --env-file or --interpolate, give both commands the same options.\n");
   tell(streams, outdated);
   return ExitCode::check_failed;
 }

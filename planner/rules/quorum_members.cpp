@@ -104,7 +104,7 @@ std::string keep_with_data(const model::Service& service, const model::Cluster& 
                               .value_or(
                                   "pin the service to the node that has its data: label that node, and add a "
                                   "constraint such as node.labels.data == NAME");
-  return pin + ". A service other than a database can use shared storage instead";
+  return pin + ". A service other than a database can use shared storage instead, named with --shared or in the spec";
 }
 
 }  // namespace planner::rules
