@@ -28,7 +28,7 @@ ExitCode command(const DiagramArguments& arguments, Streams& streams) {
     if (std::error_code ignored; std::filesystem::equivalent(each, arguments.out, ignored))
       throw Error(ExitCode::bad_input, shown_name(each) + ": -o names the input itself. Nothing was written");
   const std::string format = diagram_format(arguments);
-  const JudgedInput input = read_judged_input(arguments.spec, arguments.swarm, streams);
+  const JudgedInput input = read_judged_input(arguments.spec, arguments.swarm, arguments.root, streams);
   const auto& [file, text] = input.layout;
   planner::text::Sources read;
   const planner::pipeline::DrawnDiagram drawn = planner::pipeline::draw_diagram(

@@ -23,9 +23,12 @@ namespace {
 planner::reference::StarterFolder starter_folder(const std::filesystem::path& folder, const std::string& compose_file) {
   std::error_code unreadable;
   const std::filesystem::path whole = std::filesystem::canonical(folder.empty() ? "." : folder, unreadable);
-  const bool needs_managers = !compose_file.empty() && planner::pipeline::needs_active_managers(
-                                                           compose_file, text_if_readable(folder / compose_file));
-  return {whole.filename().string(), compose_file, is_file_at(folder / ".env"), needs_managers};
+  std::vector<std::string> files = recipe_files_of(folder, compose_file);
+  if (!compose_file.empty()) files.insert(files.begin(), compose_file);
+  const bool needs_managers = std::ranges::any_of(files, [&](const std::string& file) {
+    return planner::pipeline::needs_active_managers(file, text_if_readable(folder / file));
+  });
+  return {whole.filename().string(), files, is_file_at(folder / ".env"), needs_managers};
 }
 
 /// "a.yml was left out", "a.yml and b.yml were left out".
@@ -59,21 +62,21 @@ ExitCode init_spec(const std::string& path, Streams& streams) {
   const std::string spec = planner::reference::starter_spec(found);
   if (path == "-") {
     print(streams, spec, Look::source);
-    if (found.compose_file.empty()) tell_of_sample(folder, compose_files, streams);
+    if (found.compose_files.empty()) tell_of_sample(folder, compose_files, streams);
     return ExitCode::done;
   }
   write_file(path, spec, false, false);
   const std::string values =
       found.has_dot_env ? " --env-file " + planner::text::shell_word((folder / ".env").string()) : "";
-  if (found.compose_file.empty())
+  if (found.compose_files.empty())
     tell(streams, "wrote {} with three example zones. Edit it, then: swarmplan plan {}\n", path, path);
   else
     tell(streams, "wrote {}, which runs {} in three example zones. Enter your own zones, then: swarmplan report {}{}\n",
-         path, found.compose_file, planner::text::shell_word(path), values);
-  if (found.compose_file.empty())
+         path, planner::text::enumerate(found.compose_files), planner::text::shell_word(path), values);
+  if (found.compose_files.empty())
     tell_of_sample(folder, compose_files, streams);
   else
-    tell_of_override(folder / found.compose_file, "add it to compose in the spec", streams);
+    tell_of_override(folder / compose_files.only(), "add it to compose in the spec", streams);
   write_schema(folder / planner::reference::kStarterSchemaFile, streams);
   return ExitCode::done;
 }

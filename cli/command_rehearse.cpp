@@ -43,7 +43,7 @@ std::optional<planner::pipeline::ApplicationQuestion> application_asked(const Re
 }  // namespace
 
 ExitCode command(const RehearseArguments& arguments, Streams& streams) {
-  const JudgedInput input = read_judged_input(arguments.spec, arguments.swarm, streams);
+  const JudgedInput input = read_judged_input(arguments.spec, arguments.swarm, arguments.root, streams);
   const auto& [file, text] = input.layout;
   planner::text::Sources read;
   const planner::model::InputFiles inputs = input.files(read, arguments.variables, arguments.places, arguments.root);

@@ -90,12 +90,12 @@ ExitCode command(const ReportArguments& arguments, Streams& streams) {
   check_options(arguments);
   if (arguments.fix) undo_interrupted_fixes(arguments);
   try {
-    JudgedInput input = read_judged_input(arguments.spec, arguments.swarm, streams);
+    JudgedInput input = read_judged_input(arguments.spec, arguments.swarm, arguments.root, streams);
     if (arguments.diff) return print_report_fixes(input, arguments, streams);
     ReportArguments asked = arguments;
     if (const std::optional<ExitCode> code = asked.fix ? make_report_fixes(input, asked, streams) : std::nullopt)
       return *code;
-    if (tell_of_missing_recipes(input, streams) && !asked.against.empty())
+    if (input.lacks_recipe && !asked.against.empty())
       throw Error(ExitCode::bad_input, Message("without that file, --against would take the service to be deleted"));
     return print_report(input, asked, streams);
   } catch (const QuorumLost& lost) {

@@ -17,7 +17,7 @@ ExitCode command(const SimulateArguments& arguments, Streams& streams) {
         !part.ends_with(".yml") && !part.ends_with(".yaml") &&
         !std::filesystem::exists(part, failed))
       throw Error(ExitCode::bad_input, Message("{0}: there is no such file; did you mean --fail {0}?", part));
-  const JudgedInput input = read_judged_input(arguments.spec, arguments.swarm, streams);
+  const JudgedInput input = read_judged_input(arguments.spec, arguments.swarm, arguments.root, streams);
   const auto& [file, text] = input.layout;
   planner::text::Sources read;
   const planner::pipeline::WhatIfAnswer answer = planner::pipeline::simulate(

@@ -19,7 +19,7 @@ ExitCode command(const SuggestArguments& arguments, Streams& streams) {
     undo_interrupted_write(arguments.spec);
     before = open_input(arguments.spec, streams.in);
   }
-  const JudgedInput input = read_judged_input(arguments.spec, arguments.swarm, streams);
+  const JudgedInput input = read_judged_input(arguments.spec, arguments.swarm, arguments.root, streams);
   const auto& [file, text] = input.layout;
   if (before && !input.stacks.empty())
     throw Error(ExitCode::bad_input, "--write changes a spec, and " + file + " is a stack file");

@@ -10,6 +10,7 @@
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/commands/pipeline/start_project.hpp"
+#include "planner/output/edits/moved_service.hpp"
 
 namespace cli {
 namespace {
@@ -70,6 +71,14 @@ ComposeFiles compose_files_in(const std::filesystem::path& folder) {
         planner::pipeline::has_services(name, text_if_readable(folder / name)))
       found.names.push_back(name);
   return found;
+}
+
+std::vector<std::string> recipe_files_of(const std::filesystem::path& folder, const std::string& compose_file) {
+  std::vector<std::string> files;
+  if (!is_file_at(folder / compose_file)) return files;
+  for (const auto& moved : planner::edits::moved_services(text_if_readable(folder / compose_file), compose_file))
+    files.push_back(moved.file);
+  return files;
 }
 
 void tell_of_override(const std::filesystem::path& compose_file, std::string_view how_to_add, Streams& streams) {

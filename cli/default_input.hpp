@@ -37,6 +37,9 @@ struct ComposeFiles {
 /// Finds the candidates in `folder`, without searching its subfolders.
 ComposeFiles compose_files_in(const std::filesystem::path& folder);
 
+/// Returns the files into which `report --fix` has moved services of `compose_file`. All paths start at `folder`.
+std::vector<std::string> recipe_files_of(const std::filesystem::path& folder, const std::string& compose_file);
+
 /// Tells the user if an override file, such as compose.override.yml, exists and was not read. Compose adds such a file
 /// by itself, but `docker stack deploy` does not, and it is often meant only for development. `how_to_add` is the
 /// advice at the end of the message.

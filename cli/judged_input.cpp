@@ -1,5 +1,7 @@
 #include "cli/judged_input.hpp"
 
+#include <algorithm>
+#include <filesystem>
 #include <utility>
 
 #include "cli/commands.hpp"
@@ -7,6 +9,7 @@
 #include "cli/input_text.hpp"
 #include "planner/base/docker/names.hpp"
 #include "planner/base/text/shell_word.hpp"
+#include "planner/output/edits/moved_service.hpp"
 
 namespace cli {
 namespace {
@@ -33,6 +36,34 @@ void add_stack_file(JudgedInput& input, const FileOfStack& named, Input file) {
   if (auto refused = planner::intake::refused_as_saved(file.form, shown_name(named.file)))
     input.as_saved.push_back(std::move(*refused));
   input.stacks.push_back({shown_name(named.file), std::move(file.text), named.stack});
+}
+
+bool has_stack_file(const JudgedInput& input, const std::string& path, const std::string& stack) {
+  return std::ranges::any_of(input.stacks, [&](const planner::model::GivenStack& each) {
+    std::error_code failed;
+    return each.stack == stack && std::filesystem::equivalent(each.name, path, failed);
+  });
+}
+
+/// Without the services that --fix has moved into recipes, the rest of the stack would seem to survive.
+void add_recipes(JudgedInput& input, const std::string& root, Streams& streams) {
+  planner::text::Sources read;
+  const planner::model::InputFiles files = input_files(read, {}, {}, bounds_of(root));
+  const std::size_t named = input.stacks.size();
+  for (std::size_t i = 0; i < named; ++i) {
+    const std::string holder = input.stacks[i].name, stack = input.stacks[i].stack;
+    for (const auto& [service, path] : planner::edits::moved_services(input.stacks[i].text, holder)) {
+      if (has_stack_file(input, path, stack)) continue;
+      planner::model::FileReading file = files.read(path);
+      if (file.text) {
+        tell(streams, "note: reading {} too, because {} says that it has the service {}\n", path, holder, service);
+        input.stacks.push_back({path, std::move(*file.text), stack});
+      } else {
+        tell(streams, "note: {} says that the service {} is in {}, but {}\n", holder, service, path, file.why);
+        input.lacks_recipe = true;
+      }
+    }
+  }
 }
 
 }  // namespace
@@ -80,7 +111,8 @@ planner::model::InputFiles JudgedInput::files(planner::text::Sources& read, cons
   return result;
 }
 
-JudgedInput read_judged_input(const std::string& first, const LiveArguments& swarm, Streams& streams) {
+JudgedInput read_judged_input(const std::string& first, const LiveArguments& swarm, const std::string& root,
+                              Streams& streams) {
   JudgedInput input;
   if (!swarm.context.empty()) input.typed.context = " " + planner::text::shell_command({"--context", swarm.context});
   const std::vector<FileOfStack> of_stacks = files_of_stacks(swarm);
@@ -102,6 +134,7 @@ JudgedInput read_judged_input(const std::string& first, const LiveArguments& swa
     require_kind(named.file, file.text, planner::intake::Wanted::stack, "--stack");
     add_stack_file(input, named, std::move(file));
   }
+  add_recipes(input, root, streams);
   if (swarm.asked()) return input;
   input.layout.name = parts.empty() ? input.stacks.front().name : shown_name(parts.front().name);
   for (std::size_t i = 1; i < parts.size(); ++i) input.typed.parts += " " + planner::text::shell_word(parts[i].name);

@@ -29,6 +29,8 @@ struct JudgedInput {
   /// `as_saved` has one error for each file in `stacks` that swarmplan could read, but that Docker would refuse as it
   /// is saved on disk, for example because of its encoding.
   std::vector<planner::text::Finding> as_saved = {};
+  /// This is true if a stack file says that a service is in the file of a recipe, and that file cannot be read.
+  bool lacks_recipe = false;
 
   /// Returns what the parser needs besides `layout`: the `stacks`, `typed` completed by typed_options, and a callback
   /// that reads the files which the input refers to, such as an env_file. All texts are recorded by file name in
@@ -54,6 +56,8 @@ std::string typed_options(const planner::model::PlaceLabels& places, const Varia
 
 /// Reads `first`, the first file argument, and the files in `swarm`, and sorts them into the layout and the stack
 /// files. With --live or --context, the layout comes from the running Swarm. `first` may be empty if --stack is given.
-JudgedInput read_judged_input(const std::string& first, const LiveArguments& swarm, Streams& streams);
+/// It also reads the recipes into which `report --fix` has moved services, unless they are outside `root`.
+JudgedInput read_judged_input(const std::string& first, const LiveArguments& swarm, const std::string& root,
+                              Streams& streams);
 
 }  // namespace cli

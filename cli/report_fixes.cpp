@@ -2,56 +2,21 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <filesystem>
 #include <map>
 
 #include "cli/changed_files.hpp"
 #include "cli/commands.hpp"
 #include "cli/console/colours.hpp"
+#include "cli/default_input.hpp"
 #include "cli/input_text.hpp"
 #include "cli/lint_of_report.hpp"
 #include "cli/one_file.hpp"
 #include "planner/commands/fix/fix_project.hpp"
-#include "planner/output/edits/moved_service.hpp"
 #include "planner/output/report/fixed_story.hpp"
 
 namespace cli {
 namespace {
-
-struct MissingRecipe {
-  planner::edits::MovedService moved;
-  std::string holder, stack;
-};
-
-std::vector<MissingRecipe> missing_recipes(const JudgedInput& input) {
-  std::vector<MissingRecipe> missing;
-  for (const planner::model::GivenStack& stack : input.stacks)
-    for (planner::edits::MovedService& moved : planner::edits::moved_services(stack.text, stack.name)) {
-      const auto is_it = [&](const planner::model::GivenStack& each) {
-        std::error_code failed;
-        return std::filesystem::equivalent(each.name, moved.file, failed);
-      };
-      if (std::ranges::none_of(input.stacks, is_it)) missing.push_back({std::move(moved), stack.name, stack.stack});
-    }
-  return missing;
-}
-
-/// A second run with the same command line must see the whole stack.
-void add_missing_recipes(const std::vector<MissingRecipe>& missing, planner::model::InputFiles& files,
-                         Streams& streams) {
-  for (const auto& [moved, holder, stack] : missing) {
-    planner::model::FileReading file = files.read(moved.file);
-    if (!file.text) {
-      tell(streams, "note: {} says that the service {} is in {}, but {}\n", holder, moved.service, moved.file,
-           file.why);
-      continue;
-    }
-    tell(streams, "note: reading {} too, because {} says that it has the service {}\n", moved.file, holder,
-         moved.service);
-    files.stacks.push_back({moved.file, std::move(*file.text), stack});
-  }
-}
 
 /// FixRun computes the fixes once, and remembers the files as they were read.
 class FixRun {
@@ -65,7 +30,6 @@ class FixRun {
         undo_interrupted_write(path);
         return read(path);
       };
-    add_missing_recipes(missing_recipes(input), files, streams);
     const auto lint = [&](const planner::fix::Project& project) {
       planner::lint::LintInput asked = lint_input_of(project.layout_name, project.inputs.stacks, input.as_saved);
       asked.fixes = false;
@@ -115,14 +79,6 @@ class FixRun {
 
 }  // namespace
 
-bool tell_of_missing_recipes(const JudgedInput& input, Streams& streams) {
-  const auto missing = missing_recipes(input);
-  for (const auto& [moved, holder, stack] : missing)
-    tell(streams, "note: {} says that the service {} is in {}. Name that file too, or the report lacks {}.\n", holder,
-         moved.service, moved.file, moved.service);
-  return !missing.empty();
-}
-
 ExitCode print_report_fixes(const JudgedInput& input, const ReportArguments& arguments, Streams& streams) {
   const FixRun run(input, arguments, streams);
   if (!run.fixed.report) return run.tell_errors();
@@ -134,9 +90,13 @@ ExitCode print_report_fixes(const JudgedInput& input, const ReportArguments& arg
 }
 
 void undo_interrupted_fixes(const ReportArguments& arguments) {
-  undo_interrupted_write(arguments.spec);
-  for (const std::string& file : arguments.swarm.parts) undo_interrupted_write(file);
-  for (const FileOfStack& named : files_of_stacks(arguments.swarm)) undo_interrupted_write(named.file);
+  const auto undo = [](const std::string& file) {
+    undo_interrupted_write(file);
+    for (const std::string& recipe : recipe_files_of("", file)) undo_interrupted_write(recipe);
+  };
+  undo(arguments.spec);
+  for (const std::string& file : arguments.swarm.parts) undo(file);
+  for (const FileOfStack& named : files_of_stacks(arguments.swarm)) undo(named.file);
 }
 
 std::optional<ExitCode> make_report_fixes(JudgedInput& input, ReportArguments& arguments, Streams& streams) {

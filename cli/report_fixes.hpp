@@ -20,9 +20,4 @@ void undo_interrupted_fixes(const ReportArguments& arguments);
 /// the new texts, and `arguments` gets the node labels that the user is told to set.
 std::optional<ExitCode> make_report_fixes(JudgedInput& input, ReportArguments& arguments, Streams& streams);
 
-/// When --fix replaces a service with a recipe, it leaves a comment such as "db is now in db/stack.yml" in the old
-/// stack file. This function prints a note for each file that such a comment names and the command line lacks. Returns
-/// true if there is any.
-bool tell_of_missing_recipes(const JudgedInput& input, Streams& streams);
-
 }  // namespace cli

@@ -91,7 +91,7 @@ ports    = ["8080:80"]
 /// As Compose names a project after its folder.
 std::string stack_name_of(const StarterFolder& folder) {
   constexpr std::size_t kLongest = 20;  // Swarm limits the whole name of a service
-  if (folder.compose_file.empty()) return "shop";
+  if (folder.compose_files.empty()) return "shop";
   std::string name;
   for (const char c : text::lower_case(folder.name))
     if (text::is_ascii_alnum(c) || (c == '-' && !name.empty())) name += c;
@@ -106,13 +106,16 @@ std::string starter_spec(const StarterFolder& folder) {
   constexpr std::size_t kRoomForName = 19;  // up to the column of the comments
   const std::string name = stack_name_of(folder);
   const std::string gap(name.size() < kRoomForName ? kRoomForName - name.size() : 2, ' ');
-  const bool needs_values = !folder.compose_file.empty() && folder.has_dot_env;
+  const bool needs_values = !folder.compose_files.empty() && folder.has_dot_env;
   const std::string head =
       fmt::format(kStarterHead, fmt::arg("schema", kStarterSchemaFile), fmt::arg("name", name), fmt::arg("gap", gap),
                   fmt::arg("options", needs_values ? " --env-file .env" : ""));
-  if (folder.compose_file.empty()) return head + std::string(kStarterWithExample);
+  if (folder.compose_files.empty()) return head + std::string(kStarterWithExample);
   const std::string managers(folder.needs_active_managers ? kStarterActiveManagers : "");
-  return head + managers + fmt::format(kStarterWithCompose, toml_text::TomlLanguage::quote(folder.compose_file));
+  std::string files;
+  for (const std::string& file : folder.compose_files)
+    files += (files.empty() ? "" : ", ") + toml_text::TomlLanguage::quote(file);
+  return head + managers + fmt::format(kStarterWithCompose, files);
 }
 
 }  // namespace planner::reference

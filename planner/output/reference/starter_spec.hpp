@@ -3,6 +3,7 @@
 // the spec refers to a user's compose file, `swarmplan lint` finds nothing wrong with it.
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace planner::reference {
 
@@ -13,8 +14,8 @@ inline constexpr std::string_view kStarterSchemaFile = "cluster.schema.json";
 struct StarterFolder {
   /// With a compose file, the stack's name is derived from the folder's name.
   std::string name = {};
-  /// The file name is empty if the folder has no compose file.
-  std::string compose_file = {};
+  /// The list has the folder's compose file and then its recipes, or is empty.
+  std::vector<std::string> compose_files = {};
   /// The folder contains a .env file.
   bool has_dot_env = false;
   /// A service of the compose file runs only on managers, so the managers must not be drained.

@@ -72,7 +72,7 @@ class Fixes(InOwnFolder):
         self.assertIn("docker node update --label-add db-member=3 NODE_3", one_line(output))
         self.assertTrue(is_green(application_of(*deployed_files(output), *SHARED)))
         alone = swarmplan("report", "stack.yml")
-        self.assertIn("the service db is in recipes/postgres/stack.yml", one_line(alone.stderr))
+        self.assertIn("reading recipes/postgres/stack.yml too", one_line(alone.stderr))
 
     def test_the_steps_label_stop_save_remove_copy_deploy_and_restore_in_this_order(self):
         write("stack.yml", SHOP)
