@@ -24,7 +24,7 @@ namespace {
 
 constexpr rlim_t kMegabyte = 1'000'000;
 constexpr std::uint32_t kUsualMegabytes = 512, kLeastMegabytes = 64;
-constexpr rlim_t kUncountedMegabytes = 12;  // the program's code, and the stack of its first thread
+constexpr rlim_t kUncountedMegabytes = 20;  // the program's code, and the stack of its first thread
 
 std::optional<rlimit> limit_before;
 std::string last_words;
