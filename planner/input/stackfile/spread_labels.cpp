@@ -28,10 +28,14 @@ struct Labeller {
   SwarmNodes nodes;
   std::vector<model::PoolIndex> pools = {};  // with nodes in the Swarm
   std::map<std::string, Values> values = {};  // by the key of a label
+  std::set<std::string> taken = {};           // Some pool has a value for each of these keys.
 
   explicit Labeller(model::Topology& all) : topology(all), nodes(swarm_nodes(all)) {
     for (const model::PoolIndex pool : all.pools.indices())
       if (all.pools[pool].in_swarm && (all.pools[pool].count > 0 || all.pools[pool].scaling)) pools.push_back(pool);
+    for (const model::Pool& pool : all.pools)
+      for (const auto& [key, value] : pool.labels)
+        if (!value.empty()) taken.insert(key);
   }
   const Values& values_of(const std::string& key);
   std::vector<std::string> nearest_open(const Values& own, const std::vector<model::PoolIndex>& eligible) const;
@@ -77,23 +81,14 @@ std::vector<std::string> Labeller::nearest_open(const Values& own,
   return nearest;
 }
 
-bool is_taken(const model::Topology& topology, const std::string& key) {
-  return std::ranges::any_of(topology.pools,
-                             [&](const model::Pool& pool) { return !docker::label_of(pool.labels, key).empty(); });
-}
-
-/// Returns false if the service spreads evenly without it.
+/// Returns false if the service spreads evenly without it. The caller must sort the labels afterwards.
 bool Labeller::label(const model::Service& service, const std::string& over, const std::string& key) {
   const std::vector<model::PoolIndex> eligible = eligible_pools(topology, service, nodes);
   if (eligible.size() < 2) return false;
   const Values& own = values_of(over);
-  if (!has_closed_value(own, eligible) || is_taken(topology, key)) return false;
+  if (!has_closed_value(own, eligible) || !taken.insert(key).second) return false;
   const std::vector<std::string> nearest = nearest_open(own, eligible);
-  for (std::size_t i = 0; i < pools.size(); ++i) {
-    model::Labels& labels = topology.pools[pools[i]].labels;
-    const std::pair label(key, nearest[i]);
-    labels.insert(std::ranges::lower_bound(labels, label), label);
-  }
+  for (std::size_t i = 0; i < pools.size(); ++i) topology.pools[pools[i]].labels.emplace_back(key, nearest[i]);
   return true;
 }
 
@@ -118,6 +113,8 @@ void add_spread_labels(model::Cluster& cluster) {
       found->second = key;
     if (!found->second.empty()) service.preferences = {model::spread_over(found->second)};
   }
+  if (labeller)
+    for (const model::PoolIndex pool : labeller->pools) std::ranges::sort(cluster.topology.pools[pool].labels);
 }
 
 void remove_spread_labels(model::Cluster& cluster) {

@@ -23,22 +23,41 @@ struct Branches {
   std::size_t all = 0, usable = 0;
 };
 
+struct LabelUse {
+  std::set<std::string_view> values;
+  std::size_t pools = 0;  // This many pools have a value.
+};
+using LabelUses = std::map<std::string_view, LabelUse>;
+
+LabelUses uses_of_labels(const std::vector<LabelledPool>& pools) {
+  LabelUses uses;
+  for (const LabelledPool& pool : pools)
+    for (const auto& [key, value] : pool.labels) {
+      if (value.empty()) continue;
+      LabelUse& use = uses[key];
+      use.values.insert(value);
+      ++use.pools;
+    }
+  return uses;
+}
+
 /// The values of a label on all pools, and on the eligible ones. Both are 0 if those have fewer than two.
-std::pair<std::size_t, std::size_t> count_values(const std::vector<LabelledPool>& pools,
+std::pair<std::size_t, std::size_t> count_values(const std::vector<LabelledPool>& pools, const LabelUses& uses,
                                                  const std::vector<model::PoolIndex>& eligible,
                                                  const std::string& key) {
-  std::set<std::string_view> all, usable;  // case-sensitive, like the spread; "" for nodes without the label
+  std::set<std::string_view> usable;  // case-sensitive, like the spread; "" for nodes without the label
   for (const model::PoolIndex pool : eligible)
     usable.insert(docker::label_of(std::ranges::lower_bound(pools, pool, {}, &LabelledPool::pool)->labels, key));
   if (usable.size() < 2) return {};
-  for (const LabelledPool& pool : pools) all.insert(docker::label_of(pool.labels, key));
-  return {all.size(), usable.size()};
+  const LabelUse& use = uses.at(key);
+  return {use.values.size() + (use.pools < pools.size() ? 1 : 0), usable.size()};
 }
 
 /// Services with a branch that takes no task, and two or more that do.
 std::vector<Branches> with_closed_branch(const Facts& facts) {
   const model::Topology& topology = facts.cluster.topology;
   const std::vector<LabelledPool> pools = labelled_pools(topology);
+  const LabelUses uses = uses_of_labels(pools);
   const stackfile::SwarmNodes nodes = stackfile::swarm_nodes(topology);
   using Names = std::vector<std::string>;
   std::map<std::tuple<std::string, Names, std::vector<model::Role>, Names>, std::pair<std::size_t, std::size_t>> known;
@@ -49,7 +68,7 @@ std::vector<Branches> with_closed_branch(const Facts& facts) {
     const model::Service& declared = stackfile::declared_service(facts.cluster, service);
     const auto [counted, fresh] =
         known.try_emplace({key, model::values_of(declared.constraints), declared.on, declared.arch});
-    if (fresh) counted->second = count_values(pools, stackfile::eligible_pools(topology, declared, nodes), key);
+    if (fresh) counted->second = count_values(pools, uses, stackfile::eligible_pools(topology, declared, nodes), key);
     if (const auto [all, usable] = counted->second; !key.empty() && usable < all)
       found.push_back({&service, key, all, usable});
   }

@@ -14,24 +14,52 @@ bool has_such_label(const systems::NamedService& named) {
          std::ranges::any_of(named.container_labels, systems::is_for_swarmplan);
 }
 
-/// A label may also name the services of the other files and of the layout.
-std::vector<text::Finding> check(const FileAndLayout& in) {
+/// Returns the name of the stack that the file belongs to. It is empty for the files of the stack that is checked.
+std::string_view other_stack_of(const stackfile::StackFile& file) {
+  return file.services.empty() ? std::string_view() : file.services.front().stack();
+}
+
+/// A label may also name the services of the layout and of the `others`.
+std::vector<text::Finding> check_among(const FileAndLayout& in,
+                                       const std::vector<const stackfile::StackFile*>& others) {
   std::vector<systems::NamedService> services = named_services(in.stack);
-  if (std::ranges::none_of(services, has_such_label)) return {};
+  std::vector<model::DataQuorum> quorums = quorums_of(in.stack, in.layout.quorums);
   std::set<std::string_view> own;
   for (const model::Service& service : in.stack.services) own.insert(service.name);
-  for (const stackfile::StackFile& file : in.files)
-    for (systems::NamedService& named : named_services(file))
+  for (const stackfile::StackFile* file : others) {
+    for (systems::NamedService& named : named_services(*file))
       if (!own.contains(named.service->name)) services.push_back(std::move(named));
+    if (other_stack_of(*file).empty()) continue;
+    for (model::DataQuorum& quorum : quorums_of(*file)) quorums.push_back(std::move(quorum));
+  }
   for (const model::Service& service : in.layout.services)
     if (!own.contains(service.name)) services.push_back({&service});
-  std::vector<model::DataQuorum> quorums = quorums_of(in.stack, in.layout.quorums);
-  for (const stackfile::StackFile& file : in.files)
-    if (!file.services.empty() && !file.services.front().stack().empty())  // The file belongs to another stack.
-      for (model::DataQuorum& quorum : quorums_of(file)) quorums.push_back(std::move(quorum));
   std::vector<text::Finding> findings = systems::find_roles(services, quorums).in_label;
   std::erase_if(findings, [&](const text::Finding& finding) { return !own.contains(finding.place); });
   return findings;
+}
+
+std::string declared_uses(const stackfile::StackFile& stack) {
+  std::string names;
+  for (const model::Service& service : stack.services)
+    for (const model::Pair& label : service.labels)
+      if (label.name == model::kUsesLabel) names += *label.value + " ";
+  return names;
+}
+
+/// More files can only resolve more names. So all files are searched only if the stacks that the labels name leave a
+/// finding, and each of many correct stacks does not analyse all others.
+std::vector<text::Finding> check(const FileAndLayout& in) {
+  if (std::ranges::none_of(named_services(in.stack), has_such_label)) return {};
+  const std::string uses = declared_uses(in.stack);
+  std::vector<const stackfile::StackFile*> all, named;
+  for (const stackfile::StackFile& file : in.files) {
+    all.push_back(&file);
+    const std::string_view stack = other_stack_of(file);
+    if (!stack.empty() && uses.find(stack) != std::string::npos) named.push_back(&file);
+  }
+  if (check_among(in, named).empty()) return {};
+  return check_among(in, all);
 }
 
 }  // namespace
