@@ -95,8 +95,6 @@ ExitCode command(const ReportArguments& arguments, Streams& streams) {
     ReportArguments asked = arguments;
     if (const std::optional<ExitCode> code = asked.fix ? make_report_fixes(input, asked, streams) : std::nullopt)
       return *code;
-    if (input.lacks_recipe && !asked.against.empty())
-      throw Error(ExitCode::bad_input, Message("without that file, --against would take the service to be deleted"));
     return print_report(input, asked, streams);
   } catch (const QuorumLost& lost) {
     print_report({{"swarm", lost.said}}, arguments, streams);

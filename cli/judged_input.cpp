@@ -9,6 +9,7 @@
 #include "cli/input_text.hpp"
 #include "planner/base/docker/names.hpp"
 #include "planner/base/text/shell_word.hpp"
+#include "planner/commands/pipeline/start_project.hpp"
 #include "planner/output/edits/moved_service.hpp"
 
 namespace cli {
@@ -45,6 +46,13 @@ bool has_stack_file(const JudgedInput& input, const std::string& path, const std
   });
 }
 
+/// The user may have moved the recipe and named its new path, or put the service back.
+bool has_service(const JudgedInput& input, const std::string& service, const std::string& stack) {
+  return std::ranges::any_of(input.stacks, [&](const planner::model::GivenStack& each) {
+    return each.stack == stack && planner::pipeline::defines_service(each.name, each.text, service);
+  });
+}
+
 /// Without the services that --fix has moved into recipes, the rest of the stack would seem to survive.
 void add_recipes(JudgedInput& input, const std::string& root, Streams& streams) {
   planner::text::Sources read;
@@ -58,9 +66,11 @@ void add_recipes(JudgedInput& input, const std::string& root, Streams& streams) 
       if (file.text) {
         tell(streams, "note: reading {} too, because {} says that it has the service {}\n", path, holder, service);
         input.stacks.push_back({path, std::move(*file.text), stack});
-      } else {
-        tell(streams, "note: {} says that the service {} is in {}, but {}\n", holder, service, path, file.why);
-        input.lacks_recipe = true;
+      } else if (!has_service(input, service, stack)) {
+        throw Error(ExitCode::bad_input,
+                    Message("{}: {}\n  A comment in {} says that this file has the service {}.\n  fix: restore the "
+                            "file or name it too. If the stack no longer has {}, delete the comment",
+                            path, file.why, holder, service, service));
       }
     }
   }

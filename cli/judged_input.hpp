@@ -29,8 +29,6 @@ struct JudgedInput {
   /// `as_saved` has one error for each file in `stacks` that swarmplan could read, but that Docker would refuse as it
   /// is saved on disk, for example because of its encoding.
   std::vector<planner::text::Finding> as_saved = {};
-  /// This is true if a stack file says that a service is in the file of a recipe, and that file cannot be read.
-  bool lacks_recipe = false;
 
   /// Returns what the parser needs besides `layout`: the `stacks`, `typed` completed by typed_options, and a callback
   /// that reads the files which the input refers to, such as an env_file. All texts are recorded by file name in

@@ -45,9 +45,12 @@ class Moves(InOwnFolder):
         fix("stack.yml")
         compared = swarmplan("report", "stack.yml", "--against", "before.json", codes=(1,))
         self.assertIn("reading recipes/postgres/stack.yml too", one_line(compared.stderr))
-        pathlib.Path("recipes/postgres/stack.yml").unlink()
-        refused = swarmplan("report", "stack.yml", "--against", "before.json", codes=(2,))
-        self.assertIn("would take the service to be deleted", one_line(refused.stderr))
+        pathlib.Path("recipes/postgres").rename("database")
+        for command in (["report"], ["report", "--against", "before.json"], ["simulate", "--max", "node"]):
+            refused = swarmplan(*command, "stack.yml", codes=(2,))
+            self.assertIn("says that this file has the service db", one_line(refused.stderr))
+            self.assertEqual(refused.stdout, b"")
+        self.assertIn("db-member1", str(application_of("stack.yml", "database/stack.yml")))
 
     def test_later_commands_keep_a_service_that_moved_into_a_recipe(self):
         store("postgres:17", "/var/lib/postgresql/data", environment={"POSTGRES_PASSWORD": "example"})
