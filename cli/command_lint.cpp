@@ -19,6 +19,7 @@
 #include "cli/judged_input.hpp"
 #include "cli/lint_steps.hpp"
 #include "cli/one_file.hpp"
+#include "cli/recipe_files.hpp"
 #include "cli/today.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/commands/lint/baseline.hpp"
@@ -92,6 +93,19 @@ struct Reading {
       complain(error);
     }
   }
+  /// Adds the recipes that the stack files among `names` are deployed with.
+  void read_recipes(std::vector<std::string>& names, const Bounds& bounds) {
+    std::vector<planner::model::GivenStack> files;
+    for (const std::string& name : names)
+      if (planner::intake::kind_of(name, sources.at(name)) == planner::intake::FileKind::stack)
+        files.push_back({name, sources.at(name)});
+    try {
+      for (const planner::model::GivenStack& recipe : read_recipe_files(std::move(files), bounds, streams))
+        read(recipe.name, names, false);
+    } catch (const Error& error) {
+      complain(error);
+    }
+  }
   /// For specs that name a file which is judged by itself too.
   TextsByPath texts() const {
     TextsByPath by_path;
@@ -160,9 +174,13 @@ void check_fixes(const LintArguments& arguments) {
 
 /// All files that the run depends on. One that was found and left alone is none: it may be an earlier report.
 std::set<std::string> inputs_of(const LintArguments& arguments, const LintSettings& settings,
-                                const planner::lint::Linted& linted, const planner::text::Sources& named_by_files) {
+                                const planner::lint::LintInput& input, const planner::lint::Linted& linted,
+                                const planner::text::Sources& named_by_files) {
   std::set<std::string> inputs{arguments.baseline, settings.config, arguments.places.file};
   for (const std::string& path : named_paths(arguments)) inputs.insert(path);
+  inputs.insert(input.order.begin(), input.order.end());
+  inputs.insert(input.merged.begin(), input.merged.end());
+  for (const planner::lint::StackFiles& stack : input.stacks) inputs.insert(stack.files.begin(), stack.files.end());
   inputs.insert(arguments.variables.env_files.begin(), arguments.variables.env_files.end());
   for (const planner::lint::FoundFile& file : linted.found)
     if (!file.left_alone) inputs.insert(file.file);
@@ -170,7 +188,7 @@ std::set<std::string> inputs_of(const LintArguments& arguments, const LintSettin
   return inputs;
 }
 
-Reading read_named(const LintArguments& arguments, Streams& streams) {
+Reading read_named(const LintArguments& arguments, const Bounds& bounds, Streams& streams) {
   Reading reading{streams, arguments.verbose, arguments.root, arguments.fix && !arguments.diff};
   planner::lint::LintInput& input = reading.input;
   input.today = today();
@@ -192,6 +210,9 @@ Reading read_named(const LintArguments& arguments, Streams& streams) {
     else if (!is_folder(path))
       reading.read(path, input.order);
   }
+  reading.read_recipes(input.order, bounds);
+  reading.read_recipes(input.merged, bounds);
+  for (planner::lint::StackFiles& stack : input.stacks) reading.read_recipes(stack.files, bounds);
   for (const std::string& path : arguments.paths)
     if (is_folder(path)) reading.search(path);
   return reading;
@@ -228,7 +249,8 @@ struct Linter {
       apply_baseline(arguments.baseline, {sources, reading.folders}, fresh.findings, streams);
       return fresh;
     };
-    const bool merged = arguments.merged.size() > 1 || arguments.swarm.stacks.size() > reading.input.stacks.size();
+    const bool merged = reading.input.merged.size() > 1 ||
+                        std::ranges::any_of(reading.input.stacks, [](const auto& each) { return each.files.size() > 1; });
     const planner::lint::MendOptions options{arguments.unsafe, merged, reading.input.today};
     apply_baseline(arguments.baseline, {reading.sources, reading.folders}, linted.findings, streams);
     Fixes fixes = find_fixes(reading.sources, std::move(linted), options, judge_new);
@@ -312,7 +334,7 @@ ExitCode command(const LintArguments& arguments, Streams& streams) {
   const std::vector<FormatAndFile> outputs = outputs_of(arguments);
   const Bounds bounds = arguments.root.empty() ? repositories_of(arguments) : bounds_of(arguments.root);
   for (const std::string& file : {arguments.baseline, arguments.write_baseline}) refuse_link_out(file, arguments.root);
-  Reading reading = read_named(arguments, streams);
+  Reading reading = read_named(arguments, bounds, streams);
   const LintSettings settings = read_settings(arguments, reading.sources, reading.input, streams);
   const bool changes = arguments.fix || arguments.diff;  // with a mistake in the settings, it might change too much
   if (settings.config_invalid || (changes && !settings.findings.empty()))
@@ -320,7 +342,7 @@ ExitCode command(const LintArguments& arguments, Streams& streams) {
   reading.input.practice = planner::lint::asks_for_practice(settings.choices);
   Linter linter{arguments, bounds, settings, reading, streams};
   planner::lint::Linted linted = linter.judge_afresh();
-  refuse_overwriting_inputs(outputs, inputs_of(arguments, settings, linted, linter.named_by_files));
+  refuse_overwriting_inputs(outputs, inputs_of(arguments, settings, reading.input, linted, linter.named_by_files));
   if (arguments.diff) return linter.print_diff(linted);
   if (arguments.fix) linter.fix(linted);
   return linter.report(std::move(linted), outputs);

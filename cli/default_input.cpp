@@ -10,7 +10,7 @@
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/commands/pipeline/start_project.hpp"
-#include "planner/output/edits/moved_service.hpp"
+#include "planner/input/stackfile/moved_service.hpp"
 
 namespace cli {
 namespace {
@@ -76,8 +76,8 @@ ComposeFiles compose_files_in(const std::filesystem::path& folder) {
 std::vector<std::string> recipe_files_of(const std::filesystem::path& folder, const std::string& compose_file) {
   std::vector<std::string> files;
   if (!is_file_at(folder / compose_file)) return files;
-  for (const auto& moved : planner::edits::moved_services(text_if_readable(folder / compose_file), compose_file))
-    files.push_back(moved.file);
+  const planner::model::GivenStack stack{compose_file, text_if_readable(folder / compose_file)};
+  for (const auto& moved : planner::stackfile::services_moved_from({&stack, 1})) files.push_back(moved.file);
   return files;
 }
 

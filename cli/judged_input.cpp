@@ -1,16 +1,14 @@
 #include "cli/judged_input.hpp"
 
-#include <algorithm>
-#include <filesystem>
+#include <map>
 #include <utility>
 
 #include "cli/commands.hpp"
 #include "cli/input_files.hpp"
 #include "cli/input_text.hpp"
+#include "cli/recipe_files.hpp"
 #include "planner/base/docker/names.hpp"
 #include "planner/base/text/shell_word.hpp"
-#include "planner/commands/pipeline/start_project.hpp"
-#include "planner/output/edits/moved_service.hpp"
 
 namespace cli {
 namespace {
@@ -39,41 +37,12 @@ void add_stack_file(JudgedInput& input, const FileOfStack& named, Input file) {
   input.stacks.push_back({shown_name(named.file), std::move(file.text), named.stack});
 }
 
-bool has_stack_file(const JudgedInput& input, const std::string& path, const std::string& stack) {
-  return std::ranges::any_of(input.stacks, [&](const planner::model::GivenStack& each) {
-    std::error_code failed;
-    return each.stack == stack && std::filesystem::equivalent(each.name, path, failed);
-  });
-}
-
-/// The user may have moved the recipe and named its new path, or put the service back.
-bool has_service(const JudgedInput& input, const std::string& service, const std::string& stack) {
-  return std::ranges::any_of(input.stacks, [&](const planner::model::GivenStack& each) {
-    return each.stack == stack && planner::pipeline::defines_service(each.name, each.text, service);
-  });
-}
-
-/// Without the services that --fix has moved into recipes, the rest of the stack would seem to survive.
 void add_recipes(JudgedInput& input, const std::string& root, Streams& streams) {
-  planner::text::Sources read;
-  const planner::model::InputFiles files = input_files(read, {}, {}, bounds_of(root));
-  const std::size_t named = input.stacks.size();
-  for (std::size_t i = 0; i < named; ++i) {
-    const std::string holder = input.stacks[i].name, stack = input.stacks[i].stack;
-    for (const auto& [service, path] : planner::edits::moved_services(input.stacks[i].text, holder)) {
-      if (has_stack_file(input, path, stack)) continue;
-      planner::model::FileReading file = files.read(path);
-      if (file.text) {
-        tell(streams, "note: reading {} too, because {} says that it has the service {}\n", path, holder, service);
-        input.stacks.push_back({path, std::move(*file.text), stack});
-      } else if (!has_service(input, service, stack)) {
-        throw Error(ExitCode::bad_input,
-                    Message("{}: {}\n  A comment in {} says that this file has the service {}.\n  fix: restore the "
-                            "file or name it too. If the stack no longer has {}, delete the comment",
-                            path, file.why, holder, service, service));
-      }
-    }
-  }
+  std::map<std::string, std::vector<planner::model::GivenStack>> by_stack;
+  for (const planner::model::GivenStack& file : input.stacks) by_stack[file.stack].push_back(file);
+  for (auto& [stack, files] : by_stack)
+    for (planner::model::GivenStack& recipe : read_recipe_files(std::move(files), bounds_of(root), streams))
+      input.stacks.push_back(std::move(recipe));
 }
 
 }  // namespace

@@ -14,7 +14,7 @@ add_script_test(compatibility COMMAND comparisons/compatibility/check.py ${SWARM
 add_script_test(released_examples COMMAND comparisons/compatibility/released_examples.py ${SWARMPLAN})
 
 # Advice is followed, and then the program is asked again.
-foreach(name follow_advice known_fixes known_moves)
+foreach(name follow_advice known_fixes known_moves known_recipe_files)
   add_script_test(${name} COMMAND comparisons/advice/${name}.py ${SWARMPLAN})
 endforeach()
 add_random_test(random_moves 200 2000 comparisons/advice/random_moves.py)

@@ -6,11 +6,13 @@
 #include <utility>
 
 #include "planner/base/docker/image_name.hpp"
+#include "planner/base/text/path.hpp"
 #include "planner/commands/lint/found_files.hpp"
 #include "planner/commands/lint/join_dumps.hpp"
 #include "planner/commands/lint/lint_stacks.hpp"
 #include "planner/commands/lint/on_all_cores.hpp"
 #include "planner/commands/pipeline/merge_stacks.hpp"
+#include "planner/input/stackfile/moved_service.hpp"
 #include "planner/input/stackfile/named_files.hpp"
 #include "planner/input/stackfile/read_stack.hpp"
 #include "planner/rules/allow.hpp"
@@ -63,8 +65,15 @@ struct FolderReader {
   std::map<std::string_view, FoundFile> words{};
   std::map<std::string, std::vector<Found>> folders{};
   std::vector<Found> of_specs{};
+  /// The file of a recipe counts as part of the folder of the stack file that it is deployed with.
+  std::map<std::string, std::string> folders_of_recipes{};
 
   void read_all(const std::vector<std::string>& names) {
+    for (const std::string& name : names) {
+      const model::GivenStack file{name, sources.find(name)->second};
+      for (const stackfile::MovedService& moved : stackfile::services_moved_from({&file, 1}))
+        folders_of_recipes.emplace(moved.file, folder_of(name));
+    }
     std::vector<stackfile::StackReading> readings = read_stack_files(sources, names);
     for (std::size_t i = 0; i < names.size(); ++i) take(names[i], std::move(readings[i]));
   }
@@ -90,7 +99,9 @@ struct FolderReader {
     if (!compose && inputs.variables) reading = pipeline::with_values(std::move(*reading.stack), *inputs.variables);
     linted.invalid = linted.invalid || !reading.stack;
     if (!reading.stack) return add_to(linted.findings, std::move(reading.findings));
-    folders[folder_of(name)].push_back({{name}, std::move(*reading.stack), compose});
+    const auto of_recipe = folders_of_recipes.find(text::path_from("", name));
+    const std::string folder = of_recipe == folders_of_recipes.end() ? folder_of(name) : of_recipe->second;
+    folders[folder].push_back({{name}, std::move(*reading.stack), compose});
   }
 
   /// docker compose reads both. A stack may be deployed without the override, unless that too is for a Swarm.

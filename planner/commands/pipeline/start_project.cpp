@@ -197,11 +197,6 @@ bool needs_active_managers(const std::string& name, const std::string& text) {
   return std::ranges::any_of(services_in(name, text), runs_only_on_managers);
 }
 
-bool defines_service(const std::string& name, const std::string& text, std::string_view service) {
-  return std::ranges::any_of(services_in(name, text),
-                             [&](const model::Service& each) { return each.name == service && each.image.is_given(); });
-}
-
 PreparedRecipe prepare_recipe(const RecipeRequest& request) {
   return prepare_recipe_from_files(request, read_user_files(request));
 }

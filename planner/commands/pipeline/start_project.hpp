@@ -32,9 +32,6 @@ bool has_services(const std::string& name, const std::string& text);
 /// Returns true if a constraint lets a service of the file run only on managers.
 bool needs_active_managers(const std::string& name, const std::string& text);
 
-/// Returns true if the stack file `name`, whose content is `text`, has `service` with an image.
-bool defines_service(const std::string& name, const std::string& text, std::string_view service);
-
 struct RecipeRequest {
   /// The name must be that of an existing recipe.
   std::string recipe;

@@ -14,6 +14,7 @@
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/base/yaml/yaml_value.hpp"
 #include "planner/input/compose/steps.hpp"
+#include "planner/input/stackfile/moved_service.hpp"
 #include "planner/input/stackfile/read_service.hpp"
 #include "planner/input/stackfile/swarm_terms.hpp"
 
@@ -124,6 +125,26 @@ void check_names(Conversion& conversion, const yaml::YamlValue& services, const 
   }
 }
 
+/// Reports services that `report --fix` moved into a file that the spec does not name.
+void check_moved_services(Conversion& conversion, const model::Cluster& cluster, std::string_view spec) {
+  std::vector<model::GivenStack> files;
+  for (const std::string& name : std::span(conversion.source.files).subspan(1, cluster.compose.size()))
+    files.push_back({name, conversion.read(name).text.value_or("")});
+  for (const stackfile::MovedService& moved : stackfile::services_moved_from(files)) {
+    if (in_spec(cluster, moved.service) != nullptr) continue;
+    conversion.errors.push_back(
+        {.rule = "unknown-reference",
+         .message = fmt::format("stack.compose: none of these files has the service {}, and a comment in {} says that "
+                                "it is now in {}",
+                                moved.service, moved.commented_in, moved.file),
+         .file = std::string(spec),
+         .where = cluster.compose.front().where,
+         .place = moved.service,
+         .help = fmt::format("add that file to compose. If the stack no longer has {}, delete the comment",
+                             moved.service)});
+  }
+}
+
 /// The settings of a service that the spec does not mention: those of a described service without placement.
 model::Service unplaced(const model::Cluster& cluster, const model::Topology& topology, std::string_view name) {
   model::Service service;
@@ -206,6 +227,7 @@ void convert(Conversion& conversion, yaml::YamlValue root, model::Cluster& clust
                                                   : "add services, or remove the file from [stack] compose");
   std::erase_if(services.entries, [](const yaml::YamlField& service) { return !service.value.is_mapping(); });
   check_names(conversion, services, cluster, spec);
+  if (!conversion.as_written) check_moved_services(conversion, cluster, spec);
   if (!conversion.as_written) choose_by_profile(conversion, services, cluster);
   check_images(conversion, services, cluster);
   read_env_files(conversion, root);

@@ -3,9 +3,9 @@
 
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/path.hpp"
+#include "planner/input/stackfile/moved_service.hpp"
 #include "planner/output/edits/draft_steps.hpp"
 #include "planner/output/edits/mount_index.hpp"
-#include "planner/output/edits/moved_service.hpp"
 
 namespace planner::edits {
 namespace {
@@ -25,8 +25,9 @@ void take_out(const WrittenInput& input, const model::Service& service, const st
     if (input.definition(file, "services", origin.key) == nullptr) continue;
     const bool names_it = file == origin.file && !new_file.empty();
     const std::string& name = input.cluster.compose_source.files[at(file)];
-    draft.stacks[file].push_back(
-        {{"services", origin.key}, std::nullopt, names_it ? comment_on_moved({origin.key, new_file}, name) : ""});
+    draft.stacks[file].push_back({{"services", origin.key},
+                                  std::nullopt,
+                                  names_it ? stackfile::comment_on_moved({origin.key, new_file}, name) : ""});
     draft.summary[file].push_back({"removed ", origin.key});
   }
   if (!input.is_in_spec(service)) return;

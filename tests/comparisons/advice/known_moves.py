@@ -39,32 +39,6 @@ class Moves(InOwnFolder):
         fix("cluster.toml", "--only", "web")
         self.assertIn("no longer comes back empty", one_line(swarmplan("report", "--against", "before.json").stdout))
 
-    def test_a_comparison_needs_the_file_of_the_recipe(self):
-        write("stack.yml", SHOP)
-        pathlib.Path("before.json").write_bytes(swarmplan("report", "stack.yml", "--format", "json").stdout)
-        fix("stack.yml")
-        compared = swarmplan("report", "stack.yml", "--against", "before.json", codes=(1,))
-        self.assertIn("reading recipes/postgres/stack.yml too", one_line(compared.stderr))
-        pathlib.Path("recipes/postgres").rename("database")
-        for command in (["report"], ["report", "--against", "before.json"], ["simulate", "--max", "node"]):
-            refused = swarmplan(*command, "stack.yml", codes=(2,))
-            self.assertIn("says that this file has the service db", one_line(refused.stderr))
-            self.assertEqual(refused.stdout, b"")
-        self.assertIn("db-member1", str(application_of("stack.yml", "database/stack.yml")))
-
-    def test_later_commands_keep_a_service_that_moved_into_a_recipe(self):
-        store("postgres:17", "/var/lib/postgresql/data", environment={"POSTGRES_PASSWORD": "example"})
-        fix("stack.yml")
-        for command in (["report"], ["simulate", "--max", "node"]):
-            alone, both = (swarmplan(*command, *files, "--format", "json").stdout
-                           for files in (["stack.yml"], ["stack.yml", "recipes/postgres/stack.yml"]))
-            self.assertEqual(alone, both)
-        swarmplan("init")
-        fix("cluster.toml")
-        self.assertTrue(is_green(application_of("cluster.toml")))
-        swarmplan("plan")
-        self.assertIn("db-member1", yaml.safe_load(read("plan/stack.yml"))["services"])
-
     def test_a_pin_in_a_spec_says_first_that_its_node_is_a_guess(self):
         store("rabbitmq:4", "/var/lib/rabbitmq", hostname="db")
         write("cluster.toml", SPEC)

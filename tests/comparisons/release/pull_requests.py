@@ -30,6 +30,7 @@ FILES = {"cluster.toml": CLUSTER, "proxy.yml": PROXY, "data.yml": DATA, "app.yml
          ".gitattributes": "*.yml export-ignore\n"}
 STACKS = "cluster.toml --stack proxy=proxy.yml --stack data=data.yml --stack app=app.yml"
 FRAGILE = APP.replace("3", "1")
+MOVED = "  # db is now in {}, which is deployed with this file.\n"
 TOKEN = "a-token-that-is-longer-than-a-line-of-base64-" * 2
 LOGIN = "basic " + base64.b64encode(f"x-access-token:{TOKEN}".encode()).decode()
 SAME = (0, "Nothing changed.")
@@ -45,6 +46,8 @@ REQUESTS = [
     ({"data.yml": None}, {}, 1, "db, which may stop after the loss of one node or one zone, because"),
     ({"data.yml": None, "old.yml": DATA}, {"old.yml": None}, 0, "Nothing changed."),
     ({"data.yml": None, 'größe "1".yml': DATA}, {'größe "1".yml': None}, 0, "Nothing changed."),
+    ({"app.yml": None, "old/app.yml": APP + MOVED.format("../db.yml"), "db.yml": DATA},
+     {"old/app.yml": None, "app.yml": APP + MOVED.format("db.yml")}, 0, "Nothing changed."),
     ({"cluster.toml": None}, {}, 0, "The base could not be judged"),
     ({}, {"cluster.toml": "[fra"}, 2, ""),
 ]
@@ -70,6 +73,7 @@ def commit(folder, files):
     for name, text in files.items():
         (folder / name).unlink(missing_ok=True)
         if text is not None:
+            (folder / name).parent.mkdir(exist_ok=True)
             (folder / name).write_text(text)
     git(folder, "add -A")
     git(folder, "commit -q --allow-empty -m 'parent of nothing'")

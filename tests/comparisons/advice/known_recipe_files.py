@@ -1,0 +1,87 @@
+"""known_recipe_files.py SWARMPLAN: checks that no command loses a service that `report --fix` moved into a recipe."""
+import pathlib
+import sys
+import unittest
+
+import yaml
+from fix_cases import SHOP, InOwnFolder, read, store, write
+from fix_runs import application_of, fix, is_green, one_line, swarmplan
+
+RECIPE = "recipes/postgres/stack.yml"
+WITH_DATABASE = """services:
+  web:
+    image: adminer:5
+    deploy: {replicas: 3, labels: [swarmplan.optional=false, swarmplan.uses=db]}
+  db:
+    image: postgres:17
+    environment: [POSTGRES_PASSWORD=example]
+    volumes: ["db:/var/lib/postgresql/data"]
+volumes: {db: {}}
+"""
+
+
+class RecipeFiles(InOwnFolder):
+    def test_a_comparison_needs_the_file_of_the_recipe(self):
+        write("stack.yml", SHOP)
+        pathlib.Path("before.json").write_bytes(swarmplan("report", "stack.yml", "--format", "json").stdout)
+        fix("stack.yml")
+        compared = swarmplan("report", "stack.yml", "--against", "before.json", codes=(1,))
+        self.assertIn("reading recipes/postgres/stack.yml too", one_line(compared.stderr))
+        pathlib.Path("recipes/postgres").rename("database")
+        for command in (["report"], ["report", "--against", "before.json"], ["simulate", "--max", "node"]):
+            refused = swarmplan(*command, "stack.yml", codes=(2,))
+            self.assertIn("says that this file has the service db", one_line(refused.stderr))
+            self.assertEqual(refused.stdout, b"")
+        self.assertIn("db-member1", str(application_of("stack.yml", "database/stack.yml")))
+
+    def test_later_commands_keep_a_service_that_moved_into_a_recipe(self):
+        store("postgres:17", "/var/lib/postgresql/data", environment={"POSTGRES_PASSWORD": "example"})
+        fix("stack.yml")
+        for command in (["report"], ["simulate", "--max", "node"]):
+            alone, both = (swarmplan(*command, *files, "--format", "json").stdout
+                           for files in (["stack.yml"], ["stack.yml", "recipes/postgres/stack.yml"]))
+            self.assertEqual(alone, both)
+        swarmplan("init")
+        fix("cluster.toml")
+        self.assertTrue(is_green(application_of("cluster.toml")))
+        swarmplan("plan")
+        self.assertIn("db-member1", yaml.safe_load(read("plan/stack.yml"))["services"])
+
+    def test_a_spec_that_lacks_the_recipe_gets_no_plan(self):
+        write("stack.yml", WITH_DATABASE.replace(", swarmplan.uses=db", ""))
+        swarmplan("init")
+        fix("stack.yml")
+        self.assertIn(f"it is now in {RECIPE}", one_line(swarmplan("plan", codes=(2,)).stderr))
+        self.assertIn("add that file to compose", one_line(swarmplan("lint", codes=(1,)).stdout))
+        self.assertIn("could not be read", one_line(swarmplan("report", "--quiet").stdout))
+
+    def test_the_recipe_does_not_replace_a_service_of_the_named_files(self):
+        write("stack.yml", WITH_DATABASE)
+        write("single.yml", WITH_DATABASE)
+        fix("stack.yml")
+        self.assertTrue(is_green(application_of("stack.yml")))
+        self.assertFalse(is_green(application_of("stack.yml", "single.yml")))
+
+    def test_a_recipe_without_the_service_gives_no_verdict(self):
+        write("stack.yml", WITH_DATABASE)
+        fix("stack.yml")
+        write(RECIPE, "services: {}\n")
+        for command in ("report", "lint"):
+            self.assertIn("does not define db", one_line(swarmplan(command, "stack.yml", codes=(2,)).stderr))
+
+    def test_lint_finds_the_service_that_a_label_names(self):
+        write("stack.yml", WITH_DATABASE)
+        fix("stack.yml")
+        for files in (["stack.yml"], ["."], ["-c", "stack.yml"], ["--stack", "shop=stack.yml"]):
+            self.assertNotIn("dependency-label-unusable", one_line(swarmplan("lint", *files).stdout))
+
+    def test_lint_does_not_write_its_findings_over_the_recipe(self):
+        write("stack.yml", WITH_DATABASE)
+        fix("stack.yml")
+        recipe = read(RECIPE)
+        refused = swarmplan("lint", "stack.yml", "--format", f"json={RECIPE}", codes=(2,))
+        self.assertIn(RECIPE, one_line(refused.stderr.splitlines()[-1]))
+        self.assertEqual(read(RECIPE), recipe)
+
+
+unittest.main(argv=sys.argv[:1] + sys.argv[2:])
