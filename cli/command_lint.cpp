@@ -56,6 +56,7 @@ struct Reading {
   std::map<fs::path, std::string> known{};  // names of files by their real path: a.yml and ./a.yml are one
   Forms forms{};
   std::vector<std::string> left{};  // files and folders that were found and not read
+  std::set<std::string> recipes{};  // Comments of `report --fix` name these files.
 
   void complain(std::string_view words) {
     tell(streams, "swarmplan: {}\n", words);
@@ -93,18 +94,38 @@ struct Reading {
       complain(error);
     }
   }
-  /// Adds the recipes that the stack files among `names` are deployed with.
-  void read_recipes(std::vector<std::string>& names, const Bounds& bounds) {
+  /// Adds to the files of one stack the recipes that they are deployed with.
+  void add_recipes(std::vector<std::string>& names, const Bounds& bounds) {
     std::vector<planner::model::GivenStack> files;
-    for (const std::string& name : names)
-      if (planner::intake::kind_of(name, sources.at(name)) == planner::intake::FileKind::stack)
-        files.push_back({name, sources.at(name)});
+    for (const std::string& name : names) files.push_back({name, sources.at(name)});
     try {
-      for (const planner::model::GivenStack& recipe : read_recipe_files(std::move(files), bounds, streams))
-        read(recipe.name, names, false);
+      for (const planner::model::GivenStack& recipe : read_recipe_files(std::move(files), bounds)) {
+        std::error_code missing;
+        const auto named = known.find(fs::canonical(recipe.name, missing));
+        const std::string name = named == known.end() ? recipe.name : named->second;
+        read(name, names);
+        recipes.insert(name);
+      }
     } catch (const Error& error) {
       complain(error);
     }
+  }
+  /// A recipe is checked together with its stack file, and not by itself.
+  void read_recipes(const Bounds& bounds) {
+    add_recipes(input.merged, bounds);
+    for (planner::lint::StackFiles& stack : input.stacks) add_recipes(stack.files, bounds);
+    for (const std::vector<std::string>* names : {&input.order, &input.found})
+      for (const std::string& name : *names) {
+        if (planner::lint::recognize_text(name, sources.at(name)).kind != planner::lint::FoundKind::stack) continue;
+        std::vector<std::string> files{name};
+        add_recipes(files, bounds);
+        if (files.size() > 1) input.with_recipes.emplace(name, std::move(files));
+      }
+    const auto is_recipe = [&](const std::string& name) {
+      return recipes.contains(name) && !input.with_recipes.contains(name);
+    };
+    std::erase_if(input.order, is_recipe);
+    std::erase_if(input.found, is_recipe);
   }
   /// For specs that name a file which is judged by itself too.
   TextsByPath texts() const {
@@ -174,13 +195,9 @@ void check_fixes(const LintArguments& arguments) {
 
 /// All files that the run depends on. One that was found and left alone is none: it may be an earlier report.
 std::set<std::string> inputs_of(const LintArguments& arguments, const LintSettings& settings,
-                                const planner::lint::LintInput& input, const planner::lint::Linted& linted,
-                                const planner::text::Sources& named_by_files) {
+                                const planner::lint::Linted& linted, const planner::text::Sources& named_by_files) {
   std::set<std::string> inputs{arguments.baseline, settings.config, arguments.places.file};
   for (const std::string& path : named_paths(arguments)) inputs.insert(path);
-  inputs.insert(input.order.begin(), input.order.end());
-  inputs.insert(input.merged.begin(), input.merged.end());
-  for (const planner::lint::StackFiles& stack : input.stacks) inputs.insert(stack.files.begin(), stack.files.end());
   inputs.insert(arguments.variables.env_files.begin(), arguments.variables.env_files.end());
   for (const planner::lint::FoundFile& file : linted.found)
     if (!file.left_alone) inputs.insert(file.file);
@@ -188,7 +205,7 @@ std::set<std::string> inputs_of(const LintArguments& arguments, const LintSettin
   return inputs;
 }
 
-Reading read_named(const LintArguments& arguments, const Bounds& bounds, Streams& streams) {
+Reading read_named(const LintArguments& arguments, Streams& streams) {
   Reading reading{streams, arguments.verbose, arguments.root, arguments.fix && !arguments.diff};
   planner::lint::LintInput& input = reading.input;
   input.today = today();
@@ -210,9 +227,6 @@ Reading read_named(const LintArguments& arguments, const Bounds& bounds, Streams
     else if (!is_folder(path))
       reading.read(path, input.order);
   }
-  reading.read_recipes(input.order, bounds);
-  reading.read_recipes(input.merged, bounds);
-  for (planner::lint::StackFiles& stack : input.stacks) reading.read_recipes(stack.files, bounds);
   for (const std::string& path : arguments.paths)
     if (is_folder(path)) reading.search(path);
   return reading;
@@ -249,8 +263,8 @@ struct Linter {
       apply_baseline(arguments.baseline, {sources, reading.folders}, fresh.findings, streams);
       return fresh;
     };
-    const bool merged = reading.input.merged.size() > 1 ||
-                        std::ranges::any_of(reading.input.stacks, [](const auto& each) { return each.files.size() > 1; });
+    const bool merged = arguments.merged.size() > 1 || arguments.swarm.stacks.size() > reading.input.stacks.size() ||
+                        !reading.recipes.empty();
     const planner::lint::MendOptions options{arguments.unsafe, merged, reading.input.today};
     apply_baseline(arguments.baseline, {reading.sources, reading.folders}, linted.findings, streams);
     Fixes fixes = find_fixes(reading.sources, std::move(linted), options, judge_new);
@@ -334,15 +348,17 @@ ExitCode command(const LintArguments& arguments, Streams& streams) {
   const std::vector<FormatAndFile> outputs = outputs_of(arguments);
   const Bounds bounds = arguments.root.empty() ? repositories_of(arguments) : bounds_of(arguments.root);
   for (const std::string& file : {arguments.baseline, arguments.write_baseline}) refuse_link_out(file, arguments.root);
-  Reading reading = read_named(arguments, bounds, streams);
+  Reading reading = read_named(arguments, streams);
   const LintSettings settings = read_settings(arguments, reading.sources, reading.input, streams);
   const bool changes = arguments.fix || arguments.diff;  // with a mistake in the settings, it might change too much
   if (settings.config_invalid || (changes && !settings.findings.empty()))
     return report_invalid(settings.findings, settings.sources, streams);
   reading.input.practice = planner::lint::asks_for_practice(settings.choices);
+  reading.read_recipes(bounds);
   Linter linter{arguments, bounds, settings, reading, streams};
   planner::lint::Linted linted = linter.judge_afresh();
-  refuse_overwriting_inputs(outputs, inputs_of(arguments, settings, reading.input, linted, linter.named_by_files));
+  refuse_overwriting_inputs(outputs, inputs_of(arguments, settings, linted, linter.named_by_files));
+  refuse_overwriting_inputs(outputs, reading.recipes);
   if (arguments.diff) return linter.print_diff(linted);
   if (arguments.fix) linter.fix(linted);
   return linter.report(std::move(linted), outputs);

@@ -41,8 +41,10 @@ void add_recipes(JudgedInput& input, const std::string& root, Streams& streams) 
   std::map<std::string, std::vector<planner::model::GivenStack>> by_stack;
   for (const planner::model::GivenStack& file : input.stacks) by_stack[file.stack].push_back(file);
   for (auto& [stack, files] : by_stack)
-    for (planner::model::GivenStack& recipe : read_recipe_files(std::move(files), bounds_of(root), streams))
+    for (planner::model::GivenStack& recipe : read_recipe_files(std::move(files), bounds_of(root))) {
+      tell(streams, "note: reading {} too, because --fix moved a service there\n", recipe.name);
       input.stacks.push_back(std::move(recipe));
+    }
 }
 
 }  // namespace

@@ -3,15 +3,14 @@
 // stack would seem to survive.
 #include <vector>
 
-#include "cli/commands.hpp"
 #include "cli/input_files.hpp"
 #include "planner/base/model/input_files.hpp"
 
 namespace cli {
 
-/// Returns the files that the `named` files of one stack lack, and prints a note for each. Throws if a moved service
+/// Returns the files that the `named` files of one stack lack. Throws if a moved service
 /// cannot be found inside the folders of `bounds`.
 std::vector<planner::model::GivenStack> read_recipe_files(std::vector<planner::model::GivenStack> named,
-                                                          const Bounds& bounds, Streams& streams);
+                                                          const Bounds& bounds);
 
 }  // namespace cli

@@ -87,6 +87,12 @@ std::vector<OnlyIf> conditions_of(const model::Cluster& cluster, const Applicati
     if (cluster.roles[i].optional == model::Optional::off && cluster.roles[i].store)
       add("",
           {"store-turned-off", "the application needs nothing from {}, with 0 replicas", {cluster.services[i].name}});
+  if (!cluster.undefined_stores.empty())
+    add("", {"store-in-another-stack",
+             fmt::format("{{}}, which these files name and do not define, {} the loss too{}",
+                         cluster.undefined_stores.size() == 1 ? "survives" : "survive",
+                         cluster.as_written ? " (--stack NAME=FILE adds another stack)" : ""),
+             cluster.undefined_stores});
   if (cluster.as_written)
     for (const model::Condition& condition : cluster.as_written->conditions) add("", condition);
   std::ranges::stable_sort(all, {}, [](const OnlyIf& each) { return std::tie(each.part, each.condition.clause); });

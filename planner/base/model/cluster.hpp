@@ -204,6 +204,7 @@ struct Cluster : Infrastructure {
   bool services_unread = false;             // the compose files have errors, so there are no services
   std::vector<std::string> shared = {};     // paths under which all nodes see the same files
   std::vector<ServiceRole> roles = {};      // by service; empty: all are required, and none uses another
+  std::vector<std::string> undefined_stores = {};  // Services use these hosts as stores, and no service has the name.
   std::optional<AsWritten> as_written = {};
   std::vector<Hazard> hazards = {};  // only for the commands that judge the application
 

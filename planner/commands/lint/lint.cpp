@@ -51,6 +51,13 @@ std::string looked_at(const model::Cluster& cluster, const live::Dump& dump) {
   return words + "; " + (!places.empty() ? places : has_labels ? "no node has a label for its zone" : "no zones");
 }
 
+/// A stack that is merged with its recipes keeps its name, so a finding in a recipe needs the name of that file.
+void name_recipes(const LintInput& input, std::vector<text::Finding>& findings) {
+  for (text::Finding& finding : findings)
+    if (const auto files = input.with_recipes.find(finding.file); files != input.with_recipes.end())
+      finding.file = files->second.at(static_cast<std::size_t>(std::max(finding.where.file, 1) - 1));
+}
+
 struct Reader {
   Linted linted{};
   const model::InputFiles& inputs;
@@ -66,10 +73,9 @@ struct Reader {
   int specs = 0, dumps = 0;
 
   /// Returns the names of the stack files among them.
-  std::vector<std::string> read_named(const text::Sources& sources, const std::vector<std::string>& names,
-                                      const JoinedDump& joined) {
+  std::vector<std::string> read_named(const text::Sources& sources, const LintInput& input, const JoinedDump& joined) {
     std::vector<std::string> stack_names;
-    for (const std::string& name : names) {
+    for (const std::string& name : input.order) {
       if (name == joined.name) read_dump(name, joined.text);
       if (name == joined.name || is_part_of(joined, name)) continue;
       const std::string& text = sources.find(name)->second;
@@ -83,10 +89,18 @@ struct Reader {
       }
     }
     std::vector<stackfile::StackReading> readings = read_stack_files(sources, stack_names);
-    for (stackfile::StackReading& reading : readings) {
-      if (reading.stack && inputs.variables)
+    for (std::size_t i = 0; i < readings.size(); ++i) {
+      stackfile::StackReading& reading = readings[i];
+      std::vector<std::string> files{stack_names[i]};
+      if (const auto found = input.with_recipes.find(stack_names[i]); found != input.with_recipes.end()) {
+        files = found->second;
+        reading = pipeline::merge_stacks(sources, files, inputs.variables);
+      } else if (reading.stack && inputs.variables) {
         reading = pipeline::with_values(std::move(*reading.stack), *inputs.variables);
-      if (accept(reading)) stacks.push_back(std::move(*reading.stack));
+      }
+      if (!accept(reading, files)) continue;
+      reading.stack->file = files.front();
+      stacks.push_back(std::move(*reading.stack));
     }
     return stack_names;
   }
@@ -108,6 +122,8 @@ struct Reader {
       if (!file.left_alone && intake::kind_of(file.file, "") == intake::FileKind::stack &&
           std::ranges::find(used, file.file) == used.end())
         deployed.insert(file.file);
+    for (const auto& [name, files] : input.with_recipes)
+      if (deployed.contains(name)) deployed.insert(files.begin(), files.end());
     for (const text::Finding& finding : input.as_saved)
       if (deployed.contains(finding.file)) linted.findings.push_back(finding);
   }
@@ -225,7 +241,7 @@ Linted lint(const text::Sources& sources, const LintInput& input, const model::I
   const pipeline::Ask ask{.chance = false, .within = {}, .today = input.today, .fixes = input.fixes};
   Reader reader{.inputs = inputs, .ask = ask, .layouts = StackJudge(input, inputs.places.shared)};
   const JoinedDump joined = join_dumps(sources, input.order);
-  std::vector<std::string> stack_names = reader.read_named(sources, input.order, joined);
+  std::vector<std::string> stack_names = reader.read_named(sources, input, joined);
   FoundFiles found(sources, input.found);
   for (const std::string& name : found.specs) reader.read_spec(name, sources.find(name)->second);
   for (const std::string& name : found.dumps)
@@ -242,8 +258,11 @@ Linted lint(const text::Sources& sources, const LintInput& input, const model::I
   }
   if (reader.dump && reader.dumps == 1 && reader.specs == 0) reader.take_reserved();
   if (reader.running && reader.dumps == 1) reader.layouts.set_running(std::move(*reader.running));
-  for (rules::Checked& checked : check_side_by_side(reader.layouts, reader.stacks, reader.separate))
-    append(reader.linted, std::move(checked));
+  std::vector<rules::Checked> checked = check_side_by_side(reader.layouts, reader.stacks, reader.separate);
+  for (std::size_t i = 0; i < checked.size(); ++i) {
+    if (i < reader.stacks.size()) name_recipes(input, checked[i].findings);
+    append(reader.linted, std::move(checked[i]));
+  }
   rules::keep_in_place(reader.swarm_now, reader.linted.findings);
   pipeline::name_origins(reader.linted.findings, input.merged);
   live::name_files(reader.linted.findings, live::files_in(joined.text, joined.name));
@@ -251,7 +270,7 @@ Linted lint(const text::Sources& sources, const LintInput& input, const model::I
   if (!input.merged.empty()) stack_names.push_back(input.merged.front());  // the others are judged on its layout
   for (const StackFiles& given : input.stacks) stack_names.push_back(given.files.front());
   for (std::string& name :
-       found.judge_services(std::move(reader.stacks), reader.used, inputs, reader.layouts, input.today, reader.linted))
+       found.judge_services(std::move(reader.stacks), reader.used, inputs, reader.layouts, input, reader.linted))
     stack_names.push_back(std::move(name));
   reader.report_as_saved(input, stack_names);
   intake::name_pasted_causes(reader.linted.findings, sources);

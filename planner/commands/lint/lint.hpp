@@ -1,5 +1,6 @@
 #pragma once
 // Returns all findings in specs, stack files and node dumps.
+#include <map>
 #include <string>
 #include <vector>
 
@@ -50,6 +51,8 @@ struct LintInput {
   /// What Docker refuses in the way that files are saved. Reported for those that are judged as they are deployed.
   std::vector<text::Finding> as_saved{};
   bool fixes = true;  // as pipeline::Ask::fixes
+  /// If a file of `order` or `found` is deployed with recipes, this maps its name to itself and those recipes.
+  std::map<std::string, std::vector<std::string>> with_recipes{};
 };
 
 /// The files of a stack in `stacks`, which gets the stack if it is new.

@@ -1,4 +1,6 @@
 // Judges files that were found in folders: each for what it is, stack files and compose files folder by folder.
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <iterator>
 #include <map>
@@ -6,13 +8,12 @@
 #include <utility>
 
 #include "planner/base/docker/image_name.hpp"
-#include "planner/base/text/path.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/commands/lint/found_files.hpp"
 #include "planner/commands/lint/join_dumps.hpp"
 #include "planner/commands/lint/lint_stacks.hpp"
 #include "planner/commands/lint/on_all_cores.hpp"
 #include "planner/commands/pipeline/merge_stacks.hpp"
-#include "planner/input/stackfile/moved_service.hpp"
 #include "planner/input/stackfile/named_files.hpp"
 #include "planner/input/stackfile/read_stack.hpp"
 #include "planner/rules/allow.hpp"
@@ -28,6 +29,7 @@ struct Found {
   stackfile::StackFile stack{};
   bool compose = false;
   bool of_spec = false;  // it is judged with its spec, and here only as a neighbour of the others
+  bool has_addition = false;
 };
 
 void add_to(std::vector<text::Finding>& to, std::vector<text::Finding> from) {
@@ -59,25 +61,21 @@ bool may_be_same(const model::Service& a, const model::Service& b) {
 
 struct FolderReader {
   const text::Sources& sources;
+  const LintInput& input;
   const std::vector<std::string>& used;
   const model::InputFiles& inputs;
   Linted& linted;
   std::map<std::string_view, FoundFile> words{};
   std::map<std::string, std::vector<Found>> folders{};
   std::vector<Found> of_specs{};
-  /// The file of a recipe counts as part of the folder of the stack file that it is deployed with.
-  std::map<std::string, std::string> folders_of_recipes{};
 
   void read_all(const std::vector<std::string>& names) {
-    for (const std::string& name : names) {
-      const model::GivenStack file{name, sources.find(name)->second};
-      for (const stackfile::MovedService& moved : stackfile::services_moved_from({&file, 1}))
-        folders_of_recipes.emplace(moved.file, folder_of(name));
-    }
     std::vector<stackfile::StackReading> readings = read_stack_files(sources, names);
     for (std::size_t i = 0; i < names.size(); ++i) take(names[i], std::move(readings[i]));
   }
   void take(const std::string& name, stackfile::StackReading reading) {
+    const auto with_recipes = input.with_recipes.find(name);
+    if (with_recipes != input.with_recipes.end()) return take_with_recipes(with_recipes->second);
     if (std::ranges::find(used, name) != used.end()) {
       words[name].words = "a compose file of the spec, judged with it";
       if (reading.stack) of_specs.push_back({{name}, std::move(*reading.stack), false, true});
@@ -99,9 +97,23 @@ struct FolderReader {
     if (!compose && inputs.variables) reading = pipeline::with_values(std::move(*reading.stack), *inputs.variables);
     linted.invalid = linted.invalid || !reading.stack;
     if (!reading.stack) return add_to(linted.findings, std::move(reading.findings));
-    const auto of_recipe = folders_of_recipes.find(text::path_from("", name));
-    const std::string folder = of_recipe == folders_of_recipes.end() ? folder_of(name) : of_recipe->second;
-    folders[folder].push_back({{name}, std::move(*reading.stack), compose});
+    folders[folder_of(name)].push_back({{name}, std::move(*reading.stack), compose});
+  }
+  void take_with_recipes(const std::vector<std::string>& names) {
+    const std::string& name = names.front();
+    const bool of_spec = std::ranges::find(used, name) != used.end();
+    words[name].words = fmt::format("{}, deployed with {}", of_spec ? "a compose file of the spec" : "a stack file",
+                                    text::enumerate({names.begin() + 1, names.end()}));
+    stackfile::StackReading reading = pipeline::merge_stacks(sources, names, inputs.variables);
+    if (reading.stack && of_spec) {
+      reading.stack->file = name;
+      of_specs.push_back({names, std::move(*reading.stack), false, true});
+    } else if (reading.stack) {
+      folders[folder_of(name)].push_back({names, std::move(*reading.stack)});
+    } else if (!of_spec) {
+      linted.invalid = true;
+      add_to(linted.findings, std::move(reading.findings));
+    }
   }
 
   /// docker compose reads both. A stack may be deployed without the override, unless that too is for a Swarm.
@@ -126,7 +138,7 @@ struct FolderReader {
       if (std::ranges::all_of(found[more].stack.services, [](const auto& service) { return service.image.is_given(); }))
         continue;
       for (std::size_t base = 0; base < found.size(); ++base)
-        if (!found[more].compose && found[base].names.size() + found[more].names.size() == 2 &&
+        if (!found[more].compose && !found[base].has_addition && !found[more].has_addition &&
             adds_to(found[more].stack, found[base].stack))
           pairs.emplace_back(base, more);
     }
@@ -134,14 +146,15 @@ struct FolderReader {
   }
 
   void merge(std::vector<Found>& found, std::size_t base, std::size_t more) {
-    const std::vector<std::string> both{found[base].names.front(), found[more].names.front()};
+    std::vector<std::string> both = found[base].names;
+    both.insert(both.end(), found[more].names.begin(), found[more].names.end());
     stackfile::StackReading merged =
         found[more].compose ? pipeline::merge_stacks(sources, both, std::nullopt, pipeline::MergedBy::compose)
                             : pipeline::merge_stacks(sources, both, inputs.variables);
     if (!merged.stack) return;
-    words.at(both[1]).words += "; merged into " + both[0];
+    words.at(found[more].names.front()).words += "; merged into " + both[0];
     if (found[base].compose && !found[more].compose) --linted.as_compose;
-    found[base] = {both, std::move(*merged.stack), found[more].compose};
+    found[base] = {.names = both, .stack = std::move(*merged.stack), .compose = found[more].compose, .has_addition = true};
     found.erase(found.begin() + static_cast<std::ptrdiff_t>(more));
   }
 };
@@ -305,15 +318,15 @@ FoundFiles::FoundFiles(const text::Sources& of, const std::vector<std::string>& 
 std::vector<std::string> FoundFiles::judge_services(std::vector<stackfile::StackFile> named,
                                                     const std::vector<std::string>& used,
                                                     const model::InputFiles& inputs, const StackJudge& judge,
-                                                    const std::string& today, Linted& linted) {
-  FolderReader reader{sources, used, inputs, linted};
+                                                    const LintInput& input, Linted& linted) {
+  FolderReader reader{sources, input, used, inputs, linted};
   reader.read_all(services);
   std::vector<Found> stacks;
   for (stackfile::StackFile& stack : named) stacks.push_back({{stack.file}, std::move(stack)});
   stacks.insert(stacks.end(), reader.of_specs.begin(), reader.of_specs.end());
   const std::size_t judged = stacks.size();
   judge_folders(reader, judge, stacks);
-  add_to(linted.findings, counted(clashes(stacks, judged, today), linted));
+  add_to(linted.findings, counted(clashes(stacks, judged, input.today), linted));
   for (const FoundFile& word : words) reader.words[word.file] = word;
   for (const std::string& name : files) {
     linted.found.push_back(std::move(reader.words[name]));

@@ -84,7 +84,7 @@ struct FoundFiles {
   /// specs, which are judged there. Returns the names of the files that were taken for stack files.
   std::vector<std::string> judge_services(std::vector<stackfile::StackFile> named, const std::vector<std::string>& used,
                                           const model::InputFiles& inputs, const StackJudge& judge,
-                                          const std::string& today, Linted& linted);
+                                          const LintInput& input, Linted& linted);
 };
 
 }  // namespace planner::lint

@@ -86,15 +86,9 @@ std::vector<text::Finding> add_quorums_and_roles(model::Cluster& cluster, std::s
     move_to_compose_file(cluster.quorums[i], cluster.compose_source);
   systems::Roles roles = systems::find_roles(services, cluster.quorums);
   cluster.roles = std::move(roles.of);
-  if (const std::vector<std::string> hosts =
-          cluster.as_written ? systems::outside_stores(services, cluster.roles) : std::vector<std::string>();
-      !hosts.empty())
-    cluster.as_written->conditions.push_back(
-        {"store-in-another-stack",
-         fmt::format(
-             "{{}}, which these files name and do not define, {} the loss too (--stack NAME=FILE adds another stack)",
-             hosts.size() == 1 ? "survives" : "survive"),
-         hosts});
+  // A database that the spec declares is a part of its own, whatever its host name is.
+  if (cluster.as_written || (!cluster.compose.empty() && !cluster.database))
+    cluster.undefined_stores = systems::outside_stores(services, cluster.roles);
   for (text::Finding& error : roles.in_spec) {
     error.rule = "unknown-reference";
     error.file = file;

@@ -12,7 +12,11 @@ namespace {
 
 constexpr std::string_view kBeforeFile = " is now in ", kAfterFile = ", which is deployed with this file.";
 
-std::string folder_around(const std::string& file) { return file.substr(0, file.rfind('/') + 1); }
+/// Paths in a file that comes through a pipe begin in the working directory.
+std::string folder_around(const std::string& file) {
+  const bool is_pipe = file == "/dev/stdin" || file.starts_with("/dev/fd/") || file.starts_with("/proc/self/fd/");
+  return is_pipe ? "" : file.substr(0, file.rfind('/') + 1);
+}
 
 /// Returns `path` relative to `folder`. The result is empty if it cannot be known, as for a folder above the working
 /// directory.

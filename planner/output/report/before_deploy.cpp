@@ -161,6 +161,7 @@ class DeploySteps {
     }
 
     add("If the stack already runs, stop all that uses the data:", stop_commands());
+    if (!stores_.empty()) go_on("Also stop clients that get the address from a variable or a file.");
     for (const NewRecipe& recipe : record_.recipes)
       if (!recipe.recipe->data_steps.empty())
         go_on(fmt::format("Save the data of {}, and do not deploy yet: {}/{}.", recipe.service, recipe.folder,

@@ -1,4 +1,5 @@
 """known_recipe_files.py SWARMPLAN: checks that no command loses a service that `report --fix` moved into a recipe."""
+import json
 import pathlib
 import sys
 import unittest
@@ -66,14 +67,29 @@ class RecipeFiles(InOwnFolder):
         write("stack.yml", WITH_DATABASE)
         fix("stack.yml")
         write(RECIPE, "services: {}\n")
-        for command in ("report", "lint"):
-            self.assertIn("does not define db", one_line(swarmplan(command, "stack.yml", codes=(2,)).stderr))
+        write("other.yml", WITH_DATABASE)
+        for command in (["report", "stack.yml"], ["lint", "stack.yml", "other.yml"], ["lint", "."]):
+            self.assertIn("does not define db", one_line(swarmplan(*command, codes=(2,)).stderr))
 
     def test_lint_finds_the_service_that_a_label_names(self):
         write("stack.yml", WITH_DATABASE)
         fix("stack.yml")
         for files in (["stack.yml"], ["."], ["-c", "stack.yml"], ["--stack", "shop=stack.yml"]):
             self.assertNotIn("dependency-label-unusable", one_line(swarmplan("lint", *files).stdout))
+
+    def test_lint_merges_the_recipe_however_the_stack_is_named(self):
+        write("compose.yml", WITH_DATABASE)
+        fix("compose.yml")
+        write(RECIPE, "version: '3.9'\n" + read(RECIPE))
+        for files in (["compose.yml"], ["."], ["./" + RECIPE, "compose.yml"], ["-c", "compose.yml"]):
+            findings = json.loads(swarmplan("lint", *files, "--format", "json", codes=(1,)).stdout)["findings"]
+            refused = [each["file"] for each in findings if each["rule"] == "stack-refused"]
+            self.assertEqual([name.removeprefix("./") for name in refused], [RECIPE])
+
+    def test_a_spec_names_a_database_that_no_file_defines(self):
+        write("stack.yml", "services:\n  web: {image: 'shop:1', environment: [POSTGRES_HOST=db]}\n")
+        swarmplan("init")
+        self.assertIn("db, which these files name and do not define", one_line(swarmplan("report").stdout))
 
     def test_lint_does_not_write_its_findings_over_the_recipe(self):
         write("stack.yml", WITH_DATABASE)
