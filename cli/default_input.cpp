@@ -5,6 +5,7 @@
 #include <system_error>
 #include <variant>
 
+#include "cli/console/colours.hpp"
 #include "cli/console/error.hpp"
 #include "cli/input_text.hpp"
 #include "planner/base/text/shell_word.hpp"

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "cli/commands.hpp"
+#include "cli/console/colours.hpp"
 #include "cli/input_files.hpp"
 #include "cli/input_text.hpp"
 #include "cli/recipe_files.hpp"
