@@ -22,10 +22,10 @@ class StepPrinter {
       if (has_labels && std::exchange(has_labels_table_, true)) {
         const auto is_header = [](const std::string& line) { return line.starts_with('['); };
         const auto end = std::find_if(each.lines.begin() + 1, each.lines.end(), is_header);
-        print({fmt::format("In {}, add these keys under {}:", each.file, kLabelsTable),
-               each.file,
-               each.language,
-               {each.lines.begin() + 1, end}},
+        std::vector<std::string> keys(each.lines.begin() + 1, end);
+        if (const std::size_t comment = each.lines.front().find('#'); comment != std::string::npos)
+          keys.insert(keys.begin(), each.lines.front().substr(comment));
+        print({fmt::format("In {}, add these keys under {}:", each.file, kLabelsTable), each.file, each.language, keys},
               depth);
         each.lines.erase(each.lines.begin(), end);
         if (each.lines.empty()) continue;

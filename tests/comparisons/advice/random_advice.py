@@ -190,7 +190,8 @@ def one_run(seed):
         assert weak is None or weaknesses(application) <= weak, weaknesses(application) - weak
         weak, fixes = weaknesses(application), application["fixes"]
         for change in (change for fix in fixes for change in fix["changes"]):
-            assert all(line in text for line in change["lines"]), text
+            # The text has the header of a table only once, so the comment on a second one stands alone.
+            assert all(part in text for line in change["lines"] for part in re.split(r"(?<=\]) +(?=#)", line)), text
         promised = {fix["id"] for fix in fixes if fix["complete"]}
         assert not {name for name, _ in weak} & promised & done, f"{promised & done} should survive now:\n{text}"
         done = promised
