@@ -86,9 +86,9 @@ std::vector<text::Finding> add_quorums_and_roles(model::Cluster& cluster, std::s
     move_to_compose_file(cluster.quorums[i], cluster.compose_source);
   systems::Roles roles = systems::find_roles(services, cluster.quorums);
   cluster.roles = std::move(roles.of);
-  // A database that the spec declares is a part of its own, whatever its host name is.
-  if (cluster.as_written || (!cluster.compose.empty() && !cluster.database))
-    cluster.undefined_stores = systems::outside_stores(services, cluster.roles);
+  if (cluster.as_written || !cluster.compose.empty())
+    cluster.undefined_stores =
+        systems::outside_stores(services, cluster.roles, cluster.as_written ? std::nullopt : cluster.database);
   for (text::Finding& error : roles.in_spec) {
     error.rule = "unknown-reference";
     error.file = file;

@@ -36,30 +36,46 @@ bool is_remote_host(const std::string& host) {
          (host.find('.') != std::string::npos && !is_own && std::ranges::all_of(host, is_plain));
 }
 
+/// Returns whether the setting is about a product that `database` cannot be, as REDIS_HOST is.
+bool names_other_product(const Setting& setting, const model::Database& database) {
+  const std::size_t scheme = setting.value.find("://");
+  const auto names = [&](std::string_view products) {
+    return has_listed_word(setting.key, products) ||
+           (scheme != std::string::npos && has_listed_word(setting.value.substr(0, scheme), products));
+  };
+  return names("redis rediss amqp amqps rabbit rabbitmq influxdb couchdb") ||
+         names(database.engine == "mongodb" ? "postgres postgresql mysql mariadb" : "mongo mongodb");
+}
+
 std::vector<std::string> undefined_stores(std::span<const NamedService> services,
-                                          std::span<const model::ServiceRole> roles,
-                                          bool (*counts)(const std::string&)) {
+                                          std::span<const model::ServiceRole> roles, bool (*counts)(const std::string&),
+                                          const std::optional<model::Database>& declared) {
   const ServiceNames names(services);
-  std::set<std::string> hosts;
+  std::set<std::string> hosts, may_be_declared;
   for (std::size_t i = 0; i < services.size(); ++i) {
     if (roles[i].optional != model::Optional::no || roles[i].store) continue;
-    for (const Setting& setting : settings_of(*services[i].service).settings)
-      if (const std::string host = store_in(setting); counts(host) && names.resolve(host, services[i].stack).empty())
-        hosts.insert(host);
+    for (const Setting& setting : settings_of(*services[i].service).settings) {
+      const std::string host = store_in(setting);
+      if (!counts(host) || !names.resolve(host, services[i].stack).empty()) continue;
+      hosts.insert(host);
+      if (declared && !names_other_product(setting, *declared)) may_be_declared.insert(host);
+    }
   }
+  if (declared) hosts.erase(may_be_declared.size() == 1 ? *may_be_declared.begin() : declared->host);
   return {hosts.begin(), hosts.end()};
 }
 
 }  // namespace
 
 std::vector<std::string> outside_stores(std::span<const NamedService> services,
-                                        std::span<const model::ServiceRole> roles) {
-  return undefined_stores(services, roles, is_name_in_swarm);
+                                        std::span<const model::ServiceRole> roles,
+                                        const std::optional<model::Database>& declared) {
+  return undefined_stores(services, roles, is_name_in_swarm, declared);
 }
 
 std::vector<std::string> all_outside_stores(std::span<const NamedService> services,
                                             std::span<const model::ServiceRole> roles) {
-  return undefined_stores(services, roles, is_remote_host);
+  return undefined_stores(services, roles, is_remote_host, std::nullopt);
 }
 
 }  // namespace planner::systems
