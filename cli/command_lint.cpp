@@ -26,6 +26,7 @@
 #include "planner/commands/lint/found_files.hpp"
 #include "planner/commands/lint/lint.hpp"
 #include "planner/commands/lint/lint_settings.hpp"
+#include "planner/input/intake/file_kind.hpp"
 #include "planner/output/reference/starter_spec.hpp"
 
 namespace cli {
@@ -57,6 +58,7 @@ struct Reading {
   Forms forms{};
   std::vector<std::string> left{};  // files and folders that were found and not read
   std::set<std::string> recipes{};  // Comments of `report --fix` name these files.
+  std::set<std::string> merged{};   // These are the recipes, and the files that are deployed with them.
 
   void complain(std::string_view words) {
     tell(streams, "swarmplan: {}\n", words);
@@ -105,6 +107,7 @@ struct Reading {
         const std::string name = named == known.end() ? recipe.name : named->second;
         read(name, names);
         recipes.insert(name);
+        merged.insert(names.begin(), names.end());
       }
     } catch (const Error& error) {
       complain(error);
@@ -114,13 +117,16 @@ struct Reading {
   void read_recipes(const Bounds& bounds) {
     add_recipes(input.merged, bounds);
     for (planner::lint::StackFiles& stack : input.stacks) add_recipes(stack.files, bounds);
-    for (const std::vector<std::string>* names : {&input.order, &input.found})
-      for (const std::string& name : *names) {
-        if (planner::lint::recognize_text(name, sources.at(name)).kind != planner::lint::FoundKind::stack) continue;
-        std::vector<std::string> files{name};
-        add_recipes(files, bounds);
-        if (files.size() > 1) input.with_recipes.emplace(name, std::move(files));
-      }
+    const auto add_to_file = [&](const std::string& name) {
+      std::vector<std::string> files{name};
+      add_recipes(files, bounds);
+      if (files.size() > 1) input.with_recipes.emplace(name, std::move(files));
+    };
+    for (const std::string& name : input.order)
+      if (planner::intake::kind_of(name, sources.at(name)) == planner::intake::FileKind::stack) add_to_file(name);
+    for (const std::string& name : input.found)
+      if (planner::lint::recognize_text(name, sources.at(name)).kind == planner::lint::FoundKind::stack)
+        add_to_file(name);
     const auto is_recipe = [&](const std::string& name) {
       return recipes.contains(name) && !input.with_recipes.contains(name);
     };
@@ -263,11 +269,10 @@ struct Linter {
       apply_baseline(arguments.baseline, {sources, reading.folders}, fresh.findings, streams);
       return fresh;
     };
-    const bool merged = arguments.merged.size() > 1 || arguments.swarm.stacks.size() > reading.input.stacks.size() ||
-                        !reading.recipes.empty();
+    const bool merged = arguments.merged.size() > 1 || arguments.swarm.stacks.size() > reading.input.stacks.size();
     const planner::lint::MendOptions options{arguments.unsafe, merged, reading.input.today};
     apply_baseline(arguments.baseline, {reading.sources, reading.folders}, linted.findings, streams);
-    Fixes fixes = find_fixes(reading.sources, std::move(linted), options, judge_new);
+    Fixes fixes = find_fixes(reading.sources, std::move(linted), options, reading.merged, judge_new);
     drop_unrewritable_files(fixes, reading.forms, streams);
     return fixes;
   }

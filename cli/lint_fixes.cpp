@@ -52,7 +52,8 @@ std::vector<ChangedFile> files_changed_by(const Fixes& fixes, const Forms& forms
 }  // namespace
 
 Fixes find_fixes(const planner::text::Sources& sources, planner::lint::Linted linted,
-                 const planner::lint::MendOptions& options, const LintFunction& judge) {
+                 const planner::lint::MendOptions& options, const std::set<std::string>& merged,
+                 const LintFunction& judge) {
   Fixes fixes;
   const FindingsByFile before = by_file(linted.findings);
   const std::map<std::filesystem::path, int> stacks = stacks_by_folder(sources);
@@ -65,7 +66,7 @@ Fixes find_fixes(const planner::text::Sources& sources, planner::lint::Linted li
       const auto source = texts.find(file);
       if (source == texts.end() || !is_stack(file, source->second)) continue;
       planner::lint::MendOptions own = options;
-      own.merged = options.merged || stacks.at(std::filesystem::path(file).parent_path()) > 1;
+      own.merged = options.merged || merged.contains(file) || stacks.at(std::filesystem::path(file).parent_path()) > 1;
       planner::lint::Mended mended = planner::lint::mend_file(source->second, file, findings, own);
       fixes.unsafe += mended.unsafe;
       changed = changed || mended.text != source->second;

@@ -114,9 +114,11 @@ using LintFunction = std::function<planner::lint::Linted(const planner::text::So
 
 /// Fixes the stack files in memory, and calls `judge` to lint them again between rounds. `linted` has the findings in
 /// `sources`. `options.unsafe` also allows fixes that are a guess. `options.merged` says that the files are deployed
-/// together, as with `-c a.yml -c b.yml`. Stack files that share a folder are always treated that way.
+/// together, as with `-c a.yml -c b.yml`. Stack files that share a folder, and those in `merged`, are always treated
+/// that way.
 Fixes find_fixes(const planner::text::Sources& sources, planner::lint::Linted linted,
-                 const planner::lint::MendOptions& options, const LintFunction& judge);
+                 const planner::lint::MendOptions& options, const std::set<std::string>& merged,
+                 const LintFunction& judge);
 
 /// Forms maps the name of each file that was read to how it is saved, such as its encoding and line endings.
 using Forms = std::map<std::string, planner::intake::Form>;

@@ -21,7 +21,7 @@ struct Linted {
   std::vector<text::Finding> findings;  // in the order of the files, then by position
   bool invalid = false;                 // some file could not be read: exit code 2
   std::vector<std::string> looked_at;   // what was judged and what was not, so that silence means something
-  std::vector<FoundFile> found;         // in the order of LintInput::found
+  std::vector<FoundFile> found;         // unused recipes, then the files of LintInput::found in their order
   int as_compose = 0;                   // compose files that were found, and are judged as such
   int allowed = 0;                      // findings that comments silence
   int minor_hints = 0;                  // that take_minor_hints has removed

@@ -14,6 +14,7 @@
 #include "planner/commands/lint/lint_stacks.hpp"
 #include "planner/commands/lint/on_all_cores.hpp"
 #include "planner/commands/pipeline/merge_stacks.hpp"
+#include "planner/input/stackfile/moved_service.hpp"
 #include "planner/input/stackfile/named_files.hpp"
 #include "planner/input/stackfile/read_stack.hpp"
 #include "planner/rules/allow.hpp"
@@ -102,7 +103,7 @@ struct FolderReader {
   void take_with_recipes(const std::vector<std::string>& names) {
     const std::string& name = names.front();
     const bool of_spec = std::ranges::find(used, name) != used.end();
-    words[name].words = fmt::format("{}, deployed with {}", of_spec ? "a compose file of the spec" : "a stack file",
+    words[name].words = fmt::format("{}, whose comments name {}", of_spec ? "a compose file of the spec" : "a stack file",
                                     text::enumerate({names.begin() + 1, names.end()}));
     stackfile::StackReading reading = pipeline::merge_stacks(sources, names, inputs.variables);
     if (reading.stack && of_spec) {
@@ -145,14 +146,35 @@ struct FolderReader {
     if (pairs.size() == 1) merge(found, pairs[0].first, pairs[0].second);
   }
 
+  /// Returns `files`, followed by those of the `recipes` that define a service which the files lack.
+  std::vector<std::string> with_needed_recipes(std::vector<std::string> files,
+                                               const std::vector<std::string>& recipes) const {
+    const auto count_missing = [&] {
+      std::vector<model::GivenStack> texts;
+      for (const std::string& name : files) texts.push_back({name, sources.find(name)->second});
+      return stackfile::services_moved_from(texts).size();
+    };
+    for (const std::string& recipe : recipes) {
+      const std::size_t missing = count_missing();
+      files.push_back(recipe);
+      if (count_missing() == missing) files.pop_back();
+    }
+    return files;
+  }
+
   void merge(std::vector<Found>& found, std::size_t base, std::size_t more) {
-    std::vector<std::string> both = found[base].names;
-    both.insert(both.end(), found[more].names.begin(), found[more].names.end());
+    std::vector<std::string> recipes(found[base].names.begin() + 1, found[base].names.end());
+    recipes.insert(recipes.end(), found[more].names.begin() + 1, found[more].names.end());
+    const std::vector<std::string> both =
+        with_needed_recipes({found[base].names.front(), found[more].names.front()}, recipes);
     stackfile::StackReading merged =
         found[more].compose ? pipeline::merge_stacks(sources, both, std::nullopt, pipeline::MergedBy::compose)
                             : pipeline::merge_stacks(sources, both, inputs.variables);
     if (!merged.stack) return;
-    words.at(found[more].names.front()).words += "; merged into " + both[0];
+    words.at(both[1]).words += "; merged into " + both[0];
+    for (const std::string& recipe : recipes)
+      if (std::ranges::count(both, recipe) == 0)
+        linted.found.push_back({recipe, fmt::format("{} and {} define its services", both[0], both[1]), true});
     if (found[base].compose && !found[more].compose) --linted.as_compose;
     found[base] = {.names = both, .stack = std::move(*merged.stack), .compose = found[more].compose, .has_addition = true};
     found.erase(found.begin() + static_cast<std::ptrdiff_t>(more));

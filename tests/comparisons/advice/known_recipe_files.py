@@ -1,6 +1,7 @@
 """known_recipe_files.py SWARMPLAN: checks that no command loses a service that `report --fix` moved into a recipe."""
 import json
 import pathlib
+import re
 import sys
 import unittest
 
@@ -90,6 +91,40 @@ class RecipeFiles(InOwnFolder):
         write("stack.yml", "services:\n  web: {image: 'shop:1', environment: [POSTGRES_HOST=db]}\n")
         swarmplan("init")
         self.assertIn("db, which these files name and do not define", one_line(swarmplan("report").stdout))
+
+    def test_the_database_of_a_spec_stands_for_one_host(self):
+        write("stack.yml", "services:\n  web: {image: 'shop:1'}\n")
+        swarmplan("init")
+        database = 'engine = "postgresql"\nhosting = "managed"\nfailover = "automatic"\nregions = ["fra.a", "fra.b"]\n'
+        write("cluster.toml", read("cluster.toml") + "[database]\n" + database)
+        for variables, hosts in (("POSTGRES_HOST=db", []), ("POSTGRES_HOST=db, REDIS_HOST=cache", ["cache"]),
+                                 ("'DB_URL=mongodb://files/shop'", ["files"]),
+                                 ("DB_HOST=db, AUDIT_DB_HOST=audit", ["audit and db"])):
+            write("stack.yml", f"services:\n  web: {{image: 'shop:1', environment: [{variables}]}}\n")
+            report = one_line(swarmplan("report").stdout)
+            self.assertEqual(re.findall(r"((?:\w+ and )?\w+), which these files name", report), hosts)
+
+    def test_lint_reads_the_recipe_of_a_named_file_that_looks_like_a_template(self):
+        write("stack.yml", WITH_DATABASE)
+        fix("stack.yml")
+        write("stack.yml", read("stack.yml").replace("  web:\n", '  web:\n    command: ["run", "{{ name }}"]\n'))
+        write(RECIPE, read(RECIPE) + "bogus: 1\n")
+        self.assertIn("bogus", one_line(swarmplan("lint", "stack.yml", codes=(1,)).stdout))
+
+    def test_lint_prefers_the_service_of_a_second_file_to_the_recipe(self):
+        write("stack.yml", WITH_DATABASE)
+        fix("stack.yml")
+        write("stack.prod.yml", "services:\n  db: {image: 'postgres:17'}\n  web: {deploy: {replicas: 4}}\n")
+        for files in (["."], ["-c", "stack.yml", "-c", "stack.prod.yml"]):
+            self.assertIn("database-without-password", one_line(swarmplan("lint", *files).stdout))
+        self.assertRegex(one_line(swarmplan("lint", ".").stderr), "not checked: .*" + RECIPE)
+
+    def test_a_recipe_does_not_prevent_fixes_in_another_stack(self):
+        write("stack.yml", WITH_DATABASE)
+        fix("stack.yml")
+        pathlib.Path("other").mkdir()
+        write("other/stack.yml", "services:\n  api:\n    image: api:1\n    restart: on-failure\n")
+        self.assertIn("condition: on-failure", one_line(swarmplan("lint", ".", "--diff", "--unsafe", codes=(1,)).stdout))
 
     def test_lint_does_not_write_its_findings_over_the_recipe(self):
         write("stack.yml", WITH_DATABASE)
