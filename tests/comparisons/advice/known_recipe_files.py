@@ -124,7 +124,8 @@ class RecipeFiles(InOwnFolder):
         fix("stack.yml")
         pathlib.Path("other").mkdir()
         write("other/stack.yml", "services:\n  api:\n    image: api:1\n    restart: on-failure\n")
-        self.assertIn("condition: on-failure", one_line(swarmplan("lint", ".", "--diff", "--unsafe", codes=(1,)).stdout))
+        patch = swarmplan("lint", ".", "--diff", "--unsafe", codes=(1,)).stdout
+        self.assertIn("condition: on-failure", one_line(patch))
 
     def test_lint_does_not_write_its_findings_over_the_recipe(self):
         write("stack.yml", WITH_DATABASE)
