@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "planner/base/catalogue/database_engines.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/input/systems/named_hosts.hpp"
 
@@ -43,8 +44,12 @@ bool names_other_product(const Setting& setting, const model::Database& database
     return has_listed_word(setting.key, products) ||
            (scheme != std::string::npos && has_listed_word(setting.value.substr(0, scheme), products));
   };
-  return names("redis rediss amqp amqps rabbit rabbitmq influxdb couchdb") ||
-         names(database.engine == "mongodb" ? "postgres postgresql mysql mariadb" : "mongo mongodb");
+  const catalogue::DatabaseEngine* engine = catalogue::find_database_engine(database.engine);
+  const std::string_view protocol = engine == nullptr ? "" : engine->adapter;
+  if (names("postgres postgresql pghost")) return protocol != "postgresql";
+  if (names("mysql mariadb")) return protocol != "mysql" && protocol != "mariadb";
+  if (names("mongo mongodb")) return protocol != "mongodb";
+  return names("redis rediss amqp amqps rabbit rabbitmq influxdb couchdb");
 }
 
 std::vector<std::string> undefined_stores(std::span<const NamedService> services,
@@ -56,8 +61,8 @@ std::vector<std::string> undefined_stores(std::span<const NamedService> services
     if (roles[i].optional != model::Optional::no || roles[i].store) continue;
     for (const Setting& setting : settings_of(*services[i].service).settings) {
       const std::string host = store_in(setting);
-      if (!counts(host) || !names.resolve(host, services[i].stack).empty()) continue;
-      hosts.insert(host);
+      if (!is_remote_host(host) || !names.resolve(host, services[i].stack).empty()) continue;
+      if (counts(host)) hosts.insert(host);
       if (declared && !names_other_product(setting, *declared)) may_be_declared.insert(host);
     }
   }

@@ -98,7 +98,8 @@ class RecipeFiles(InOwnFolder):
         database = 'engine = "postgresql"\nhosting = "managed"\nfailover = "automatic"\nregions = ["fra.a", "fra.b"]\n'
         write("cluster.toml", read("cluster.toml") + "[database]\n" + database)
         for variables, hosts in (("POSTGRES_HOST=db", []), ("POSTGRES_HOST=db, REDIS_HOST=cache", ["cache"]),
-                                 ("'DB_URL=mongodb://files/shop'", ["files"]),
+                                 ("'DB_URL=mongodb://files/shop'", ["files"]), ("MYSQL_HOST=blog", ["blog"]),
+                                 ("DB_HOST=db.example.com, AUDIT_DB_HOST=audit", ["audit"]),
                                  ("DB_HOST=db, AUDIT_DB_HOST=audit", ["audit and db"])):
             write("stack.yml", f"services:\n  web: {{image: 'shop:1', environment: [{variables}]}}\n")
             report = one_line(swarmplan("report").stdout)
