@@ -27,8 +27,15 @@ class Spilo(Patroni):
 
     def configuration(self, service):
         own, bootstrap = json.loads(service["environment"]["SPILO_CONFIGURATION"]), CONFIGURATION["bootstrap"]
-        return {**CONFIGURATION, "tags": own["tags"],
+        i = self.names.index(service["environment"]["PATRONI_NAME"])
+        return {**CONFIGURATION, "tags": {**own["tags"], **self.tags_for_worst_choice(i)},
                 "bootstrap": {**bootstrap, "dcs": {**bootstrap["dcs"], **own["bootstrap"]["dcs"]}}}
+
+    def tags_for_worst_choice(self, i):
+        """Patroni chooses a standby with nofailover only while no other one is available, as during a restart.
+        The tag nosync on the others makes that moment last. The stack file does not have it."""
+        would_be_replaced = any("nofailover" in self.tags[standby] for standby in self.synchronous)
+        return {"nosync": True} if would_be_replaced and i not in self.synchronous else {}
 
     def chosen(self):
         """Returns the standbys that Patroni has noted in etcd as synchronous."""
