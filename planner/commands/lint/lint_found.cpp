@@ -69,6 +69,7 @@ struct FolderReader {
   std::map<std::string_view, FoundFile> words{};
   std::map<std::string, std::vector<Found>> folders{};
   std::vector<Found> of_specs{};
+  std::map<std::string, int> recipe_uses{};  // Each recipe is deployed with this many files.
 
   void read_all(const std::vector<std::string>& names) {
     std::vector<stackfile::StackReading> readings = read_stack_files(sources, names);
@@ -114,6 +115,22 @@ struct FolderReader {
     } else if (!of_spec) {
       linted.invalid = true;
       add_to(linted.findings, std::move(reading.findings));
+    }
+  }
+
+  /// Merges the files that are deployed together. A recipe that none of them needs any more is judged by itself.
+  void merge_all() {
+    for (const auto& [name, files] : input.with_recipes)
+      for (std::size_t i = 1; i < files.size(); ++i) ++recipe_uses[files[i]];
+    for (auto& [folder, found] : folders) {
+      merge_override(found);
+      merge_addition(found);
+    }
+    for (const auto& [recipe, uses] : recipe_uses) {
+      if (uses > 0 || words.contains(recipe)) continue;
+      take(recipe, stackfile::read_stack_file(sources.find(recipe)->second, recipe));
+      linted.found.push_back(words.at(recipe));
+      linted.found.back().file = recipe;
     }
   }
 
@@ -173,8 +190,7 @@ struct FolderReader {
     if (!merged.stack) return;
     words.at(both[1]).words += "; merged into " + both[0];
     for (const std::string& recipe : recipes)
-      if (std::ranges::count(both, recipe) == 0)
-        linted.found.push_back({recipe, fmt::format("{} and {} define its services", both[0], both[1]), true});
+      if (std::ranges::count(both, recipe) == 0) --recipe_uses[recipe];
     if (found[base].compose && !found[more].compose) --linted.as_compose;
     found[base] = {.names = both, .stack = std::move(*merged.stack), .compose = found[more].compose, .has_addition = true};
     found.erase(found.begin() + static_cast<std::ptrdiff_t>(more));
@@ -261,8 +277,6 @@ std::vector<text::Finding> own_findings(const Found& one, std::vector<text::Find
 void judge_folders(FolderReader& reader, const StackJudge& judge, std::vector<Found>& stacks) {
   std::vector<std::vector<stackfile::StackFile>> deployments;  // they borrow the stacks: a copy takes long
   for (auto& [folder, found] : reader.folders) {
-    reader.merge_override(found);
-    reader.merge_addition(found);
     std::ranges::copy_if(reader.of_specs, std::back_inserter(found),
                          [&name = folder](const Found& one) { return folder_of(one.names.front()) == name; });
     deployments.emplace_back().reserve(found.size());
@@ -343,6 +357,7 @@ std::vector<std::string> FoundFiles::judge_services(std::vector<stackfile::Stack
                                                     const LintInput& input, Linted& linted) {
   FolderReader reader{sources, input, used, inputs, linted};
   reader.read_all(services);
+  reader.merge_all();
   std::vector<Found> stacks;
   for (stackfile::StackFile& stack : named) stacks.push_back({{stack.file}, std::move(stack)});
   stacks.insert(stacks.end(), reader.of_specs.begin(), reader.of_specs.end());

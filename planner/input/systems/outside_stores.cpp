@@ -56,17 +56,20 @@ std::vector<std::string> undefined_stores(std::span<const NamedService> services
                                           std::span<const model::ServiceRole> roles, bool (*counts)(const std::string&),
                                           const std::optional<model::Database>& declared) {
   const ServiceNames names(services);
-  std::set<std::string> hosts, may_be_declared;
+  std::set<std::string> hosts, may_be_declared, of_other_products;
   for (std::size_t i = 0; i < services.size(); ++i) {
     if (roles[i].optional != model::Optional::no || roles[i].store) continue;
     for (const Setting& setting : settings_of(*services[i].service).settings) {
       const std::string host = store_in(setting);
       if (!is_remote_host(host) || !names.resolve(host, services[i].stack).empty()) continue;
       if (counts(host)) hosts.insert(host);
-      if (declared && !names_other_product(setting, *declared)) may_be_declared.insert(host);
+      if (declared) (names_other_product(setting, *declared) ? of_other_products : may_be_declared).insert(host);
     }
   }
-  if (declared) hosts.erase(may_be_declared.size() == 1 ? *may_be_declared.begin() : declared->host);
+  if (declared) {
+    const std::string& host = may_be_declared.size() == 1 ? *may_be_declared.begin() : declared->host;
+    if (!of_other_products.contains(host)) hosts.erase(host);
+  }
   return {hosts.begin(), hosts.end()};
 }
 

@@ -100,6 +100,8 @@ class RecipeFiles(InOwnFolder):
         for variables, hosts in (("POSTGRES_HOST=db", []), ("POSTGRES_HOST=db, REDIS_HOST=cache", ["cache"]),
                                  ("'DB_URL=mongodb://files/shop'", ["files"]), ("MYSQL_HOST=blog", ["blog"]),
                                  ("DB_HOST=db.example.com, AUDIT_DB_HOST=audit", ["audit"]),
+                                 ("DB_HOST=db, 'DATABASE_URL=mysql://db/shop'", ["db"]),
+                                 ("DB_HOST=10.0.0.9, REDIS_HOST=10.0.0.9, AUDIT_DB_HOST=audit", ["audit"]),
                                  ("DB_HOST=db, AUDIT_DB_HOST=audit", ["audit and db"])):
             write("stack.yml", f"services:\n  web: {{image: 'shop:1', environment: [{variables}]}}\n")
             report = one_line(swarmplan("report").stdout)
@@ -118,7 +120,18 @@ class RecipeFiles(InOwnFolder):
         write("stack.prod.yml", "services:\n  db: {image: 'postgres:17'}\n  web: {deploy: {replicas: 4}}\n")
         for files in (["."], ["-c", "stack.yml", "-c", "stack.prod.yml"]):
             self.assertIn("database-without-password", one_line(swarmplan("lint", *files).stdout))
-        self.assertRegex(one_line(swarmplan("lint", ".").stderr), "not checked: .*" + RECIPE)
+        write(RECIPE, read(RECIPE) + "bogus: 1\n")
+        self.assert_recipe_is_checked_once(".")
+        self.assert_recipe_is_checked_once(".", RECIPE)
+        pathlib.Path("other").mkdir()
+        write("other/stack.yml", read("stack.yml").replace("in recipes", "in ../recipes"))
+        self.assert_recipe_is_checked_once(".")
+
+    def assert_recipe_is_checked_once(self, *files):
+        done = swarmplan("lint", *files, "--format", "json", codes=(1,))
+        rules = [finding["rule"] for finding in json.loads(done.stdout)["findings"]]
+        self.assertEqual(rules.count("stack-key-unknown"), 1)
+        self.assertNotIn("not checked", one_line(done.stderr))
 
     def test_a_recipe_does_not_prevent_fixes_in_another_stack(self):
         write("stack.yml", WITH_DATABASE)
