@@ -91,7 +91,13 @@ services:
     networks: [default, db-cluster]
     stop_signal: SIGUSR1
     # HAProxy trusts each member until its first check. So a new task gets its clients only after 5 s.
-    healthcheck: {test: [CMD, pidof, haproxy], interval: 5s}
+    healthcheck:
+      # If the managers elect a leader while a task starts, Docker may never add the task to its DNS and load balancer
+      # (github.com/moby/moby/issues/35508). So after its first success, the check also looks up the task's own name.
+      test: |
+        pidof haproxy || exit 1
+        if [ -e /dev/shm/started ]; then nslookup -type=a "$$(hostname)."; else mkdir /dev/shm/started; fi
+      interval: 5s
     deploy:
       mode: global
       labels:

@@ -37,7 +37,11 @@ services:
       - traefik-acme:/traefik-acme  # acme
     # The route /ready comes from the labels below, so a task gets no requests before it has read the Swarm's routes.
     healthcheck:
-      test: [CMD, wget, -q, -Y, "off", -O, /dev/null, "http://127.0.0.1:8079/ready"]
+      # If the managers elect a leader while a task starts, Docker may never add the task to its DNS and load balancer
+      # (github.com/moby/moby/issues/35508). So after its first success, the check also looks up the task's own name.
+      test: |
+        wget -q -Y off -O /dev/null http://127.0.0.1:8079/ready || exit 1
+        if [ -e /dev/shm/started ]; then nslookup -type=a "$$(hostname)."; else mkdir /dev/shm/started; fi
       interval: 3s
       timeout: 10s
       retries: 10

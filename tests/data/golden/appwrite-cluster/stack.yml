@@ -1731,9 +1731,8 @@ services:
       - "REDIS_OPTIONS=--maxmemory 1gb --maxmemory-policy allkeys-lru"
     healthcheck:
       test:
-        - CMD
-        - pidof
-        - haproxy
+        - CMD-SHELL
+        - "pidof haproxy || exit 1\nif [ -e /dev/shm/started ]; then nslookup -type=a \"$$(hostname).\"; else mkdir /dev/shm/started; fi\n"
       interval: "5s"
     networks:
       - appwrite

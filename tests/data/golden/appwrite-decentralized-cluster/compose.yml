@@ -889,10 +889,7 @@ services:
       appwrite: null
     stop_signal: SIGUSR1
     healthcheck:
-      test:
-        - CMD
-        - pidof
-        - haproxy
+      test: "pidof haproxy || exit 1\nif [ -e /dev/shm/started ]; then nslookup -type=a \"$$(hostname).\"; else mkdir /dev/shm/started; fi\n"
       interval: "5s"
     logging:
       driver: json-file

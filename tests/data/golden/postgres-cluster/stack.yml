@@ -77,9 +77,8 @@ services:
       - "MEMBER_3=db-member3"
     healthcheck:
       test:
-        - CMD
-        - pidof
-        - haproxy
+        - CMD-SHELL
+        - "pidof haproxy || exit 1\nif [ -e /dev/shm/started ]; then nslookup -type=a \"$$(hostname).\"; else mkdir /dev/shm/started; fi\n"
       interval: "5s"
     networks:
       - default
