@@ -31,6 +31,7 @@ struct Found {
   bool compose = false;
   bool of_spec = false;  // it is judged with its spec, and here only as a neighbour of the others
   bool has_addition = false;
+  bool is_deployed = true;
 };
 
 void add_to(std::vector<text::Finding>& to, std::vector<text::Finding> from) {
@@ -116,6 +117,12 @@ struct FolderReader {
       linted.invalid = true;
       add_to(linted.findings, std::move(reading.findings));
     }
+  }
+
+  /// Returns true for a recipe whose service another file defines, so that the recipe is not deployed.
+  bool is_replaced_recipe(const std::string& name) const {
+    const auto uses = recipe_uses.find(name);
+    return uses != recipe_uses.end() && uses->second == 0;
   }
 
   /// Merges the files that are deployed together. A recipe that none of them needs any more is judged by itself.
@@ -233,6 +240,7 @@ rules::Checked clashes(const std::vector<Found>& stacks, std::size_t named, cons
   rules::Checked checked;
   Publishers publishers;
   for (std::size_t i = 0; i < stacks.size(); ++i) {
+    if (!stacks[i].is_deployed) continue;
     const std::set<std::size_t> earlier = publishers.add(i, stacks[i].stack);
     if (i < named) continue;
     std::vector<text::Finding> of_file;
@@ -298,6 +306,7 @@ void judge_folders(FolderReader& reader, const StackJudge& judge, std::vector<Fo
       if (one.of_spec) continue;
       add_to(reader.linted.findings, own_findings(one, counted(std::move(own), reader.linted)));
       one.stack.file = one.names.front();
+      one.is_deployed = !reader.is_replaced_recipe(one.stack.file);
       if (!one.compose) stacks.push_back(std::move(one));
     }
   }

@@ -33,6 +33,8 @@ constexpr Rewording kRewordings[] = {
     {"the engines still accept the old API version of #", "your engine still accepts the old Docker API version of #"},
     {"Swarm happens to run # on a manager, or no program asks about the Swarm through that Docker socket",
      "Swarm runs # on a manager"},
+    {"Swarm happens to run # on a manager, or no program asks about the Swarm through that Docker socket",
+     "you can run # on a worker, whose Docker socket cannot list services"},
     {"the Swarm has no workers, because the routing mesh also sends requests to the tasks of # there",
      "no task of # runs on a worker"},
     {"every node already has the image of #, or can still pull it from #",

@@ -19,6 +19,13 @@ bool asks_for_role(const ServiceInFile& in) {
   });
 }
 
+bool is_kept_on_workers(const model::Service& service) {
+  return std::ranges::any_of(service.constraints, [](const model::Text& entry) {
+    const std::optional<docker::Constraint> constraint = docker::parse_constraint(*entry);
+    return constraint && constraint->key == "node.labels.role" && constraint->value == "worker";
+  });
+}
+
 constexpr const char* kActiveManagers =
     " (the managers are drained, so also write managers = { availability = \"active\" } in [defaults] of the spec)";
 
@@ -46,6 +53,9 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
            "if it needs the Swarm API, add the constraint node.role == manager{}. If it monitors or manages the "
            "containers of every node, set mode: global. Otherwise pin it to one node with a label",
            has_drained_managers(in.layout) ? kActiveManagers : "")});
+  if (is_kept_on_workers(service) || has_drained_managers(in.layout))
+    findings.back().bearing = {.kind = text::Bearing::Kind::condition,
+                               .clause = "you can run {} on a worker, whose Docker socket cannot list services"};
   return findings;
 }
 

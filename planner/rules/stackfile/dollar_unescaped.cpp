@@ -63,6 +63,11 @@ bool nests(std::string_view variable, std::string_view name) {
   return inner != std::string_view::npos && inner + 2 < word.size() && docker::begins_variable(word[inner + 2]);
 }
 
+/// Returns true for "$A-$B", where the client takes all that follows $A for its default.
+bool swallows_dollar(std::string_view text, const docker::VariableUse& use) {
+  return !use.braced && text.substr(use.at, use.size).find('$', 1) != std::string_view::npos;
+}
+
 /// Finds defaults with variables, which the client takes for texts.
 struct NestedVariables {
   std::vector<text::Finding>& findings;
@@ -71,9 +76,11 @@ struct NestedVariables {
 
   void find(const yaml::YamlValue& value) {
     if (value.is_scalar())
-      for (const docker::VariableUse& use : docker::variables_of(value.text).found)
-        if (nests(std::string_view(value.text).substr(use.at, use.size), use.name) && seen.insert(value.where).second)
-          add(value, use.at);
+      for (const docker::VariableUse& use : docker::variables_of(value.text).found) {
+        const bool is_wrong =
+            nests(std::string_view(value.text).substr(use.at, use.size), use.name) || swallows_dollar(value.text, use);
+        if (is_wrong && seen.insert(value.where).second) add(value, use);
+      }
     for (const yaml::YamlValue& item : value.items) find(item);
     for (const yaml::YamlField& entry : value.entries) {
       if (path.empty() && entry.key.starts_with("x-")) continue;  // counts where an alias puts it
@@ -82,18 +89,28 @@ struct NestedVariables {
       path.pop_back();
     }
   }
-  void add(const yaml::YamlValue& value, std::size_t at) {
+  void add(const yaml::YamlValue& value, const docker::VariableUse& use) {
     const bool of_service = path.size() > 1 && path.front() == "services";
-    findings.push_back(
-        {.severity = text::Severity::warning,
-         .message =
-             fmt::format("{}: the default in \"{}\" contains a variable, and docker stack deploy does not replace it: "
-                         "it stays as it is written",
-                         text::shortened(fmt::format("{}", fmt::join(path, "."))),
-                         text::shortened(std::string_view(value.text).substr(at))),
-         .where = value.where,
-         .place = of_service ? text::shortened(path[1]) : "",
-         .help = "write the default without a variable, or set the outer variable where you deploy"});
+    const std::string key = text::shortened(fmt::format("{}", fmt::join(path, ".")));
+    const std::string written = text::shortened(std::string_view(value.text).substr(use.at));
+    text::Finding finding{.severity = text::Severity::warning,
+                          .where = value.where,
+                          .place = of_service ? text::shortened(path[1]) : ""};
+    if (use.braced) {
+      finding.message = fmt::format(
+          "{}: the default in \"{}\" contains a variable, and docker stack deploy does not replace it: it stays as it "
+          "is written",
+          key, written);
+      finding.help = "write the default without a variable, or set the outer variable where you deploy";
+    } else {
+      const std::string name = text::shortened(use.name);
+      finding.message = fmt::format(
+          "{0}: in \"{1}\", docker stack deploy reads the text after ${2} as part of that variable, and drops it if "
+          "{2} is set",
+          key, written.substr(0, written.find('\n')), name);
+      finding.help = fmt::format("write ${{{0}}}, or $${0} if the container's shell must see it", name);
+    }
+    findings.push_back(std::move(finding));
   }
 };
 

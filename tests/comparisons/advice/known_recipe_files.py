@@ -127,6 +127,14 @@ class RecipeFiles(InOwnFolder):
         write("other/stack.yml", read("stack.yml").replace("in recipes", "in ../recipes"))
         self.assert_recipe_is_checked_once(".")
 
+    def test_a_replaced_recipe_takes_no_port(self):
+        write("stack.yml", WITH_DATABASE.replace("postgres:17", "postgres:17\n    ports: ['5432:5432']"))
+        fix("stack.yml")
+        self.assertIn("5432:5432", read(RECIPE))
+        write("stack.prod.yml",
+              "services:\n  db: {image: 'postgres:17', ports: ['5432:5432']}\n  web: {deploy: {replicas: 4}}\n")
+        self.assertNotIn("port-clash", one_line(swarmplan("lint", ".").stdout))
+
     def assert_recipe_is_checked_once(self, *files):
         done = swarmplan("lint", *files, "--format", "json", codes=(1,))
         rules = [finding["rule"] for finding in json.loads(done.stdout)["findings"]]

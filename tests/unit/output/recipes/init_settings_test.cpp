@@ -224,6 +224,18 @@ TEST_CASE("a recipe takes none of the user's networks for its private one") {
   CHECK(traefik["services"]["old"]["deploy"]["labels"]["traefik.swarm.network"] == "traefik2-peers");
 }
 
+TEST_CASE("the inner entry point of Traefik avoids the ports of the user's entry points") {
+  const Fitted recipe = fitted_keys("traefik",
+                                    "image: 'traefik:v3.6', ports: ['80:8079'], command: [--providers.swarm, "
+                                    "'--entrypoints.a.address=:8079', '--entrypoints.b.address=:${B:-8078}']");
+  const json& traefik = recipe.stack["services"]["old"];
+  CHECK(has_item(traefik["command"], "--entrypoints.a.address=:8079"));
+  CHECK(has_item(traefik["ports"], "80:8079"));
+  CHECK(has(traefik["command"].dump(), "-inner.address=:8077"));
+  CHECK(has(traefik["healthcheck"].dump(), ":8077/ready"));
+  CHECK(has(traefik["deploy"]["labels"].dump(), R"(server.port":"8077")"));
+}
+
 TEST_CASE("the routers of Traefik's own labels keep their service and their rule") {
   const std::string start =
       "image: 'traefik:v2.11', command: ['--entrypoints.web.address=:80', --providers.docker.swarmMode, "
