@@ -41,7 +41,8 @@ services:
       # (github.com/moby/moby/issues/35508). So after its first success, the check also looks up the task's own name.
       test: |
         wget -q -Y off -O /dev/null http://127.0.0.1:8079/ready || exit 1
-        if [ -e /dev/shm/started ]; then nslookup -type=a "$$(hostname)."; else mkdir /dev/shm/started; fi
+        started=/dev/shm/started-$$(hostname)
+        if [ -e "$$started" ]; then nslookup -type=a "$$(hostname)." 127.0.0.11; else mkdir "$$started"; fi
       interval: 3s
       timeout: 10s
       retries: 10

@@ -1732,7 +1732,7 @@ services:
     healthcheck:
       test:
         - CMD-SHELL
-        - "pidof haproxy || exit 1\nif [ -e /dev/shm/started ]; then nslookup -type=a \"$$(hostname).\"; else mkdir /dev/shm/started; fi\n"
+        - "pidof haproxy || exit 1\nstarted=/dev/shm/started-$$(hostname)\nif [ -e \"$$started\" ]; then nslookup -type=a \"$$(hostname).\" 127.0.0.11; else mkdir \"$$started\"; fi\n"
       interval: "5s"
     networks:
       - appwrite

@@ -889,7 +889,7 @@ services:
       appwrite: null
     stop_signal: SIGUSR1
     healthcheck:
-      test: "pidof haproxy || exit 1\nif [ -e /dev/shm/started ]; then nslookup -type=a \"$$(hostname).\"; else mkdir /dev/shm/started; fi\n"
+      test: "pidof haproxy || exit 1\nstarted=/dev/shm/started-$$(hostname)\nif [ -e \"$$started\" ]; then nslookup -type=a \"$$(hostname).\" 127.0.0.11; else mkdir \"$$started\"; fi\n"
       interval: "5s"
     logging:
       driver: json-file

@@ -26,6 +26,8 @@ def main(recipes, gate):
     services = {name: held_proxy(pathlib.Path(recipes, name), gate) for name in PROXIES}
     services["plain"] = held_proxy(pathlib.Path(recipes, "postgres"), gate)
     services["plain"]["healthcheck"]["test"] = ["CMD", "pidof", "haproxy"]
+    # The recipe takes over the mounts of a user's Traefik, which may hide Docker's resolver or outlive a task.
+    services["traefik"]["volumes"] += ["/dev/null:/etc/resolv.conf:ro", f"{gate}:/dev/shm"]
     networks = {"traefik-peers": {"name": "traefik-peers", "internal": True}}
     yaml.safe_dump({"version": "3.8", "services": services, "networks": networks}, sys.stdout)
 
