@@ -271,14 +271,16 @@ void fit_ports(Fitting& fitting) {
   for (const OldSetting& port : ports) fitting.lines.append(fitting.front(), "ports", port.value);
 }
 
-/// Moves the recipe's own entry point to another port if a flag of the user names its usual one.
+/// Moves the recipe's own entry point to another port if the user publishes its usual one or names it in a flag.
 void fit_inner_port(Fitting& fitting, const Flags& flags) {
   constexpr int kUsualPort = 8079;
   int port = kUsualPort;
   const auto names_port = [&](const TraefikFlag& flag) {
     return flag.is_under("entrypoints.*.address") && has_part(flag.value, std::to_string(port));
   };
-  while (std::ranges::any_of(flags, names_port)) --port;  // Traefik opens 8080 by itself.
+  const auto leads_to_port = [&](const model::PortMapping& each) { return each.target == port; };
+  while (std::ranges::any_of(flags, names_port) || std::ranges::any_of(fitting.old.service().ports, leads_to_port))
+    --port;  // Traefik opens 8080 by itself.
   fitting.lines.replace(fmt::format(":{}", kUsualPort), fmt::format(":{}", port));
   fitting.lines.replace(fmt::format("port: \"{}\"", kUsualPort), fmt::format("port: \"{}\"", port));
 }

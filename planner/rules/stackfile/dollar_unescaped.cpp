@@ -56,16 +56,20 @@ text::Finding word(const stackfile::StackFile&, const stackfile::StackTrouble& t
 
 /// Whether it is "${A:-${B}}" or "${A-${B}}". Without braces the inner one may be the hash of a password.
 bool nests(std::string_view variable, std::string_view name) {
-  std::string_view word = variable.substr(std::min(variable.size(), name.size() + 2));
+  const std::size_t name_at = variable.starts_with("${") ? 2 : 1;
+  std::string_view word = variable.substr(std::min(variable.size(), name_at + name.size()));
   if (word.starts_with(':')) word.remove_prefix(1);
-  if (!variable.starts_with("${") || !word.starts_with('-')) return false;
+  if (!word.starts_with('-')) return false;
   const std::size_t inner = word.find("${");
   return inner != std::string_view::npos && inner + 2 < word.size() && docker::begins_variable(word[inner + 2]);
 }
 
-/// Returns true for "$A-$B", where the client takes all that follows $A for its default.
+/// Returns true for "$A-$B", where the client takes all that follows $A for its default. A colon, as in
+/// "$A:-word" and "$A:?word", shows that the author means this.
 bool swallows_dollar(std::string_view text, const docker::VariableUse& use) {
-  return !use.braced && text.substr(use.at, use.size).find('$', 1) != std::string_view::npos;
+  if (use.braced) return false;
+  const std::string_view rest = text.substr(use.at, use.size).substr(std::min(use.size, use.name.size() + 1));
+  return !rest.starts_with(':') && rest.find('$') != std::string_view::npos;
 }
 
 /// Finds defaults with variables, which the client takes for texts.
@@ -96,7 +100,7 @@ struct NestedVariables {
     text::Finding finding{.severity = text::Severity::warning,
                           .where = value.where,
                           .place = of_service ? text::shortened(path[1]) : ""};
-    if (use.braced) {
+    if (!swallows_dollar(value.text, use)) {
       finding.message = fmt::format(
           "{}: the default in \"{}\" contains a variable, and docker stack deploy does not replace it: it stays as it "
           "is written",

@@ -300,6 +300,8 @@ TEST_CASE("a variable in a default stays as it is; a hash there is meant so") {
   CHECK(reported("    environment: {A: '${X:-${Y:-b}}'}\n") == lost);
   CHECK(reported("    environment: {A: '$X-$Y'}\n") == lost);
   CHECK(reported("    environment: {A: '$X-$(date)'}\n") == lost);
+  CHECK(reported("    environment: {A: '$X:-${Y}'}\n") == lost);
+  CHECK(reported("    environment: {A: '$X:-x$$y', B: '$X:-^a$', C: '$X:-$2y$05$abc', D: '$X:?set $X'}\n").empty());
   CHECK(reported("    environment: {A: '${X}-$Y', B: '$$X-$Y'}\n").empty());
   CHECK(reported("    environment: ['A=http://${X-${Y}}/']\n") == lost);
   CHECK(reported("    environment: {A: '${X:-$2y$05$abc}', B: '${X:-b}${Y:-c}', C: '${X:?$${Y}}'}\n").empty());

@@ -236,6 +236,13 @@ TEST_CASE("the inner entry point of Traefik avoids the ports of the user's entry
   CHECK(has(traefik["deploy"]["labels"].dump(), R"(server.port":"8077")"));
 }
 
+TEST_CASE("the inner entry point of Traefik avoids published ports") {
+  const Fitted recipe = fitted_keys("traefik",
+                                    "image: 'traefik:v3.6', ports: ['80:8079', '8078:8078'], "
+                                    "command: [--providers.swarm, '--entrypoints.a.address=:8079']");
+  CHECK(has(recipe.stack["services"]["old"]["command"].dump(), "-inner.address=:8077"));
+}
+
 TEST_CASE("the routers of Traefik's own labels keep their service and their rule") {
   const std::string start =
       "image: 'traefik:v2.11', command: ['--entrypoints.web.address=:80', --providers.docker.swarmMode, "
