@@ -12,15 +12,13 @@
 #include <vector>
 
 #include "cli/process/process.hpp"
+#include "cli/rehearse/arp_limits.hpp"
 #include "cli/rehearse/network.hpp"
 
 namespace cli {
 inline namespace rehearse {
 namespace {
 
-constexpr std::array kArpLimits{"/proc/sys/net/ipv4/neigh/default/gc_thresh1",
-                                "/proc/sys/net/ipv4/neigh/default/gc_thresh2",
-                                "/proc/sys/net/ipv4/neigh/default/gc_thresh3"};
 constexpr std::array kBridgeFilters{"/proc/sys/net/bridge/bridge-nf-call-arptables",
                                     "/proc/sys/net/bridge/bridge-nf-call-iptables",
                                     "/proc/sys/net/bridge/bridge-nf-call-ip6tables"};
@@ -40,24 +38,6 @@ bool file_has_word(const std::string& path, const std::string& word) {
 bool is_there(const std::string& path) { return access(path.c_str(), F_OK) == 0; }
 
 void create_file(const std::string& path) { std::ofstream(path).close(); }
-
-/// All network namespaces share one ARP table.
-void raise_arp_limits(const std::string& record, std::size_t engines) {
-  std::array<long, kArpLimits.size()> values{};
-  for (std::size_t i = 0; i < values.size(); ++i) std::ifstream(kArpLimits[i]) >> values[i];
-  if (!is_there(record)) {
-    std::ofstream saved(record);
-    for (const long value : values) saved << value << '\n';
-  }
-  const long wanted = static_cast<long>(engines * engines) * 2;  // The increases of concurrent rehearsals add up.
-  for (std::size_t i = values.size(); i-- > 0;)  // The kernel requires the largest limit to be raised first.
-    std::ofstream(kArpLimits[i]) << values[i] + wanted;
-}
-
-void lower_arp_limits(const std::string& record) {
-  const std::vector<std::string> values = words_of_file(record);
-  for (std::size_t i = 0; i < values.size() && i < kArpLimits.size(); ++i) std::ofstream(kArpLimits[i]) << values[i];
-}
 
 /// Every engine would load br_netfilter. The machine's own bridges would then pass through its firewall, which can cut
 /// off its virtual machines.
@@ -106,16 +86,16 @@ constexpr const char* kProfileRecord = "/without-profile";
 }  // namespace
 
 void change_kernel_settings(const std::string& folder, std::size_t engines) {
-  raise_arp_limits(folder + kArpRecord, engines);
+  raise_arp_limits({.record = folder + kArpRecord}, engines);
   load_bridge_filter(folder + kFilterRecord);
   note_missing_profile(folder + kProfileRecord);
 }
 
 void revert_kernel_settings(const std::string& folder) {
-  lower_arp_limits(folder + kArpRecord);
+  restore_arp_limits({.record = folder + kArpRecord});
   unload_bridge_filter(folder + kFilterRecord);
   remove_profile(folder + kProfileRecord);
-  for (const char* record : {kArpRecord, kFilterRecord, kProfileRecord}) unlink((folder + record).c_str());
+  for (const char* record : {kFilterRecord, kProfileRecord}) unlink((folder + record).c_str());
 }
 
 }  // namespace rehearse
