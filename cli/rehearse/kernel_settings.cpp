@@ -43,10 +43,10 @@ void create_file(const std::string& path) { std::ofstream(path).close(); }
 /// off its virtual machines.
 void load_bridge_filter(const std::string& record) {
   const std::string modprobe = find_program("/usr/sbin:/sbin:/usr/bin:/bin", "modprobe");
+  const InNetwork inside(kNetworkOfMachine);
   if (is_there(kBridgeFilters.front()) || modprobe.empty()) return;
   create_file(record);
   run_program({{modprobe, "-q", "br_netfilter"}, {}});
-  const InNetwork inside(kNetworkOfMachine);
   for (const char* filter : kBridgeFilters) std::ofstream(filter) << 0;
 }
 
@@ -64,6 +64,12 @@ void note_missing_profile(const std::string& record) {
   if (is_there(kProfiles) && !file_has_word(kProfiles, "docker-default")) create_file(record);
 }
 
+/// The kernel gives its first PID namespace a fixed number. Any other hides the machine's containers.
+bool sees_all_processes() {
+  std::error_code failed;
+  return std::filesystem::read_symlink("/proc/self/ns/pid", failed) == "pid:[4026531836]";
+}
+
 bool has_confined_process() {
   std::error_code failed;
   for (std::filesystem::directory_iterator entry("/proc", failed), end; !failed && entry != end;
@@ -74,8 +80,9 @@ bool has_confined_process() {
 
 /// If the machine's own engine has started meanwhile, it loads the profile again for its next container.
 void remove_profile(const std::string& record) {
-  if (is_there(record) && !has_confined_process())
-    std::ofstream("/sys/kernel/security/apparmor/.remove") << "docker-default";
+  if (!is_there(record) || !is_there(kProfiles) || !sees_all_processes()) return;
+  if (!has_confined_process()) std::ofstream("/sys/kernel/security/apparmor/.remove") << "docker-default";
+  unlink(record.c_str());
 }
 
 // These files in the folder record the earlier state.
@@ -94,8 +101,8 @@ void change_kernel_settings(const std::string& folder, std::size_t engines) {
 void revert_kernel_settings(const std::string& folder) {
   restore_arp_limits({.record = folder + kArpRecord});
   unload_bridge_filter(folder + kFilterRecord);
+  unlink((folder + kFilterRecord).c_str());
   remove_profile(folder + kProfileRecord);
-  for (const char* record : {kFilterRecord, kProfileRecord}) unlink((folder + record).c_str());
 }
 
 }  // namespace rehearse

@@ -278,9 +278,13 @@ void fit_inner_port(Fitting& fitting, const Flags& flags) {
   const auto names_port = [&](const TraefikFlag& flag) {
     return flag.is_under("entrypoints.*.address") && has_part(flag.value, std::to_string(port));
   };
-  const auto leads_to_port = [&](const model::PortMapping& each) { return each.target == port; };
-  while (std::ranges::any_of(flags, names_port) || std::ranges::any_of(fitting.old.service().ports, leads_to_port))
-    --port;  // Traefik opens 8080 by itself.
+  const auto leads_to_port = [&](const model::PortMapping& each) {
+    return each.target && *each.target <= port && port < *each.target + each.count;
+  };
+  const auto is_taken = [&] {
+    return std::ranges::any_of(flags, names_port) || std::ranges::any_of(fitting.old.service().ports, leads_to_port);
+  };
+  while (port > 1 && is_taken()) --port;  // Traefik opens 8080 by itself.
   fitting.lines.replace(fmt::format(":{}", kUsualPort), fmt::format(":{}", port));
   fitting.lines.replace(fmt::format("port: \"{}\"", kUsualPort), fmt::format("port: \"{}\"", port));
 }

@@ -238,9 +238,9 @@ TEST_CASE("the inner entry point of Traefik avoids the ports of the user's entry
 
 TEST_CASE("the inner entry point of Traefik avoids published ports") {
   const Fitted recipe = fitted_keys("traefik",
-                                    "image: 'traefik:v3.6', ports: ['80:8079', '8078:8078'], "
+                                    "image: 'traefik:v3.6', ports: ['80:8079', '8078:8078', '70-77:8070-8077'], "
                                     "command: [--providers.swarm, '--entrypoints.a.address=:8079']");
-  CHECK(has(recipe.stack["services"]["old"]["command"].dump(), "-inner.address=:8077"));
+  CHECK(has(recipe.stack["services"]["old"]["command"].dump(), "-inner.address=:8069"));
 }
 
 TEST_CASE("the routers of Traefik's own labels keep their service and their rule") {
