@@ -110,9 +110,17 @@ void wait_for_engines(RehearsalContext& context) {
 
 std::vector<std::string> missing_nodes(RehearsalContext& context) {
   restart_exited(context);
-  for (const planner::drills::EngineIndex manager : managers_on(context))
-    if (const auto nodes = nodes_at(context.programs, context.at(manager))) return missing_in(context, *nodes);
-  return missing_in(context, {});
+  std::vector<std::string> silent;
+  for (const planner::drills::EngineIndex manager : managers_on(context)) {
+    const auto nodes = nodes_at(context.programs, context.at(manager));
+    if (!nodes) {
+      silent.push_back(context.at(manager).name);
+      continue;
+    }
+    if (std::vector<std::string> missing = missing_in(context, *nodes); !missing.empty()) return missing;
+  }
+  const bool none_answers = silent.size() == managers_on(context).size();
+  return none_answers ? missing_in(context, {}) : silent;
 }
 
 bool wait_until_whole(RehearsalContext& context, double limit) {

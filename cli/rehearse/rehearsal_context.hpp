@@ -48,7 +48,9 @@ bool through_a_manager(RehearsalContext& context, const std::vector<std::string>
 /// one that keeps exiting.
 void restart_exited(RehearsalContext& context);
 
-/// The nodes that are not Ready and the managers that do not count; all nodes if no manager answers.
+/// The nodes that are not Ready and the managers that do not count, or else the managers that do not answer. Returns
+/// all nodes if no manager answers. Each manager is asked, because one that returns can cause another election, during
+/// which the former leader may still list the nodes.
 std::vector<std::string> missing_nodes(RehearsalContext& context);
 
 /// Waits until all engines answer. Throws Error with the log of one that does not.
