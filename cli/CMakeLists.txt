@@ -10,12 +10,12 @@ embed(cli cli/completion)
 check_includes(cli)
 
 target_compile_definitions(cli PRIVATE SWARMPLAN_VERSION="${PROJECT_VERSION}" SWARMPLAN_DATE="${SWARMPLAN_DATE}")
-target_compile_options(cli PRIVATE ${FEWER_PASSES})
 target_link_libraries(cli PUBLIC planner PRIVATE own_warnings third_party CLI11::CLI11 nlohmann_json::nlohmann_json)
 
 add_executable(swarmplan cli/main.cpp)
-target_link_libraries(swarmplan PRIVATE cli own_warnings)
-target_compile_options(swarmplan PRIVATE ${FEWER_PASSES})
+target_link_libraries(swarmplan PRIVATE cli own_warnings third_party)
+# The installed program still finds shared libraries outside the system's folders.
+set_target_properties(swarmplan PROPERTIES INSTALL_RPATH_USE_LINK_PATH ON)
 if(CMAKE_CXX_FLAGS MATCHES "-fsanitize")
   target_compile_definitions(swarmplan PRIVATE SWARMPLAN_SANITIZED)
 endif()

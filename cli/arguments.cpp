@@ -1,14 +1,16 @@
 #include "cli/arguments.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <cstdlib>
 #include <memory>
-#include <sstream>
 #include <utility>
 
 #include "cli/command_table.hpp"
+#include "cli/help.hpp"
 #include "planner/base/text/nearest.hpp"
 
 namespace cli {
@@ -16,72 +18,6 @@ namespace {
 
 /// The first word when the scripts of `completion` ask what may follow. It is no command for people.
 constexpr std::string_view kAskedByShells = "__complete";
-
-constexpr std::string_view kAbout =
-    "Plans Docker Swarm clusters across regions and availability zones. Reads a TOML spec of the layout, says what "
-    "it survives, and writes the files needed to run it.";
-
-/// The README and the guide begin with the same spec.
-constexpr std::string_view kFirstSteps = R"(Save this as cluster.toml, or let swarmplan init write a longer one:
-
-  [fra]    # a region with three zones
-  a = { managers = 1, workers = 2 }
-  b = { managers = 1, workers = 2 }
-  c = { managers = 1, workers = 2 }
-  [services.web]
-  image = "nginx:1.27"
-  replicas = 3
-  ports = ["80:80"]
-
-Then:
-  swarmplan plan cluster.toml   what it survives, and the files to run it
-  swarmplan report stack.yml    what your stack file survives; needs no spec
-  swarmplan rehearse --help     how to try that on real engines
-
-In an outage, begin on a manager with:
-  swarmplan report --live       what is down, what to do, and what not to touch)";
-
-constexpr std::string_view kInputs =
-    "A running Swarm works in place of a spec: give --live to report, lint or simulate, or name a file that snapshot "
-    "has printed. Without an argument, plan, report and lint read cluster.toml; if there is none, report and lint read "
-    "the compose or stack file of the folder.";
-
-constexpr ExitCodeDescription kExitCodes[] = {
-    {ExitCode::done, "done"},
-    {ExitCode::check_failed,
-     "a finding at or above --fail-on; simulate: the managers or a data quorum lose their quorum, another part of the "
-     "application may stop, or a goal is broken; rehearse: a prediction was wrong, or the application did not come up; "
-     "migrate: a step had to be left out; "
-     "report --against: something got worse; "
-     "drift: there is a difference; dns: no load balancer is left; --check and --diff: a file would change"},
-    {ExitCode::bad_input, "wrong arguments, or a file that is missing or invalid"},
-    {ExitCode::machine, "a problem of the machine: a file cannot be written, no root, no Docker"},
-};
-
-std::string footer() {
-  std::string text = "Exit codes:\n";
-  for (const ExitCodeDescription& code : kExitCodes) text += fmt::format("  {}  {}\n", number_of(code.code), code.when);
-  return text + "\nOptions and examples of a command: swarmplan COMMAND --help\n";
-}
-
-/// The program's own --help: how to start, then the commands by job.
-std::string overview(const CLI::App& app) {
-  std::string text =
-      fmt::format("Usage: swarmplan COMMAND [OPTIONS] [FILE]\n\n{}\n\n{}\n\n{}\n", kAbout, kFirstSteps, kInputs);
-  std::string_view job;
-  for (const CommandEntry& command : command_table()) {
-    if (std::exchange(job, command.job) != command.job) text += fmt::format("\n{}:\n", job);
-    text += fmt::format("  {:<12}{}\n", command.name, command.summary);
-  }
-  return text + CLI::Formatter().make_groups(&app, CLI::AppFormatMode::Normal) + "\n" + footer();
-}
-
-std::string examples_of(const CommandEntry& command) {
-  std::string text = "Examples:";
-  for (const Example& example : command.examples)
-    text += "\n  swarmplan " + std::string(example.line) + "\n      " + std::string(example.purpose);
-  return text;
-}
 
 /// A value from a short list; any other is answered with the one that was probably meant.
 CLI::Validator one_of(const std::vector<std::string>& choices) {
@@ -93,7 +29,7 @@ CLI::Validator one_of(const std::vector<std::string>& choices) {
         return fmt::format("{} is not one of {}{}", word, fmt::join(choices, ", "),
                            meant.empty() ? "" : fmt::format("; did you mean {}?", meant));
       },
-      fmt::format("{{{}}}", fmt::join(choices, ",")));
+      "");
 }
 
 /// The same for "NAME=FILE".
@@ -105,7 +41,7 @@ CLI::Validator one_with_file(const std::vector<std::string>& choices) {
         if (value.size() == name.size() + 1) return fmt::format("{} names no file", value);
         return known(name);
       },
-      known.get_description());
+      "");
 }
 
 /// An empty path, as from a variable that is not set, would hold every other.
@@ -124,13 +60,11 @@ struct Adder {
     return option.more.choices.empty() ? added : added->check(one_of(option.more.choices));
   }
   CLI::Option* operator()(std::optional<int>* number) const {
-    return app.add_option(option.names, *number, option.help)->check(CLI::Range(1, 1'000'000));
+    return app.add_option(option.names, *number, option.help)->check(CLI::Range(1, kLargestNumber));
   }
   /// A list that took more than one value each time would swallow SPEC.
   CLI::Option* operator()(std::vector<std::string>* list) const {
-    constexpr int kMany = CLI::detail::expected_max_vector_size / 2;  // the largest number makes --help add dots
     CLI::Option* added = app.add_option(option.names, *list, option.help);
-    if (!option.more.several) added->expected(1, kMany);
     if (option.names.starts_with('-')) added->allow_extra_args(false);
     if (!option.more.variable.empty()) added->delimiter(',');
     if (option.more.absolute) added->check(refuse_relative);
@@ -151,8 +85,6 @@ void add_options(CLI::App& app, const Options& options) {
     CLI::Option* added = all.emplace_back(std::visit(Adder{app, option}, option.to));
     if (!option.takes.empty()) added->type_name(option.takes);
     if (option.more.required) added->required();
-    if (!option.more.preset.empty()) added->default_str(option.more.preset);
-    if (!option.more.variable.empty()) added->envname(option.more.variable);
   }
   for (std::size_t i = 0; i < options.size(); ++i) {
     if (!options[i].more.needs.empty()) all[i]->needs(app.get_option(options[i].more.needs));
@@ -160,36 +92,37 @@ void add_options(CLI::App& app, const Options& options) {
   }
 }
 
+/// Gives an option that is not on the command line the value of its environment variable. CLI11 can do that too, but
+/// its later releases ignore a wrong value without a message.
+void read_variables(CLI::App& app, const Options& options) {
+  for (const Option& option : options) {
+    const char* value = option.more.variable.empty() ? nullptr : std::getenv(option.more.variable.c_str());
+    if (value == nullptr || *value == '\0') continue;
+    CLI::Option* added = app.get_option(option.names);
+    if (added->count() == 0) added->add_result(std::string(value))->run_callback();
+  }
+}
+
 /// The CLI11 tree and the storage that its options write to.
 struct Tree {
-  CLI::App app{std::string(kAbout), "swarmplan"};
-  std::vector<Arguments> arguments;
-  std::vector<CLI::App*> apps;
+  CLI::App app{"", "swarmplan"};
   std::string colour = "auto";
+  const CommandEntry* command = nullptr;  // null if none is named
+  Arguments arguments;
+  Options options;
 
-  /// `only`: the one command that gets its options, which is most of the time of a start; nullopt: all do.
-  explicit Tree(std::optional<std::string_view> only = std::nullopt) {
+  /// The tree has only the named command, because the options of all would take most of the time of a start.
+  explicit Tree(std::string_view name) {
     app.set_version_flag("-V,--version", "swarmplan " SWARMPLAN_VERSION);
-    add_options(app, {{"--color",
-                       &colour,
-                       "",
-                       "When to colour messages",
-                       {.choices = {"auto", "always", "never"}, .preset = colour}}});
+    add_options(app, {colour_option(&colour)});
     app.require_subcommand(0, 1);
-    for (const CommandEntry& command : command_table()) arguments.push_back(command.start());
-    for (const CommandEntry& command : command_table()) {
-      CLI::App* added = app.add_subcommand(std::string(command.name), std::string(command.summary));
-      added->fallthrough();
-      if (!only || *only == command.name) {
-        added->footer(examples_of(command));
-        Options options;
-        command.add(options, arguments[apps.size()]);
-        add_options(*added, options);
-      }
-      apps.push_back(added);
+    for (const CommandEntry& entry : command_table()) {
+      if (entry.name != name) continue;
+      command = &entry;
+      arguments = entry.start();
+      entry.add(options, arguments);
+      add_options(*app.add_subcommand(std::string(name))->fallthrough(), options);
     }
-    // Last, or the commands would inherit it.
-    app.formatter_fn([](const CLI::App* top, const std::string&, CLI::AppFormatMode) { return overview(*top); });
   }
 };
 
@@ -262,7 +195,7 @@ std::string option_meant(const std::string& name, const std::vector<std::string_
 }
 
 /// Names the first option that neither the command nor the program has, or else what CLI11 could not place.
-Parsed unexpected(const CLI::App& app, const std::vector<std::string>& arguments, const std::string& message) {
+Parsed unexpected(const CLI::App& app, const std::vector<std::string>& arguments) {
   const std::size_t at = command_at(arguments);
   const CLI::App* command = at == arguments.size() ? nullptr : app.get_subcommand(arguments[at]);
   std::vector<std::string> names;
@@ -279,8 +212,8 @@ Parsed unexpected(const CLI::App& app, const std::vector<std::string>& arguments
     return wrong("there is no option " + name + did_you_mean(option_meant(name, known)),
                  command == nullptr ? "" : command->get_name());
   }
-  const std::string extra = message.substr(message.find(": ") + 2);
-  return wrong("unexpected argument " + extra, command == nullptr ? "" : command->get_name());
+  return wrong(fmt::format("unexpected argument {}", fmt::join(app.remaining(true), " ")),
+               command == nullptr ? "" : command->get_name());
 }
 
 Colour colour_of(const std::string& word) {
@@ -339,40 +272,6 @@ std::string missing_input(const Arguments& arguments) {
       arguments);
 }
 
-std::string help_of(const CLI::App& app) {
-  std::string text = app.help();
-  while (!text.empty() && text.front() == '\n') text.erase(0, 1);
-  return text;
-}
-
-/// CLI11 says what an option takes as one text: "FILE", "TEXT:{text,json}", "K:INT in [1 - 9]".
-void read_type(const std::string& type, OptionDescription& option) {
-  const std::size_t list = type.find(":{");
-  option.value = type.substr(0, std::min(list, type.find(":INT in ")));
-  if (list == std::string::npos) return;
-  std::istringstream words(type.substr(list + 2, type.find('}', list) - list - 2));
-  for (std::string word; std::getline(words, word, ',');) option.choices.push_back(word);
-}
-
-std::vector<OptionDescription> options_of(const CLI::App& app) {
-  std::vector<OptionDescription> options;
-  for (const CLI::Option* option : app.get_options()) {
-    OptionDescription described;
-    described.help = option->get_description();
-    described.positional = option->get_positional();
-    for (const std::string& name : option->get_lnames()) described.names.push_back("--" + name);
-    for (const std::string& name : option->get_snames()) described.names.push_back("-" + name);
-    if (option->get_type_size() != 0) read_type(option->get_type_name(), described);
-    if (described.positional) {
-      described.names = {option->get_name()};
-      described.value = option->get_name();
-    }
-    described.preset = option->get_default_str();
-    options.push_back(std::move(described));
-  }
-  return options;
-}
-
 }  // namespace
 
 Parsed parse_arguments(std::vector<std::string> arguments) {
@@ -391,42 +290,29 @@ Parsed parse_arguments(std::vector<std::string> arguments) {
   Parsed parsed;
   try {
     tree->app.parse(reversed);
-  } catch (const CLI::ExtrasError& error) {
-    return unexpected(tree->app, arguments, error.what());
-  } catch (const CLI::ParseError& error) {
-    std::ostringstream out, err;
-    if (tree->app.exit(error, out, err) != 0) return wrong(error.what(), command);
-    parsed.out = out.str();
+    for (CLI::App* named : tree->app.get_subcommands()) {
+      read_variables(*named, tree->options);
+      parsed.arguments = tree->arguments;
+      parsed.default_spec = take_default_spec(*named, *parsed.arguments);
+    }
+  } catch (const CLI::CallForHelp&) {
+    parsed.out = tree->command == nullptr ? program_help() : command_help(*tree->command);
     parsed.colour = colour_asked(arguments);
     return parsed;
+  } catch (const CLI::CallForVersion& version) {
+    parsed.out = fmt::format("{}\n", version.what());
+    return parsed;
+  } catch (const CLI::ExtrasError&) {
+    return unexpected(tree->app, arguments);
+  } catch (const CLI::ParseError& error) {
+    return wrong(error.what(), command);
   }
   parsed.colour = colour_of(tree->colour);
-  for (std::size_t i = 0; i < tree->apps.size(); ++i)
-    if (tree->apps[i]->parsed()) {
-      parsed.arguments = tree->arguments[i];
-      parsed.default_spec = take_default_spec(*tree->apps[i], *parsed.arguments);
-    }
-  if (parsed.arguments)
-    if (const std::string missing = missing_input(*parsed.arguments); !missing.empty())
-      return wrong(missing + " is required", command);
-  if (!parsed.arguments) parsed.out = help_of(tree->app);
+  if (!parsed.arguments)
+    parsed.out = program_help();
+  else if (const std::string missing = missing_input(*parsed.arguments); !missing.empty())
+    return wrong(missing + " is required", command);
   return parsed;
-}
-
-ProgramDescription describe_program() {
-  const auto tree = std::make_unique<Tree>();
-  ProgramDescription program{
-      SWARMPLAN_VERSION, SWARMPLAN_DATE, std::string(kAbout), std::string(kInputs), options_of(tree->app), {},
-      kExitCodes};
-  for (std::size_t i = 0; i < tree->apps.size(); ++i) {
-    const CommandEntry& entry = command_table()[i];
-    CommandDescription command{std::string(entry.job),     std::string(entry.name), std::string(entry.summary),
-                               options_of(*tree->apps[i]), help_of(*tree->apps[i]), {}};
-    for (const Example& example : entry.examples)
-      command.examples.push_back({std::string(example.line), std::string(example.purpose), example.shown});
-    program.commands.push_back(std::move(command));
-  }
-  return program;
 }
 
 }  // namespace cli

@@ -3,6 +3,8 @@
 #include "cli/ask_swarm.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <array>
@@ -23,8 +25,6 @@
 #include "planner/input/live/read_dump.hpp"
 #include "planner/input/live/trouble.hpp"
 #include "planner/output/runbook/no_leader.hpp"
-
-extern char** environ;
 
 namespace cli {
 namespace {

@@ -1,5 +1,6 @@
 // lint: reports the findings of all files. An unreadable file does not hide the findings of the others.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <filesystem>

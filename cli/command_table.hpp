@@ -33,6 +33,14 @@ struct Option {
 };
 using Options = std::vector<Option>;  // in the order of --help
 
+/// The limit of an option that takes a number.
+constexpr int kLargestNumber = 1'000'000;
+
+/// Returns --color, which every command takes.
+inline Option colour_option(std::string* to) {
+  return {"--color", to, "", "When to colour messages", {.choices = {"auto", "always", "never"}, .preset = "auto"}};
+}
+
 /// A command line for --help, without the program's name.
 struct Example {
   std::string_view line;

@@ -1,6 +1,7 @@
 #include "cli/input_files.hpp"
 
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <filesystem>
@@ -12,8 +13,6 @@
 #include "cli/input_text.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/commands/pipeline/given_variables.hpp"
-
-extern char** environ;
 
 namespace cli {
 namespace {

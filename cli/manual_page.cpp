@@ -1,6 +1,7 @@
 #include "cli/manual_page.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace cli {
 namespace {
@@ -43,15 +44,8 @@ std::string entry(const OptionDescription& option) {
   return text;
 }
 
-/// "report [OPTIONS] [SPEC] [PART...]".
-std::string usage_of(const CommandDescription& command) {
-  constexpr std::string_view kMark = "Usage: ";
-  const std::size_t start = command.help.find(kMark) + kMark.size();
-  return command.help.substr(start, command.help.find('\n', start) - start);
-}
-
 std::string section_of(const CommandDescription& command) {
-  std::string text = fmt::format(".SS {}\n{}\n.PP\n{}.\n", roff(command.name), bold("swarmplan " + usage_of(command)),
+  std::string text = fmt::format(".SS {}\n{}\n.PP\n{}.\n", roff(command.name), bold("swarmplan " + command.usage),
                                  roff(command.summary));
   for (const bool positional : {true, false})
     for (const OptionDescription& option : command.options)

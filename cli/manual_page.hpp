@@ -2,7 +2,7 @@
 // The manual page, from the table of commands.
 #include <string>
 
-#include "cli/arguments.hpp"
+#include "cli/help.hpp"
 
 namespace cli {
 

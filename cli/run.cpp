@@ -14,6 +14,7 @@
 #include "cli/console/error.hpp"
 #include "cli/default_input.hpp"
 #include "cli/give_up_rights.hpp"
+#include "cli/help.hpp"
 #include "cli/input_files.hpp"
 #include "cli/input_text.hpp"
 #include "cli/process/memory_limit.hpp"
@@ -22,23 +23,6 @@
 
 namespace cli {
 namespace {
-
-/// Breaks long lines of --help, and indents what follows to where the description starts.
-std::string wrapped_help(std::string_view text, int columns) {
-  std::string result;
-  while (!text.empty()) {
-    const std::size_t end = std::min(text.find('\n'), text.size());
-    const std::string_view line = text.substr(0, end);
-    text.remove_prefix(std::min(end + 1, text.size()));
-    const std::size_t name = std::min(line.find_first_not_of(' '), line.size());
-    const std::size_t gap = name == 0 ? std::string_view::npos : line.find("  ", name);
-    const std::size_t start = gap == std::string_view::npos ? name : line.find_first_not_of(' ', gap);
-    const std::vector<std::string> lines = planner::text::wrap(line.substr(start), columns - static_cast<int>(start));
-    result += line.substr(0, start);
-    for (std::size_t i = 0; i < lines.size(); ++i) result += (i == 0 ? "" : std::string(start, ' ')) + lines[i] + "\n";
-  }
-  return result;
-}
 
 /// Whether the command asks a Docker Engine or starts engines: the others read files and print.
 bool runs_programs(const Arguments& arguments) {

@@ -1,9 +1,9 @@
-# The library: modules from the bottom up, each with the modules that it uses (modules.cmake).
-include(planner/embed.cmake)
-include(planner/modules.cmake)
-include(planner/rules/registry.cmake)
+# The library: modules from the bottom up, each with the modules that it uses (cmake/modules.cmake).
+include(planner/cmake/embed.cmake)
+include(planner/cmake/modules.cmake)
+include(planner/cmake/rule_registry.cmake)
 
-add_library(planner STATIC $<TARGET_OBJECTS:rule_pages> ${CMAKE_BINARY_DIR}/rule_registry.cpp)
+add_library(planner STATIC $<TARGET_OBJECTS:rule_pages> ${CMAKE_BINARY_DIR}/rule_registry.cpp ${TOML_CODE})
 
 # Values and formats that everything else uses.
 module(planner/base/text HOTTEST ascii visible_text)
@@ -72,21 +72,14 @@ compile_modules(planner)
 embed(planner schemas)
 embed_recipes(planner examples/recipes)
 
-set(LIBRARY_CODE planner/base/text/fmt_code.cpp planner/base/toml_text/toml_code.cpp)
-target_sources(planner PRIVATE ${LIBRARY_CODE})
-set_source_files_properties(${LIBRARY_CODE} PROPERTIES COMPILE_OPTIONS -w)
-# Clang 20 and later refuse the format strings inside fmt before 11.1.
-set_source_files_properties(planner/base/text/fmt_code.cpp PROPERTIES COMPILE_DEFINITIONS FMT_CONSTEVAL=)
 target_include_directories(planner PUBLIC ${CMAKE_SOURCE_DIR})
-target_compile_options(planner PRIVATE ${FEWER_PASSES})
-target_link_libraries(planner PRIVATE own_warnings third_party nlohmann_json::nlohmann_json
-  ${LIBYAML_LIBRARY} ${HOGWEED_LIBRARY} ${NETTLE_LIBRARY} ${GMP_LIBRARY})
+target_link_libraries(planner PRIVATE own_warnings third_party c_libraries nlohmann_json::nlohmann_json)
 
 if(HOT_FILES)
   add_library(planner_hot OBJECT)
   add_unit(planner_hot ${HOT_FILES})
   target_include_directories(planner_hot PRIVATE ${CMAKE_SOURCE_DIR})
   target_compile_options(planner_hot PRIVATE ${SWARMPLAN_OPTIMISE})
-  target_link_libraries(planner_hot PRIVATE own_warnings third_party)
+  target_link_libraries(planner_hot PRIVATE own_warnings third_party c_libraries)
   target_sources(planner PRIVATE $<TARGET_OBJECTS:planner_hot>)
 endif()

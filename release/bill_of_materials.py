@@ -14,7 +14,7 @@ import tempfile
 
 # Their licences ask for no copy in programs: the Boost Software License, and GCC's Runtime Library Exception.
 FREE_IN_PROGRAMS = ("boost", "gcc")
-OWN_PARTS = re.compile(r"^CMakeFiles/((planner|cli)_\w+|cli|swarmplan)\.dir/")
+OWN_PARTS = re.compile(r"^CMakeFiles/(planner|cli|swarmplan)\.dir/")
 
 
 def lines_of(command, folder, **options):

@@ -1,10 +1,13 @@
 # docs/testing.md explains the folders and the tiers.
-include(tests/support/add_test.cmake)
+include(planner/cmake/add_test.cmake)
 include(tests/unit/tests.cmake)
 include(tests/comparisons/tests.cmake)
-include(tests/engines/tests.cmake)
+if(SWARMPLAN_SLOW_TESTS)
+  include(tests/engines/tests.cmake)
+  include(tests/systems/tests.cmake)
+endif()
 
-add_test(NAME new_files COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/support/linters/new_files_test.py)
+add_script_test(new_files COMMAND support/linters/new_files_test.py)
 
 # Names that two modules define differently.
 if(CMAKE_CXX_FLAGS_DEBUG MATCHES "dwarf-4")

@@ -1,6 +1,7 @@
 #include "cli/rehearse/application_deploy.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>

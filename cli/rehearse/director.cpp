@@ -1,6 +1,7 @@
 #include "cli/rehearse/director.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <unistd.h>
 
 #include <algorithm>

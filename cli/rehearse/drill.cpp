@@ -1,6 +1,7 @@
 #include "cli/rehearse/drill.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <signal.h>
 
 #include <algorithm>

@@ -1,5 +1,6 @@
 // What happens inside the sandbox of a rehearsal of the network.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <sys/stat.h>
 
 #include <algorithm>

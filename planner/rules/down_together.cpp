@@ -4,6 +4,7 @@
 #include "planner/rules/down_together.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <vector>

@@ -1,6 +1,7 @@
 #include "planner/rules/explain_rule.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

@@ -4,6 +4,7 @@
 #include "planner/rules/given_up.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <optional>

@@ -129,7 +129,7 @@ struct RuleGroup {
   std::span<const Rule* const> rules;  // by name
 };
 
-/// All rules by group. CMake generates the array: see registry.cmake.
+/// All rules by group. CMake generates the array: see rule_registry.cmake.
 std::span<const Rule* const> all_rules();
 
 std::span<const RuleGroup> rule_groups();

@@ -1,6 +1,7 @@
 #include "planner/rules/traefik_labels.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

@@ -2,6 +2,7 @@
 #include "planner/rules/traefik_matchers.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

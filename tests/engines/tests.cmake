@@ -5,7 +5,7 @@ set(ENGINES ${CMAKE_CURRENT_LIST_DIR})
 add_planner_program(foretell EXCLUDE_FROM_ALL ${ENGINES}/swarm/foretell.cpp)
 add_planner_program(steered_switch EXCLUDE_FROM_ALL ${ENGINES}/distance/steered_switch.cpp cli/rehearse/packet_switch.cpp)
 add_executable(wrong_prediction EXCLUDE_FROM_ALL ${ENGINES}/swarm/wrong_prediction.cpp)
-target_link_libraries(wrong_prediction PRIVATE cli own_warnings)
+target_link_libraries(wrong_prediction PRIVATE cli own_warnings third_party)
 add_custom_target(engine_programs DEPENDS wrong_prediction foretell print_compose_keys steered_switch)
 
 add_script_test(newer_engine PART engines FIXTURE COMMAND engines/swarm/newer_engine ${NEWER_ENGINE})

@@ -17,8 +17,9 @@ target_compile_definitions(unit_tests PRIVATE DOCTEST_CONFIG_SUPER_FAST_ASSERTS)
 
 # This test makes calls of the C library fail. It defines them itself, so it is a program of its own.
 add_executable(output_failures tests/unit/cli/output_failures.cpp)
-target_link_libraries(output_failures PRIVATE cli own_warnings doctest::doctest ${CMAKE_DL_LIBS})
+target_link_libraries(output_failures PRIVATE cli own_warnings third_party doctest::doctest ${CMAKE_DL_LIBS})
 add_test(NAME output_failures COMMAND output_failures)
+sample_in_quick_tier(output_failures $<TARGET_FILE:output_failures>)
 
 # With a real -O1, tests take longer to compile than to run.
 if(NOT SWARMPLAN_QUICK)
@@ -36,6 +37,7 @@ foreach(folder ${UNIT_FOLDERS})
   set_tests_properties(unit_${name} PROPERTIES FAIL_REGULAR_EXPRESSION "test cases: +0 ")
 endforeach()
 set_tests_properties(unit_application PROPERTIES COST 1000)  # The longest test starts first.
+sample_in_quick_tier(unit_scripts $<TARGET_FILE:unit_tests> -sf=*tests/unit/output/scripts/*)
 
 add_script_test(unit_with_servers PART engines CLIENT
   COMMAND $<TARGET_FILE:unit_tests> -sf=*/haproxy_text_test.cpp,*/stack_yaml_test.cpp,*/leftovers_test.cpp)

@@ -1,6 +1,7 @@
 #include "planner/analysis/application/resolve_uncertainty.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

@@ -2,6 +2,7 @@
 // configs and variables are removed before others are added; a published port is removed by its target, protocol and
 // mode. Source: github.com/docker/cli cli/command/service/update.go.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>

@@ -1,5 +1,6 @@
 // Compares the services of a running Swarm with those of a spec's stack.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>

@@ -3,6 +3,7 @@
 #include "planner/analysis/drift/setting_differences.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>

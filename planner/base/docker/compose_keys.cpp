@@ -1,6 +1,7 @@
 #include "planner/base/docker/compose_keys.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>

@@ -1,6 +1,7 @@
 #include "planner/base/text/list_edit.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <utility>

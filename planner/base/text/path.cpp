@@ -1,6 +1,7 @@
 #include "planner/base/text/path.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <vector>

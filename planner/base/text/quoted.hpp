@@ -32,7 +32,7 @@ class Quoted {
   /// As fmt::format. Quotes each part that is neither a number nor of this language.
   template <class First, class... Rest>
   Quoted(fmt::format_string<Printed<First>, Printed<Rest>...> literal, const First& first, const Rest&... rest)
-      : text_(fmt::vformat(literal, fmt::make_format_args(printed(first), printed(rest)...))) {}
+      : text_(fmt::format(literal, Printed<First>(printed(first)), Printed<Rest>(printed(rest))...)) {}
 
   static Quoted of(std::string_view value) { return unchecked(Language::quote(value)); }
 

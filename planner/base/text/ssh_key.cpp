@@ -82,7 +82,7 @@ constexpr auto kSshKeyTypes = std::to_array<SshKeyType>({
 
 std::optional<std::vector<std::uint8_t>> key_bytes(std::string_view base64) {
   std::vector<std::uint8_t> bytes(BASE64_DECODE_LENGTH(base64.size()));
-  std::size_t size = 0;
+  std::size_t size = bytes.size();
   base64_decode_ctx decoder;
   base64_decode_init(&decoder);
   if (base64_decode_update(&decoder, &size, bytes.data(), base64.size(), base64.data()) == 0) return std::nullopt;

@@ -14,7 +14,7 @@ namespace planner::text {
 
 std::string not_after(std::string_view base64) {
   std::vector<std::uint8_t> der(BASE64_DECODE_LENGTH(base64.size()));
-  std::size_t size = 0;
+  std::size_t size = der.size();
   base64_decode_ctx decoder;
   base64_decode_init(&decoder);
   if (base64_decode_update(&decoder, &size, der.data(), base64.size(), base64.data()) == 0) return "";

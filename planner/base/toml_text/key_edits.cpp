@@ -1,6 +1,7 @@
 #include "planner/base/toml_text/key_edits.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <functional>

@@ -1,6 +1,7 @@
 #include "planner/base/yaml/yaml_style.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <vector>
 

@@ -1,6 +1,7 @@
 #include "planner/commands/drills/application_services.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>

@@ -1,6 +1,7 @@
 // This file builds the report on a rehearsal of the user's own application: the headline, one row and one sentence for
 // each drill, the broken guarantees, and the differences from a real Swarm.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <sstream>

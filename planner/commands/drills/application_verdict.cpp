@@ -1,6 +1,7 @@
 #include "planner/commands/drills/application_verdict.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

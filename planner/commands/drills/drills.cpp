@@ -1,6 +1,7 @@
 #include "planner/commands/drills/drills.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <optional>

@@ -1,6 +1,7 @@
 #include "planner/commands/lint/lint_settings.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>

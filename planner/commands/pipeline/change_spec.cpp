@@ -1,6 +1,7 @@
 #include "planner/commands/pipeline/change_spec.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>

@@ -2,6 +2,7 @@
 #include "planner/commands/pipeline/plan_difference.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>

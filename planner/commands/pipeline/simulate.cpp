@@ -1,6 +1,7 @@
 #include "planner/commands/pipeline/simulate.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <set>

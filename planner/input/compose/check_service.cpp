@@ -1,6 +1,7 @@
 // These checks are the last step before a service is read. They report values that no plan can use, and remove the keys
 // that would contradict others in the stack.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>

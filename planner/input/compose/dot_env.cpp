@@ -1,6 +1,7 @@
 // The .env file next to the compose files: Compose takes variables and COMPOSE_PROFILES from it, docker stack deploy
 // ignores it.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

@@ -2,6 +2,7 @@
 // leads into the folder `files` next to compose.yml. services.sh copies configs, secrets and read-only mounts there. It
 // never copies a path that a container may write to, because each run would overwrite the data of the host.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>

@@ -1,5 +1,6 @@
 // Replaces variables in all values, but not in keys, or converts them to the form that deploy reads.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <utility>

@@ -1,6 +1,7 @@
 // A stack puts its name in front of its services, and of its objects unless they are external or have a name. Objects
 // of several stacks that get the same name are one. Source: github.com/docker/cli cli/compose/convert.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>

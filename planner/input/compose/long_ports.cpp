@@ -1,5 +1,6 @@
 // [IP:][PUBLISHED:]TARGET[/PROTOCOL]. PUBLISHED and TARGET are ports or ranges.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <optional>
@@ -125,7 +126,7 @@ void settle_word(Conversion& conversion, yaml::YamlValue& item, std::string_view
   const std::string_view read = *known.begin();
   conversion.rewritten(*value, fmt::format("{}.{}", path, key),
                        fmt::format("becomes {}: \"{}\" is not one of {}, and docker stack deploy then reads {}", read,
-                                   value->text, fmt::join(known, ", "), read));
+                                   value->text, fmt::join(known.begin(), known.end(), ", "), read));
   *value = yaml::new_text(std::string(read), *value);
 }
 

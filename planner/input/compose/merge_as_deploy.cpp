@@ -5,6 +5,7 @@
 #include "planner/input/compose/merge_as_deploy.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>

@@ -4,6 +4,7 @@
 #include "planner/input/compose/read_compose.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>

@@ -1,5 +1,6 @@
 // Reads one file, gives its variables their values, and converts it to the long form that deploy reads.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>

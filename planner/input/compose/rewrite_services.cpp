@@ -1,5 +1,6 @@
 // Moves Compose keys to the place where Swarm reads them, unless the file already has a value there.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <charconv>

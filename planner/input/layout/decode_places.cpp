@@ -1,6 +1,7 @@
 #include "planner/input/layout/decode_places.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

@@ -1,5 +1,6 @@
 // Scalars, lists and maps of scalars: type, range, choice, grammar, unit.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cmath>

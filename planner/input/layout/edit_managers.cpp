@@ -1,6 +1,7 @@
 #include "planner/input/layout/edit_managers.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>

@@ -1,6 +1,7 @@
 #include "planner/input/layout/read_spec.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

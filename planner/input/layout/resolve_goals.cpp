@@ -1,5 +1,6 @@
 // Goals: checks their levels and counts.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

@@ -1,5 +1,6 @@
 // Services: replicas, nodes, and the settings that Swarm expects.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>

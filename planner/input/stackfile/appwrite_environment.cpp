@@ -5,6 +5,7 @@
 // The executor read OPR_EXECUTOR_STORAGE_… until 0.12. Since 0.13.0 it reads one URL and nothing else
 // (open-runtimes/executor src/Executor/StorageFactory.php).
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <optional>

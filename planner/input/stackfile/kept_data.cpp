@@ -2,6 +2,7 @@
 #include "planner/input/stackfile/kept_data.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

@@ -3,6 +3,7 @@
 #include "planner/input/stackfile/key_shapes.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>

@@ -2,6 +2,7 @@
 #include "planner/input/stackfile/read_stack.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <iterator>

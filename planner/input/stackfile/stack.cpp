@@ -1,6 +1,7 @@
 #include "planner/input/stackfile/stack.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>

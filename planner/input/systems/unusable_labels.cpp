@@ -3,6 +3,7 @@
 #include "planner/input/systems/unusable_labels.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

@@ -1,5 +1,6 @@
 // Prints an order of reboots or upgrades for people: first what an upgrade breaks, then the batches.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <iterator>

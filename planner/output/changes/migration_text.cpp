@@ -1,5 +1,6 @@
 // Prints a migration for people: the verdict, the numbered steps, and what the Swarm tolerates after each of them.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <set>

@@ -1,5 +1,6 @@
 // `stack --explain`: every difference between the compose files and the stack, by file and line.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

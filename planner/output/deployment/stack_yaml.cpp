@@ -1,5 +1,6 @@
 // stack.yml: the tree that was judged, below a comment that says how to deploy it.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <map>
 

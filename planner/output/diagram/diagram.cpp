@@ -1,6 +1,7 @@
 #include "planner/output/diagram/diagram.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>

@@ -1,6 +1,7 @@
 #include "planner/output/diagram/part_graph_svg.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <set>

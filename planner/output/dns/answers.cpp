@@ -3,6 +3,7 @@
 #include "planner/output/dns/answers.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>

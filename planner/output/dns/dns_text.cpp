@@ -1,6 +1,7 @@
 #include "planner/output/dns/dns_text.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

@@ -5,6 +5,7 @@
 // The rules are those of geodns/geo_rules.
 // Source of the format's rules: https://octodns.readthedocs.io/en/latest/dynamic_records.html
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>

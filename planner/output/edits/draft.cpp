@@ -1,6 +1,7 @@
 #include "planner/output/edits/draft.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>

@@ -1,5 +1,6 @@
 // NEXT.md: what to do with the files of a plan, in order.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <set>

@@ -1,6 +1,7 @@
 #include "planner/output/findings/lint_text.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>

@@ -1,5 +1,6 @@
 // Prints the machines of a plan as a table for people, and as CSV.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>

@@ -9,7 +9,7 @@ namespace planner::machines {
 namespace {
 
 /// Returns a JSON null if `object` lacks the key or is not an object.
-const nlohmann::json& member_of(const nlohmann::json& object, const std::string& key) {
+const nlohmann::json& member_of(const nlohmann::json& object, std::string_view key) {
   static const nlohmann::json kNull;
   const auto found = object.find(key);
   return found == object.end() ? kNull : *found;

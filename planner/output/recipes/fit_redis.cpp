@@ -1,5 +1,6 @@
 // Gives the recipe for Redis the password, the port, the release and the options of the old server.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

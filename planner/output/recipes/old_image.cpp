@@ -1,6 +1,7 @@
 #include "planner/output/recipes/old_image.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <charconv>

@@ -1,6 +1,7 @@
 #include "planner/output/recipes/old_settings.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>

@@ -1,6 +1,7 @@
 #include "planner/output/recipes/redis_options.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

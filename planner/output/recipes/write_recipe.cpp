@@ -1,6 +1,7 @@
 #include "planner/output/recipes/write_recipe.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>

@@ -3,6 +3,7 @@
 #include "planner/output/reference/schema_typos.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <nlohmann/json.hpp>
 #include <string>

@@ -1,5 +1,6 @@
 // Prints the reference page from the declaration of the spec's fields.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <set>
 

@@ -1,6 +1,7 @@
 #include "planner/output/report/application_words.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>

@@ -1,5 +1,6 @@
 // Words the assumptions on which a verdict rests.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <iterator>

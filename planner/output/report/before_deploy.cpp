@@ -3,6 +3,7 @@
 #include "planner/output/report/before_deploy.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <set>

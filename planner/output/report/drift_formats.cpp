@@ -2,6 +2,7 @@
 #include "planner/output/report/drift_formats.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <nlohmann/json.hpp>

@@ -1,6 +1,7 @@
 #include "planner/output/report/finding_keys.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <iterator>

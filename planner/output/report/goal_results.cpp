@@ -1,5 +1,6 @@
 // Reports which goals of the spec are missed and why, which are met, and which could not be decided.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

@@ -1,6 +1,7 @@
 // The parts of a report that only a running Swarm has: what it survives once its managers are back, where the places of
 // its nodes come from, and what its input does not show.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "planner/base/model/input_files.hpp"
 #include "planner/base/text/wording.hpp"

@@ -1,5 +1,6 @@
 // Words the notes below the table of losses: how to read it, how many managers are spare, and what recovers by itself.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cmath>

@@ -2,6 +2,7 @@
 // Every single loss is in it: those with the same effect share a row.
 // On one screen, an application has a column for all its parts together, and one for the data that may be lost.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>

@@ -1,6 +1,7 @@
 #include "planner/output/report/lost_data_words.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>

@@ -1,5 +1,6 @@
 // Reports what may be stopped together: the answer, one such set, and an order to reboot all nodes.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

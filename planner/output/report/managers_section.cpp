@@ -1,6 +1,7 @@
 // Builds the section "Managers", which gives their numbers, the smallest sets of places whose loss takes the quorum,
 // and the effect of a partition between two sites.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

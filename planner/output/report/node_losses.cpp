@@ -1,5 +1,6 @@
 // Builds the table of losses for a layout without places. It says what the loss of each node does, and why.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cmath>

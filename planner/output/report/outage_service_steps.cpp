@@ -1,5 +1,6 @@
 // Builds the steps of "What to do now" that are about single services.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <set>

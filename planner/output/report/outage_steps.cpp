@@ -1,6 +1,7 @@
 // Builds the section "What to do now": bring the nodes back, leave alone the services that have data on them, and fix
 // what keeps a service from starting. The steps on managers are those of the runbook.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <iterator>

@@ -1,6 +1,7 @@
 #include "planner/output/report/outage_story.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

@@ -1,5 +1,6 @@
 // Assembles the story of a report: the order of its parts, and the last lines.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <iterator>

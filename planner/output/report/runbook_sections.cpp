@@ -2,6 +2,7 @@
 // on real engines (20.10.24, 26.1.5, 28.5.2) or that Docker documents:
 // https://docs.docker.com/engine/swarm/admin_guide/
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

@@ -1,5 +1,6 @@
 // The report of a what-if: the verdict, the remaining nodes of each place, what to do, what was not checked.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cmath>

@@ -4,6 +4,7 @@
 #include "planner/output/report/snapshot_json.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <nlohmann/json.hpp>
 

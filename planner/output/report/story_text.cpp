@@ -1,5 +1,6 @@
 // Prints a story as text. Paragraphs and the cells of tables are wrapped, and nothing is left out.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <numeric>

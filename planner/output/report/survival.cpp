@@ -1,6 +1,7 @@
 // Reports how links can partition the Swarm, how long a change takes, and how likely the quorum is lost. Each part
 // appears only if the spec has the figures for it.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cmath>

@@ -1,6 +1,7 @@
 // The first lines of a report: what does not work, what stops first, and what survives.
 // Among parts that the same level stops, the managers and the entry are named first, and then the others by Importance.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cmath>

@@ -1,6 +1,7 @@
 // Builds the first paragraph of the short report on an application that a single loss stops. Parts that stop for the
 // same reason share a sentence.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cstdint>

@@ -2,6 +2,7 @@
 // spread requests over service hosts; those of edges pass them on to their homes. Load balancers of a Swarm need none:
 // its routing mesh spreads requests.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

@@ -1,5 +1,6 @@
 // Reports data quorums of which one deploy restarts more members at once than they can spare.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>

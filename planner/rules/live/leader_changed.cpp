@@ -1,5 +1,6 @@
 // Reports a running Swarm whose leader is new, or was missing a moment ago.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "planner/base/text/wording.hpp"
 #include "planner/input/live/manager_trouble.hpp"

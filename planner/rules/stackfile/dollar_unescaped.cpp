@@ -1,5 +1,6 @@
 // Dollar signs that docker stack deploy replaces or refuses.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>

@@ -1,5 +1,6 @@
 // Variables that Compose reads from .env, and `docker stack deploy` does not.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "planner/rules/rule.hpp"
 

@@ -1,5 +1,6 @@
 // Ports that `docker stack deploy` misreads.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <string>
@@ -44,7 +45,7 @@ std::vector<Misread> misread_in(const yaml::YamlValue& port) {
     if (field == nullptr || is_one_of(docker::read_text(&field->value).value_or(""), words)) return;
     result.push_back({fmt::format("has the {} {}: docker stack deploy does not know it and uses {}", key,
                                   text::shortened(field->value.text), becomes),
-                      fmt::format("one of {}", fmt::join(words, ", ")), field->value.where});
+                      fmt::format("one of {}", fmt::join(words.begin(), words.end(), ", ")), field->value.where});
   };
   word("protocol", {"tcp", "udp", "sctp"}, "tcp");
   word("mode", {"ingress", "host"}, "ingress");

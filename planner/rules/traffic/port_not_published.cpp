@@ -1,5 +1,6 @@
 // Ingress ports of services that are split into one service for each zone.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "planner/rules/rule.hpp"
 

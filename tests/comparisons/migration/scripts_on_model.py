@@ -4,6 +4,7 @@ real engines."""
 import contextlib
 import copy
 import json
+import os
 import pathlib
 import re
 import subprocess
@@ -500,6 +501,13 @@ class Migrate(ScriptTest):
         self.behind_its_back("c1", up=False)
         self.run_script(0)
         self.assertEqual(self.swarm.log[:2], ["demote c1", "promote c2"])
+
+
+def load_tests(_loader, classes, _pattern):
+    """A sample has every fourth case, and those that read the files of earlier releases."""
+    step = 4 if "SWARMPLAN_SAMPLE" in os.environ else 1
+    return unittest.TestSuite(case for cases in classes for number, case in enumerate(cases)
+                              if number % step == 0 or "progress_file_of" in case.id())
 
 
 unittest.main(argv=sys.argv[:1] + sys.argv[3:])

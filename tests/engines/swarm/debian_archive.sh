@@ -22,8 +22,10 @@ apt_source() {
   printf 'deb %s%s %s main\n' "${keys:+[signed-by=$keys] }" "$(archive)" "$1"
 }
 
-# debian_in FOLDER SUITE PACKAGE...: installs a small Debian into a new folder. It needs root.
+# debian_in FOLDER SUITE PACKAGE...: installs a small Debian into a new folder. It needs root. Its apt gets this machine's
+# settings for a proxy, and for an archive that is a snapshot.
 debian_in() {
-  local IFS=,
-  mmdebstrap --quiet --variant=apt --include="${*:3}" "$2" "$1" "$(apt_source "$2")" >&2
+  local IFS=, settings
+  mapfile -t settings < <(apt-config dump | grep -iE '^Acquire::(https?::Proxy|Check-Valid-Until|Check-Date)')
+  mmdebstrap --quiet --variant=apt "${settings[@]/#/--aptopt=}" --include="${*:3}" "$2" "$1" "$(apt_source "$2")" >&2
 }

@@ -1,6 +1,7 @@
 #include "tests/support/fuzz/made_spec.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <array>
 #include <vector>

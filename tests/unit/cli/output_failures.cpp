@@ -34,6 +34,7 @@
 #include "cli/one_file.hpp"
 #include "cli/output_files.hpp"
 #include "cli/transaction.hpp"
+#include "tests/support/random_cases.hpp"
 
 namespace fs = std::filesystem;
 using planner::model::Artifact;
@@ -420,10 +421,14 @@ States states_of(const Scene& scene) {
   return states;
 }
 
+/// A sample has the first ten calls, and then every seventh.
+long call_after(long k) { return k + (planner::test::only_sample() && k >= 10 ? 7 : 1); }
+
 /// Runs rounds until one refuses nothing. Returns the number of failures.
 long rounds(const Scene& scene, Refusal refusal, End expected,
             const std::function<void(const fs::path&, End, long)>& judge) {
-  for (refusal.k = 1;; ++refusal.k) {
+  long failures = 0;
+  for (refusal.k = 1;; refusal.k = call_after(refusal.k), ++failures) {
     const Folder folder;
     scene.prepare(folder.path);
     const std::size_t files = open_files();
@@ -434,7 +439,7 @@ long rounds(const Scene& scene, Refusal refusal, End expected,
     CHECK((end == End::done || end == expected));
     if (refused == 0) {
       CHECK(end == End::done);
-      return refusal.k - 1;
+      return failures;
     }
     judge(folder.path, end, refused);
     REQUIRE(refusal.k < 10000);
@@ -505,7 +510,7 @@ TEST_CASE("a process that ends at any call leaves the old plan or the new one to
       const States states = states_of(scene);
       int old = 0;
       bool ended = true;
-      for (long k = 1; ended; ++k) {
+      for (long k = 1; ended; k = call_after(k)) {
         CAPTURE(k);
         const Folder folder;
         scene.prepare(folder.path);

@@ -6,7 +6,7 @@
 #include <ostream>
 #include <sstream>
 
-#include "cli/arguments.hpp"
+#include "cli/help.hpp"
 #include "tests/support/outcome.hpp"
 
 namespace cli::test::run_test {

@@ -1,6 +1,7 @@
 // These tests check how report, simulate and lint describe dependencies, tools and the entry.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <random>
 

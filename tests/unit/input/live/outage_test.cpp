@@ -1,6 +1,7 @@
 // These tests check the report on a Swarm in which nodes or services are down now.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

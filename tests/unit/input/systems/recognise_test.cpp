@@ -1,6 +1,7 @@
 // These tests check which services of a stack file are recognised as a data quorum.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "planner/input/stackfile/read_stack.hpp"
 #include "planner/input/systems/recognise_quorums.hpp"

@@ -2,6 +2,7 @@
 // clean table, or a message names the damaged line.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>

@@ -2,6 +2,7 @@
 
 #include "planner/output/scripts/script_files.hpp"
 #include "tests/support/layout.hpp"
+#include "tests/support/random_cases.hpp"
 #include "tests/support/repository.hpp"
 #include "tests/unit/output/scripts/fake_swarm.hpp"
 
@@ -108,7 +109,8 @@ TEST_CASE("bootstrap.sh creates the documents' layout, and a second run changes 
   CHECK(!has(second.output, "note:"));
 }
 
-TEST_CASE("where less than 1500 bytes pass, the ingress network is made anew before a second machine joins") {
+TEST_CASE("where less than 1500 bytes pass, the ingress network is made anew before a second machine joins" *
+          doctest::skip(test::only_sample())) {
   model::Cluster cluster = small();
   cluster.network.mtu = 1450;
   const std::string script = bootstrap_of(cluster);
@@ -222,9 +224,10 @@ TEST_CASE("after a failure at any step, a second run completes the Swarm") {
   FakeSwarm whole;
   add_engines(whole, small());
   REQUIRE(whole.run(script, "", kOn).code == 0);
-  for (const char* step : {"*swarm init*", "*swarm join-token*manager", "192.0.2.4 swarm join*",
-                           "192.0.2.5 swarm join*", "*swarm join-token*worker", "192.0.2.3 swarm join*",
-                           "*node inspect*", "*node update --label-add*id003", "*node update --availability*id004"}) {
+  for (const std::string& step :
+       test::sample_of({"*swarm init*", "*swarm join-token*manager", "192.0.2.4 swarm join*", "192.0.2.5 swarm join*",
+                        "*swarm join-token*worker", "192.0.2.3 swarm join*", "*node inspect*",
+                        "*node update --label-add*id003", "*node update --availability*id004"})) {
     CAPTURE(step);
     FakeSwarm swarm;
     add_engines(swarm, small());

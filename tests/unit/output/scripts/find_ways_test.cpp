@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "tests/support/outcome.hpp"
+#include "tests/support/random_cases.hpp"
 #include "tests/unit/output/scripts/fake_swarm.hpp"
 
 namespace planner::test::find_ways_test {
@@ -52,19 +53,23 @@ TEST_CASE("outputs of many shapes give the private address to the Swarm and the 
   const Json listed = Json::parse(R"([
       {"ipv4_address": "203.0.113.1", "ipv6_address": "2001:db8::1", "name": "m", "private_ip": "192.0.2.1"},
       {"ipv4_address": "203.0.113.2", "name": "w", "private_ip": "192.0.2.2", "gateway": "192.0.2.254"}])");
-  for (const std::string& hosts :
-       {outputs({{"machines", kMachines}}), kMachines.dump(), outputs(by_kind), outputs({{"servers", listed}}),
-        outputs({{"machines", kMachines}, {"bastion_instance_type", "t3.micro"}, {"bastion_cidr", "192.0.2.0/24"}}),
-        outputs({{"machines", kMachines}, {"jumpstart_host", "a.example"}, {"bastion_image", "debian-12.5"}}),
-        std::string("name;cpus;address;public\nm;0,5;192.0.2.1;203.0.113.1\nw;0,5;192.0.2.2;203.0.113.2\n"),
-        std::string("name\t\tnote\tip\tpublic\nm\t\ta, b; c\t192.0.2.1\t203.0.113.1\nw\t\t\t192.0.2.2\t203.0.113.2\n"),
-        std::string("name\t\taddress\t\tpublic\nm\t192.0.2.1\t203.0.113.1\nw\t192.0.2.2\t203.0.113.2\n"),
-        std::string("name,note,private_ip,public-ip\nm,\"#1\",192.0.2.1,203.0.113.1\nw,a;b,192.0.2.2,203.0.113.2\n"),
-        std::string("name, address,\tpublic\nm, 192.0.2.1,\t203.0.113.1\nw, 192.0.2.2,\t203.0.113.2\n"),
-        std::string("No,Server name,ip,public,a;b\n1,m,192.0.2.1,203.0.113.1,c;d\n2,w,192.0.2.2,203.0.113.2,\n"),
-        std::string("NAME  PRIVATE IP  PUBLIC IP\nm  192.0.2.1  203.0.113.1\nw  192.0.2.2 203.0.113.2\nx  0.0.0.0\n"),
-        std::string("name ip public note\nm 192.0.2.1 203.0.113.1 a, b\nw,192.0.2.2,203.0.113.2\n"),
-        std::string("name,role,address,public\r\n'm,x,192.0.2.1,203.0.113.1\r\nw,x,192.0.2.2,203.0.113.2\r\n")}) {
+  const std::vector<std::string> shapes = {
+      outputs({{"machines", kMachines}}),
+      kMachines.dump(),
+      outputs(by_kind),
+      outputs({{"servers", listed}}),
+      outputs({{"machines", kMachines}, {"bastion_instance_type", "t3.micro"}, {"bastion_cidr", "192.0.2.0/24"}}),
+      outputs({{"machines", kMachines}, {"jumpstart_host", "a.example"}, {"bastion_image", "debian-12.5"}}),
+      std::string("name;cpus;address;public\nm;0,5;192.0.2.1;203.0.113.1\nw;0,5;192.0.2.2;203.0.113.2\n"),
+      std::string("name\t\tnote\tip\tpublic\nm\t\ta, b; c\t192.0.2.1\t203.0.113.1\nw\t\t\t192.0.2.2\t203.0.113.2\n"),
+      std::string("name\t\taddress\t\tpublic\nm\t192.0.2.1\t203.0.113.1\nw\t192.0.2.2\t203.0.113.2\n"),
+      std::string("name,note,private_ip,public-ip\nm,\"#1\",192.0.2.1,203.0.113.1\nw,a;b,192.0.2.2,203.0.113.2\n"),
+      std::string("name, address,\tpublic\nm, 192.0.2.1,\t203.0.113.1\nw, 192.0.2.2,\t203.0.113.2\n"),
+      std::string("No,Server name,ip,public,a;b\n1,m,192.0.2.1,203.0.113.1,c;d\n2,w,192.0.2.2,203.0.113.2,\n"),
+      std::string("NAME  PRIVATE IP  PUBLIC IP\nm  192.0.2.1  203.0.113.1\nw  192.0.2.2 203.0.113.2\nx  0.0.0.0\n"),
+      std::string("name ip public note\nm 192.0.2.1 203.0.113.1 a, b\nw,192.0.2.2,203.0.113.2\n"),
+      std::string("name,role,address,public\r\n'm,x,192.0.2.1,203.0.113.1\r\nw,x,192.0.2.2,203.0.113.2\r\n")};
+  for (const std::string& hosts : test::sample_of(shapes)) {
     Cloud cloud;
     const Run run = cloud.bootstrap(hosts);
     REQUIRE_MESSAGE(run.code == 0, hosts, run.output);

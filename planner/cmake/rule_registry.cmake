@@ -43,10 +43,10 @@ endforeach()
 file(GLOB all CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} ${CMAKE_SOURCE_DIR}/planner/rules/*/*.cpp)
 list(REMOVE_ITEM all ${RULE_FILES})
 if(all)
-  message(FATAL_ERROR "The folder of ${all} is not in RULE_GROUPS of planner/rules/registry.cmake.")
+  message(FATAL_ERROR "The folder of ${all} is not in RULE_GROUPS of planner/cmake/rule_registry.cmake.")
 endif()
 
-configure_file(planner/rules/registry.cpp.in rule_registry.cpp @ONLY)
+configure_file(planner/cmake/rule_registry.cpp.in rule_registry.cpp @ONLY)
 
 file(GLOB pages CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} ${CMAKE_SOURCE_DIR}/planner/rules/*/*.md)
 foreach(file ${RULE_FILES} ${pages})
@@ -58,7 +58,7 @@ endforeach()
 add_custom_command(OUTPUT ${CMAKE_BINARY_DIR}/rule_pages.cpp
   COMMAND ${CMAKE_COMMAND} "-DPAGES=${pages}" -DOUTPUT=${CMAKE_BINARY_DIR}/rule_pages.cpp
     -P ${CMAKE_CURRENT_LIST_DIR}/embed_pages.cmake
-  DEPENDS ${pages} ${CMAKE_CURRENT_LIST_DIR}/by_hand.md ${CMAKE_CURRENT_LIST_DIR}/embed_pages.cmake
+  DEPENDS ${pages} planner/rules/by_hand.md ${CMAKE_CURRENT_LIST_DIR}/embed_pages.cmake
   WORKING_DIRECTORY ${CMAKE_SOURCE_DIR}
   COMMENT "Embedding the pages of the rules"
   VERBATIM)

@@ -8,21 +8,25 @@ set(TOP ${CMAKE_SOURCE_DIR})
 set(DOWNLOADS ${TOP}/build)
 set(NEWER_ENGINE ${DOWNLOADS}/newer_engine)
 
-set(PARTS_WITHOUT_ROOT tools cases)
-set(PARTS_WITH_ROOT engines deploy recovery drills times applications kernel recipes stores second-engine)
+set(PARTS_WITHOUT_ENGINES quick tools cases systems)
+set(PARTS_WITH_ENGINES engines deploy recovery drills times applications kernel recipes stores second-engine)
 
 # add_script_test(NAME [PART part] [ALONE] [CLIENT] [FIXTURE] [NEEDS fixture…] [MINUTES number] COMMAND script argument…)
 #
 # The script's path starts below tests/. If a program that it compares with is absent, the test is skipped, and in CI it
-# fails: see tests/support/oracle.
+# may fail: see tests/support/oracle.
 #
-# PART names the part of a slower tier that runs the test, and is its label. A test without one runs in `./dev test`.
+# PART names the part of a slower tier that runs the test, and is its label. A test without one runs in `./dev test`, and
+# only such tests are known to CTest without SWARMPLAN_SLOW_TESTS.
 # ALONE says that the test needs an idle machine, so CTest runs nothing beside it. Give the reason in a comment.
 # CLIENT puts a Docker client with `docker stack config` into PATH.
 # FIXTURE marks a test that prepares something for those that name it after NEEDS.
 # MINUTES is a rough duration, with which CTest starts long tests first.
 function(add_script_test name)
   cmake_parse_arguments(PARSE_ARGV 1 TEST "ALONE;CLIENT;FIXTURE" "PART;MINUTES" "NEEDS;COMMAND")
+  if(TEST_PART AND NOT SWARMPLAN_SLOW_TESTS)
+    return()
+  endif()
   list(POP_FRONT TEST_COMMAND script)
   if(NOT script MATCHES "^[$]<TARGET_FILE")
     set(script ${TOP}/tests/${script})
@@ -47,13 +51,20 @@ function(add_script_test name)
     math(EXPR seconds "60 * ${TEST_MINUTES}")
     set_tests_properties(${name} PROPERTIES COST ${seconds})
   endif()
-  if(TEST_PART IN_LIST PARTS_WITH_ROOT)
+  if(TEST_PART IN_LIST PARTS_WITH_ENGINES)
     set_tests_properties(${name} PROPERTIES LABELS "${TEST_PART};root" TIMEOUT 7200)
-  elseif(TEST_PART IN_LIST PARTS_WITHOUT_ROOT)
-    set_tests_properties(${name} PROPERTIES LABELS ${TEST_PART} TIMEOUT 3600)
+  elseif(TEST_PART IN_LIST PARTS_WITHOUT_ENGINES)
+    set_tests_properties(${name} PROPERTIES LABELS ${TEST_PART} TIMEOUT 7200)
   elseif(TEST_PART OR TEST_UNPARSED_ARGUMENTS)
     message(FATAL_ERROR "No tier would run ${name}: check its PART.")
   endif()
+endfunction()
+
+# sample_in_quick_tier(NAME script argument…) makes the test NAME try only some of its cases. The full tier runs the
+# script with all of them, as all_NAME.
+function(sample_in_quick_tier name)
+  set_tests_properties(${name} PROPERTIES ENVIRONMENT SWARMPLAN_SAMPLE=1)
+  add_script_test(all_${name} PART quick COMMAND ${ARGN})
 endfunction()
 
 # add_test_on_both_engines takes the same arguments, for a script whose last argument may be the folder of an engine.
@@ -67,5 +78,4 @@ endfunction()
 function(add_planner_program name)
   add_executable(${name} ${ARGN})
   target_link_libraries(${name} PRIVATE planner own_warnings third_party nlohmann_json::nlohmann_json)
-  target_compile_options(${name} PRIVATE ${FEWER_PASSES})
 endfunction()

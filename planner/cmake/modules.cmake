@@ -4,12 +4,12 @@
 #
 #   module(FOLDER [USES MODULE…] [HOT FILE…] [HOTTEST FILE…] [SOURCES FILE…])
 #
-# HOT names the files where the benchmarks spend their time. They are compiled with SWARMPLAN_OPTIMISE (CMakePresets.json),
-# which also lifts GCC's limit on inlining in a large unit.
+# HOT names the files where the benchmarks spend their time. Presets that optimise little, such as that for the sanitizers,
+# compile them with SWARMPLAN_OPTIMISE (CMakePresets.json).
 # HOTTEST names those where small inputs spend their time too. The preset quick optimises only these.
 # SOURCES names files that are not directly in the folder.
 # The other files collect in MODULE_FILES, until compile_modules adds them to a library.
-include(planner/units.cmake)
+include(${CMAKE_CURRENT_LIST_DIR}/units.cmake)
 
 macro(module folder)
   cmake_parse_arguments(MODULE "" "" "USES;HOT;HOTTEST;SOURCES" ${ARGN})
@@ -26,7 +26,7 @@ macro(module folder)
 
   string(REGEX REPLACE "/.*" "" library ${folder})
   file(GLOB files CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} ${folder}/*.cpp)
-  list(FILTER files EXCLUDE REGEX "(^cli/main|/fmt_code|/toml_code)[.]cpp$")
+  list(FILTER files EXCLUDE REGEX "(^cli/main|/toml_code)[.]cpp$")
   if(SWARMPLAN_QUICK)
     set(MODULE_HOT)
   endif()
