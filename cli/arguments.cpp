@@ -29,7 +29,7 @@ CLI::Validator one_of(const std::vector<std::string>& choices) {
         return fmt::format("{} is not one of {}{}", word, fmt::join(choices, ", "),
                            meant.empty() ? "" : fmt::format("; did you mean {}?", meant));
       },
-      "");
+      fmt::format("{{{}}}", fmt::join(choices, ",")));
 }
 
 /// The same for "NAME=FILE".
@@ -41,7 +41,7 @@ CLI::Validator one_with_file(const std::vector<std::string>& choices) {
         if (value.size() == name.size() + 1) return fmt::format("{} names no file", value);
         return known(name);
       },
-      "");
+      known.get_description());
 }
 
 /// An empty path, as from a variable that is not set, would hold every other.
@@ -99,7 +99,9 @@ void read_variables(CLI::App& app, const Options& options) {
     const char* value = option.more.variable.empty() ? nullptr : std::getenv(option.more.variable.c_str());
     if (value == nullptr || *value == '\0') continue;
     CLI::Option* added = app.get_option(option.names);
-    if (added->count() == 0) added->add_result(std::string(value))->run_callback();
+    if (added->count() > 0) continue;
+    added->add_result(std::string(value));
+    if (added->count() > 0) added->run_callback();  // a list of commas alone has no value
   }
 }
 
@@ -108,6 +110,7 @@ struct Tree {
   CLI::App app{"", "swarmplan"};
   std::string colour = "auto";
   const CommandEntry* command = nullptr;  // null if none is named
+  CLI::App* command_app = nullptr;
   Arguments arguments;
   Options options;
 
@@ -121,7 +124,8 @@ struct Tree {
       command = &entry;
       arguments = entry.start();
       entry.add(options, arguments);
-      add_options(*app.add_subcommand(std::string(name))->fallthrough(), options);
+      command_app = app.add_subcommand(std::string(name))->fallthrough();
+      add_options(*command_app, options);
     }
   }
 };
@@ -290,7 +294,7 @@ Parsed parse_arguments(std::vector<std::string> arguments) {
   Parsed parsed;
   try {
     tree->app.parse(reversed);
-    for (CLI::App* named : tree->app.get_subcommands()) {
+    if (CLI::App* named = tree->command_app; named != nullptr && named->parsed()) {
       read_variables(*named, tree->options);
       parsed.arguments = tree->arguments;
       parsed.default_spec = take_default_spec(*named, *parsed.arguments);

@@ -1,7 +1,6 @@
 #pragma once
 // The parsed command line, as one of several plain structs. Only arguments.cpp uses CLI11.
 #include <optional>
-#include <span>
 #include <string>
 #include <string_view>
 #include <variant>

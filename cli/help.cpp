@@ -69,8 +69,9 @@ Options program_options() {
 
 /// The options point into `arguments`.
 Options command_options(const CommandEntry& command, Arguments& arguments) {
-  Options options{help_option()};
+  Options options;
   command.add(options, arguments);
+  options.insert(options.begin(), help_option());
   return options;
 }
 

@@ -13,7 +13,7 @@ obstacle_to() {
     removed=$(awk '$1 == "Remv" { printf " %s", $2 }' <<<"$plan")
     [[ -z $removed ]] || echo "apt would remove$removed"
   elif [[ $plan == *'no installation candidate'* || $plan == *'Unable to locate package'* ]]; then
-    echo 'this distribution does not have it'
+    echo 'the package lists of the last apt-get update do not have it'
   else
     echo "apt reports: $(grep -m 1 '^E:' <<<"$plan")"
   fi
@@ -38,24 +38,25 @@ as_root() { if [[ $(id -u) == 0 ]]; then "$@"; else sudo "$@"; fi; }
 
 # install_missing PACKAGE…: installs what it can. A build or a test that needs one of the others says so.
 install_missing() {
-  local package missing=() lists=absent
+  local package missing=() possible
   has_apt || return 0
   for package; do is_installed "$package" || missing+=("$package"); done
   ((${#missing[@]} > 0)) || return 0
 
   # Where apt has its lists, a package that is left out does not make every call ask for a password and for the network.
-  if [[ $(apt-cache madison dpkg) ]]; then
-    lists=present
-    read -ra missing <<<"$(installable "${missing[@]}")"
-    ((${#missing[@]} > 0)) || return 0
+  possible=${missing[*]}
+  [[ -z $(apt-cache madison dpkg) ]] || possible=$(installable "${missing[@]}" 2>/dev/null)
+  if [[ -z $possible ]]; then
+    installable "${missing[@]}" >/dev/null
+    return 0
   fi
   if [[ $(id -u) != 0 ]] && ! command -v sudo >/dev/null; then
     echo 'Packages are missing, and there is no sudo. Run this as root, and then try again:' >&2
-    echo "  apt-get update && apt-get install --no-remove --no-install-recommends ${missing[*]}" >&2
+    echo "  apt-get update && apt-get install --no-remove --no-install-recommends $possible" >&2
     exit 3
   fi
-  echo "Installing these packages: ${missing[*]}" >&2
+  echo "Installing these packages: $possible" >&2
   as_root apt-get update -qq >&2
-  [[ $lists == present ]] || read -ra missing <<<"$(installable "${missing[@]}")"
+  read -ra missing <<<"$(installable "${missing[@]}")"
   as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-remove --no-install-recommends "${missing[@]}" >&2
 }

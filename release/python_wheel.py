@@ -36,13 +36,13 @@ def package_metadata():
             "Description-Content-Type: text/markdown\n\n" + read("README.md"))
 
 
-def wheel(program, machine, folder, licences="LICENSE"):
+def wheel(program, machine, folder, licences="LICENSE", static=True):
     """Writes the wheel into `folder` and returns its name. A static program runs with any C library.
 
     `licences`: a file with those of all parts of the program, for a wheel that others get.
     """
     version = project_version()
-    platforms = [f"manylinux_2_17_{machine}", f"musllinux_1_1_{machine}"]
+    platforms = [f"manylinux_2_17_{machine}", f"musllinux_1_1_{machine}"] if static else [f"linux_{machine}"]
     name = f"swarmplan-{version}-py3-none-{'.'.join(platforms)}.whl"
     info = f"swarmplan-{version}.dist-info"
     with open(program, "rb") as file:
@@ -68,10 +68,12 @@ def wheel(program, machine, folder, licences="LICENSE"):
 def build_wheel(wheel_directory, config_settings=None, metadata_directory=None):
     """What pip calls."""
     program = os.environ.get("SWARMPLAN_PROGRAM")
+    static = True
     if not program:
         subprocess.run([os.path.join(ROOT, "dev"), "build"], stdout=sys.stderr, check=True)
         program = os.path.join(ROOT, "build/release/swarmplan")
-    return wheel(program, os.uname().machine, wheel_directory)
+        static = re.search(r"^SWARMPLAN_STATIC:\w+=ON$", read("build/release/CMakeCache.txt"), re.MULTILINE) is not None
+    return wheel(program, os.uname().machine, wheel_directory, static=static)
 
 
 def build_sdist(sdist_directory, config_settings=None):

@@ -123,7 +123,7 @@ extern constexpr RulePage page{
 endfunction()
 
 file(READ "${CMAKE_CURRENT_LIST_DIR}/../rules/by_hand.md" BY_HAND)
-set(code "// Written by planner/rules/embed_pages.cmake from planner/rules/*/*.md.\n")
+set(code "// Written by planner/cmake/embed_pages.cmake from planner/rules/*/*.md.\n")
 string(APPEND code "#include \"planner/rules/rule_page.hpp\"\n")
 foreach(page IN LISTS PAGES)
   embed("${page}" definition)

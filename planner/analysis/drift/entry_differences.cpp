@@ -64,7 +64,8 @@ void compare_values(Comparison& in, const std::string& what, const std::vector<m
     else
       complete = false;  // a name with a variable can match any name
   for (const auto& [key, value] : planned) {
-    const auto running = std::ranges::find_if(live, [&key = key](const model::Pair& each) { return each.name == key; });
+    const auto running =
+        std::ranges::find_if(live, [&name = key](const model::Pair& each) { return each.name == name; });
     const bool absent = running == live.end();
     const std::optional<std::string> now = absent || !running->value ? std::nullopt : std::optional(*running->value);
     if (!absent && value && !now) in.found.values_missing = true;

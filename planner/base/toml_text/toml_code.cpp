@@ -4,8 +4,8 @@
 #define TOML_ASSERT(expr) static_cast<void>(0)
 #define TOML_IMPLEMENTATION
 
-// Two workarounds need private headers, so the build asks for them only up to toml++ 3.4.0, which renamed those headers.
-// The tests in tests/unit/base/toml_text run with every release.
+// Two workarounds need private headers, so the build asks for them only up to toml++ 3.4.0, which renamed those
+// headers. The tests in tests/unit/base/toml_text run with every release.
 //
 // is_non_ascii_horizontal_whitespace marks U+00A1 to U+0499 as unreachable, though they do occur, for example "ü". A
 // multi-line string with a backslash at the end of a line and such a letter after it is valid TOML, but undefined

@@ -30,7 +30,8 @@ constexpr std::string_view kCopyPretty =
 
 /// Returns whether `docker node ls` can have the value in this column.
 bool fits_column(tables::Words value, tables::Cell cell) {
-  const std::vector<tables::Column>& columns = tables::docker_tables().front().known;
+  const auto all = tables::docker_tables();
+  const std::vector<tables::Column>& columns = all.front().known;
   return std::ranges::find(columns, static_cast<int>(cell), &tables::Column::meaning)->holds(value);
 }
 

@@ -46,7 +46,8 @@ void draw_place(DotDrawing& drawing, model::PlaceIndex index, int depth) {
     drawing.box[index] = id;
     return;
   }
-  drawing.text += Dot("{0:{1}}subgraph cluster_{2} {{\n{0:{1}}  graph [label={3}{4}]\n", "", 2 * depth, id,
+  // The margin is wider than an arrowhead is long. Graphviz 14 can abort if one crosses the border of a cluster.
+  drawing.text += Dot("{0:{1}}subgraph cluster_{2} {{\n{0:{1}}  graph [margin=16 label={3}{4}]\n", "", 2 * depth, id,
                       dot_label({title}), dashed_if(shown.down));
   if (const Shown own = own_nodes(drawing.diagram, index); own.nodes.total() > 0) {
     draw_box(drawing, id, "in no rack", own, depth + 1);

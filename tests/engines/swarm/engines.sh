@@ -27,6 +27,7 @@ engines_or_skip() {
   for program in dockerd docker containerd runc ip nsenter unshare mount; do
     command -v "$program" >/dev/null || reason+="$program is missing; "
   done
+  ! ldd "$(command -v busybox)" &>/dev/null || reason+='the images need the busybox of the package busybox-static; '
   [[ $(id -u) == 0 ]] || reason+='not root; '
   [[ $reason ]] || unshare -m -p -n --fork true 2>/dev/null || reason+='no right to make namespaces; '
   [[ $reason ]] || return 0

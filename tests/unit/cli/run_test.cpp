@@ -83,6 +83,23 @@ TEST_CASE("wrong arguments give exit code 2 and a suggestion") {
   CHECK(run({"--colour"}).code == 2);
 }
 
+TEST_CASE("a command after -- runs") {
+  const Outcome outcome = run({"--", "lint", "absent.yml"});
+  CHECK(outcome.code == 2);
+  CHECK(contains(outcome.err, "absent.yml"));
+}
+
+TEST_CASE("a wrong value in a variable is refused unless an option replaces it, and an empty list is accepted") {
+  setenv("SWARMPLAN_FAIL_ON", "warn", 1);
+  setenv("SWARMPLAN_IGNORE", ",", 1);
+  const Outcome refused = run({"lint", "-"}, kZone), replaced = run({"lint", "-", "--fail-on", "never"}, kZone);
+  unsetenv("SWARMPLAN_FAIL_ON");
+  unsetenv("SWARMPLAN_IGNORE");
+  CHECK(refused.code == 2);
+  CHECK(contains(refused.err, "did you mean warning?"));
+  CHECK(replaced.code == 0);
+}
+
 TEST_CASE("help and version in the forms that people try") {
   CHECK(run({"help"}).out == run({"--help"}).out);
   CHECK(run({"help", "simulate"}).out == run({"simulate", "--help"}).out);

@@ -99,13 +99,16 @@ std::string FakeSwarm::of_node(const std::string& host, const std::string& file)
 
 std::string shellcheck(const std::string& script) {
   if (exit_code("command -v shellcheck >/dev/null") != 0) {
-    if (std::getenv("CI") != nullptr) return "shellcheck is missing";
+    // That script decides whether a test may be skipped here.
+    if (exit_code("'" + repository("tests/support/oracle") + "' sh -c 'exit 77' 2>/dev/null") != 77)
+      return "shellcheck is missing";
     MESSAGE("SKIPPED: shellcheck is missing, the script was not checked");
     return "";
   }
   const std::filesystem::path folder = fresh_folder();
   std::ofstream(folder / "script", std::ios::binary) << script;
-  const int code = exit_code("cd '" + folder.string() + "' && shellcheck script >output 2>&1");
+  // Later releases of ShellCheck take `hex+=0000` for a sum, and report shared functions that one script does not call.
+  const int code = exit_code("cd '" + folder.string() + "' && shellcheck -e SC2324,SC2329 script >output 2>&1");
   std::string said = slurp(folder / "output");
   std::filesystem::remove_all(folder);
   return code == 0 ? said : said + "shellcheck ended with " + std::to_string(code);
