@@ -46,5 +46,6 @@ target_compile_options(own_warnings INTERFACE
   -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wsign-conversion -Wold-style-cast -Wcast-align
   -Woverloaded-virtual -Wnon-virtual-dtor -Wdouble-promotion -Wformat=2 -Wimplicit-fallthrough
   $<$<CXX_COMPILER_ID:GNU>:-Wduplicated-cond -Wlogical-op>
+  $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>  # With optimisation, it reports copies of an empty std::optional.
   $<$<CXX_COMPILER_ID:Clang>:-Wno-overlength-strings>  # The embedded schemas exceed 64 KiB.
   $<$<BOOL:${SWARMPLAN_WERROR}>:-Werror>)
