@@ -189,6 +189,18 @@ std::optional<Parsed> check_dns_action(std::vector<std::string> arguments) {
   return wrong(fmt::format("dns needs the word resolve; did you mean swarmplan {}?", fmt::join(arguments, " ")), "dns");
 }
 
+/// In "--out= --check", as from a variable that is not set, CLI11 would take the second option for the value.
+std::optional<Parsed> check_empty_values(const CLI::App& command, const std::vector<std::string>& arguments) {
+  for (std::size_t i = 0; i + 1 < arguments.size(); ++i) {
+    const std::string &word = arguments[i], &next = arguments[i + 1];
+    if (!word.starts_with("--") || !word.ends_with('=') || !next.starts_with('-') || next == "-") continue;
+    const CLI::Option* option = command.get_option_no_throw(word.substr(0, word.size() - 1));
+    if (option != nullptr && option->get_items_expected_min() > 0)
+      return wrong(word + " has no value", command.get_name());
+  }
+  return std::nullopt;
+}
+
 /// One letter is as near to every other letter, so it gets no guess by its spelling.
 std::string option_meant(const std::string& name, const std::vector<std::string_view>& known) {
   if (std::ranges::count(known, "--format") > 0) {
@@ -290,6 +302,8 @@ Parsed parse_arguments(std::vector<std::string> arguments) {
   const std::size_t at = command_at(arguments);
   const std::string command = at == arguments.size() ? "" : arguments[at];
   const auto tree = std::make_unique<Tree>(command);
+  if (tree->command_app != nullptr)
+    if (const std::optional<Parsed> empty = check_empty_values(*tree->command_app, arguments)) return *empty;
   std::vector<std::string> reversed(arguments.rbegin(), arguments.rend());
   Parsed parsed;
   try {

@@ -7,7 +7,7 @@ if(SWARMPLAN_SLOW_TESTS)
   include(tests/systems/tests.cmake)
 endif()
 
-add_script_test(new_files COMMAND support/linters/new_files_test.py)
+add_script_test(new_files PROGRAM git COMMAND support/linters/new_files_test.py)
 
 # Names that two modules define differently.
 if(CMAKE_CXX_FLAGS_DEBUG MATCHES "dwarf-4")

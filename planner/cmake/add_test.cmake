@@ -11,7 +11,7 @@ set(NEWER_ENGINE ${DOWNLOADS}/newer_engine)
 set(PARTS_WITHOUT_ENGINES quick tools cases systems)
 set(PARTS_WITH_ENGINES engines deploy recovery drills times applications kernel recipes stores second-engine)
 
-# add_script_test(NAME [PART part] [ALONE] [CLIENT] [FIXTURE] [NEEDS fixture…] [MINUTES number] COMMAND script argument…)
+# add_script_test(NAME [PART part] [ALONE] [CLIENT] [PROGRAM name] [FIXTURE] [NEEDS fixture…] [MINUTES number] COMMAND script argument…)
 #
 # The script's path starts below tests/. If a program that it compares with is absent, the test is skipped, and in CI it
 # may fail: see tests/support/oracle.
@@ -20,10 +20,11 @@ set(PARTS_WITH_ENGINES engines deploy recovery drills times applications kernel 
 # only such tests are known to CTest without SWARMPLAN_SLOW_TESTS.
 # ALONE says that the test needs an idle machine, so CTest runs nothing beside it. Give the reason in a comment.
 # CLIENT puts a Docker client with `docker stack config` into PATH.
+# PROGRAM names one that the script calls without looking for it first.
 # FIXTURE marks a test that prepares something for those that name it after NEEDS.
 # MINUTES is a rough duration, with which CTest starts long tests first.
 function(add_script_test name)
-  cmake_parse_arguments(PARSE_ARGV 1 TEST "ALONE;CLIENT;FIXTURE" "PART;MINUTES" "NEEDS;COMMAND")
+  cmake_parse_arguments(PARSE_ARGV 1 TEST "ALONE;CLIENT;FIXTURE" "PART;PROGRAM;MINUTES" "NEEDS;COMMAND")
   if(TEST_PART AND NOT SWARMPLAN_SLOW_TESTS)
     return()
   endif()
@@ -37,6 +38,9 @@ function(add_script_test name)
   set(words ${script} ${TEST_COMMAND})
   if(TEST_CLIENT)
     list(PREPEND words --client ${NEWER_ENGINE})
+  endif()
+  if(TEST_PROGRAM)
+    list(PREPEND words --program ${TEST_PROGRAM})
   endif()
   if(NEWER_ENGINE IN_LIST words AND NOT TEST_FIXTURE)
     list(APPEND TEST_NEEDS newer_engine)

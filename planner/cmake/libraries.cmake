@@ -44,7 +44,7 @@ need_c_library(hogweed nettle/asn1.h nettle-dev)  # the part of Nettle that read
 need_c_library(nettle nettle/sha1.h nettle-dev)
 need_c_library(gmp gmp.h libgmp-dev)
 if(BUILD_TESTING)
-  need_package(doctest 2.4 doctest-dev)
+  need_package(doctest 2.4 "doctest-dev, not needed with -DBUILD_TESTING=OFF")
 endif()
 if(MISSING_LIBRARIES)
   message(FATAL_ERROR "These libraries are missing. Install their development packages, or name their folder in CMAKE_PREFIX_PATH:\n"

@@ -2,31 +2,32 @@
 # other commands. None starts a Docker engine. The first lines of each script say what it checks.
 set(HERE ${CMAKE_CURRENT_LIST_DIR})
 
-# add_random_test(NAME FEW MANY SCRIPT) tries FEW random cases in `./dev test`, and MANY before a release.
+# add_random_test(NAME FEW MANY SCRIPT [PROGRAM name]) tries FEW random cases in `./dev test`, and MANY before a release.
 function(add_random_test name few many script)
-  add_script_test(${name} COMMAND ${script} ${SWARMPLAN} ${few})
+  add_script_test(${name} ${ARGN} COMMAND ${script} ${SWARMPLAN} ${few})
   add_script_test(many_${name} PART cases COMMAND ${script} ${SWARMPLAN} ${many})
 endfunction()
 
 # The program must print what it printed before, and accept what earlier releases wrote.
 add_script_test(golden COMMAND comparisons/golden/compare ${SWARMPLAN})
 add_script_test(compatibility COMMAND comparisons/compatibility/check.py ${SWARMPLAN})
-add_script_test(released_examples COMMAND comparisons/compatibility/released_examples.py ${SWARMPLAN})
+add_script_test(released_examples PROGRAM git COMMAND comparisons/compatibility/released_examples.py ${SWARMPLAN})
 
 # Advice is followed, and then the program is asked again.
-foreach(name follow_advice known_fixes known_moves known_recipe_files)
-  add_script_test(${name} COMMAND comparisons/advice/${name}.py ${SWARMPLAN})
+add_script_test(follow_advice COMMAND comparisons/advice/follow_advice.py ${SWARMPLAN})
+foreach(name known_fixes known_moves known_recipe_files)
+  add_script_test(${name} PROGRAM git COMMAND comparisons/advice/${name}.py ${SWARMPLAN})
 endforeach()
 add_random_test(random_moves 200 2000 comparisons/advice/random_moves.py)
 add_random_test(random_advice 200 2000 comparisons/advice/random_advice.py)
-add_random_test(random_fixes 30 2000 comparisons/advice/random_fixes.py)
+add_random_test(random_fixes 30 2000 comparisons/advice/random_fixes.py PROGRAM git)
 add_script_test(all_random_fixes PART quick COMMAND comparisons/advice/random_fixes.py ${SWARMPLAN} 150)
 add_script_test(random_comparisons COMMAND comparisons/advice/random_comparisons.py ${SWARMPLAN} 30)
 add_script_test(all_random_comparisons PART quick COMMAND comparisons/advice/random_comparisons.py ${SWARMPLAN} 200)
 
 # Scripts run on a model of a Swarm, or with stand-ins for the programs that they call.
 set(ON_MODEL comparisons/migration/scripts_on_model.py ${SWARMPLAN} ${TOP}/schemas)
-add_script_test(scripts_on_model COMMAND ${ON_MODEL})
+add_script_test(scripts_on_model PROGRAM shellcheck COMMAND ${ON_MODEL})
 sample_in_quick_tier(scripts_on_model ${ON_MODEL})
 add_random_test(random_scripts 12 1000 comparisons/migration/random_scripts.py)
 if(TEST many_random_scripts)
@@ -94,7 +95,7 @@ endforeach()
 add_script_test(install_on_apt COMMAND comparisons/release/install_on_apt)
 add_script_test(plan_anywhere COMMAND comparisons/cli/plan_anywhere ${CMAKE_BINARY_DIR})
 add_script_test(completion_in_shells COMMAND comparisons/cli/completion_in_shells.py ${SWARMPLAN})
-add_script_test(pull_requests COMMAND comparisons/release/pull_requests.py ${SWARMPLAN})
+add_script_test(pull_requests PROGRAM git COMMAND comparisons/release/pull_requests.py ${SWARMPLAN})
 add_script_test(workflow_on_actionlint PART tools
   COMMAND comparisons/release/workflow_on_actionlint ${DOWNLOADS}/validators/actionlint)
 if(SWARMPLAN_STATIC)

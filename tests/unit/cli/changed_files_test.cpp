@@ -17,6 +17,7 @@
 #include "cli/console/error.hpp"
 #include "cli/input_text.hpp"
 #include "planner/base/text/shell_word.hpp"
+#include "tests/support/other_programs.hpp"
 #include "tests/support/outcome.hpp"
 
 namespace cli::test::changed_files_test {
@@ -224,6 +225,7 @@ TEST_CASE_FIXTURE(InFolder, "lint --fix changes no file if one is read-only") {
 }
 
 TEST_CASE_FIXTURE(InFolder, "git apply and patch give the same bytes as writing the files") {
+  if (!planner::test::has_program("git") || !planner::test::has_program("patch")) return;
   write_changed_files(files_of_every_kind());
   const auto written = tree();
   for (const std::string program : {"git apply", "patch -p1 --batch"})
@@ -254,6 +256,7 @@ TEST_CASE_FIXTURE(InFolder, "a patch has traditional headers, and a terminal see
 }
 
 TEST_CASE_FIXTURE(InFolder, "a note says what git apply cannot do") {
+  if (!planner::test::has_program("git")) return;
   REQUIRE(succeeds("git init ."));
   fs::create_directories("x/y");
   const WorkingFolder inside("x/y");
@@ -272,7 +275,7 @@ TEST_CASE_FIXTURE(InFolder, "a note says what git apply cannot do") {
   CHECK(patch_of({{"empty", std::nullopt, ""}}).err.ends_with("Create empty yourself.\n"));
   const Outcome repeated = patch_of({saved_and_changed("x/y/a.yml")});
   CHECK(repeated.err.starts_with("note: Apply this patch with git apply -p1"));
-  CHECK(applies("git apply -p1", repeated.out));
+  if (planner::test::has_program("git")) CHECK(applies("git apply -p1", repeated.out));
   CHECK(read_file("x/y/a.yml") == "a: new\n");
 }
 

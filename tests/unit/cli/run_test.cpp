@@ -117,6 +117,7 @@ TEST_CASE("unknown commands, options, choices and files get the nearest name") {
       {{"simulate", spec, "--fial", "fra"}, "there is no option --fial; did you mean --fail?"},
       {{"lint", spec, "--failon=error"}, "there is no option --failon; did you mean --fail-on?"},
       {{"plan", spec, "--output", "x"}, "did you mean --out?"},
+      {{"plan", spec, "--out=", "--check"}, "--out= has no value"},
       {{"plan", spec, "other.toml"}, "unexpected argument other.toml"},
       {{"lint", spec, "--fail-on", "warn"}, "warn is not one of error, warning, info, never; did you mean warning?"},
       {{"report", spec, "--format", "md"}, "did you mean markdown?"},

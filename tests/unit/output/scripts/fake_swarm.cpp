@@ -8,6 +8,7 @@
 #include <iterator>
 #include <sstream>
 
+#include "tests/support/other_programs.hpp"
 #include "tests/support/repository.hpp"
 
 namespace planner::test {
@@ -98,13 +99,7 @@ std::string FakeSwarm::of_node(const std::string& host, const std::string& file)
 }
 
 std::string shellcheck(const std::string& script) {
-  if (exit_code("command -v shellcheck >/dev/null") != 0) {
-    // That script decides whether a test may be skipped here.
-    if (exit_code("'" + repository("tests/support/oracle") + "' sh -c 'exit 77' 2>/dev/null") != 77)
-      return "shellcheck is missing";
-    MESSAGE("SKIPPED: shellcheck is missing, the script was not checked");
-    return "";
-  }
+  if (!has_program("shellcheck")) return "";
   const std::filesystem::path folder = fresh_folder();
   std::ofstream(folder / "script", std::ios::binary) << script;
   // Later releases of ShellCheck take `hex+=0000` for a sum, and report shared functions that one script does not call.
