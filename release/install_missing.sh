@@ -36,6 +36,17 @@ installable() {
 # as_root COMMAND…
 as_root() { if [[ $(id -u) == 0 ]]; then "$@"; else sudo "$@"; fi; }
 
+can_be_root() { [[ $(id -u) == 0 ]] || command -v sudo >/dev/null; }
+
+# Old package lists can lack a package, but so can the distribution. Only the first call in a checkout therefore asks for a
+# password and for the network. The others fail.
+update_lists_once() {
+  if [[ -e build/apt_updated ]] || ! can_be_root; then return 1; fi
+  mkdir -p build && touch build/apt_updated
+  echo "Updating the package lists, because apt cannot install these packages: $*" >&2
+  as_root apt-get update -qq >&2
+}
+
 # install_missing PACKAGE…: installs what it can. A build or a test that needs one of the others says so.
 install_missing() {
   local package missing=() possible
@@ -43,14 +54,14 @@ install_missing() {
   for package; do is_installed "$package" || missing+=("$package"); done
   ((${#missing[@]} > 0)) || return 0
 
-  # Where apt has its lists, a package that is left out does not make every call ask for a password and for the network.
   possible=${missing[*]}
   [[ -z $(apt-cache madison dpkg) ]] || possible=$(installable "${missing[@]}" 2>/dev/null)
+  if [[ -z $possible ]] && update_lists_once "${missing[@]}"; then possible=$(installable "${missing[@]}" 2>/dev/null); fi
   if [[ -z $possible ]]; then
     installable "${missing[@]}" >/dev/null
     return 0
   fi
-  if [[ $(id -u) != 0 ]] && ! command -v sudo >/dev/null; then
+  if ! can_be_root; then
     echo 'Packages are missing, and there is no sudo. Run this as root, and then try again:' >&2
     echo "  apt-get update && apt-get install --no-remove --no-install-recommends $possible" >&2
     exit 3

@@ -14,7 +14,7 @@ add_compile_options(-ffp-contract=off)
 # "base_dir"). It runs quick_compile as a "prefix_command", and hashes that script.
 set(QUICK_COMPILE ${CMAKE_CURRENT_LIST_DIR}/quick_compile)
 find_program(CCACHE ccache)
-if(CCACHE AND NOT DEFINED CMAKE_CXX_COMPILER_LAUNCHER)
+if(CCACHE AND (SWARMPLAN_QUICK OR NOT DEFINED CMAKE_CXX_COMPILER_LAUNCHER))
   set(settings CCACHE_BASEDIR=${CMAKE_SOURCE_DIR} CCACHE_NOHASHDIR=1 CCACHE_DEPEND=1)
   if(SWARMPLAN_QUICK)
     set(SWARMPLAN_PATH "$ENV{PATH}" CACHE STRING "Where ccache looks for the compiler")

@@ -7,5 +7,6 @@ add_debian_test(plans_on_debian_13 trixie root plans)  # CI runs this one.
 add_debian_test(readme_on_debian_12 bookworm root readme)
 add_debian_test(readme_on_debian_13 trixie user readme)
 add_debian_test(readme_on_debian_testing testing root readme)
+add_debian_test(build_on_debian_13 trixie root build)
 add_debian_test(cmake_on_debian_13 trixie root cmake)
 add_script_test(cmake_on_conda_forge PART systems COMMAND systems/on_conda_forge ${SWARMPLAN})

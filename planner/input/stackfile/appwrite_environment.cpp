@@ -181,7 +181,8 @@ void add_database(const model::Cluster& cluster, model::Service& service, std::v
     return own == nullptr ? std::string() : own->value_or("");
   };
   const auto set = [&](const std::string& name, const std::string& said, bool usable, std::string_view otherwise = {}) {
-    said.empty() ? ask_at_deploy(service, name, usable, otherwise) : apply_settings(service, {{name, said}}, kept);
+    if (said.empty()) return ask_at_deploy(service, name, usable, otherwise);
+    apply_settings(service, {{name, said}}, kept);
   };
   const bool usual_port = std::ranges::any_of(catalogue::database_engines(), [&](const catalogue::DatabaseEngine& any) {
     return fmt::to_string(any.port) == default_of("_APP_DB_PORT");

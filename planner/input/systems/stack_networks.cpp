@@ -8,7 +8,8 @@
 namespace planner::systems {
 
 std::vector<model::Attachment> attachments_of(const model::Service& service) {
-  return service.networks.empty() ? std::vector{model::Attachment{"default"}} : service.networks;
+  if (service.networks.empty()) return {model::Attachment{"default"}};
+  return service.networks;
 }
 
 StackNetworks::StackNetworks(std::span<const yaml::YamlField> networks) {

@@ -50,7 +50,7 @@ def run_seeds(one_run, wanted):
     """Calls `one_run` for each seed, and exits. `wanted` gives the share of the runs that each count must reach, so
     that the inputs do not become too simple."""
     first = int(sys.argv[3]) if len(sys.argv) > 3 else 0
-    with multiprocessing.Pool(2) as pool:
+    with multiprocessing.get_context("fork").Pool(2) as pool:
         jobs = [(one_run, seed) for seed in range(first, first + int(sys.argv[2]))]
         counts = sum(pool.imap(in_own_folder, jobs), collections.Counter())
     print(", ".join(f"{name}: {count}" for name, count in sorted(counts.items())))

@@ -5,7 +5,7 @@ usage: same_reading.py SWARMPLAN [ROUNDS] [SEED]. Mutates a compose file ROUNDS 
 config` takes and `swarmplan lint` finds no error in: `swarmplan stack` of a spec with it ends with 0, its stack lints
 without an error, and the client takes that stack. What the client reads as it reads the unchanged file, in another spelling,
 becomes a stack that it reads alike too. Without a client the file counts as taken where lint finds no error;
-with CI=true a missing client is a failure, else said loudly.
+with CI=true a missing client gives the exit code 77, else it is said loudly.
 """
 import concurrent.futures
 import copy
@@ -124,7 +124,7 @@ def main():
     if not client:
         print("\n########## no docker client with `docker stack config`: lint alone says what is taken\n", file=sys.stderr)
         if os.environ.get("CI") == "true":
-            return 1
+            return 77
     mutants.WORDS = mutants.WORDS + FORMS * 2
     rng, base, stack_of = random.Random(seed), yaml.safe_load(base_text), {}
     texts = [base_text] + [mutated(base, rng) for _ in range(rounds)]

@@ -198,7 +198,7 @@ def in_own_folder(seed):
 
 if __name__ == "__main__":
     first = int(sys.argv[3]) if len(sys.argv) > 3 else 0
-    with multiprocessing.Pool(2) as pool:
+    with multiprocessing.get_context("fork").Pool(2) as pool:
         counts = sum(pool.imap(in_own_folder, range(first, first + int(sys.argv[2]))), collections.Counter())
     print(", ".join(f"{name}: {count}" for name, count in counts.items()))
     sys.exit(1 if counts["failed"] or not counts["ended"] else 0)

@@ -1,9 +1,7 @@
 """inline_scripts.py: ShellCheck reads the scripts inside the recipes, as the shell in the container gets them."""
 import pathlib
 import re
-import shutil
 import subprocess
-import sys
 
 import yaml
 
@@ -21,8 +19,6 @@ def scripts_of(stack):
                 yield "bash", value
 
 
-if shutil.which("shellcheck") is None:
-    sys.exit(77)
 checked = 0
 for file in sorted(RECIPES.glob("*/stack.yml")):
     readme = (file.parent / "README.md").read_text(encoding="utf-8")

@@ -275,7 +275,7 @@ TEST_CASE_FIXTURE(InFolder, "a note says what git apply cannot do") {
   CHECK(patch_of({{"empty", std::nullopt, ""}}).err.ends_with("Create empty yourself.\n"));
   const Outcome repeated = patch_of({saved_and_changed("x/y/a.yml")});
   CHECK(repeated.err.starts_with("note: Apply this patch with git apply -p1"));
-  if (planner::test::has_program("git")) CHECK(applies("git apply -p1", repeated.out));
+  CHECK(applies("git apply -p1", repeated.out));
   CHECK(read_file("x/y/a.yml") == "a: new\n");
 }
 

@@ -47,8 +47,7 @@ class FakeSwarm {
   std::filesystem::path root_;
 };
 
-/// Returns the output of shellcheck, empty if it finds nothing. Without shellcheck: fails if CI is set, otherwise
-/// prints a note.
+/// Returns the output of shellcheck, empty if it finds nothing. `has_program` says what happens without shellcheck.
 std::string shellcheck(const std::string& script);
 
 }  // namespace planner::test
