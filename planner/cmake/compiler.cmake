@@ -49,3 +49,7 @@ target_compile_options(own_warnings INTERFACE
   $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>  # With optimisation, it reports copies of an empty std::optional.
   $<$<CXX_COMPILER_ID:Clang>:-Wno-overlength-strings>  # The embedded schemas exceed 64 KiB.
   $<$<BOOL:${SWARMPLAN_WERROR}>:-Werror>)
+# Each release of GCC's optimiser sees other faults in correct library code. CI looks at these warnings, and users are spared them.
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND NOT SWARMPLAN_WERROR)
+  target_compile_options(own_warnings INTERFACE -Wno-array-bounds -Wno-dangling-pointer -Wno-free-nonheap-object -Wno-stringop-overflow)
+endif()

@@ -78,8 +78,7 @@ void record(SmallCutSearch& search, int last) {
   Set set{};
   std::ranges::copy(chosen, set.begin());
   set[chosen.size()] = last;
-  const auto end = set.begin() + static_cast<std::ptrdiff_t>(chosen.size()) + 1;
-  std::partial_sort(set.begin(), end, end);  // GCC warns of std::sort on an array of fewer than 16 elements.
+  std::sort(set.begin(), set.begin() + static_cast<std::ptrdiff_t>(chosen.size()) + 1);
   search.first.push_back(set);
   if (search.first.size() >= 32 * quorum::kListedSets) keep_first(search);
 }
