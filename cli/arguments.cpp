@@ -49,6 +49,17 @@ std::string refuse_relative(const std::string& path) {
   return path.starts_with('/') ? "" : fmt::format("\"{}\" is not a path that starts with /, such as /mnt/pool", path);
 }
 
+/// Returns 0 for a word that is not a number in the range. Later releases of CLI11 would read "1,5" as 15.
+int number_in(const std::string& word) {
+  char* end = nullptr;
+  const long long number = std::strtoll(word.c_str(), &end, 0);
+  return *end == '\0' && number >= 1 && number <= kLargestNumber ? static_cast<int>(number) : 0;
+}
+
+std::string refuse_other_than_number(const std::string& word) {
+  return number_in(word) > 0 ? "" : fmt::format("\"{}\" is not a whole number from 1 to {}", word, kLargestNumber);
+}
+
 /// Adds an option by the kind of its value.
 struct Adder {
   CLI::App& app;
@@ -60,12 +71,13 @@ struct Adder {
     return option.more.choices.empty() ? added : added->check(one_of(option.more.choices));
   }
   CLI::Option* operator()(std::optional<int>* number) const {
-    return app.add_option(option.names, *number, option.help)->check(CLI::Range(1, kLargestNumber));
+    const auto take = [number](const std::string& word) { *number = number_in(word); };
+    return app.add_option_function<std::string>(option.names, take, option.help)->check(refuse_other_than_number);
   }
-  /// A list that took more than one value each time would swallow SPEC.
+  /// A list that took more than one value each time would swallow SPEC, and split a value such as "[a,b]".
   CLI::Option* operator()(std::vector<std::string>* list) const {
     CLI::Option* added = app.add_option(option.names, *list, option.help);
-    if (option.names.starts_with('-')) added->allow_extra_args(false);
+    if (option.names.starts_with('-')) added->expected(1)->allow_extra_args(false)->take_all();
     if (!option.more.variable.empty()) added->delimiter(',');
     if (option.more.absolute) added->check(refuse_relative);
     return option.more.choices.empty() ? added : added->check(one_with_file(option.more.choices));
@@ -189,16 +201,34 @@ std::optional<Parsed> check_dns_action(std::vector<std::string> arguments) {
   return wrong(fmt::format("dns needs the word resolve; did you mean swarmplan {}?", fmt::join(arguments, " ")), "dns");
 }
 
-/// In "--out= --check", as from a variable that is not set, CLI11 would take the second option for the value.
-std::optional<Parsed> check_empty_values(const CLI::App& command, const std::vector<std::string>& arguments) {
-  for (std::size_t i = 0; i + 1 < arguments.size(); ++i) {
-    const std::string &word = arguments[i], &next = arguments[i + 1];
-    if (!word.starts_with("--") || !word.ends_with('=') || !next.starts_with('-') || next == "-") continue;
-    const CLI::Option* option = command.get_option_no_throw(word.substr(0, word.size() - 1));
-    if (option != nullptr && option->get_items_expected_min() > 0)
-      return wrong(word + " has no value", command.get_name());
+/// Returns the option that a word such as "--out" or "--out=DIR" names, or null.
+const CLI::Option* option_named(const Tree& tree, const std::string& word) {
+  if (word.size() < 2 || word[0] != '-') return nullptr;
+  const std::string name = word.substr(0, word.find('='));
+  const CLI::Option* own = tree.command_app == nullptr ? nullptr : tree.command_app->get_option_no_throw(name);
+  return own != nullptr ? own : tree.app.get_option_no_throw(name);
+}
+
+/// In "--out --check" and "--out= --check", as from a variable that is not set, CLI11 would take the second option for
+/// the value. Returns the first option that lacks its value, or nothing.
+std::string option_without_value(const Tree& tree, const std::vector<std::string>& arguments) {
+  for (std::size_t i = 0; i < arguments.size() && arguments[i] != "--"; ++i) {
+    const std::string& word = arguments[i];
+    const CLI::Option* option = option_named(tree, word);
+    if (option == nullptr || option->get_items_expected_min() == 0 || word.find('=') < word.size() - 1) continue;
+    if (++i == arguments.size() || option_named(tree, arguments[i]) != nullptr) return word;
   }
-  return std::nullopt;
+  return "";
+}
+
+/// Returns the message for an option that takes one value and got several, or nothing.
+std::string repeated_option(const Tree& tree, const std::vector<std::string>& arguments) {
+  for (const std::string& word : arguments) {
+    const CLI::Option* option = option_named(tree, word);
+    if (option != nullptr && option->count() > 1 && option->get_multi_option_policy() == CLI::MultiOptionPolicy::Throw)
+      return fmt::format("{} takes one value, but is given {} times", option->get_name(), option->count());
+  }
+  return "";
 }
 
 /// One letter is as near to every other letter, so it gets no guess by its spelling.
@@ -222,6 +252,7 @@ Parsed unexpected(const CLI::App& app, const std::vector<std::string>& arguments
     }
   const std::vector<std::string_view> known(names.begin(), names.end());
   for (const std::string& argument : arguments) {
+    if (argument == "--") break;
     const std::string name = argument.substr(0, argument.find('='));
     if (name.size() < 2 || name[0] != '-' || std::ranges::find(names, name) != names.end()) continue;
     if (name[1] != '-' && std::ranges::find(names, name.substr(0, 2)) != names.end()) continue;  // -oDIR
@@ -302,8 +333,8 @@ Parsed parse_arguments(std::vector<std::string> arguments) {
   const std::size_t at = command_at(arguments);
   const std::string command = at == arguments.size() ? "" : arguments[at];
   const auto tree = std::make_unique<Tree>(command);
-  if (tree->command_app != nullptr)
-    if (const std::optional<Parsed> empty = check_empty_values(*tree->command_app, arguments)) return *empty;
+  if (const std::string option = option_without_value(*tree, arguments); !option.empty())
+    return wrong(option + " has no value", command);
   std::vector<std::string> reversed(arguments.rbegin(), arguments.rend());
   Parsed parsed;
   try {
@@ -322,6 +353,9 @@ Parsed parse_arguments(std::vector<std::string> arguments) {
     return parsed;
   } catch (const CLI::ExtrasError&) {
     return unexpected(tree->app, arguments);
+  } catch (const CLI::ArgumentMismatch& error) {
+    const std::string repeated = repeated_option(*tree, arguments);
+    return wrong(repeated.empty() ? error.what() : repeated, command);
   } catch (const CLI::ParseError& error) {
     return wrong(error.what(), command);
   }

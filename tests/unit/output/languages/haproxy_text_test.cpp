@@ -10,8 +10,8 @@ namespace {
 
 /// What HAProxy's own parser reads: `.notice` prints its argument in quotes.
 std::string read_by_haproxy(const std::string& word) {
-  const std::string command = "file=$(mktemp); printf '%s\\n' '.notice a" + word +
-                              "z' >\"$file\"; haproxy -c -f \"$file\" 2>&1; rm \"$file\"";
+  const std::string command =
+      "file=$(mktemp); printf '%s\\n' '.notice a" + word + "z' >\"$file\"; haproxy -c -f \"$file\" 2>&1; rm \"$file\"";
   std::string text;
   FILE* pipe = popen(command.c_str(), "r");
   REQUIRE(pipe != nullptr);
