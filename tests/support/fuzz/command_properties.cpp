@@ -1,8 +1,10 @@
 #include "tests/support/fuzz/command_properties.hpp"
 
 #include <algorithm>
+#include <map>
 #include <nlohmann/json.hpp>
 #include <regex>
+#include <sstream>
 #include <vector>
 
 #include "planner/base/text/text_position.hpp"
@@ -56,6 +58,27 @@ std::string broken_verdict(const std::vector<std::string>& files, const std::vec
   return "";
 }
 
+std::map<std::string, std::string> files_of_project(std::string_view project) {
+  constexpr std::string_view kMark = "--- ";
+  std::map<std::string, std::string> files;
+  std::istringstream lines{std::string(project)};
+  std::string path;
+  for (std::string line; std::getline(lines, line);)
+    if (line.starts_with(kMark))
+      path = line.substr(kMark.size());
+    else
+      files[path] += line + "\n";
+  return files;
+}
+
+/// Returns the verdicts on the application and on each stack, or null if the spec is refused.
+nlohmann::json verdicts_of_spec(const std::string& spec) {
+  const Outcome outcome = cli::test::run({"report", spec, "--format", "json"});
+  if (outcome.code == 2) return nullptr;
+  nlohmann::json report = nlohmann::json::parse(outcome.out);
+  return nlohmann::json::array({report["application"]["verdict"], report["stacks"]});
+}
+
 std::string read_in_pieces(std::string_view bytes, std::size_t size) {
   constexpr std::size_t kFirstPiece = 256;  // The first piece must reveal the encoding.
   intake::LargeDump large;
@@ -98,6 +121,29 @@ std::string broken_by_judged_stack(std::string_view text) {
   if (text.size() % 2 == 0) return broken_verdict({"stack.yml"}, {"manager-1", "worker-1"});
   folder.write("nodes.txt", kNodes);
   return broken_verdict({"nodes.txt", "stack.yml"}, {"mgr-1", "wrk-1"});
+}
+
+std::string broken_by_stacks(std::string_view project) {
+  const cli::test::TemporaryFolder folder;
+  const cli::test::WorkingFolder working(folder.path);
+  const std::map<std::string, std::string> files = files_of_project(project);
+  for (const auto& [path, content] : files) folder.write(path, content);
+
+  if (std::string broken = broken_verdict({"cluster.toml"}, {"fra-a-manager-1", "fra-a-worker-1"}); !broken.empty())
+    return broken;
+  const std::vector<std::string> calls[] = {
+      {"lint", "."}, {"report", "--diff"}, {"report", "--stack", "shop"}, {"init", "found.toml"}};
+  for (const std::vector<std::string>& words : calls)
+    if (std::string broken = broken_outcome(words.front(), cli::test::run(words)); !broken.empty()) return broken;
+
+  const Outcome planned = cli::test::run({"plan", "cluster.toml"});
+  if (std::string broken = broken_outcome("plan", planned); !broken.empty()) return broken;
+  if (planned.code == 0 && cli::test::run({"plan", "cluster.toml", "--check"}).code != 0)
+    return "a second plan differs from the first";
+
+  const std::string& spec = files.at("cluster.toml");
+  folder.write("whole.toml", files.at("base.toml") + spec.substr(spec.find('\n')));
+  return verdicts_of_spec("whole.toml") == verdicts_of_spec("cluster.toml") ? "" : "extends changes a verdict";
 }
 
 std::string broken_by_saved_bytes(std::string_view bytes) {

@@ -15,6 +15,10 @@ std::string broken_by_tables(std::string_view text);
 /// node, `simulate` must agree for one manager and one worker.
 std::string broken_by_judged_stack(std::string_view text);
 
+/// Checks a project of `made_stacks`. `simulate` must agree with `report`, the spec and its base must have the verdict
+/// that they have as one file, and a second plan must change nothing.
+std::string broken_by_stacks(std::string_view project);
+
 /// Checks that decoding a file keeps its line numbers, that encoding a rewritable file again restores its bytes, and
 /// that the refusal of a wrong kind of file comes with a fix.
 std::string broken_by_saved_bytes(std::string_view bytes);

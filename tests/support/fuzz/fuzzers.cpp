@@ -6,6 +6,7 @@
 #include "tests/support/fuzz/made_folder.hpp"
 #include "tests/support/fuzz/made_inputs.hpp"
 #include "tests/support/fuzz/made_spec.hpp"
+#include "tests/support/fuzz/made_stacks.hpp"
 #include "tests/support/fuzz/plan_properties.hpp"
 #include "tests/support/fuzz/side_file_properties.hpp"
 #include "tests/support/fuzz/spec_text_properties.hpp"
@@ -43,6 +44,7 @@ constexpr Fuzzer kFuzzers[] = {
     {"arguments", "", same_bytes, broken_by_arguments},
     {"made-spec", "", made_spec, broken_spec},
     {"made-compose", "", made_compose_set, broken_compose_set},
+    {"made-stacks", "", made_stacks, broken_by_stacks},
     {"made-dump", "", made_dump, broken_real_dump},
     {"changed-dump", "", changed_dump, broken_dump},
     {"brute-force", "", made_spec, broken_against_brute_force},

@@ -72,7 +72,8 @@ TEST_CASE("a table and a stack that survives keep their properties, whichever wa
 TEST_CASE("inputs made of random choices keep their properties") {
   std::mt19937 random(20260501);
   const std::pair<const char*, int> rounds[] = {{"made-dump", 150},   {"changed-dump", 30}, {"made-spec", 20},
-                                                {"made-compose", 40}, {"brute-force", 20},  {"scripts", 4}};
+                                                {"made-compose", 40}, {"brute-force", 20},  {"scripts", 4},
+                                                {"made-stacks", 20}};
   for (const auto& [name, count] : rounds)
     for (int round = 0; round < count; ++round) {
       const std::string input = named(name).make(random_bytes(random, 300));
