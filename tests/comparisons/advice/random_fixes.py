@@ -144,7 +144,7 @@ def one_run(seed):
     share_of_answers = choose.choice([0, .5, 1, 1])
     inputs += [word for name in names for edit in ("restart", "replicas", "pin", "recipe", "move")
                if choose.random() < share_of_answers for word in ("--allow", f"{edit}:{name}")]
-    inputs += ["--unsafe"] * (choose.random() < .3)
+    inputs += ["--unsafe"] * (choose.random() < .6)
     assert SECRET.encode() not in swarmplan("report", *inputs, "--diff", codes=(0, 1)).stdout
 
     output = fix(*inputs)
