@@ -95,6 +95,10 @@ std::optional<ShortPort> parse_port(std::string_view text) {
   return port;
 }
 
+bool is_loopback(std::string_view address) {
+  return address.starts_with("127.") || address == "::1" || address == "localhost";
+}
+
 bool has_bare_ipv6(std::string_view port) { return !port.starts_with('[') && std::ranges::count(port, ':') > 2; }
 
 bool is_propagation(std::string_view option) {

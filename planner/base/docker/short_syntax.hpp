@@ -37,6 +37,9 @@ std::optional<PortRange> parse_port_range(std::string_view text);
 /// github.com/docker/go-connections nat/nat.go ParsePortSpec
 std::optional<ShortPort> parse_port(std::string_view text);
 
+/// Returns true if a port with this address is meant only for its own machine.
+bool is_loopback(std::string_view address);
+
 /// True if it starts with an IPv6 address without brackets. Compose accepts that, and of docker's clients 28.2 alone.
 bool has_bare_ipv6(std::string_view port);
 

@@ -44,6 +44,8 @@ struct RecipeRequest {
   bool files_named = false;
   /// This callback reads a file by its path. It is used for the env files of the replaced service.
   model::FileLookup read = {};
+  /// If true, the files are compose files that the plan converts.
+  bool converted = false;
 };
 
 struct PreparedRecipe {
@@ -68,6 +70,6 @@ PreparedRecipe prepare_recipe(const RecipeRequest& request);
 /// order. The files must define these services.
 std::vector<PreparedRecipe> prepare_recipes(
     const std::vector<std::pair<std::string, std::string>>& files, const model::FileLookup& read,
-    const std::vector<std::pair<std::string, std::string>>& services_and_recipes);
+    const std::vector<std::pair<std::string, std::string>>& services_and_recipes, bool converted = false);
 
 }  // namespace planner::pipeline

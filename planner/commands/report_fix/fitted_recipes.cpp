@@ -92,7 +92,8 @@ std::vector<pipeline::PreparedRecipe> order_for_stack(const model::InputFiles& f
     orders.emplace_back(model::origin_of(input.cluster, input.cluster.services[replacement.service]).key,
                         replacement.recipe->name);
   }
-  return pipeline::prepare_recipes(texts, files.read, orders);
+  const model::StackSource* source = model::find_stack(input.cluster, stack);
+  return pipeline::prepare_recipes(texts, files.read, orders, source != nullptr && !source->as_written);
 }
 
 }  // namespace

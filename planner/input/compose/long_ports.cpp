@@ -38,10 +38,6 @@ yaml::YamlValue number_of(const docker::PortRange& ports, int i, const yaml::Yam
   return yaml::new_plain(fmt::format("{}", ports.first + (ports.count() == 1 ? 0 : i)), at);
 }
 
-bool is_loopback(std::string_view address) {
-  return address.starts_with("127.") || address == "::1" || address == "localhost";
-}
-
 bool is_every_address(std::string_view address) { return address.empty() || address == "0.0.0.0" || address == "::"; }
 
 /// Swarm publishes on every address of every node. A port that was private to the machine must not become public, so a
@@ -50,7 +46,7 @@ void judge_address(Conversion& conversion, const yaml::YamlValue& at, const std:
                    std::optional<docker::PortRange>& published, const std::string& path) {
   const std::string address = docker::default_of(written).value_or(written);
   if (is_every_address(address) || conversion.as_written) return;  // deploy ignores the address
-  if (!is_loopback(address)) {
+  if (!docker::is_loopback(address)) {
     conversion.left_out(at, path + ".host_ip",
                         fmt::format("the address {}: Swarm publishes on every address of a node", address));
     return;

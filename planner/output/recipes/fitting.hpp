@@ -37,10 +37,7 @@ struct Fitting {
   /// Adds a note for the user.
   void remark(std::string sentences) { written.notes.push_back(std::move(sentences)); }
   /// Adds a note that the user must read or act on before deploying.
-  void warn(std::string sentences) {
-    written.before_deploy.push_back(sentences);
-    remark(std::move(sentences));
-  }
+  void warn(std::string sentences) { written.warn(std::move(sentences)); }
 
   /// Returns the YAML path of the service that clients connect to.
   RecipeLines::Path front() const { return {"services", std::string(recipe.service)}; }

@@ -43,6 +43,12 @@ struct WrittenRecipe {
   bool has_env_values = false;
   /// If the recipe has members, this node label pins them.
   std::string member_label;
+
+  /// Adds a note that the user must read or act on before deploying.
+  void warn(std::string sentences) {
+    before_deploy.push_back(sentences);
+    notes.push_back(std::move(sentences));
+  }
 };
 
 /// Generates the files so that clients connect to the name `service`. Without `old`, the template's settings stay.

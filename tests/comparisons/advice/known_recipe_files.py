@@ -36,6 +36,20 @@ class RecipeFiles(InOwnFolder):
             self.assertEqual(refused.stdout, b"")
         self.assertIn("db-member1", str(application_of("stack.yml", "database/stack.yml")))
 
+    def test_a_private_port_of_a_compose_file_stays_out_of_the_recipe(self):
+        ports = ["127.0.0.1:5432:5432", "[::1]:5433:5432", "${BIND:-127.0.0.1}:5434:5432",
+                 {"host_ip": "127.0.0.1", "published": 5435, "target": 5432}, "6543:5432"]
+        write("compose.yml", WITH_DATABASE.replace("    volumes:", f"    ports: {json.dumps(ports)}\n    volumes:"))
+        swarmplan("init")
+        fix("cluster.toml")
+        self.assertEqual(yaml.safe_load(read(RECIPE))["services"]["db"]["ports"], ["6543:5432"])
+        self.assertIn("does not publish the ports 127.0.0.1:5432:5432", read("recipes/postgres/BEFORE-DEPLOY.md"))
+
+    def test_a_stack_file_keeps_the_port_whose_address_docker_ignores(self):
+        write("stack.yml", WITH_DATABASE.replace("    volumes:", "    ports: ['127.0.0.1:5432:5432']\n    volumes:"))
+        fix("stack.yml")
+        self.assertEqual(yaml.safe_load(read(RECIPE))["services"]["db"]["ports"], ["127.0.0.1:5432:5432"])
+
     def test_later_commands_keep_a_service_that_moved_into_a_recipe(self):
         store("postgres:17", "/var/lib/postgresql/data", environment={"POSTGRES_PASSWORD": "example"})
         fix("stack.yml")
