@@ -288,9 +288,11 @@ struct Part {
     return required || (!is_member() && (optional == model::Optional::tool ||
                                          (kind == PartKind::quorum && optional != model::Optional::no)));
   }
-  /// Returns true for a cache or a queue without a volume, unless the user has declared that it may start empty.
+  /// Returns true for a cache, a queue or a known application without a volume, unless the user has declared that it
+  /// may start empty.
   bool keeps_data_in_memory() const {
-    return kind == PartKind::service && (service.store || importance == Importance::store) &&
+    return kind == PartKind::service &&
+           (service.store || importance == Importance::store || service.data.in_container) &&
            service.data.reach == stackfile::DataReach::none && service.data.what.empty();
   }
   /// Returns true if the part is the hosts of a decentralized plan, each of which runs all services without a Swarm.

@@ -19,6 +19,7 @@
 #include "planner/base/catalogue/service_product.hpp"
 #include "planner/base/catalogue/volume_storage.hpp"
 #include "planner/base/text/ascii.hpp"
+#include "planner/base/text/word_list.hpp"
 #include "planner/base/text/wording.hpp"
 
 namespace planner::stackfile {
@@ -172,6 +173,19 @@ bool is_covered(const model::Service& service, const PossibleFolder& folder) {
          (!in_volume || catalogue::lies_under(*innermost->target, folder.volume));
 }
 
+/// MinIO's drives are the paths after `server` and its options. Returns one that has no mount, or else the last.
+std::optional<std::string> weakest_minio_drive(const model::Service& service, const std::vector<std::string>& words) {
+  const auto values_of = [](const std::string& option) -> std::size_t {
+    if (text::is_listed(option, " --quiet --json --anonymous --compat --no-compat ")) return 0;
+    return option.ends_with("ftp") ? 2 : 1;  // --ftp and --sftp take KEY=VALUE.
+  };
+  std::size_t at = static_cast<std::size_t>(std::ranges::find(words, "server") - words.begin()) + 1;
+  while (at < words.size() && words[at].starts_with('-')) at += 1 + values_of(words[at]);
+  if (at >= words.size()) return std::nullopt;
+  while (at + 1 < words.size() && words[at + 1].starts_with('/') && is_covered(service, {words[at], ""})) ++at;
+  return words[at];
+}
+
 /// Returns a clause for messages, or an empty string if nothing outside the input can choose another folder.
 std::string why_it_may_be_elsewhere(const model::Service& service, const std::vector<std::string>& words) {
   const auto is_settings = [](std::string_view path) {
@@ -265,7 +279,8 @@ DataFolder data_folder_of(const model::Service& service) {
   std::optional<PossibleFolder> first;
   bool is_refused = false;
   for (const Layout* layout : layouts) {
-    const std::optional<std::string> chosen = chosen_folder(service, words, *layout);
+    const std::optional<std::string> chosen =
+        product->id == "minio" ? weakest_minio_drive(service, words) : chosen_folder(service, words, *layout);
     const bool shown = chosen && chosen->starts_with('/') && chosen->find_first_of("${") == std::string::npos;
     if (!shown && layout->folder.empty()) return {};
     if (chosen && !shown) elsewhere = "the input does not show the folder that its settings choose";

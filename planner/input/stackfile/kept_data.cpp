@@ -135,6 +135,14 @@ bool follow_data_folder(const model::Service& service, KeptData& kept) {
   return folder.mounted == DataFolder::Mounted::yes && !folder.path.empty();
 }
 
+/// A cache or a queue may be meant to keep nothing, and have a mount for another purpose.
+bool has_lasting_data(const model::Service& service) {
+  using catalogue::Role;
+  const catalogue::Product* product = catalogue::product_of(service);
+  return product != nullptr &&
+         (product->role == Role::store || product->role == Role::object_store || product->role == Role::application);
+}
+
 }  // namespace
 
 bool is_beside_database(const model::Mount& mount) {
@@ -312,8 +320,9 @@ KeptData DataPlaces::shown_by(const model::Service& service) const {
   const auto is_anonymous = [](const MountData& mount) { return mount.name == kAnonymousVolume; };
   kept.unmounted = !kept.staying.empty() && std::ranges::all_of(kept.staying, is_anonymous);
   const std::string_view database = has_place ? "" : catalogue::database_served(service);
-  // A cache or a queue may be meant to keep nothing, and have a mount for another purpose.
-  const bool needs_place = has_place || !database.empty() || catalogue::has_role(service, catalogue::Role::store);
+  const bool needs_place = has_place || !database.empty() || has_lasting_data(service);
+  kept.in_container = kept.reach == DataReach::none && catalogue::has_role(service, catalogue::Role::application) &&
+                      data_folder_of(service).mounted == DataFolder::Mounted::no;
   if (kept.reach != DataReach::none && needs_place && follow_data_folder(service, kept)) return kept;
   if (!database.empty() && kept.reach != DataReach::node) {
     kept.reach = DataReach::node;

@@ -75,6 +75,8 @@ struct KeptData {
   std::vector<std::string> storage = {};
   /// The service has no named volume and no bind mount for its data, so each new task starts empty.
   bool unmounted = false;
+  /// The service is an application with a known data folder, such as Gitea, and has no mount for any data.
+  bool in_container = false;
   /// The service is a proxy that keeps TLS certificates on its node, and requests them again on another node.
   bool certificates = false;
   /// The service mounts this cluster volume, which only one node can use at a time.

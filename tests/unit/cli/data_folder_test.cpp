@@ -69,6 +69,12 @@ TEST_CASE("the folder depends on the product, its major version and its settings
       {"docker.gitea.com/gitea:1.24-rootless", "/data", "", "may_stop"},
       {"minio/minio", "/bitnami/minio/data", "command: server /data", "may_stop"},
       {"minio/minio", "/export", "command: 'server --address :9000 /export'", "recovers"},
+      {"minio/minio", "/backup", "command: server /data", "may_stop"},
+      {"minio/minio", "/export", "command: 'server --quiet --console-address :9001 /data'", "may_stop"},
+      {"minio/minio", "/data", "command: server --certs-dir /certs --sftp=ssh-private-key=/key /data", "recovers"},
+      {"minio/minio", "/data", "command: server /data/1 /data/2 --certs-dir /certs", "recovers"},
+      {"minio/minio", "/d1", "command: server /d1 /d2 /d3 /d4", "may_stop"},
+      {"gitea/gitea:1.22", "/backup", "", "may_stop"},
       {"azure-sql-edge", "/import", "", "may_stop"},
       {"influxdb:2.7", "/var/lib/influxdb", "", "may_stop"},
       {"influxdb:1.8", "/var/lib/influxdb", "", "recovers"},
@@ -98,6 +104,17 @@ TEST_CASE("the report and lint name the folder, and the data counts as lost") {
   CHECK(db["data_lost"]["node"] == "all");
   CHECK(has(GivenStack::words({"report", "stack.yml"}), "mount its volume at /var/lib/postgresql/data"));
   CHECK(has(GivenStack::words({"lint", "stack.yml"}), "data-folder-not-mounted"));
+}
+
+TEST_CASE("an application with a known data folder loses its data if it has no mount") {
+  const GivenStack given(
+      "  git: {image: 'gitea/gitea:1.22'}\n  web: {image: 'httpd:2'}\n"
+      "  ci: {image: jenkins/jenkins, deploy: {labels: [swarmplan.data=disposable]}}\n");
+  const nlohmann::json application = GivenStack::application();
+  CHECK(GivenStack::part(application, "git")["data_lost"]["node"] == "all");
+  CHECK_FALSE(GivenStack::part(application, "web").contains("data_without_volume"));
+  CHECK_FALSE(GivenStack::part(application, "ci").contains("data_without_volume"));
+  CHECK(has(GivenStack::words({"report", "stack.yml"}), "git has no volume, so it comes back empty"));
 }
 
 TEST_CASE("the newest PostgreSQL refuses a mount at the older folder") {
