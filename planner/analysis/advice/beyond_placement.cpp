@@ -9,6 +9,7 @@
 #include "planner/analysis/application/part_words.hpp"
 #include "planner/analysis/distribution/advice_words.hpp"
 #include "planner/analysis/distribution/quorum_advice.hpp"
+#include "planner/base/docker/constraint.hpp"
 #include "planner/base/text/wording.hpp"
 
 namespace planner::advice {
@@ -227,11 +228,26 @@ Advice on_possible_job(const ProposalContext& context) {
                                  context.part.id)};
 }
 
+bool waits_for_drained_managers(const ProposalContext& context) {
+  const auto asks_for_manager = [](const model::Text& written) {
+    const std::optional<docker::Constraint> constraint = docker::parse_constraint(*written);
+    return constraint && constraint->key == "node.role" && constraint->equal && constraint->value == "manager";
+  };
+  const auto is_undrained_manager = [](const model::Pool& pool) {
+    return pool.role == model::Role::manager && pool.availability != model::Availability::drain;
+  };
+  return std::ranges::any_of(context.cluster().services[*context.service].constraints, asks_for_manager) &&
+         std::ranges::none_of(context.topology().pools, is_undrained_manager);
+}
+
 /// Advises on a matter that swarmplan cannot decide or cannot see, if there is one.
 Advice open_question(const ProposalContext& context) {
   const application::Part& part = context.part;
   const model::Cluster& cluster = context.cluster();
   const bool lacks_nodes = part.members.up == 0 && !cluster.live && nodes_of(context).empty();
+  if (context.service && lacks_nodes && waits_for_drained_managers(context))
+    return {fmt::format("first give {} a node that may run it: it asks for a manager, and all managers are drained",
+                        part.id)};
   if (context.service && lacks_nodes)
     return {fmt::format("first give {} a node that may run it, because now none of its tasks starts", part.id)};
   if (part.kind == PartKind::quorum && part.members.total > 0 && lacks_nodes)

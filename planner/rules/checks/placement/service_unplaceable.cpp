@@ -49,8 +49,17 @@ std::string how_to_meet(const std::string& written) {
       constraint->value);
 }
 
+/// Returns the rooms that the services of a spec would have with on = "manager".
+std::vector<capacity::StackRoom> rooms_on_managers(const model::Topology& topology,
+                                                   std::vector<model::Service> services) {
+  for (model::Service& service : services)
+    for (model::Text& constraint : service.constraints)
+      if (*constraint == "node.labels.role == worker") constraint = model::Text("node.role == manager");
+  return capacity::rooms_of(topology, services);
+}
+
 text::Finding finding_of(const std::string& name, const model::Service& service, const capacity::StackRoom& room,
-                         bool runs) {
+                         const capacity::StackRoom& on_managers, bool runs) {
   if (room.drained > 0 && runs)
     return {.severity = text::Severity::warning,
             .message = fmt::format("services.{}: {}: what runs there goes on, and is not replaced if it ends", name,
@@ -65,8 +74,7 @@ text::Finding finding_of(const std::string& name, const model::Service& service,
     return {.message = fmt::format("services.{}: no node of the Swarm meets {}: its tasks stay pending forever", name,
                                    *service.constraints[*room.unmet]),
             .help = how_to_meet(*service.constraints[*room.unmet])};
-  const auto is_on_workers = [](const model::Text& each) { return *each == "node.labels.role == worker"; };
-  if (held_to_role(service, "manager") != nullptr && std::ranges::any_of(service.constraints, is_on_workers))
+  if (on_managers.nodes + on_managers.drained > 0)
     return {
         .message = fmt::format("services.{} asks for a manager, but a service of a spec runs on workers unless `on` "
                                "says otherwise: its tasks stay pending forever",
@@ -106,6 +114,7 @@ std::vector<text::Finding> check(const Facts& facts) {
   if (facts.cluster.control != model::Control::centralized || facts.cluster.topology.nodes.empty()) return findings;
   const Lists lists = different_lists(facts.stack);
   const std::vector<capacity::StackRoom> rooms = capacity::rooms_of(facts.cluster.topology, lists.services);
+  std::vector<capacity::StackRoom> on_managers;
   for (std::size_t i = 0; i < facts.stack.services.size(); ++i) {
     const model::Service& each = facts.stack.services[i];
     const capacity::StackRoom& room = rooms[lists.of[i]];
@@ -114,8 +123,10 @@ std::vector<text::Finding> check(const Facts& facts) {
     const double limit = each.limit ? each.limit->cpus.value_or(0) : 0;
     const bool limited = room.nodes > 0 && limit > room.most_cpus;
     if (!limited && (room.nodes > 0 || room.may_grow || is_reported(asked, room))) continue;
+    if (on_managers.empty()) on_managers = rooms_on_managers(facts.cluster.topology, lists.services);
     text::Finding finding =
-        limited ? above_nodes(each.name, limit, room) : finding_of(each.name, asked, room, has_task(facts.cluster, i));
+        limited ? above_nodes(each.name, limit, room)
+                : finding_of(each.name, asked, room, on_managers[lists.of[i]], has_task(facts.cluster, i));
     if (facts.cluster.live && !limited) finding.help = fix_in_swarm(each.name, asked, room);
     finding.where = each.where;
     finding.place = each.name;
