@@ -46,6 +46,20 @@ void tell_of_sample(const std::filesystem::path& folder, const ComposeFiles& fou
          left_out(files));
 }
 
+/// A file with Compose's standard name wins over those that look like the files for a Swarm.
+void tell_of_swarm_files(const planner::lint::FoundStacks& found, const std::vector<std::string>& taken,
+                         Streams& streams) {
+  if (found.stacks.empty()) return;
+  const std::vector<std::string>& files = found.stacks.front().files;
+  std::vector<std::string> others = files;
+  std::erase_if(others, [&](const std::string& file) {
+    return std::ranges::count(taken, file) > 0 || file.find(".override.") != std::string::npos;
+  });
+  if (!others.empty())
+    tell(streams, "{}. If you deploy {}, change compose under [stack] in the spec.\n", left_out(others),
+         planner::text::enumerate(files));
+}
+
 /// The spec works without this file, so one that exists or cannot be written is not a failure.
 void write_schema(const std::filesystem::path& path, Streams& streams) {
   try {
@@ -85,8 +99,12 @@ ExitCode init_spec(const std::string& path, Streams& streams) {
   const ComposeFiles compose_files = compose_files_in(folder);
   const planner::lint::FoundStacks stacks = stacks_in_folder(folder);
   if (stacks.stacks.size() > (compose_files.names.empty() ? 0U : 1U)) return init_stacks(path, stacks, streams);
-  if (compose_files.names.empty()) tell_of_skipped(stacks, streams);
   const planner::reference::StarterFolder found = starter_folder(folder, compose_files.only());
+  if (compose_files.names.empty() && !stacks.skipped.empty()) {
+    tell_of_skipped(stacks, streams);
+    tell(streams, "To use a skipped file, write files = \"PATH\" under [stacks.NAME] in the spec.\n");
+  }
+  if (!found.compose_files.empty()) tell_of_swarm_files(stacks, found.compose_files, streams);
   const std::string spec = planner::reference::starter_spec(found);
   if (path == "-") {
     print(streams, spec, Look::source);

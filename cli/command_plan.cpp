@@ -121,9 +121,12 @@ ExitCode check(const PlanArguments& arguments, const planner::pipeline::Planned&
   if (outdated.empty()) return exit_code_of(planned.findings, arguments.fail_on);
   print_difference(arguments, difference, streams);
   outdated += other_release_words(arguments.directory);
-  outdated += Message("{}: not up to date; swarmplan plan {} -o {} writes it, with --force also over edited files\n",
-                      arguments.directory, arguments.spec, arguments.directory);
-  outdated += Message("If the plan was written with --env-file or --interpolate, give both commands the same options.\n");
+  const std::string variables = typed_options({}, arguments.variables);
+  outdated += Message("{}: not up to date; swarmplan plan {}{} -o {} writes it, with --force also over edited files\n",
+                      arguments.directory, arguments.spec, variables, arguments.directory);
+  if (variables.empty())
+    outdated +=
+        Message("If the plan was written with --env-file or --interpolate, give both commands the same options.\n");
   tell(streams, outdated);
   return ExitCode::check_failed;
 }

@@ -21,6 +21,17 @@ def stacks_of_init():
 
 
 class Init(InOwnFolder):
+    def test_it_names_the_file_for_swarm_beside_the_one_for_compose(self):
+        stack_file("docker-compose.yaml", web={"image": "acme/web:1"})
+        stack_file("docker-compose.swarm.yaml", web=WEB)
+        self.assertIn(b"docker-compose.swarm.yaml was left out", swarmplan("init").stderr)
+
+    def test_it_says_how_to_use_a_skipped_file(self):
+        stack_file("example/wiki/stack.yml", web=WEB)
+        self.assertIn(b'files = "PATH" under [stacks.NAME]', swarmplan("init").stderr)
+        write("cluster.toml", read("cluster.toml") + '[stacks.wiki]\nfiles = "example/wiki/stack.yml"\n')
+        self.assertIn("wiki", rows("cluster.toml", level="node"))
+
     def test_it_finds_the_stacks_and_their_overrides(self):
         for path in ("apps/shop/docker-compose.yml", "wiki.yml", "stack-blog.yml", "mail/compose.yml",
                      "tests/stack.yml", "other/shop/stack.yml"):

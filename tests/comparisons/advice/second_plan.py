@@ -40,6 +40,12 @@ def said(spec, *options, code=0):
 
 
 class Changes(InOwnFolder):
+    def test_the_command_that_check_names_has_the_env_file(self):
+        write("prod.env", "TAG=1\n")
+        plan(pools(), "--env-file", "prod.env")
+        self.assertIn("swarmplan plan cluster.toml --env-file prod.env -o plan writes it",
+                      said(pools(3), "--env-file", "prod.env", "--check", code=1))
+
     def test_a_pool_grows_and_that_is_undone(self):
         self.assertNotIn("last plan", said(pools()).lower())
         files = files_in("plan")
