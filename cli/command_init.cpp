@@ -55,9 +55,10 @@ void tell_of_swarm_files(const planner::lint::FoundStacks& found, const std::vec
   std::erase_if(others, [&](const std::string& file) {
     return std::ranges::count(taken, file) > 0 || file.find(".override.") != std::string::npos;
   });
-  if (!others.empty())
-    tell(streams, "{}. If you deploy {}, change compose under [stack] in the spec.\n", left_out(others),
-         planner::text::enumerate(files));
+  if (others.empty()) return;
+  tell(streams, "{}. If you deploy {} instead, change compose under [stack] in the spec.\n", left_out(others),
+       planner::text::enumerate(files));
+  if (others == files) tell(streams, "For a second stack, write files = \"PATH\" under [stacks.NAME].\n");
 }
 
 /// The spec works without this file, so one that exists or cannot be written is not a failure.

@@ -154,9 +154,9 @@ PreparedRecipe prepare_recipe_from_files(const RecipeRequest& request, const Use
   for (const yaml::YamlField& service : stackfile::written_services(stack))
     if (service.key == prepared.service) old.emplace(stack.root, service, env_file_reader(request));
   const bool is_store = recipe.name != "traefik";
-  const std::string unpublished = old && request.converted && is_store ? recipes::take_private_ports(*old) : "";
+  const std::string on_ports = old && is_store ? recipes::settle_private_ports(*old, request.source) : "";
   prepared.written = recipes::write_recipe(recipe, prepared.service, stack.root, std::move(old));
-  if (!unpublished.empty()) prepared.written.warn(unpublished);
+  if (!on_ports.empty()) prepared.written.warn(on_ports);
   const auto& [stack_name, stack_text] = prepared.written.files.front();
   prepared.needs_labels = std::ranges::any_of(services_in(stack_name, stack_text), rules::is_pinned);
   if (prepared.found_in.empty() && !fitting.empty())
@@ -197,10 +197,10 @@ PreparedRecipe prepare_recipe(const RecipeRequest& request) {
 
 std::vector<PreparedRecipe> prepare_recipes(
     const std::vector<std::pair<std::string, std::string>>& files, const model::FileLookup& read,
-    const std::vector<std::pair<std::string, std::string>>& services_and_recipes, bool converted) {
+    const std::vector<std::pair<std::string, std::string>>& services_and_recipes, const model::StackSource* source) {
   if (services_and_recipes.empty()) return {};
   RecipeRequest request{
-      .recipe = "", .service = "", .files = files, .files_named = true, .read = read, .converted = converted};
+      .recipe = "", .service = "", .files = files, .files_named = true, .read = read, .source = source};
   const UserFiles user_files = read_user_files(request);
   std::vector<PreparedRecipe> all;
   all.reserve(services_and_recipes.size());

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "planner/base/model/input_files.hpp"
+#include "planner/base/model/stack_source.hpp"
 #include "planner/base/text/finding.hpp"
 #include "planner/output/recipes/write_recipe.hpp"
 #include "planner/output/reference/starter_spec.hpp"
@@ -44,8 +45,8 @@ struct RecipeRequest {
   bool files_named = false;
   /// This callback reads a file by its path. It is used for the env files of the replaced service.
   model::FileLookup read = {};
-  /// If true, the files are compose files that the plan converts.
-  bool converted = false;
+  /// The files belong to this stack of a cluster. The pointer is null if they were read without one.
+  const model::StackSource* source = nullptr;
 };
 
 struct PreparedRecipe {
@@ -70,6 +71,7 @@ PreparedRecipe prepare_recipe(const RecipeRequest& request);
 /// order. The files must define these services.
 std::vector<PreparedRecipe> prepare_recipes(
     const std::vector<std::pair<std::string, std::string>>& files, const model::FileLookup& read,
-    const std::vector<std::pair<std::string, std::string>>& services_and_recipes, bool converted = false);
+    const std::vector<std::pair<std::string, std::string>>& services_and_recipes,
+    const model::StackSource* source = nullptr);
 
 }  // namespace planner::pipeline

@@ -92,8 +92,7 @@ std::vector<pipeline::PreparedRecipe> order_for_stack(const model::InputFiles& f
     orders.emplace_back(model::origin_of(input.cluster, input.cluster.services[replacement.service]).key,
                         replacement.recipe->name);
   }
-  const model::StackSource* source = model::find_stack(input.cluster, stack);
-  return pipeline::prepare_recipes(texts, files.read, orders, source != nullptr && !source->as_written);
+  return pipeline::prepare_recipes(texts, files.read, orders, model::find_stack(input.cluster, stack));
 }
 
 }  // namespace

@@ -180,8 +180,13 @@ std::optional<std::string> weakest_minio_drive(const model::Service& service, co
     return option.ends_with("ftp") ? 2 : 1;  // --ftp and --sftp take KEY=VALUE.
   };
   std::size_t at = static_cast<std::size_t>(std::ranges::find(words, "server") - words.begin()) + 1;
-  while (at < words.size() && words[at].starts_with('-')) at += 1 + values_of(words[at]);
+  for (std::size_t values = 0; at < words.size() && (values > 0 || words[at].starts_with('-')); ++at)
+    values = words[at].starts_with('-') ? values_of(words[at]) : values - 1;
   if (at >= words.size()) return std::nullopt;
+  // The words do not show where a command of a script ends, so the next path may be a program.
+  const auto is_script = [](const model::Text& text) { return text->find_first_of(";\n") < text->size() - 1; };
+  if (std::ranges::any_of(service.command, is_script) || std::ranges::any_of(service.entrypoint, is_script))
+    return words[at];
   while (at + 1 < words.size() && words[at + 1].starts_with('/') && is_covered(service, {words[at], ""})) ++at;
   return words[at];
 }

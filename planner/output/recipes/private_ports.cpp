@@ -11,23 +11,43 @@
 namespace planner::recipes {
 namespace {
 
-/// A variable counts as its default, as it does in the plan.
-bool is_private_port(const OldSetting& setting) {
+/// A variable without a value counts as its default, as it does in the plan.
+bool is_private_port(const OldSetting& setting, const model::Variables& variables) {
   if (setting.kind != OldSetting::Kind::port) return false;
-  const auto settled = [](const std::string& text) { return docker::default_of(text).value_or(text); };
+  const auto settled = [&](const std::string& text) {
+    const std::optional<docker::Template> parts = docker::parse_template(text);
+    return parts ? docker::evaluate(*parts, variables).text : text;
+  };
   if (const yaml::YamlValue* address = setting.value.get("host_ip")) return docker::is_loopback(settled(address->text));
-  const std::optional<docker::ShortPort> port = docker::parse_port(settled(setting.name));
+  std::optional<docker::ShortPort> port = docker::parse_port(settled(setting.name));
+  if (!port) port = docker::parse_port(setting.name);
   return port && docker::is_loopback(settled(port->address));
 }
 
 }  // namespace
 
-std::string take_private_ports(OldService& old) {
+std::string settle_private_ports(OldService& old, const model::StackSource* stack) {
+  const model::Variables none;
+  const bool has_variables = stack != nullptr && stack->input && stack->input->variables;
+  const model::Variables& variables = has_variables ? *stack->input->variables : none;
+  const auto is_private = [&](const OldSetting& setting) { return is_private_port(setting, variables); };
+
   std::vector<std::string> names;
-  for (const OldSetting& port : old.take_if(is_private_port)) names.push_back(port.name);
+  for (const OldSetting& setting : old.remaining()) {
+    if (!is_private(setting)) continue;
+    const yaml::YamlValue* published = setting.value.get("published");
+    names.push_back(published == nullptr ? setting.name : published->text);
+  }
   if (names.empty()) return "";
-  return fmt::format("The recipe does not publish {} {}, because Swarm cannot keep a port on the loopback address.",
-                     names.size() == 1 ? "the port" : "the ports", text::enumerate(names));
+  const std::string ports = (names.size() == 1 ? "the port " : "the ports ") + text::enumerate(names);
+  if (stack == nullptr || stack->as_written)
+    return fmt::format(
+        "Swarm ignores a loopback address, so `docker stack deploy` opens {} to other machines. Remove from the recipe "
+        "each port that they must not reach.",
+        ports);
+  old.take_if(is_private);
+  return fmt::format("The recipe does not publish {}, because Swarm cannot keep a port on the loopback address.",
+                     ports);
 }
 
 }  // namespace planner::recipes

@@ -38,16 +38,22 @@ class RecipeFiles(InOwnFolder):
 
     def test_a_private_port_of_a_compose_file_stays_out_of_the_recipe(self):
         ports = ["127.0.0.1:5432:5432", "[::1]:5433:5432", "${BIND:-127.0.0.1}:5434:5432",
-                 {"host_ip": "127.0.0.1", "published": 5435, "target": 5432}, "6543:5432"]
+                 {"host_ip": "127.0.0.1", "published": 5435, "target": 5432}, "${LOCAL}:5436:5432"]
+        public = ["6543:5432", "${PUBLIC:-127.0.0.1}:6544:5432"]
+        ports += public
+        write("prod.env", "LOCAL=127.0.0.1\nPUBLIC=0.0.0.0\n")
         write("compose.yml", WITH_DATABASE.replace("    volumes:", f"    ports: {json.dumps(ports)}\n    volumes:"))
         swarmplan("init")
-        fix("cluster.toml")
-        self.assertEqual(yaml.safe_load(read(RECIPE))["services"]["db"]["ports"], ["6543:5432"])
-        self.assertIn("does not publish the ports 127.0.0.1:5432:5432", read("recipes/postgres/BEFORE-DEPLOY.md"))
+        fix("cluster.toml", "--env-file", "prod.env")
+        self.assertEqual(yaml.safe_load(read(RECIPE))["services"]["db"]["ports"], public)
+        self.assertRegex(read("recipes/postgres/BEFORE-DEPLOY.md"), "not publish the ports 127.0.0.1:5432:5432.* 5435")
 
     def test_a_stack_file_keeps_the_port_whose_address_docker_ignores(self):
         write("stack.yml", WITH_DATABASE.replace("    volumes:", "    ports: ['127.0.0.1:5432:5432']\n    volumes:"))
+        warning = "opens the port 127.0.0.1:5432:5432 to other machines"
+        self.assertIn(warning, one_line(swarmplan("init", "--recipe", "postgres", "-").stderr))
         fix("stack.yml")
+        self.assertIn(warning, read("recipes/postgres/BEFORE-DEPLOY.md"))
         self.assertEqual(yaml.safe_load(read(RECIPE))["services"]["db"]["ports"], ["127.0.0.1:5432:5432"])
 
     def test_later_commands_keep_a_service_that_moved_into_a_recipe(self):

@@ -73,6 +73,8 @@ TEST_CASE("the folder depends on the product, its major version and its settings
       {"minio/minio", "/export", "command: 'server --quiet --console-address :9001 /data'", "may_stop"},
       {"minio/minio", "/data", "command: server --certs-dir /certs --sftp=ssh-private-key=/key /data", "recovers"},
       {"minio/minio", "/data", "command: server /data/1 /data/2 --certs-dir /certs", "recovers"},
+      {"minio/minio", "/data", "command: server --address= --certs-dir /certs /data", "recovers"},
+      {"minio/minio", "/data", "entrypoint: [sh, -c, 'minio server /data; /bin/sleep 5']", "recovers"},
       {"minio/minio", "/d1", "command: server /d1 /d2 /d3 /d4", "may_stop"},
       {"gitea/gitea:1.22", "/backup", "", "may_stop"},
       {"azure-sql-edge", "/import", "", "may_stop"},

@@ -76,10 +76,11 @@ text::Finding finding_of(const std::string& name, const model::Service& service,
             .help = how_to_meet(*service.constraints[*room.unmet])};
   if (on_managers.nodes + on_managers.drained > 0)
     return {
-        .message = fmt::format("services.{} asks for a manager, but a service of a spec runs on workers unless `on` "
-                               "says otherwise: its tasks stay pending forever",
+        .message = fmt::format("services.{}: a manager meets its constraints and no worker does, but a service of a "
+                               "spec runs on workers unless `on` says otherwise: its tasks stay pending forever",
                                name),
-        .help = "write on = \"manager\", and managers = { availability = \"active\" } under [defaults]"};
+        .help = "write on = \"manager\", and managers = { availability = \"active\" } under [defaults]. If it should "
+                "run on workers, change `where` or the workers"};
   return {.message = fmt::format("services.{}: no node of the Swarm meets all of its constraints, though each is met "
                                  "by some: its tasks stay pending forever",
                                  name),
