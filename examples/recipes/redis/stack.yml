@@ -88,6 +88,8 @@ x-member-script: &member-script |
 
   # Returns when this server has copied the primary, or is the primary. Sets `primary` to its address.
   join() {
+    # A survey must include this server, or its count is not compared and its Sentinel does not know it.
+    while kill -0 "$$server" && [ -z "$$(describe 127.0.0.1 "$$waiting")" ]; do sleep 1; done
     since=$$(date +%s) before=''
     while kill -0 "$$server"; do
       survey

@@ -37,7 +37,7 @@ function(add_redis_order case part)
   add_script_test(recipe_valkey_${case} PART recipes NEEDS recipe_images COMMAND ${words} ${SWARMPLAN})
 endfunction()
 
-foreach(case late_replica no_known_replica absent_replica empty_primary passwords modules)
+foreach(case late_replica no_known_replica slow_start absent_replica empty_primary passwords modules)
   add_redis_order(${case} engines)
 endforeach()
 foreach(case former_addresses stale_member stale_and_empty stale_survivor isolated_primary count_goes_on)
