@@ -18,7 +18,7 @@ add_script_test(follow_advice COMMAND comparisons/advice/follow_advice.py ${SWAR
 foreach(name known_fixes known_moves known_questions known_recipe_files)
   add_script_test(${name} PROGRAM git COMMAND comparisons/advice/${name}.py ${SWARMPLAN})
 endforeach()
-foreach(name several_stacks environments repositories second_plan)
+foreach(name several_stacks named_stacks environments repositories second_plan)
   add_script_test(${name} PROGRAM git COMMAND comparisons/advice/${name}.py ${SWARMPLAN})
 endforeach()
 add_random_test(random_moves 200 2000 comparisons/advice/random_moves.py)

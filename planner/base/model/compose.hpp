@@ -28,6 +28,7 @@ struct ComposeObjects {
 struct LeftOutService {
   std::string name;
   std::vector<std::string> aliases;  // its other names on the networks
+  std::string stack = {};            // as Service::stack
 };
 
 /// The files merged into one tree, with the position of every value. It has the form that deploy accepts; in a

@@ -16,6 +16,11 @@ const Text& missing_text() {
   return kMissing;
 }
 
+Text without_stack(const Text& name, std::string_view stack) {
+  if (stack.empty() || !name->starts_with(std::string(stack) + "_")) return name;
+  return {name->substr(stack.size() + 1), name.where};
+}
+
 }  // namespace
 
 bool PortMapping::has_variable() const {
@@ -58,6 +63,16 @@ std::string_view Service::label(std::string_view key) const {
 std::string_view Service::stack() const {
   const std::string_view stack = label(kStackLabel);
   return name.starts_with(std::string(stack) + "_") ? stack : std::string_view();
+}
+
+std::string Service::declared_key() const { return *without_stack(declared_name(), stack()); }
+
+Text Service::source_in_stack(const Mount& mount) const {
+  return mount.source_before_join.is_given() ? mount.source_before_join : without_stack(mount.source, stack());
+}
+
+Text Service::source_in_stack(const FileGrant& grant) const {
+  return grant.source_before_join.is_given() ? grant.source_before_join : without_stack(grant.source, stack());
 }
 
 const Resources& Service::reserved() const {

@@ -42,6 +42,7 @@ struct Mount {
   std::vector<std::string> options{};         // of the short form: "ro", "nocopy"
   std::vector<yaml::YamlField> other_keys{};  // of the long form: bind, volume, tmpfs and consistency
   text::SourceRange where{};
+  Text source_before_join{};  // Joining stacks replaces the key in `source` with the name that Docker uses.
 };
 
 /// A secret or config that a service uses.
@@ -51,6 +52,7 @@ struct FileGrant {
   Text uid{}, gid{};
   Value<int> mode{};  // permission bits
   text::SourceRange where{};
+  Text source_before_join{};  // as in Mount
 };
 
 /// A network that a service joins.
@@ -166,6 +168,11 @@ struct Service {
   std::string_view stack() const;
   /// The name without that prefix.
   std::string key() const { return name.substr(stack().empty() ? 0 : stack().size() + 1); }
+  /// Returns `declared_name` without that prefix.
+  std::string declared_key() const;
+  /// Returns the source as the service's own stack knows it: "data" for the volume shop_data of the stack shop.
+  Text source_in_stack(const Mount& mount) const;
+  Text source_in_stack(const FileGrant& grant) const;
 
   // Each of these is empty if the part that holds it is missing.
   const Resources& reserved() const;

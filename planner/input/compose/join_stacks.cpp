@@ -85,6 +85,14 @@ std::vector<model::Text*> references_of(model::Service& service, std::string_vie
   return names;
 }
 
+void remember_sources(model::StackContent& content) {
+  for (model::Service& service : content.services) {
+    for (model::Mount& mount : service.volumes) mount.source_before_join = mount.source;
+    for (auto* grants : {&service.secrets, &service.configs})
+      for (model::FileGrant& grant : *grants) grant.source_before_join = grant.source;
+  }
+}
+
 /// The default network and the objects of the spec's services need no definition.
 yaml::YamlField implied_object(const model::Text& name, std::string_view section) {
   yaml::YamlField object{*name, name.where, yaml::new_mapping()};
@@ -145,6 +153,7 @@ model::StackContent join_stacks(std::span<model::StackSource> stacks, std::vecto
        {"volumes", &model::ComposeObjects::volumes},
        {"secrets", &model::ComposeObjects::secrets},
        {"configs", &model::ComposeObjects::configs}}};
+  std::ranges::for_each(contents, remember_sources);
   model::StackContent joined;
   yaml::YamlValue root = yaml::new_mapping();
   for (const auto& [section, definitions] : kObjects) {
@@ -162,6 +171,7 @@ model::StackContent join_stacks(std::span<model::StackSource> stacks, std::vecto
     for (model::Service& service : content.services) add_service(stacks[i].name, std::move(service), joined);
     add_written_services(stacks[i].name, content.tree, yaml::mapping_in(root, "services"));
     joined.has_env_values = joined.has_env_values || content.has_env_values;
+    for (model::LeftOutService& service : content.left_out) service.stack = stacks[i].name;
     std::ranges::move(content.left_out, std::back_inserter(joined.left_out));
   }
   std::ranges::stable_sort(joined.services, {}, &model::Service::name);

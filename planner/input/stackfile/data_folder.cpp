@@ -184,7 +184,9 @@ std::optional<std::string> weakest_minio_drive(const model::Service& service, co
     values = words[at].starts_with('-') ? values_of(words[at]) : values - 1;
   if (at >= words.size()) return std::nullopt;
   // The words do not show where a command of a script ends, so the next path may be a program.
-  const auto is_script = [](const model::Text& text) { return text->find_first_of(";\n") < text->size() - 1; };
+  const auto is_script = [](const model::Text& text) {
+    return text->find_first_of(";\n", text->find("server")) < text->size() - 1;
+  };
   if (std::ranges::any_of(service.command, is_script) || std::ranges::any_of(service.entrypoint, is_script))
     return words[at];
   while (at + 1 < words.size() && words[at + 1].starts_with('/') && is_covered(service, {words[at], ""})) ++at;

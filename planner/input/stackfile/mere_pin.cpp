@@ -46,12 +46,9 @@ bool restricts(const std::string& word) {
 
 /// Returns the names of the service and of its volumes in lower case, without the name of their stack.
 std::vector<std::string> own_names(const model::Service& service) {
-  std::vector<std::string> names{text::lower_case(service.name)};
+  std::vector<std::string> names{text::lower_case(service.key())};
   for (const model::Mount& mount : service.volumes)
-    if (mount.type == "volume") names.push_back(text::lower_case(*mount.source));
-  const std::string prefix = text::lower_case(service.stack()) + "_";
-  for (std::string& name : names)
-    if (name.starts_with(prefix)) name.erase(0, prefix.size());
+    if (mount.type == "volume") names.push_back(text::lower_case(*service.source_in_stack(mount)));
   return names;
 }
 

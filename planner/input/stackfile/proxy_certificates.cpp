@@ -48,9 +48,9 @@ bool is_acme_storage_of_traefik(const model::Service& service, const model::Moun
   const auto is_inside = [&](const std::string& file) {
     return catalogue::lies_under(file.starts_with('/') ? file : "/" + file, *mount.target);
   };
+  const std::string volume = mount.type == "bind" ? "" : *service.source_in_stack(mount);
   return std::ranges::any_of(acme_files(service), is_inside) || mentions(*mount.target, "acme") ||
-         mentions(*mount.target, "letsencrypt") || (mount.type != "bind" && mentions(*mount.source, "acme")) ||
-         (mount.type != "bind" && mentions(*mount.source, "letsencrypt"));
+         mentions(*mount.target, "letsencrypt") || mentions(volume, "acme") || mentions(volume, "letsencrypt");
 }
 
 bool is_state_of_caddy(const model::Mount& mount) {

@@ -65,7 +65,7 @@ std::vector<model::Attachment> attachments_of(const model::Service& service) {
   std::vector<model::Attachment> networks = service.networks;
   if (service.part_of.empty()) return networks;
   if (networks.empty()) networks.push_back({"default"});
-  const std::string alias = service.part_of.substr(service.name.size() - service.key().size());
+  const std::string alias = service.declared_key();
   for (model::Attachment& network : networks) network.aliases.insert(network.aliases.begin(), alias);
   return networks;
 }

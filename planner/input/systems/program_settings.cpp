@@ -119,10 +119,10 @@ ProgramSettings settings_of(const model::Service& service) {
   }
   result.text = text::lower_case(result.text);
   for (const model::Mount& mount : service.volumes)
-    result.files += plain_text(mount.source) + " " + plain_text(mount.target) + " ";
+    result.files += plain_text(service.source_in_stack(mount)) + " " + plain_text(mount.target) + " ";
   for (const auto* grants : {&service.configs, &service.secrets})
     for (const model::FileGrant& grant : *grants)
-      result.files += plain_text(grant.source) + " " + plain_text(grant.target) + " ";
+      result.files += plain_text(service.source_in_stack(grant)) + " " + plain_text(grant.target) + " ";
   return result;
 }
 

@@ -82,7 +82,7 @@ class RoleFinder {
   void check_labels(std::size_t service);
   void follow_uses(std::size_t user, const std::vector<model::Text>& names, std::string_view key,
                    std::vector<text::Finding>& errors);
-  std::string nearest_name(std::string_view name);
+  std::string nearest_name(std::string_view name, const std::string& stack);
   void infer_uses(std::size_t user);
   void add_bound_members(std::size_t user, const std::set<std::size_t>& named);
   void add_routes(std::size_t proxy);
@@ -165,14 +165,17 @@ void RoleFinder::check_labels(std::size_t service) {
   }
 }
 
-std::string RoleFinder::nearest_name(std::string_view name) {
+std::string RoleFinder::nearest_name(std::string_view name, const std::string& stack) {
   if (++suggested_ > kMostNamesSuggested) return "";
   std::vector<std::string> known{"database", "storage"};
   known.insert(known.begin(), quorums_.begin(), quorums_.end());
   for (const NamedService& named : services_)
     known.push_back(named.stack.empty() ? named.service->name : short_name(named));
   const std::vector<std::string_view> views(known.begin(), known.end());
-  return std::string(text::meant_word(name, views));
+  const std::string nearest(text::meant_word(name, views));
+  // A short name that several other stacks have does not choose a service.
+  const auto service = std::ranges::find(services_, nearest, short_name);
+  return service != services_.end() && names_.named(nearest, stack).empty() ? service->service->name : nearest;
 }
 
 void RoleFinder::follow_uses(std::size_t user, const std::vector<model::Text>& names, std::string_view key,
@@ -191,7 +194,7 @@ void RoleFinder::follow_uses(std::size_t user, const std::vector<model::Text>& n
     role.uncertainty =
         fmt::format("it is declared to use {}, which is not a service or a quorum", text::shortened(*name));
     if (name->starts_with('$')) continue;
-    const std::string near = nearest_name(*name);
+    const std::string near = nearest_name(*name, named.stack);
     errors.push_back(
         {.message = fmt::format("services.{}.{}: there is no service or quorum {}{}", named.service->name, key,
                                 text::shortened(*name), near.empty() ? "" : fmt::format("; did you mean {}?", near)),

@@ -46,10 +46,10 @@ std::string last_word_of(const std::string& name) {
 }
 
 /// The name of a volume or a host folder counts only if it leaves no doubt.
-bool holds_uploads(const ServiceMount& user) {
+bool holds_uploads(const model::Service& service, const model::Mount& mount) {
   constexpr std::string_view kSure = " upload uploads media mediafiles attachments photos avatars ";
-  const std::string target = last_word_of(*user.mount->target);
-  return text::is_listed(target, kSure) || text::is_listed(last_word_of(*user.mount->source), kSure) ||
+  const std::string target = last_word_of(*mount.target);
+  return text::is_listed(target, kSure) || text::is_listed(last_word_of(*service.source_in_stack(mount)), kSure) ||
          text::is_listed(target, " files images pictures documents static staticfiles assets ");
 }
 
@@ -109,7 +109,7 @@ SharedMount SharedMounts::with_writers(SharedMount shared, const ServiceMounts& 
     if (std::string why = why_mount_stays(input_, *user); !why.empty()) return {std::move(why)};
     if (input_.index.data_places().of(service, *user->mount).reach == stackfile::DataReach::none) continue;
     if (std::string why = why_data_must_stay_local(input_, user->service); !why.empty()) return {std::move(why)};
-    if (!holds_uploads(*user)) shared.content = Content::unknown;
+    if (!holds_uploads(service, *user->mount)) shared.content = Content::unknown;
     if (!systems::must_write_alone(service) && !stackfile::is_folder_of_store(*user->mount->target) &&
         !stackfile::find_sqlite(service))
       continue;
@@ -125,13 +125,15 @@ SharedMount SharedMounts::of_volume(const std::string& volume) {
   const MountIndex& mounts = input_.mounts();
   const ServiceMounts users = mounts.of_volume(volume);
   if (users.empty()) return {fmt::format("a variable hides whether {} is a volume or a path", volume)};
-  const auto stack_of = [&](const ServiceMount* user) { return input_.cluster.services[user->service].stack(); };
-  const std::string_view stack = stack_of(users.front());
+  const auto stack_and_key = [&](const ServiceMount* user) {
+    const model::Service& service = input_.cluster.services[user->service];
+    return std::pair(service.stack(), *service.source_in_stack(*user->mount));
+  };
+  const auto [stack, key] = stack_and_key(users.front());
   const std::string& path = users.front()->path;
-  if (mounts.has_twin(volume) || std::ranges::count(users, stack, stack_of) != std::ssize(users) ||
+  if (mounts.has_twin(volume) || std::ranges::count(users, std::pair(stack, key), stack_and_key) != std::ssize(users) ||
       (!path.empty() && mounts.under(mounts.outermost(path)).size() != users.size()))
     return {fmt::format("other mounts reach the data of the volume {} under another name", volume)};
-  const std::string key = volume.substr(stack.empty() ? 0 : stack.size() + 1);
   for (const int file : input_.files_of_stack(stack))
     if (const yaml::YamlValue* definition = input_.definition(file, "volumes", key))
       if (std::string why = why_definition_stays(*definition, volume, !path.empty()); !why.empty())

@@ -31,12 +31,12 @@ class StorageKeys {
 
   void move_volume(const std::string& name, const std::string& folder) {
     const ServiceMounts mounts = input_.mounts().of_volume(name);
-    const std::string_view stack = cluster_.services[mounts.front()->service].stack();
-    const std::string key = name.substr(stack.empty() ? 0 : stack.size() + 1);
+    const model::Service& user = cluster_.services[mounts.front()->service];
+    const std::string key = *user.source_in_stack(*mounts.front()->mount);
     const Phrase moved{"moved the volume ", key, " to " + root_, "", "moved the volumes "};
 
     bool is_defined = false;
-    for (const int file : input_.files_of_stack(stack))
+    for (const int file : input_.files_of_stack(user.stack()))
       if (const yaml::YamlValue* definition = input_.definition(file, "volumes", key)) {
         redefine(file, key, *definition, folder);
         draft_.summary[file].push_back(moved);
@@ -123,14 +123,7 @@ class StorageKeys {
       if ((mount.type != "bind" && mount.type != "volume") || !mount.other_keys.empty())
         draft_.obstacle = fmt::format("a mount of {} has options that swarmplan cannot write again", service.name);
       const auto source = sources.find(mount.where);
-      std::string from = source == sources.end() ? *mount.source : source->second;
-      if (const std::string prefix = std::string(service.stack()) + "_";
-          cluster_.joins_stacks && !from.starts_with('/')) {
-        if (from.starts_with(prefix))
-          from.erase(0, prefix.size());
-        else if (!from.empty())
-          draft_.obstacle = fmt::format("swarmplan cannot write the volume {} of {} again", from, service.name);
-      }
+      const std::string from = source == sources.end() ? *service.source_in_stack(mount) : source->second;
       list.push_back((from.empty() ? "" : from + ":") + *mount.target + (*mount.read_only ? ":ro" : ""));
     }
     draft_.spec.push_back(
@@ -149,7 +142,7 @@ class StorageKeys {
 /// Warns of services with mounts that a Compose profile leaves out of the plan. The Cluster lacks their mounts.
 void note_profiles(const WrittenInput& input, Draft& draft) {
   for (const model::LeftOutService& service : input.cluster.compose_source.left_out)
-    for (const int file : input.files_of_stack(""))
+    for (const int file : input.files_of_stack(service.stack))
       if (const yaml::YamlValue* written = input.definition(file, "services", service.name);
           written != nullptr && written->find("volumes") != nullptr)
         draft.left_behind.push_back({"The bound folders of ", service.name,

@@ -77,14 +77,29 @@ class Moves(InOwnFolder):
                 ("up:/app/media", "up:/www:ro", {"up": {"driver": "zfs"}}, "has a driver or a device"),
                 ("up:/app/media", "up:/www:ro", {"up": {"driver_opts": {"type": "ext4", "device": "/dev/sdb"}}},
                  "has a driver or a device"),
+                ("up:/app/media", "up:/www:ro", {"up": {"name": "uploads", "driver": "zfs"}}, "has a driver"),
                 ("/srv/up:/app/media", "/srv:/from:ro", {}, "second mounts all of /srv"),
                 ("./up:/app/media", ".:/code:ro", {}, "second mounts the whole folder of the project"),
                 ("/srv/up:/app/media", "/mnt/shared/srv/up/own:/app/media", {}, "where another mount has data"),
                 ("${DATA:-../up}:/app/media", "/mnt/shared/x:/app/media", {}, "would lead to another folder")]:
-            with self.subTest(why):
-                two_mounts(first, second, volumes)
-                self.assertIn(why, one_line(fix("stack.yml", *SHARED)))
-                self.assertEqual((stack()["services"]["first"]["volumes"], stack()["volumes"]), ([first], volumes))
+            for given in ("stack.yml", "--stack=shop=stack.yml"):
+                with self.subTest(why, given=given):
+                    two_mounts(first, second, volumes)
+                    self.assertIn(why, one_line(fix(given, *SHARED)))
+                    self.assertEqual((stack()["services"]["first"]["volumes"], stack()["volumes"]), ([first], volumes))
+
+    def test_a_named_stack_moves_a_volume_whose_name_lacks_that_of_the_stack(self):
+        for name, definition in [("up", {"external": True}), ("x", {"name": "x"}), ("uploads", {"name": "uploads"}),
+                                 ("shop_other", {"name": "shop_other"})]:
+            for form in ("files", "compose"):
+                with self.subTest(name, form=form):
+                    two_mounts("up:/app/media", "up:/www:ro", {"up": definition, "other": {"name": "y"}})
+                    write("cluster.toml", f'{ZONES}[stacks.shop]\n{form} = "stack.yml"\n')
+                    said = one_line(with_steps(fix("cluster.toml", "--unsafe", *SHARED)))
+                    self.assertIn(f"""{name})" /mnt/shared/{name}""", said)
+                    self.assertEqual(stack()["volumes"]["up"]["driver_opts"]["device"], f"/mnt/shared/{name}")
+                    self.assertEqual(stack()["volumes"]["other"], {"name": "y"})
+                    self.assertEqual(stack()["services"]["first"]["volumes"], ["up:/app/media"])
 
     def test_no_two_volumes_get_the_same_name(self):
         for root, volumes in [("/mnt/shared", {"up.a": None, "up-a": None}), ("/данные", {"__": None, "up": None}),

@@ -75,6 +75,7 @@ TEST_CASE("the folder depends on the product, its major version and its settings
       {"minio/minio", "/data", "command: server /data/1 /data/2 --certs-dir /certs", "recovers"},
       {"minio/minio", "/data", "command: server --address= --certs-dir /certs /data", "recovers"},
       {"minio/minio", "/data", "entrypoint: [sh, -c, 'minio server /data; /bin/sleep 5']", "recovers"},
+      {"minio/minio", "/data", "entrypoint: [sh, -c, 'sleep 1; minio server /data /more']", "may_stop"},
       {"minio/minio", "/d1", "command: server /d1 /d2 /d3 /d4", "may_stop"},
       {"gitea/gitea:1.22", "/backup", "", "may_stop"},
       {"azure-sql-edge", "/import", "", "may_stop"},

@@ -121,6 +121,21 @@ TEST_CASE("the spec wins over a label") {
   }
 }
 
+TEST_CASE("a name in uses that two other stacks have is answered with a whole name") {
+  const TemporaryFolder folder;
+  const WorkingFolder working(folder.path);
+  folder.write("db.yml", "services:\n  db: {image: x}\n");
+  folder.write("web.yml", "services:\n  web: {image: x}\n");
+  folder.write("cluster.toml", R"([fra]
+a = { managers = 1, workers = 1 }
+[stacks]
+a.files = "db.yml"
+b.files = "db.yml"
+c = { compose = "web.yml", services.web.uses = ["db"] }
+)");
+  CHECK(has(GivenStack::words({"report"}), "did you mean a_db?"));
+}
+
 TEST_CASE("a name in uses that does not exist is an error at its line, with the nearest name") {
   {
     const GivenStack given("  web: {image: x}\n  redis: {image: redis}\n",

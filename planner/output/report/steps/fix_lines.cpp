@@ -24,9 +24,16 @@ std::string dotted_key(std::span<const std::string> keys) {
   return fmt::to_string(fmt::join(written, "."));
 }
 
-/// Several steps may add to the lists of [stack], so each names only its own item.
+/// Returns the keys that go into a header, such as [services.web] or [stacks.shop.services.web].
+std::span<const std::string> table_keys_of(const toml_text::KeyChange& change) {
+  const std::size_t deepest = change.path.front() == "stacks" ? 4 : 2;
+  return std::span(change.path).first(std::min(deepest, change.path.size() - 1));
+}
+
+/// Several steps may add to the lists of [stack] and [stacks.NAME], so each names only its own item.
 bool is_told_in_words(const toml_text::KeyChange& change) {
-  return change.kind == SpecEdit::remove || change.path.front() == "stack";
+  return change.kind == SpecEdit::remove || change.path.front() == "stack" ||
+         (change.path.front() == "stacks" && table_keys_of(change).size() == 2);
 }
 
 /// A long list gets a line for each item.
@@ -50,7 +57,7 @@ std::vector<std::string> spec_lines(const file_edits::Draft& draft, bool guesses
   for (const auto& [change, kept] : draft.spec) {
     if (is_told_in_words(change)) continue;
     const std::span<const std::string> path(change.path);
-    const std::size_t depth = std::min<std::size_t>(2, path.size() - 1);
+    const std::size_t depth = table_keys_of(change).size();
     const std::string table = "[" + dotted_key(path.first(depth)) + "]", key = dotted_key(path.subspan(depth));
     const bool hints = guesses_node && table == kLabelsTable;
     if (std::exchange(last_table, table) != table)
@@ -159,8 +166,8 @@ std::vector<std::string> clauses_of(const file_edits::WrittenInput& input, const
     if (const toml_text::KeyChange& change = key.change; change.kind == SpecEdit::remove)
       removed["the service " + change.path.back()].push_back(input.facts.file);
     else if (is_told_in_words(change))
-      additions.push_back(fmt::format("add {} to the list {} in [stack] of {}", text::enumerate(change.values),
-                                      change.path.back(), input.facts.file));
+      additions.push_back(fmt::format("add {} to the list {} in [{}] of {}", text::enumerate(change.values),
+                                      change.path.back(), dotted_key(table_keys_of(change)), input.facts.file));
 
   std::vector<std::string> clauses;
   clauses.reserve(removed.size() + additions.size());

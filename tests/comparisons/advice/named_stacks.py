@@ -1,0 +1,72 @@
+"""named_stacks.py SWARMPLAN: checks that the name of a stack changes neither its verdict nor its fixes."""
+import sys
+import unittest
+
+import yaml
+from fix_cases import SHARED, ZONES, InOwnFolder, read, stack, write
+from fix_runs import application_of, fix, one_line, swarmplan, with_steps
+
+WEB = {"image": "shop/web:1", "ports": ["80:80"]}
+LISTED = ZONES + '[stacks.shop]\ncompose = "stack.yml"\n'
+
+
+def write_stack(services, **sections):
+    write("stack.yml", yaml.safe_dump({"services": services, "volumes": {"data": None}, **sections}))
+
+
+def parts_of(*arguments):
+    return sorted((part["kind"], part["members"], part["required"], part["states"]["node"])
+                  for part in application_of(*arguments)["parts"])
+
+
+class NamedStacks(InOwnFolder):
+    def test_the_name_of_a_stack_is_not_a_sign_of_what_a_service_is(self):
+        for name, service in [
+                ("admin", {"image": "shop/my-postgres:1", "environment": {"POSTGRES_PASSWORD": "a"}}),
+                ("acme", {"image": "traefik:v3.6", "ports": ["80:80"], "volumes": ["data:/rules"]}),
+                ("media", {"image": "shop/app:1", "volumes": ["data:/data"], "deploy": {"replicas": 3}}),
+                ("sockshop", {**WEB, "volumes": ["data:/run/orders"]})]:
+            with self.subTest(name):
+                write_stack({"main": service})
+                self.assertEqual(parts_of(f"--stack={name}=stack.yml"), parts_of("stack.yml"))
+                self.assertNotIn(application_of("stack.yml")["verdict"]["node"], ("works", "recovers"))
+
+    def test_the_server_that_creates_a_redis_cluster_is_one_of_its_members(self):
+        names = [f"redis-{number}" for number in range(6)]
+        services = {name: {"image": "bitnami/redis-cluster:7.2", "environment": {"REDIS_NODES": " ".join(names)}}
+                    for name in names}
+        services["redis-5"]["environment"].update(REDIS_CLUSTER_CREATOR="yes", REDIS_CLUSTER_REPLICAS="1")
+        write_stack(services)
+        self.assertIn(("quorum", 6, True, "may_stop"), parts_of("--stack=shop=stack.yml"))
+
+    def test_the_key_of_a_volume_says_what_it_holds_and_which_pin_it_has(self):
+        pinned = {"placement": {"constraints": ["node.labels.uploads == true"]}}
+        for given in ("stack.yml", "--stack=shop=stack.yml"):
+            write_stack({"web": {**WEB, "volumes": ["uploads:/app/var"], "deploy": pinned}},
+                        volumes={"uploads": {"name": "shop_v2"}})
+            fix(given, *SHARED)
+            self.assertIn("driver_opts", stack()["volumes"]["uploads"])
+            self.assertNotIn("node.labels", read("stack.yml"))
+
+    def test_a_service_that_a_profile_leaves_out_is_named(self):
+        write_stack({"web": {**WEB, "volumes": ["/srv/up:/app/media"]},
+                     "saver": {"image": "shop/saver:1", "profiles": ["ops"], "volumes": ["/srv/up:/from:ro"]}})
+        write("cluster.toml", LISTED)
+        self.assertIn("The bound folders of saver did not move", one_line(with_steps(fix("cluster.toml", *SHARED))))
+
+    def test_the_steps_add_a_recipe_to_the_files_of_the_stack(self):
+        write_stack({"db": {"image": "postgres:17", "environment": {"POSTGRES_PASSWORD": "a"},
+                            "volumes": ["data:/var/lib/postgresql/data"]}})
+        for key in ("compose", "files"):
+            write("cluster.toml", LISTED.replace("compose", key))
+            said = one_line(swarmplan("report", "--details").stdout)
+            self.assertIn(f'add "recipes/postgres/stack.yml" to the list {key} in [stacks.shop]', said)
+            self.assertNotIn(f"{key} = [", said)
+
+    def test_the_steps_name_the_table_of_a_service(self):
+        write_stack({"web": WEB})
+        write("cluster.toml", LISTED + "[stacks.shop.services.web]\nreplicas = 1\n")
+        self.assertIn("[stacks.shop.services.web] replicas = 2", one_line(swarmplan("report", "--details").stdout))
+
+
+unittest.main(argv=sys.argv[:1] + sys.argv[2:])
