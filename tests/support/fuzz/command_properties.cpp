@@ -4,7 +4,6 @@
 #include <map>
 #include <nlohmann/json.hpp>
 #include <regex>
-#include <sstream>
 #include <vector>
 
 #include "planner/base/text/text_position.hpp"
@@ -12,6 +11,7 @@
 #include "planner/input/intake/large_dump.hpp"
 #include "planner/input/intake/take_in.hpp"
 #include "planner/input/live/read_dump.hpp"
+#include "tests/support/fuzz/made_stacks.hpp"
 #include "tests/support/fuzz/stack_text_properties.hpp"
 #include "tests/support/outcome.hpp"
 
@@ -56,19 +56,6 @@ std::string broken_verdict(const std::vector<std::string>& files, const std::vec
       return "report promises more than simulate after the loss of " + node;
   }
   return "";
-}
-
-std::map<std::string, std::string> files_of_project(std::string_view project) {
-  constexpr std::string_view kMark = "--- ";
-  std::map<std::string, std::string> files;
-  std::istringstream lines{std::string(project)};
-  std::string path;
-  for (std::string line; std::getline(lines, line);)
-    if (line.starts_with(kMark))
-      path = line.substr(kMark.size());
-    else
-      files[path] += line + "\n";
-  return files;
 }
 
 /// Returns the verdicts on the application and on each stack, or null if the spec is refused.
@@ -131,8 +118,11 @@ std::string broken_by_stacks(std::string_view project) {
 
   if (std::string broken = broken_verdict({"cluster.toml"}, {"fra-a-manager-1", "fra-a-worker-1"}); !broken.empty())
     return broken;
-  const std::vector<std::string> calls[] = {
-      {"lint", "."}, {"report", "--diff"}, {"report", "--stack", "shop"}, {"init", "found.toml"}};
+  const std::vector<std::string> calls[] = {{"lint", "."},
+                                            {"report", "--diff"},
+                                            {"report", "--diff", "--unsafe", "--shared", "/mnt/shared"},
+                                            {"report", "--stack", "shop"},
+                                            {"init", "found.toml"}};
   for (const std::vector<std::string>& words : calls)
     if (std::string broken = broken_outcome(words.front(), cli::test::run(words)); !broken.empty()) return broken;
 

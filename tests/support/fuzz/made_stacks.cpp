@@ -1,5 +1,7 @@
 #include "tests/support/fuzz/made_stacks.hpp"
 
+#include <sstream>
+
 #include "tests/support/fuzz/choices.hpp"
 
 namespace planner::test {
@@ -87,6 +89,19 @@ std::string made_stacks(std::string_view bytes) {
     if (choices.ended()) break;
   }
   return specs + stacks;
+}
+
+std::map<std::string, std::string> files_of_project(std::string_view project) {
+  constexpr std::string_view kMark = "--- ";
+  std::map<std::string, std::string> files;
+  std::istringstream lines{std::string(project)};
+  std::string path;
+  for (std::string line; std::getline(lines, line);)
+    if (line.starts_with(kMark))
+      path = line.substr(kMark.size());
+    else
+      files[path] += line + "\n";
+  return files;
 }
 
 }  // namespace planner::test

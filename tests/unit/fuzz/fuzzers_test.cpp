@@ -11,7 +11,9 @@
 #include "tests/support/fuzz/made_folder.hpp"
 #include "tests/support/fuzz/made_inputs.hpp"
 #include "tests/support/fuzz/made_spec.hpp"
+#include "tests/support/fuzz/made_stacks.hpp"
 #include "tests/support/fuzz/plan_properties.hpp"
+#include "tests/support/outcome.hpp"
 #include "tests/support/random_cases.hpp"
 #include "tests/support/repository.hpp"
 
@@ -89,6 +91,19 @@ TEST_CASE("many made specs are valid, so that they reach the later stages") {
   int valid = 0;
   for (int round = 0; round < test::cases(40); ++round)
     valid += layout::read_cluster(made_spec(random_bytes(random, 300)), "spec.toml").cluster.has_value();
+  CHECK(valid >= 15);
+}
+
+TEST_CASE("many made projects with several stacks are valid, so that they get a verdict") {
+  std::mt19937 random(7);
+  int valid = 0;
+  for (int round = 0; round < 40; ++round) {
+    const cli::test::TemporaryFolder folder;
+    const cli::test::WorkingFolder working(folder.path);
+    for (const auto& [path, content] : files_of_project(made_stacks(random_bytes(random, 300))))
+      folder.write(path, content);
+    valid += cli::test::run({"report", "cluster.toml"}).code != 2;
+  }
   CHECK(valid >= 15);
 }
 
