@@ -103,8 +103,9 @@ const Product* database_in_custom_image(const model::Service& service, const std
     if (database.role != Role::database) continue;
     if (keeps_files_of(database, service, image) ||
         (is_named_after(database, image) && !looks_like_application(service)))
-      return any_among(image, kBesideDatabase) || any_among(words_in_name(service.key()), kBesideDatabase) ? nullptr
-                                                                                                           : &database;
+      return any_among(image, kBesideDatabase) || any_among(words_in_name(service.declared_key()), kBesideDatabase)
+                 ? nullptr
+                 : &database;
   }
   return nullptr;
 }

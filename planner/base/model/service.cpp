@@ -16,7 +16,8 @@ const Text& missing_text() {
   return kMissing;
 }
 
-Text without_stack(const Text& name, std::string_view stack) {
+Text without_stack(const Text& name, const Service& service) {
+  const std::string_view stack = service.dumped_stack.empty() ? service.stack() : service.dumped_stack;
   if (stack.empty() || !name->starts_with(std::string(stack) + "_")) return name;
   return {name->substr(stack.size() + 1), name.where};
 }
@@ -65,14 +66,14 @@ std::string_view Service::stack() const {
   return name.starts_with(std::string(stack) + "_") ? stack : std::string_view();
 }
 
-std::string Service::declared_key() const { return *without_stack(declared_name(), stack()); }
+std::string Service::declared_key() const { return *without_stack(declared_name(), *this); }
 
 Text Service::source_in_stack(const Mount& mount) const {
-  return mount.source_before_join.is_given() ? mount.source_before_join : without_stack(mount.source, stack());
+  return mount.source_before_join.is_given() ? mount.source_before_join : without_stack(mount.source, *this);
 }
 
 Text Service::source_in_stack(const FileGrant& grant) const {
-  return grant.source_before_join.is_given() ? grant.source_before_join : without_stack(grant.source, stack());
+  return grant.source_before_join.is_given() ? grant.source_before_join : without_stack(grant.source, *this);
 }
 
 const Resources& Service::reserved() const {

@@ -149,6 +149,7 @@ struct Service {
   // Of a running Swarm that is known only in part.
   bool listed = false;             // only a table of its tasks has it: all but name, image and replicas is unknown
   bool placement_unknown = false;  // it is listed, or its placement depends on what the dump lacks of the nodes
+  std::string dumped_stack{};      // A dump shows that the service runs in this stack.
 
   // Of a part of a service that is split into zones.
   std::string part_of{};   // the name of that service, which the part has as an alias
@@ -168,7 +169,7 @@ struct Service {
   std::string_view stack() const;
   /// The name without that prefix.
   std::string key() const { return name.substr(stack().empty() ? 0 : stack().size() + 1); }
-  /// Returns `declared_name` without that prefix.
+  /// Returns `declared_name` without that prefix, or without that of `dumped_stack`.
   std::string declared_key() const;
   /// Returns the source as the service's own stack knows it: "data" for the volume shop_data of the stack shop.
   Text source_in_stack(const Mount& mount) const;

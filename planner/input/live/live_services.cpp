@@ -55,7 +55,8 @@ model::Service service_of(const Dump& dump, const DumpedService& dumped, const s
                          .reserve = dumped.reserve,
                          .restart = dumped.restart,
                          .listed = dumped.listed,
-                         .placement_unknown = dumped.placement_unknown};
+                         .placement_unknown = dumped.placement_unknown,
+                         .dumped_stack = dumped.stack};
   service.on = {model::Role::manager, model::Role::loadbalancer, model::Role::worker, model::Role::service};
   for (const model::Pair& label : dumped.labels)
     if (label.name->starts_with("swarmplan.") || catalogue::label_names_hosts(*label.name))

@@ -12,6 +12,9 @@
 
 namespace planner::file_edits {
 
+/// Returns true if the service may run on several nodes at once.
+bool has_several_tasks(const model::Service& service);
+
 /// Says what a mount holds, from the safest to move to the least safe.
 enum class Content { uploads, unknown, database };
 

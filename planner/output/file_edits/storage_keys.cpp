@@ -9,6 +9,7 @@
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/output/file_edits/draft_steps.hpp"
+#include "planner/output/file_edits/shared_mounts.hpp"
 #include "planner/output/file_edits/shared_paths.hpp"
 
 namespace planner::file_edits {
@@ -80,7 +81,7 @@ class StorageKeys {
   void add_user(const ServiceMount& each, DataMove& move) const {
     const model::Service& service = cluster_.services[each.service];
     move.services.push_back(service.name);
-    move.of_several_tasks = move.of_several_tasks || (service.count() > 1 && !*each.mount->read_only);
+    move.of_several_tasks = move.of_several_tasks || (has_several_tasks(service) && !*each.mount->read_only);
   }
 
   void redefine(int file, const std::string& key, const yaml::YamlValue& definition, const std::string& folder) {

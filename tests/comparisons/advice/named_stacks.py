@@ -1,4 +1,5 @@
 """named_stacks.py SWARMPLAN: checks that the name of a stack changes neither its verdict nor its fixes."""
+import json
 import sys
 import unittest
 
@@ -31,6 +32,18 @@ class NamedStacks(InOwnFolder):
                 self.assertEqual(parts_of(f"--stack={name}=stack.yml"), parts_of("stack.yml"))
                 self.assertNotIn(application_of("stack.yml")["verdict"]["node"], ("works", "recovers"))
 
+    def test_the_same_holds_for_a_running_swarm(self):
+        nodes = [{"ID": name, "Spec": {"Role": "manager", "Availability": "active"}, "Description": {"Hostname": name},
+                  "Status": {"State": "ready"}, "ManagerStatus": {"Reachability": "reachable"}} for name in "abc"]
+        volume = {"Type": "volume", "Source": "acme_data", "Target": "/rules"}
+        for name, container in [("acme", {"Image": "traefik:v3.6", "Mounts": [volume]}),
+                                ("admin", {"Image": "shop/my-postgres:1", "Env": ["POSTGRES_PASSWORD=a"]})]:
+            service = {"Name": f"{name}_main", "Labels": {"com.docker.stack.namespace": name},
+                       "Mode": {"Replicated": {"Replicas": 1}}, "TaskTemplate": {"ContainerSpec": container}}
+            write("dump.json", json.dumps([*nodes, {"ID": "s", "Spec": service}]))
+            with self.subTest(name):
+                self.assertEqual(application_of("dump.json")["verdict"]["node"], "may_stop")
+
     def test_the_server_that_creates_a_redis_cluster_is_one_of_its_members(self):
         names = [f"redis-{number}" for number in range(6)]
         services = {name: {"image": "bitnami/redis-cluster:7.2", "environment": {"REDIS_NODES": " ".join(names)}}
@@ -53,6 +66,19 @@ class NamedStacks(InOwnFolder):
                      "saver": {"image": "shop/saver:1", "profiles": ["ops"], "volumes": ["/srv/up:/from:ro"]}})
         write("cluster.toml", LISTED)
         self.assertIn("The bound folders of saver did not move", one_line(with_steps(fix("cluster.toml", *SHARED))))
+
+    def test_no_step_gives_two_stacks_of_one_file_the_same_folder(self):
+        write_stack({"web": {"image": "shop/web:1", "volumes": ["data:/app/uploads"]}})
+        write("cluster.toml", LISTED + '[stacks.blog]\ncompose = "stack.yml"\n')
+        said = one_line(fix("cluster.toml", *SHARED))
+        self.assertIn("several stacks have the file stack.yml", said)
+        self.assertNotIn("driver_opts", said + one_line(swarmplan("report", "--details").stdout))
+
+    def test_the_steps_stop_a_per_zone_service_in_each_zone(self):
+        write_stack({"web": {"image": "shop/web:1", "volumes": ["data:/app/uploads"]}})
+        write("cluster.toml", LISTED + "services.web.per_zone = 1\n")
+        self.assertIn("--detach shop_web-fra-a=0 shop_web-fra-b=0 shop_web-fra-c=0",
+                      one_line(with_steps(fix("cluster.toml", "--unsafe", *SHARED))))
 
     def test_the_steps_add_a_recipe_to_the_files_of_the_stack(self):
         write_stack({"db": {"image": "postgres:17", "environment": {"POSTGRES_PASSWORD": "a"},

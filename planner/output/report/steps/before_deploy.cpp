@@ -199,7 +199,7 @@ class DeploySteps {
             ? "Stop all that uses the data, and keep it stopped until the last deploy."
             : "Stop all that may use the data, also jobs, other stacks and programs outside the Swarm, and keep it "
               "stopped until the last deploy.",
-        stop_commands(cluster_, stores_, movers_, services_of_recipes()));
+        stop_commands(cluster_, facts_.stack, stores_, movers_, services_of_recipes()));
   }
 
   void remove_old_services() {

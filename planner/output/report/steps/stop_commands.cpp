@@ -54,13 +54,14 @@ std::string running_name(const model::Cluster& cluster, const std::string& servi
   return cluster.joins_stacks ? service : stackfile::deployed_name(stack, service);
 }
 
-std::vector<std::string> stop_commands(const model::Cluster& cluster, const std::set<std::string>& stores,
-                                       const std::set<std::string>& movers, const std::set<std::string>& skipped) {
-  const std::vector<const model::Service*> clients = possible_clients(cluster, stores);
+std::vector<std::string> stop_commands(const model::Cluster& cluster, const stackfile::Stack& stack,
+                                       const std::set<std::string>& stores, const std::set<std::string>& movers,
+                                       const std::set<std::string>& skipped) {
+  std::set<std::string> users = movers;
+  for (const model::Service* client : possible_clients(cluster, stores)) users.insert(client->name);
   std::vector<std::string> scaled, removed;
-  for (const model::Service& service : cluster.services) {
-    const bool is_user = movers.contains(service.name) || std::ranges::binary_search(clients, &service);
-    if (is_user && !skipped.contains(service.name) && !service.is_job())
+  for (const model::Service& service : stack.services) {  // A per-zone service runs as one service in each zone.
+    if (users.contains(service.declared_name()) && !skipped.contains(service.declared_name()) && !service.is_job())
       (service.is_global() ? removed : scaled).push_back(text::shell_word(running_name(cluster, service.name)));
   }
   std::vector<std::string> commands;

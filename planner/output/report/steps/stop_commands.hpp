@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "planner/base/model/cluster.hpp"
+#include "planner/input/stackfile/stack.hpp"
 
 namespace planner::report {
 
@@ -14,7 +15,8 @@ std::string running_name(const model::Cluster& cluster, const std::string& servi
 /// Stops the services `movers`, and all that may be clients of the services `stores`, and waits for that. Swarm cannot
 /// scale a global service, so such a service is removed. `skipped` names the services that must not be stopped, or that
 /// do not run yet.
-std::vector<std::string> stop_commands(const model::Cluster& cluster, const std::set<std::string>& stores,
-                                       const std::set<std::string>& movers, const std::set<std::string>& skipped);
+std::vector<std::string> stop_commands(const model::Cluster& cluster, const stackfile::Stack& stack,
+                                       const std::set<std::string>& stores, const std::set<std::string>& movers,
+                                       const std::set<std::string>& skipped);
 
 }  // namespace planner::report
