@@ -54,6 +54,10 @@ def changes_since(name, inputs):
     return changes
 
 
+def constraints_of(service):
+    return set(service.get("deploy", {}).get("placement", {}).get("constraints", []))
+
+
 def one_run(seed):
     choose = random.Random(seed)
     form = choose.choice(["stack", "named", "spec and stack", "compose"])
@@ -76,7 +80,7 @@ def one_run(seed):
     changes = changes_since("before.json", FORMS[form] + added + options)
     edited = yaml.safe_load(pathlib.Path("stack.yml").read_text())["services"]
     # A service that only reads is pinned with the writers of its data, and then stops with their node.
-    is_reader_pinned = "deploy" in edited.get("backup", {}) and "deploy" not in services["backup"]
+    is_reader_pinned = constraints_of(edited.get("backup", {})) > constraints_of(services.get("backup", {}))
     worse = [change["text"] for change in changes if change["worse"] and change["what"] != "data_left"
              and not (is_reader_pinned and "backup now stops, because no other node meets" in change["text"])]
     assert not worse, worse
