@@ -133,6 +133,7 @@ class IndexedVector {
   }
   void pop_back() { values_.pop_back(); }
   void reserve(std::size_t size) { values_.reserve(size); }
+  void shrink_to_fit() { values_.shrink_to_fit(); }
   void resize(std::size_t size) { values_.resize(size); }
   void resize(std::size_t size, const T& value) { values_.resize(size, value); }
   void assign(std::size_t size, const T& value) { values_.assign(size, value); }

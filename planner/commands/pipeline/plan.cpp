@@ -149,6 +149,7 @@ Planned plan(std::string_view text, std::string_view file, const model::InputFil
     const bool lists_services = emitter.needs == emit::Needs::stack && emitter.file.ends_with(".yml");
     planned.artifacts.push_back({std::string(emitter.file), emitter.emit(report), emitter.executable,
                                  lists_services && has_passwords(report.facts.cluster)});
+    planned.artifacts.back().content.shrink_to_fit();  // The memory limit also counts unused capacity.
   }
   name_from_outside(folder, report);
   report.columns = look.columns;

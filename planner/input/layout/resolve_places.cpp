@@ -147,6 +147,9 @@ void resolve_places(Resolver& resolver) {
     }
     add(resolver, spec, spec.name, *level, std::nullopt, {});
   }
+  // The memory limit also counts unused capacity, which can be 60 MB here.
+  resolver.cluster.topology.places.shrink_to_fit();
+  resolver.cluster.topology.pools.shrink_to_fit();
   check_level_labels(resolver);
 }
 
