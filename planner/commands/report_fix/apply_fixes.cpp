@@ -65,8 +65,7 @@ void Batch::add_recipe_files(const advice::RecipeUse& recipe, Project& project) 
 std::string Batch::apply_to(Project& project, const WhyNotWritable& why_not_writable) const {
   const auto replace = [&](int file, const std::string& old, const std::optional<std::string>& text) -> std::string {
     const std::string path = name_of_file(file);
-    if (std::ranges::count(input_.cluster.compose_source.files, text::path_from("", path)) > 1)
-      return fmt::format("several stacks have the file {}", path);
+    if (input_.has_several_stacks(file)) return fmt::format("several stacks have the file {}", path);
     if (std::string why = project.edited.contains(path) ? "" : why_not_writable(path); !why.empty()) return why;
     if (!text) return not_faithful(path);
     project.replace_text(path, old, *text);

@@ -77,6 +77,8 @@ class FixLoop {
 
   FixResult run() {
     record_.idle_answers = options_.allowed;
+    for (const model::Service& service : report_.facts.stack.services)
+      if (!service.part_of.empty()) record_.zone_parts[service.part_of].push_back(service.name);
     for (int round = 0; round < kMostRounds && make_progress(); ++round) {
     }
     for (auto& [id, auto_fix] : declined_) record_.declined.push_back(std::move(auto_fix));

@@ -134,15 +134,10 @@ SharedMount SharedMounts::of_volume(const std::string& volume) {
   if (mounts.has_twin(volume) || std::ranges::count(users, std::pair(stack, key), stack_and_key) != std::ssize(users) ||
       (!path.empty() && mounts.under(mounts.outermost(path)).size() != users.size()))
     return {fmt::format("other mounts reach the data of the volume {} under another name", volume)};
-  const std::vector<std::string>& files = input_.cluster.compose_source.files;
-  for (const int file : input_.files_of_stack(stack)) {
-    const yaml::YamlValue* definition = input_.definition(file, "volumes", key);
-    if (definition == nullptr) continue;
-    if (std::string why = why_definition_stays(*definition, volume, !path.empty()); !why.empty())
-      return {std::move(why)};
-    if (std::ranges::count(files, files[at(file)]) > 1)
-      return {fmt::format("several stacks have the file {}, and one folder cannot serve them all", files[at(file)])};
-  }
+  for (const int file : input_.files_of_stack(stack))
+    if (const yaml::YamlValue* definition = input_.definition(file, "volumes", key))
+      if (std::string why = why_definition_stays(*definition, volume, !path.empty()); !why.empty())
+        return {std::move(why)};
 
   SharedMount shared = with_writers({.source = volume}, users);
   if (shared.obstacle.empty()) shared.folder = paths_.take_for_volume(volume);

@@ -43,6 +43,13 @@ std::vector<int> WrittenInput::files_of_stack(std::string_view stack) const {
   return files;
 }
 
+bool WrittenInput::has_several_stacks(int file) const {
+  const std::vector<std::string>& paths = cluster.compose_source.files;
+  if (uses_of_files_.empty())
+    for (const std::string& path : paths) ++uses_of_files_[path];
+  return file > 0 && uses_of_files_.at(paths[at(file)]) > 1;
+}
+
 const WrittenInput::File& WrittenInput::file_at(int file) const {
   const auto [found, is_new] = files_.try_emplace(file);
   File& read = found->second;

@@ -38,6 +38,9 @@ class WrittenInput {
   /// option.
   std::vector<int> files_of_stack(std::string_view stack) const;
 
+  /// Returns true if another stack has this file too, so that an edit would change both.
+  bool has_several_stacks(int file) const;
+
   /// Returns the YAML tree of the file, or a YAML null if the file cannot be parsed.
   const yaml::YamlValue& root(int file) const;
 
@@ -74,6 +77,7 @@ class WrittenInput {
   const File& file_at(int file) const;
 
   mutable std::map<int, File> files_;
+  mutable std::map<std::string_view, int> uses_of_files_;
   mutable std::shared_ptr<const MountIndex> mounts_;
   mutable std::map<std::string_view, const application::Part*> parts_;
 };

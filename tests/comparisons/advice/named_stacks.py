@@ -1,5 +1,6 @@
 """named_stacks.py SWARMPLAN: checks that the name of a stack changes neither its verdict nor its fixes."""
 import json
+import os
 import sys
 import unittest
 
@@ -8,6 +9,8 @@ from fix_cases import SHARED, ZONES, InOwnFolder, read, stack, write
 from fix_runs import application_of, fix, one_line, swarmplan, with_steps
 
 WEB = {"image": "shop/web:1", "ports": ["80:80"]}
+DATABASE = {"image": "postgres:17", "environment": {"POSTGRES_PASSWORD": "a"},
+            "volumes": ["rows:/var/lib/postgresql/data"]}
 LISTED = ZONES + '[stacks.shop]\ncompose = "stack.yml"\n'
 
 
@@ -35,14 +38,16 @@ class NamedStacks(InOwnFolder):
     def test_the_same_holds_for_a_running_swarm(self):
         nodes = [{"ID": name, "Spec": {"Role": "manager", "Availability": "active"}, "Description": {"Hostname": name},
                   "Status": {"State": "ready"}, "ManagerStatus": {"Reachability": "reachable"}} for name in "abc"]
-        volume = {"Type": "volume", "Source": "acme_data", "Target": "/rules"}
-        for name, container in [("acme", {"Image": "traefik:v3.6", "Mounts": [volume]}),
-                                ("admin", {"Image": "shop/my-postgres:1", "Env": ["POSTGRES_PASSWORD=a"]})]:
-            service = {"Name": f"{name}_main", "Labels": {"com.docker.stack.namespace": name},
-                       "Mode": {"Replicated": {"Replicas": 1}}, "TaskTemplate": {"ContainerSpec": container}}
-            write("dump.json", json.dumps([*nodes, {"ID": "s", "Spec": service}]))
+        volume = {"Type": "volume", "Source": "NAME_data", "Target": "/rules"}
+        for name, replicas, container, verdict in [
+                ("acme", 1, {"Image": "traefik:v3.6", "Mounts": [volume]}, "may_stop"),
+                ("admin", 1, {"Image": "shop/my-postgres:1", "Env": ["POSTGRES_PASSWORD=a"]}, "may_stop"),
+                ("media", 3, {"Image": "shop/app:1", "Mounts": [{**volume, "Target": "/data"}]}, "unknown")]:
+            service = {"Name": "NAME_main", "Labels": {"com.docker.stack.namespace": "NAME"},
+                       "Mode": {"Replicated": {"Replicas": replicas}}, "TaskTemplate": {"ContainerSpec": container}}
+            write("dump.json", json.dumps([*nodes, {"ID": "s", "Spec": service}]).replace("NAME", name))
             with self.subTest(name):
-                self.assertEqual(application_of("dump.json")["verdict"]["node"], "may_stop")
+                self.assertEqual(application_of("dump.json")["verdict"]["node"], verdict)
 
     def test_the_server_that_creates_a_redis_cluster_is_one_of_its_members(self):
         names = [f"redis-{number}" for number in range(6)]
@@ -67,22 +72,59 @@ class NamedStacks(InOwnFolder):
         write("cluster.toml", LISTED)
         self.assertIn("The bound folders of saver did not move", one_line(with_steps(fix("cluster.toml", *SHARED))))
 
-    def test_no_step_gives_two_stacks_of_one_file_the_same_folder(self):
-        write_stack({"web": {"image": "shop/web:1", "volumes": ["data:/app/uploads"]}})
+    def test_no_step_edits_a_file_that_two_stacks_have(self):
+        write_stack({"web": {"image": "shop/web:1", "volumes": ["data:/app/uploads"]}, "db": DATABASE},
+                    volumes={"data": None, "rows": None})
         write("cluster.toml", LISTED + '[stacks.blog]\ncompose = "stack.yml"\n')
-        said = one_line(fix("cluster.toml", *SHARED))
-        self.assertIn("several stacks have the file stack.yml", said)
-        self.assertNotIn("driver_opts", said + one_line(swarmplan("report", "--details").stdout))
+        written, fixed = read("stack.yml"), one_line(fix("cluster.toml", *SHARED))
+        self.assertEqual(read("stack.yml"), written)
+        self.assertIn("several stacks have the file stack.yml", fixed)
+        for said in (fixed, one_line(swarmplan("report", "--details").stdout)):
+            self.assertNotRegex(said, r"(In|out of) stack\.yml")
+            self.assertIn("In a copy of stack.yml that only the stack blog uses", said)
 
     def test_the_steps_stop_a_per_zone_service_in_each_zone(self):
         write_stack({"web": {"image": "shop/web:1", "volumes": ["data:/app/uploads"]}})
         write("cluster.toml", LISTED + "services.web.per_zone = 1\n")
-        self.assertIn("--detach shop_web-fra-a=0 shop_web-fra-b=0 shop_web-fra-c=0",
-                      one_line(with_steps(fix("cluster.toml", "--unsafe", *SHARED))))
+        said = one_line(with_steps(fix("cluster.toml", "--unsafe", *SHARED)))
+        self.assertIn("desired-state=running shop_web-fra-a shop_web-fra-b shop_web-fra-c", said)
+        self.assertIn("--detach shop_web-fra-a=0 shop_web-fra-b=0 shop_web-fra-c=0", said)
+
+    def test_the_steps_stop_it_only_in_the_zones_that_it_had_before(self):
+        pinned = {"placement": {"constraints": ["node.labels.data == true"]}}
+        write_stack({"web": {"image": "shop/web:1", "volumes": ["data:/app/uploads"], "deploy": pinned}})
+        write("cluster.toml", LISTED + 'services.web.per_zone = 1\n[cluster.labels]\n"data=true" = ["fra-a-worker-1"]\n')
+        said = one_line(with_steps(fix("cluster.toml", "--unsafe", *SHARED)))
+        self.assertNotIn("node.labels", read("stack.yml"))
+        self.assertIn("--detach shop_web-fra-a=0 while", said)
+
+    def test_the_steps_say_that_other_nodes_may_have_files_too(self):
+        write_stack({"web": {"image": "shop/web:1", "volumes": ["data:/app/uploads"]}})
+        written = read("stack.yml")
+        for setting, has_several in [("per_zone = 1", True), ("global = true", True), ("replicas = 1", False)]:
+            with self.subTest(setting):
+                write("stack.yml", written)
+                write("cluster.toml", LISTED + f"services.web.{setting}\n")
+                said = one_line(with_steps(fix("cluster.toml", "--unsafe", *SHARED)))
+                os.remove("BEFORE-DEPLOY.md")
+                self.assertEqual("If replicas ran on other nodes too" in said, has_several)
+
+    def test_a_list_of_mounts_in_the_spec_keeps_the_key_of_a_volume(self):
+        write_stack({"web": WEB}, volumes={"data": {"name": "x"}})
+        write("cluster.toml", LISTED + 'services.web.volumes = ["/srv/up:/app/uploads", "data:/seed:ro"]\n')
+        fix("cluster.toml", *SHARED)
+        self.assertNotIn('"/srv/up:', read("cluster.toml"))
+        self.assertIn('"data:/seed:ro"', read("cluster.toml"))
+
+    def test_the_key_of_a_config_says_what_it_holds(self):
+        member = {"image": "mariadb:11", "configs": [{"source": "galera", "target": "/etc/mysql/conf.d/a.cnf"}]}
+        write_stack({f"db{number}": member for number in range(3)},
+                    configs={"galera": {"name": "x", "external": True}})
+        self.assertEqual(parts_of("--stack=shop=stack.yml"), parts_of("stack.yml"))
+        self.assertIn(("quorum", 3), [part[:2] for part in parts_of("stack.yml")])
 
     def test_the_steps_add_a_recipe_to_the_files_of_the_stack(self):
-        write_stack({"db": {"image": "postgres:17", "environment": {"POSTGRES_PASSWORD": "a"},
-                            "volumes": ["data:/var/lib/postgresql/data"]}})
+        write_stack({"db": DATABASE}, volumes={"rows": None})
         for key in ("compose", "files"):
             write("cluster.toml", LISTED.replace("compose", key))
             said = one_line(swarmplan("report", "--details").stdout)

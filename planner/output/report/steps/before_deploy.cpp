@@ -7,6 +7,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <iterator>
 #include <set>
 
 #include "planner/base/model/service_origin.hpp"
@@ -193,18 +194,20 @@ class DeploySteps {
     if (stores_.empty() && movers_.empty()) return;
     std::vector<std::string> words{"docker", "service", "ps", "--filter", "desired-state=running"};
     for (const std::set<std::string>* names : {&stores_, &movers_})
-      for (const std::string& name : *names) words.push_back(running_name(cluster_, name));
+      for (const std::string& name : *names)
+        std::ranges::move(running_names(cluster_, record_, name), std::back_inserter(words));
     add("Note the nodes that have the data. On a manager, run:", {text::shell_command(words)});
     add(stores_.empty()
             ? "Stop all that uses the data, and keep it stopped until the last deploy."
             : "Stop all that may use the data, also jobs, other stacks and programs outside the Swarm, and keep it "
               "stopped until the last deploy.",
-        stop_commands(cluster_, facts_.stack, stores_, movers_, services_of_recipes()));
+        stop_commands(cluster_, record_, stores_, movers_, services_of_recipes()));
   }
 
   void remove_old_services() {
     std::vector<std::string> removal{"docker", "service", "rm"};
-    for (const NewRecipe& recipe : record_.recipes) removal.push_back(running_name(cluster_, recipe.service));
+    for (const NewRecipe& recipe : record_.recipes)
+      std::ranges::move(running_names(cluster_, record_, recipe.service), std::back_inserter(removal));
     if (!record_.recipes.empty())
       add("Remove what the recipes replace, because Swarm cannot change the mode of a service. The volumes stay, as "
           "your way back.",

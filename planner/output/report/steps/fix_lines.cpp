@@ -114,6 +114,15 @@ std::string anchor_words(const std::vector<std::string>& names) {
       text::enumerate(names), names.size() == 1 ? "it" : "each");
 }
 
+/// Names the file to edit. The pin, the folder or the recipe of one stack would harm another stack of the same file.
+std::string file_words(const file_edits::WrittenInput& input, int file) {
+  const model::Cluster& cluster = input.cluster;
+  const std::string& path = cluster.compose_source.files[at(file)];
+  if (!cluster.joins_stacks || !input.has_several_stacks(file)) return path;
+  const std::string& stack = cluster.stacks[cluster.compose[at(file - 1)].stack].name;
+  return fmt::format("a copy of {} that only {} uses", path, stack.empty() ? "this stack" : "the stack " + stack);
+}
+
 std::string commands_lead(const model::Cluster& cluster, const advice::Edit& edit, const file_edits::Draft& draft) {
   if (guesses_data_node(cluster, edit))
     return "Check that no node has the label yet. On a manager, run this with the node that has the data in place of "
@@ -145,7 +154,7 @@ std::vector<FixLines> lines_of(const file_edits::WrittenInput& input, const advi
     const std::string& name = input.cluster.compose_source.files[at(file)];
     if (std::vector<std::string> lines = stack_lines(changes); !lines.empty())
       all.push_back({fmt::format("{}In {}, add or change these keys:",
-                                 anchor_words(anchored_services(input, file, changes)), name),
+                                 anchor_words(anchored_services(input, file, changes)), file_words(input, file)),
                      name, "yaml", std::move(lines)});
   }
   return all;
@@ -159,7 +168,7 @@ std::vector<std::string> clauses_of(const file_edits::WrittenInput& input, const
       if (!change.value)
         removed[change.path.front() == "services" ? "the service " + key
                                                   : fmt::format("the key {} of the volume {}", change.path.back(), key)]
-            .push_back(input.cluster.compose_source.files[at(file)]);
+            .push_back(file_words(input, file));
     }
   std::vector<std::string> additions;
   for (const file_edits::SpecKey& key : draft.spec)

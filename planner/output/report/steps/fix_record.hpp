@@ -44,6 +44,8 @@ struct FixRecord {
   std::vector<NewRecipe> recipes;
   /// The user has to copy this data to shared storage.
   std::vector<file_edits::DataMove> moves;
+  /// Maps each service that was split into zones before the edits to the names of its parts.
+  std::map<std::string, std::vector<std::string>> zone_parts;
   /// Every node must mount the shared storage at this path. It is empty if no data moves.
   std::string shared_root;
   /// The edited files rely on these node labels.

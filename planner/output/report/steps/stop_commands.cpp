@@ -49,20 +49,26 @@ std::vector<const model::Service*> possible_clients(const model::Cluster& cluste
 
 }  // namespace
 
-std::string running_name(const model::Cluster& cluster, const std::string& service) {
+std::vector<std::string> running_names(const model::Cluster& cluster, const FixRecord& record,
+                                       const std::string& service) {
   const std::string& stack = cluster.as_written ? cluster.as_written->stack : cluster.name;
-  return cluster.joins_stacks ? service : stackfile::deployed_name(stack, service);
+  const auto parts = record.zone_parts.find(service);
+  std::vector<std::string> names = parts == record.zone_parts.end() ? std::vector{service} : parts->second;
+  if (!cluster.joins_stacks)
+    for (std::string& name : names) name = stackfile::deployed_name(stack, name);
+  return names;
 }
 
-std::vector<std::string> stop_commands(const model::Cluster& cluster, const stackfile::Stack& stack,
+std::vector<std::string> stop_commands(const model::Cluster& cluster, const FixRecord& record,
                                        const std::set<std::string>& stores, const std::set<std::string>& movers,
                                        const std::set<std::string>& skipped) {
   std::set<std::string> users = movers;
   for (const model::Service* client : possible_clients(cluster, stores)) users.insert(client->name);
   std::vector<std::string> scaled, removed;
-  for (const model::Service& service : stack.services) {  // A per-zone service runs as one service in each zone.
-    if (users.contains(service.declared_name()) && !skipped.contains(service.declared_name()) && !service.is_job())
-      (service.is_global() ? removed : scaled).push_back(text::shell_word(running_name(cluster, service.name)));
+  for (const model::Service& service : cluster.services) {
+    if (!users.contains(service.name) || skipped.contains(service.name) || service.is_job()) continue;
+    for (const std::string& name : running_names(cluster, record, service.name))
+      (service.is_global() ? removed : scaled).push_back(text::shell_word(name));
   }
   std::vector<std::string> commands;
   if (!removed.empty()) commands.push_back(fmt::format("docker service rm {}", fmt::join(removed, " ")));
