@@ -93,7 +93,8 @@ class NamedStacks(InOwnFolder):
     def test_the_steps_stop_it_only_in_the_zones_that_it_had_before(self):
         pinned = {"placement": {"constraints": ["node.labels.data == true"]}}
         write_stack({"web": {"image": "shop/web:1", "volumes": ["data:/app/uploads"], "deploy": pinned}})
-        write("cluster.toml", LISTED + 'services.web.per_zone = 1\n[cluster.labels]\n"data=true" = ["fra-a-worker-1"]\n')
+        write("cluster.toml",
+              LISTED + 'services.web.per_zone = 1\n[cluster.labels]\n"data=true" = ["fra-a-worker-1"]\n')
         said = one_line(with_steps(fix("cluster.toml", "--unsafe", *SHARED)))
         self.assertNotIn("node.labels", read("stack.yml"))
         self.assertIn("--detach shop_web-fra-a=0 while", said)
