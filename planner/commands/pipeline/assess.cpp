@@ -329,6 +329,7 @@ Assessed assess(Opened opened, std::string_view file, const model::InputFiles& i
   if (ask.stack) note_empty_restarts(facts);
   std::vector<SingleStack> singles = ask.stack ? single_stacks(facts.cluster, inputs) : std::vector<SingleStack>();
   if (ask.findings) find_hazards(facts.cluster, facts.stack, singles);
+  if (facts.cluster.as_written) singles.clear();  // They are large, and their findings are in `ask.linted`.
   if (ask.findings) judge_fitting(facts);
   if (!facts.cluster.has_layout()) facts.quorum.reset();  // its managers are made up
   if (ask.findings) find_advice(facts, ask);

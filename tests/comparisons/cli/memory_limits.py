@@ -15,6 +15,9 @@ import subprocess
 import sys
 import tempfile
 
+sys.path.append(os.path.join(os.path.dirname(__file__), "../../bench"))
+from shapes import separate_stacks  # noqa: E402
+
 MOST_BYTES = 512_000_000
 SMALL = "".join(f"[r.{zone}]\nmanagers = 1\nworkers = 2\n" for zone in "abc")
 MANAGER = '{"ID":"m","Spec":{"Role":"manager","Availability":"active"},"Status":{"State":"ready"}'
@@ -178,6 +181,8 @@ KINDS = {
     "snapshot": ("snapshot", lambda n: {"docker": FAKE_DOCKER, "answer": "[" + "{}," * n + "{}]"}, 100_000, [12_000_000]),
 }
 SLOW_KINDS = {
+    "fixed-stacks": ("report cluster.toml --fix --shared /mnt/shared" + each(600, lambda i: f" --stack stack-{i}=stack-{i}.yml"),
+                     separate_stacks, 600, []),
     "long-names": (PLAN, lambda n: spec(f'[cluster]\nhostname = "{"h" * 44}-{{zone}}-{{role}}{{index}}"\n'
                                         + zones(3, n) + ONE), 93_000, [97_000, 100_000]),
     "copied-labels": (PLAN, lambda n: spec(LABELS + "[r.a]\nmanagers = 1\nworkers = [" + "1," * n + "]\n" + ONE),
