@@ -104,4 +104,5 @@ add_script_test(workflow_on_actionlint PART tools
 if(SWARMPLAN_STATIC)
   add_script_test(packages PART tools COMMAND comparisons/release/packages ${CMAKE_BINARY_DIR})
   add_script_test(memory_limits PART tools MINUTES 10 COMMAND comparisons/cli/memory_limits.py ${SWARMPLAN})
+  add_script_test(all_memory_limits PART cases COMMAND comparisons/cli/memory_limits.py ${SWARMPLAN} --all)
 endif()
