@@ -42,12 +42,6 @@ void allow_many_open_files() {
   setrlimit(RLIMIT_NOFILE, &limit);
 }
 
-/// Returns a key that is the same for all names of a file. The file need not exist.
-std::string identity_of_file(const std::filesystem::path& place) {
-  const std::optional<struct stat> info = look_at(place);
-  return info ? fmt::format("{} {}", info->st_dev, info->st_ino) : place.string();
-}
-
 FileWrite creation_of(const ChangedFile& file, std::vector<std::string>& made) {
   const std::filesystem::path folder = std::filesystem::path(file.path).parent_path();
   if (!folder.empty() && !create_folders(folder, made)) fail(folder, "cannot be created");
@@ -81,6 +75,11 @@ void stage_and_commit(const std::vector<PlacedChange>& changes, std::vector<std:
 
 }  // namespace
 
+std::string identity_of_file(const std::string& path) {
+  struct stat info {};
+  return stat(path.c_str(), &info) == 0 ? fmt::format("{} {}", info.st_dev, info.st_ino) : path;
+}
+
 std::vector<PlacedChange> place_changes(std::span<const ChangedFile> files) {
   std::vector<PlacedChange> changes;
   std::map<std::string, const ChangedFile*> by_identity;
@@ -88,7 +87,7 @@ std::vector<PlacedChange> place_changes(std::span<const ChangedFile> files) {
   for (const ChangedFile& file : files) {
     if (file.before && file.before->text == file.text) continue;
     const std::filesystem::path place = real_path_of(file.path);
-    const auto [known, is_first] = by_identity.emplace(identity_of_file(place), &file);
+    const auto [known, is_first] = by_identity.emplace(identity_of_file(place.string()), &file);
     const ChangedFile& first = *known->second;
     if (first.text != file.text || first.secret != file.secret || first.before.has_value() != file.before.has_value())
       throw Error(ExitCode::bad_input,

@@ -39,6 +39,9 @@ void print_patch(std::span<const ChangedFile> files, Streams& streams);
 /// the header has the file's path as it was given.
 void print_diff(const ChangedFile& file, Streams& streams);
 
+/// Returns a key that is the same for all names of a file. For a missing file, the key is `path`.
+std::string identity_of_file(const std::string& path);
+
 /// PlacedChange pairs a changed file with its place, which is its real path on disk.
 struct PlacedChange {
   const ChangedFile* file;

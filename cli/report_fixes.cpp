@@ -46,9 +46,10 @@ class FixRun {
       return lint_stacks(project.layout_name, project.layout_text, asked, project.files());
     };
     const Patience patience(streams, "trying edits", std::chrono::seconds(2));
-    fixed = planner::report_fix::fix_project({input.layout.name, input.layout.text, std::move(files)},
-                                             {arguments.only, arguments.allowed, arguments.unsafe, lint,
-                                              [&](const std::string& path) { return open(path); }, leads_elsewhere});
+    fixed = planner::report_fix::fix_project(
+        {input.layout.name, input.layout.text, std::move(files)},
+        {arguments.only, arguments.allowed, arguments.unsafe, lint, [&](const std::string& path) { return open(path); },
+         leads_elsewhere, identity_of_file});
     if (!fixed.refusal.empty()) throw Error(ExitCode::bad_input, Message("{}", fixed.refusal));
     if (fixed.report && !fixed.project.edited.empty()) fixed.record.shared_files = notes_on_shared_files(fixed);
     if (fixed.report) fixed.report->columns = streams.columns_out.value_or(planner::text::kPageWidth);

@@ -20,6 +20,7 @@
 
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/nearest.hpp"
+#include "planner/base/text/path.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/commands/report_fix/harm.hpp"
 #include "planner/commands/report_fix/recipe_gain.hpp"
@@ -56,6 +57,20 @@ std::string answer_for(const AutoFix& auto_fix) {
   const bool is_recipe = auto_fix.kind == AutoFix::Kind::recipe, is_pin = auto_fix.kind == AutoFix::Kind::pin;
   const bool is_move = auto_fix.kind == AutoFix::Kind::shared_storage;
   return (is_recipe ? "recipe:" : is_pin ? "pin:" : is_move ? "move:" : "") + auto_fix.part;
+}
+
+/// Maps the path of each file that another stack has too, through a link or another path, to that other path.
+std::map<std::string, std::string> other_paths_of_files(const model::Cluster& cluster, const FixOptions& options) {
+  std::map<std::string, std::string> others;
+  std::map<std::string, std::size_t> first_uses;
+  const std::vector<std::string>& paths = cluster.compose_source.files;
+  for (std::size_t file = 1; cluster.joins_stacks && file < paths.size(); ++file) {
+    const std::size_t first = first_uses.emplace(options.identity_of(paths[file]), file).first->second;
+    if (cluster.compose[first - 1].stack == cluster.compose[file - 1].stack) continue;
+    others.emplace(paths[file], paths[first]);
+    others.emplace(paths[first], paths[file]);
+  }
+  return others;
 }
 
 /// Maps each stack in which recipes gain nothing to a part that stays weak, or to an empty string.
@@ -127,6 +142,13 @@ class FixLoop {
     return std::nullopt;
   }
 
+  std::string why_not_writable(const std::string& path) const {
+    const auto other = other_paths_.find(text::path_from("", path));
+    if (other == other_paths_.end()) return options_.why_not_writable(path);
+    return fmt::format("another stack has the file {} too, as {}. First give each stack its own copy", path,
+                       other->second);
+  }
+
   /// Without a spec, later commands find a recipe only by the comment that takes the place of its service.
   std::string why_no_comment(const file_edits::WrittenInput& input, const model::Service& service) const {
     const std::string& path = input.cluster.compose[at(model::origin_of(input.cluster, service).file - 1)].name;
@@ -193,7 +215,7 @@ class FixLoop {
     std::string why = batch.obstacle();
     bool needs_hand = false;
     if (why.empty()) {
-      why = batch.apply_to(next, options_.why_not_writable);
+      why = batch.apply_to(next, [&](const std::string& path) { return why_not_writable(path); });
       if (why.empty() && has_same_texts(next, project_)) why = "they are in no file that swarmplan can edit";
       needs_hand = !why.empty();
     }
@@ -229,6 +251,7 @@ class FixLoop {
   Project project_;
   report::Report report_;
   Blockers blockers_;
+  std::map<std::string, std::string> other_paths_ = other_paths_of_files(report_.facts.cluster, options_);
   report::FixRecord record_;
   /// The options --only and --stack exclude these parts. The parts of a new recipe are never among them.
   std::set<std::string> unwanted_;

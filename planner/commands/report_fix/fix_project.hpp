@@ -23,6 +23,8 @@ struct FixOptions {
   WhyNotWritable why_not_writable;
   /// This callback returns true for a symbolic link to a file in another folder.
   std::function<bool(const std::string& path)> leads_elsewhere;
+  /// This callback returns a key that is the same for all names of a file.
+  std::function<std::string(const std::string& path)> identity_of;
 };
 
 /// Holds one of three outcomes: `errors`, a `refusal`, or on success `project`, `report` and `record`.

@@ -82,6 +82,25 @@ class NamedStacks(InOwnFolder):
         for said in (fixed, one_line(swarmplan("report", "--details").stdout)):
             self.assertNotRegex(said, r"(In|out of) stack\.yml")
             self.assertIn("In a copy of stack.yml that only the stack blog uses", said)
+            self.assertRegex(said, r"name the copy after --in\. [^.]* swarmplan init")
+
+    def test_the_fix_of_one_stack_leaves_a_file_that_another_has_under_another_path(self):
+        write_stack({"web": {"image": "shop/web:1", "volumes": ["data:/app/uploads"]}})
+        written = read("stack.yml")
+        os.symlink("stack.yml", "symbolic.yml")
+        os.link("stack.yml", "hard.yml")
+        for path in ("./symbolic.yml", "hard.yml", os.path.abspath("stack.yml")):
+            for only in ("--stack=blog", "--stack=shop", "--only=blog_web"):
+                with self.subTest(path=path, only=only):
+                    write("cluster.toml", LISTED + f'[stacks.blog]\ncompose = "{path}"\n')
+                    self.assertIn("give each stack its own copy", one_line(fix("cluster.toml", only, *SHARED)))
+                    self.assertEqual(read("stack.yml"), written)
+
+        write("copy.yml", written)
+        write("cluster.toml", LISTED + '[stacks.blog]\ncompose = "copy.yml"\n')
+        fix("cluster.toml", "--stack=blog", *SHARED)
+        self.assertIn("driver_opts", read("copy.yml"))
+        self.assertEqual(read("stack.yml"), written)
 
     def test_the_steps_stop_a_per_zone_service_in_each_zone(self):
         write_stack({"web": {"image": "shop/web:1", "volumes": ["data:/app/uploads"]}})
@@ -122,7 +141,8 @@ class NamedStacks(InOwnFolder):
         write_stack({f"db{number}": member for number in range(3)},
                     configs={"galera": {"name": "x", "external": True}})
         self.assertEqual(parts_of("--stack=shop=stack.yml"), parts_of("stack.yml"))
-        self.assertIn(("quorum", 3), [part[:2] for part in parts_of("stack.yml")])
+        quorums = [part for part in application_of("--stack=shop=stack.yml")["parts"] if part["kind"] == "quorum"]
+        self.assertEqual([(part["needs"], part["members"]) for part in quorums], [(2, 3)])
 
     def test_the_steps_add_a_recipe_to_the_files_of_the_stack(self):
         write_stack({"db": DATABASE}, volumes={"rows": None})

@@ -73,6 +73,12 @@ std::vector<FixLines> ReplacementSteps::recipe_for(const advice::Replacement& re
   const bool has_file = model::origin_of(cluster_, cluster_.services[replacement.service]).file > 0;
   std::vector<FixLines> steps;
   if (replacement.changes_product) steps.push_back({std::string(stackfile::kFromMySqlToMariaDb)});
+  for (const auto& [file, changes] : draft.stacks)
+    if (cluster_.joins_stacks && input_.has_several_stacks(file))
+      steps.push_back(
+          {fmt::format("Several stacks have the file {}. If this stack has no copy yet, make one in the same folder, "
+                       "and list it in place of that file. Then name the copy after --in.",
+                       cluster_.compose_source.files[at(file)])});
   steps.push_back({has_file ? "To write a tested stack file that keeps the name and the port of your service, run:"
                             : "To write a tested stack file, run this, and copy the passwords, the version, the "
                               "networks and the ports of your service into it:",
