@@ -102,9 +102,8 @@ void resolve_stacks(Resolver& resolver) {
   cluster.shared = values_of(own.shared);
   if (!own.shared.empty() && own.shared.front().where.file < 0) cluster.shared_of_base = own.shared.size();
   if (spec.stacks.empty() || !spec.services.empty() || !own.compose.empty()) {
-    const model::StackSource& stack =
-        add_stack(resolver, {.name = cluster.name, .where = cluster.where, .of_cluster = true}, own.compose, {});
-    cluster.services = resolve_services(resolver, spec.services, stack);
+    add_stack(resolver, {.name = cluster.name, .where = cluster.where, .of_cluster = true}, own.compose, {});
+    cluster.services = resolve_services(resolver, spec.services, cluster.stacks.back());
   }
   if (spec.stacks.empty()) return;
 
