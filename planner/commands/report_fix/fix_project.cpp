@@ -142,11 +142,14 @@ class FixLoop {
     return std::nullopt;
   }
 
-  std::string why_not_writable(const std::string& path) const {
-    const auto other = other_paths_.find(text::path_from("", path));
-    if (other == other_paths_.end()) return options_.why_not_writable(path);
-    return fmt::format("another stack has the file {} too, as {}. First give each stack its own copy", path,
-                       other->second);
+  /// A file with several paths can only be edited if it gets the same text under each of them.
+  std::string why_paths_disagree(const Project& project) const {
+    std::map<std::string, std::string_view> texts;
+    for (const auto& [path, file] : project.edited) texts.emplace(text::path_from("", path), file.text);
+    for (const auto& [path, other] : other_paths_)
+      if (texts[path] != texts[other])
+        return fmt::format("{} and {} are the same file. First give each stack its own copy", path, other);
+    return "";
   }
 
   /// Without a spec, later commands find a recipe only by the comment that takes the place of its service.
@@ -215,7 +218,8 @@ class FixLoop {
     std::string why = batch.obstacle();
     bool needs_hand = false;
     if (why.empty()) {
-      why = batch.apply_to(next, [&](const std::string& path) { return why_not_writable(path); });
+      why = batch.apply_to(next, options_.why_not_writable);
+      if (why.empty()) why = why_paths_disagree(next);
       if (why.empty() && has_same_texts(next, project_)) why = "they are in no file that swarmplan can edit";
       needs_hand = !why.empty();
     }

@@ -49,7 +49,7 @@ def deployed_files(output):
 
 def files_after_patch(patch):
     with tempfile.TemporaryDirectory() as temporary:
-        copy = shutil.copytree(".", pathlib.Path(temporary, "copy"))
+        copy = shutil.copytree(".", pathlib.Path(temporary, "copy"), symlinks=True)
         if patch:
             subprocess.run(["git", "apply", "--whitespace=nowarn"], input=patch, cwd=copy, check=True)
         return files_in(copy)

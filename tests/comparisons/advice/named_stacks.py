@@ -102,6 +102,13 @@ class NamedStacks(InOwnFolder):
         self.assertIn("driver_opts", read("copy.yml"))
         self.assertEqual(read("stack.yml"), written)
 
+    def test_a_linked_file_gets_an_edit_that_both_stacks_need(self):
+        deploy = {"replicas": 2, "restart_policy": {"condition": "on-failure"}}
+        write_stack({"web": {**WEB, "ports": ["80"], "deploy": deploy}})
+        os.symlink("stack.yml", "link.yml")
+        fix("--stack=a=stack.yml", "--stack=b=link.yml", "--allow=restart:a_web", "--allow=restart:b_web")
+        self.assertEqual(stack()["services"]["web"]["deploy"]["restart_policy"]["condition"], "any")
+
     def test_the_steps_stop_a_per_zone_service_in_each_zone(self):
         write_stack({"web": {"image": "shop/web:1", "volumes": ["data:/app/uploads"]}})
         write("cluster.toml", LISTED + "services.web.per_zone = 1\n")
