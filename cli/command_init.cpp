@@ -101,8 +101,14 @@ ExitCode init_spec(const std::string& path, Streams& streams) {
   const planner::lint::FoundStacks stacks = stacks_in_folder(folder);
   if (stacks.stacks.size() > (compose_files.names.empty() ? 0U : 1U)) return init_stacks(path, stacks, streams);
   const planner::reference::StarterFolder found = starter_folder(folder, compose_files.only());
-  if (compose_files.names.empty() && !stacks.skipped.empty()) {
-    tell_of_skipped(stacks, streams);
+  planner::lint::FoundStacks others = stacks;
+  for (auto& [why, files] : others.skipped)  // The files at the top get their own notes.
+    std::erase_if(files, [&](const std::string& file) {
+      return !compose_files.names.empty() && file.find('/') == std::string::npos;
+    });
+  std::erase_if(others.skipped, [](const auto& reason) { return reason.second.empty(); });
+  if (!others.skipped.empty()) {
+    tell_of_skipped(others, streams);
     tell(streams, "To use a skipped file, write files = \"PATH\" under [stacks.NAME] in the spec.\n");
   }
   if (!found.compose_files.empty()) tell_of_swarm_files(stacks, found.compose_files, streams);

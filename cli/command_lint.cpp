@@ -15,12 +15,13 @@
 #include "cli/console/colours.hpp"
 #include "cli/console/error.hpp"
 #include "cli/console/patience.hpp"
-#include "cli/input_text.hpp"
 #include "cli/input_files.hpp"
+#include "cli/input_text.hpp"
 #include "cli/judged_input.hpp"
 #include "cli/lint_steps.hpp"
 #include "cli/one_file.hpp"
 #include "cli/recipe_files.hpp"
+#include "cli/stacks_in_folder.hpp"
 #include "cli/today.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/commands/lint/baseline.hpp"
@@ -396,6 +397,7 @@ ExitCode command(const LintArguments& arguments, Streams& streams) {
     return report_invalid(settings.findings, settings.sources, streams);
   reading.input.practice = planner::lint::asks_for_practice(settings.choices);
   reading.read_recipes(bounds);
+  reading.input.stacks_of_folders = [&] { return stacks_of_folders(reading.folders); };
   Linter linter{arguments, bounds, settings, reading, streams};
   planner::lint::Linted linted = linter.judge_afresh();
   refuse_overwriting_inputs(outputs, inputs_of(arguments, settings, linted, linter.named_by_files));

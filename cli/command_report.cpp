@@ -6,7 +6,7 @@
 #include "cli/console/colours.hpp"
 #include "cli/input_text.hpp"
 #include "cli/judged_input.hpp"
-#include "cli/lint_of_report.hpp"
+#include "cli/lint_steps.hpp"
 #include "cli/report_fixes.hpp"
 #include "cli/stacks_in_folder.hpp"
 #include "planner/commands/pipeline/plan.hpp"
@@ -54,13 +54,10 @@ ExitCode print_report(const JudgedInput& input, const ReportArguments& arguments
   const bool details = arguments.details && (arguments.format == "text" || arguments.format == "markdown");
   const std::string emitter = earlier ? "report-json" : "report-" + arguments.format + (details ? "-details" : "");
   planner::model::InputFiles files = input.files(read, arguments.variables, arguments.places, arguments.root);
-  planner::lint::LintInput asked = lint_input_of(input.layout.name, input.stacks, input.as_saved);
-  asked.fixes = arguments.format == "json" || arguments.format == "html";  // the others only count those findings
-  if (has_lint_settings(asked, read, streams, files.read)) files.typed.lint = " --no-config";
-  const auto linter = [&] { return lint_stacks(input.layout.name, input.layout.text, asked, files); };
+  if (has_lint_settings(input.layout.name, read, streams, files.read)) files.typed.lint = " --no-config";
   const planner::pipeline::Printed printed =
       planner::pipeline::print(input.layout.text, input.layout.name, emitter, files, arguments.within,
-                               streams.columns_out.value_or(planner::text::kPageWidth), linter);
+                               streams.columns_out.value_or(planner::text::kPageWidth));
   if (!printed.valid) return report_invalid(printed.findings, read, streams);
   if (earlier && !print_changes(*earlier, printed.content, arguments, streams)) return ExitCode::check_failed;
   if (earlier) return exit_code_of(printed.findings, arguments.fail_on);
@@ -102,6 +99,7 @@ ExitCode command(const ReportArguments& given, Streams& streams) {
   try {
     JudgedInput input = read_judged_input(arguments.spec, arguments.swarm, arguments.root, streams);
     input.typed.folder = folder;
+    input.stacks_guessed = arguments.swarm.stacks.size() > given.swarm.stacks.size();
     if (arguments.diff) return print_report_fixes(input, arguments, streams);
     ReportArguments asked = arguments;
     if (const std::optional<ExitCode> code = asked.fix ? make_report_fixes(input, asked, streams) : std::nullopt)

@@ -107,6 +107,7 @@ Arguments with_default_input(Arguments arguments, Streams& streams) {
     report->spec = ".";
     return arguments;
   }
+  if (report != nullptr && !quiet) tell_of_specs(".", streams);
   if (found.names.empty()) refuse_without_input(arguments);
   if (found.names.size() > 1) refuse_several(found.names, lint != nullptr ? "lint" : "report");
   const std::string compose_file = found.only();

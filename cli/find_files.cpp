@@ -9,11 +9,13 @@
 #include <sstream>
 
 #include "cli/console/error.hpp"
+#include "cli/default_input.hpp"
 #include "cli/input.hpp"
 #include "cli/lint_steps.hpp"
 #include "cli/output_files.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/gitignore.hpp"
+#include "planner/base/text/word_list.hpp"
 #include "planner/commands/lint/incomplete_files.hpp"
 #include "planner/commands/pipeline/start_project.hpp"
 #include "planner/input/intake/take_in.hpp"
@@ -57,6 +59,7 @@ struct Search {
   FilesInFolder found{};
   fs::path top{};                     // the folder that is searched; absolute
   std::set<fs::path> planned{};       // files that `swarmplan plan` wrote; absolute
+  std::set<fs::path> submodules{};    // absolute
   std::vector<IgnoreFile> ignores{};  // the outermost first
 
   /// Returns whether the folder has a .gitignore file that can be read.
@@ -109,7 +112,24 @@ struct Search {
     if (!is_folder && !has_known_ending(name) && !is_saved_table(entry))
       return "its name does not end in .toml, .yml, .yaml or .json";
     if (planned.contains(absolute)) return "written by swarmplan plan";
+    if (is_folder && submodules.contains(absolute) && fs::is_empty(absolute, failed))
+      return "a submodule that is not checked out";
     return why_ignored(absolute, is_folder);
+  }
+
+  bool is_never_input(const fs::path& absolute) const {
+    constexpr std::string_view kOfOtherTools =
+        " .git .github .gitlab-ci.yml .idea .pre-commit-config.yaml .travis.yml .venv .vscode node_modules ";
+    return planned.contains(absolute) || planner::text::is_listed(absolute.filename().string(), kOfOtherTools);
+  }
+
+  void add_submodules(const fs::path& folder) {
+    constexpr std::string_view kPath = "path = ";
+    if (!is_file_at(folder / ".gitmodules")) return;
+    std::istringstream lines(text_if_readable(folder / ".gitmodules"));
+    for (std::string line; std::getline(lines >> std::ws, line);)
+      if (line.starts_with(kPath))
+        submodules.insert(folder / line.substr(kPath.size(), line.find('\r') - kPath.size()));
   }
 
   bool tells_of_others(const std::string& path, const fs::path& absolute) const {
@@ -130,6 +150,7 @@ struct Search {
       return;
     }
     std::ranges::sort(entries, {}, [](const fs::directory_entry& entry) { return entry.path().filename().string(); });
+    add_submodules(absolute);
     const bool ignoring = add_gitignore(absolute);
     for (const std::string& name : files_of_plan(absolute.string())) planned.insert(absolute / name);
     for (const fs::directory_entry& entry : entries) {
@@ -139,7 +160,7 @@ struct Search {
       if (!is_folder && tells_of_others(path, whole) && !entry.is_symlink(failed)) found.beside.push_back(path);
       if (!is_folder && !has_similar_ending(entry.path()) && !is_saved_table(entry)) continue;
       if (std::string why = why_left(entry, whole, is_folder); !why.empty())
-        found.left.push_back({is_folder ? path + "/" : path, std::move(why)});
+        found.left.push_back({is_folder ? path + "/" : path, std::move(why), is_never_input(whole)});
       else if (is_folder)
         search(at, whole);
       else if (entry.is_regular_file(failed))

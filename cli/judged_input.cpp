@@ -34,9 +34,8 @@ Input read_judged_file(const std::string& name, Streams& streams) {
 }
 
 void add_stack_file(JudgedInput& input, const FileOfStack& named, Input file) {
-  if (auto refused = planner::intake::refused_as_saved(file.form, shown_name(named.file)))
-    input.as_saved.push_back(std::move(*refused));
-  input.stacks.push_back({shown_name(named.file), std::move(file.text), named.stack});
+  const std::string name = shown_name(named.file);
+  input.stacks.push_back({name, std::move(file.text), named.stack, planner::intake::refused_as_saved(file.form, name)});
 }
 
 void add_recipes(JudgedInput& input, const std::string& root, Streams& streams) {
@@ -107,6 +106,7 @@ planner::model::InputFiles JudgedInput::files(planner::text::Sources& read, cons
   }
   planner::model::InputFiles result = input_files(read, variables, places, bounds_of(root));
   result.stacks = stacks;
+  result.stacks_guessed = stacks_guessed;
   result.only_stack = only_stack;
   result.typed = typed;
   result.typed.places =

@@ -27,9 +27,8 @@ struct JudgedInput {
   /// suggests can repeat them. Only two fields are set here: `typed.context`, such as " --context prod", and
   /// `typed.parts`, which is " tasks.txt" for a dump given as `nodes.txt tasks.txt`.
   planner::model::Typed typed = {};
-  /// `as_saved` has one error for each file in `stacks` that swarmplan could read, but that Docker would refuse as it
-  /// is saved on disk, for example because of its encoding.
-  std::vector<planner::text::Finding> as_saved = {};
+  /// If true, some of the `stacks` were found in a folder.
+  bool stacks_guessed = false;
   /// A spec that was named beside a dump gives the places of its nodes, as with --places.
   std::optional<LayoutText> places_spec = {};
   /// The verdict is limited to this stack, unless the name is empty.

@@ -42,10 +42,10 @@ Terminal as_text(const planner::lint::Linted& linted, const planner::text::Sourc
   if (linted.minor_hints > 0)
     text += Terminal("--verbose lists {}.\n", planner::text::counted(linted.minor_hints, "minor hint"));
   for (const std::string& line : linted.looked_at) text += Terminal("{}\n", line);
-  if (linted.as_compose > 0)
+  if (!linted.as_compose.empty())
     text += Terminal(
         "{} without anything for Swarm: judged as docker compose reads them. To judge one as a stack, name it.\n",
-        planner::text::counted(linted.as_compose, "compose file"));
+        planner::text::counted(static_cast<int>(linted.as_compose.size()), "compose file"));
   return text;
 }
 

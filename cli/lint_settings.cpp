@@ -174,4 +174,17 @@ LintSettings read_settings(const LintArguments& arguments, const planner::text::
   return std::move(reader.settings);
 }
 
+bool has_lint_settings(const std::string& layout, const planner::text::Sources& sources, Streams& streams,
+                       const planner::model::FileLookup& read) {
+  LintArguments plain;
+  plain.quiet = true;
+  planner::lint::LintInput files{.order = {layout}};
+  try {
+    const LintSettings settings = read_settings(plain, sources, files, streams, read);
+    return !settings.choices.empty() || settings.config_invalid;
+  } catch (const Error&) {  // A config file exists, but cannot be read.
+    return true;
+  }
+}
+
 }  // namespace cli

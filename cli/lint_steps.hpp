@@ -28,6 +28,7 @@ namespace cli {
 /// SkippedPath names a file or folder that is not linted, with the reason.
 struct SkippedPath {
   std::string path, why;
+  bool is_never_input = false;  // It belongs to a plan or to another tool, and so has no stack of the user.
 };
 
 /// FilesInFolder holds the result of searching a folder for files that `lint` may understand: *.toml, *.yml, *.yaml and
@@ -169,5 +170,10 @@ std::string relative_file_name(const std::filesystem::path& folder, const std::s
 /// Returns copies of the findings and the sources with relative_file_name applied to the file names.
 Renamed with_relative_names(const std::filesystem::path& folder, const std::vector<planner::text::Finding>& findings,
                             const planner::text::Sources& sources);
+
+/// Returns true if the user has [lint] settings that choose rules, or a config file that is invalid. `lint` may then
+/// differ from the report, which counts the findings of all default rules.
+bool has_lint_settings(const std::string& layout, const planner::text::Sources& sources, Streams& streams,
+                       const planner::model::FileLookup& read);
 
 }  // namespace cli

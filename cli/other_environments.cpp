@@ -34,7 +34,7 @@ std::set<std::string> specs_near(const planner::rules::Facts& facts) {
 std::vector<std::string> notes_on_shared_files(const planner::report_fix::FixResult& fixed) {
   using planner::text::path_from;
   const planner::model::Cluster& cluster = fixed.report->facts.cluster;
-  if (cluster.live || cluster.as_written) return {};
+  if (!cluster.is_planned()) return {};
   const planner::model::FileLookup& read = fixed.project.inputs.read;
   std::vector<std::string> notes;
   std::set<std::string> of_bases;

@@ -11,7 +11,7 @@
 #include "cli/console/patience.hpp"
 #include "cli/default_input.hpp"
 #include "cli/input_text.hpp"
-#include "cli/lint_of_report.hpp"
+#include "cli/lint_steps.hpp"
 #include "cli/one_file.hpp"
 #include "cli/other_environments.hpp"
 #include "planner/commands/report_fix/fix_project.hpp"
@@ -33,22 +33,16 @@ class FixRun {
  public:
   FixRun(const JudgedInput& input, const ReportArguments& arguments, Streams& streams) : streams_(streams) {
     planner::model::InputFiles files = input.files(read_, arguments.variables, arguments.places, arguments.root);
-    if (has_lint_settings(lint_input_of(input.layout.name, input.stacks, {}), read_, streams, files.read))
-      files.typed.lint = " --no-config";
+    if (has_lint_settings(input.layout.name, read_, streams, files.read)) files.typed.lint = " --no-config";
     if (arguments.fix)  // The compose files of a spec may be half written too.
       files.read = [read = files.read](const std::string& path) {
         undo_interrupted_write(path);
         return read(path);
       };
-    const auto lint = [&](const planner::report_fix::Project& project) {
-      planner::lint::LintInput asked = lint_input_of(project.layout_name, project.inputs.stacks, input.as_saved);
-      asked.fixes = false;
-      return lint_stacks(project.layout_name, project.layout_text, asked, project.files());
-    };
     const Patience patience(streams, "trying edits", std::chrono::seconds(2));
     fixed = planner::report_fix::fix_project(
         {input.layout.name, input.layout.text, std::move(files)},
-        {arguments.only, arguments.allowed, arguments.unsafe, lint, [&](const std::string& path) { return open(path); },
+        {arguments.only, arguments.allowed, arguments.unsafe, [&](const std::string& path) { return open(path); },
          leads_elsewhere, identity_of_file});
     if (!fixed.refusal.empty()) throw Error(ExitCode::bad_input, Message("{}", fixed.refusal));
     if (fixed.report && !fixed.project.edited.empty()) fixed.record.shared_files = notes_on_shared_files(fixed);

@@ -5,10 +5,24 @@
 #include "cli/default_input.hpp"
 #include "cli/input_files.hpp"
 #include "cli/lint_steps.hpp"
+#include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/commands/lint/found_files.hpp"
+#include "planner/commands/lint/spec_family.hpp"
 #include "planner/commands/pipeline/start_project.hpp"
 
 namespace cli {
+namespace {
+
+bool may_hide_stack(const SkippedPath& skipped) {
+  if (skipped.is_never_input) return false;
+  const std::string path = planner::text::lower_case(skipped.path);
+  const std::size_t name = path.rfind('/') + 1;
+  return name == path.size() || path.find(".yml", name) != std::string::npos ||
+         path.find(".yaml", name) != std::string::npos;
+}
+
+}  // namespace
 
 planner::lint::FoundStacks stacks_in_folder(const std::filesystem::path& folder) {
   const std::filesystem::path top = (folder / ".").lexically_normal();
@@ -32,7 +46,47 @@ planner::lint::FoundStacks stacks_in_folder(const std::filesystem::path& folder)
   const auto read = [&](const std::string& name) {
     return planner::model::FileReading{text_if_readable(top / name), ""};
   };
-  return planner::lint::find_stacks(sources, unread, std::filesystem::canonical(top, failed).filename().string(), read);
+  planner::lint::FoundStacks stacks =
+      planner::lint::find_stacks(sources, unread, std::filesystem::canonical(top, failed).filename().string(), read);
+  for (const std::vector<SkippedPath>* paths : {&found.left, &found.unreadable})
+    for (const SkippedPath& each : *paths) {
+      const std::string name = std::filesystem::path(each.path).lexically_relative(top).string();
+      if (!sources.contains(name) && !planner::lint::is_excluded(excluded, name) && may_hide_stack(each))
+        stacks.skipped["not checked: " + each.why].push_back(name);
+    }
+  return stacks;
+}
+
+std::vector<std::vector<planner::lint::StackFiles>> stacks_of_folders(const std::vector<std::string>& folders) {
+  std::vector<std::vector<planner::lint::StackFiles>> all;
+  for (const std::filesystem::path folder : folders)
+    for (planner::lint::StackFiles& stack : all.emplace_back(stacks_in_folder(folder).stacks))
+      for (std::string& file : stack.files) file = (folder / file).lexically_normal().string();
+  return all;
+}
+
+void tell_of_specs(const std::filesystem::path& folder, Streams& streams) {
+  planner::text::Sources sources, bases;
+  planner::lint::LintInput input;
+  std::error_code failed;
+  for (std::filesystem::directory_iterator entry(folder, failed), end; !failed && entry != end;
+       entry.increment(failed)) {
+    const std::filesystem::path path = entry->path().lexically_normal();
+    if (path.extension() == ".toml" && !entry->is_symlink(failed) && is_file_at(path))
+      sources.emplace(input.found.emplace_back(path.string()), text_if_readable(path));
+  }
+  const planner::lint::SpecFamily family = planner::lint::find_spec_family(sources, input, input_files(bases).read);
+  std::vector<std::string> specs;
+  for (const auto& [name, text] : sources) {
+    const bool has_nodes = planner::lint::recognize_text(name, text).kind == planner::lint::FoundKind::spec;
+    if ((has_nodes || family.extending.contains(name)) && !family.bases.contains(name)) specs.push_back(name);
+  }
+  if (specs.empty()) return;
+  tell(
+      streams,
+      "This folder has {}, which this report does not read.\nTo judge your nodes and goals, run: swarmplan report {}\n",
+      (specs.size() == 1 ? "the spec " : "the specs ") + planner::text::enumerate(specs),
+      planner::text::shell_word(specs.front()));
 }
 
 void tell_of_skipped(const planner::lint::FoundStacks& found, Streams& streams) {
@@ -51,6 +105,7 @@ std::string replace_folder_by_stacks(ReportArguments& arguments, Streams& stream
   }
 
   refuse_link_out(last, arguments.root);
+  if (parts.empty() && !arguments.swarm.asked() && !arguments.quiet) tell_of_specs(folder, streams);
   const planner::lint::FoundStacks found = stacks_in_folder(folder);
   if (!arguments.quiet) tell_of_skipped(found, streams);
   if (found.stacks.empty())

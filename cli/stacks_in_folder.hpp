@@ -1,5 +1,5 @@
 #pragma once
-// Finds the stacks of a repository for `init` and `report`, and tells the user what was found.
+// Finds the stacks of a repository for `init`, `report` and `lint`, and tells the user what was found.
 #include <filesystem>
 
 #include "cli/commands.hpp"
@@ -9,6 +9,12 @@ namespace cli {
 
 /// The paths of the result begin in `folder`. It honours `exclude` in the folder's swarmplan.toml.
 planner::lint::FoundStacks stacks_in_folder(const std::filesystem::path& folder);
+
+/// Returns the stacks of each folder, with paths that begin in the working folder.
+std::vector<std::vector<planner::lint::StackFiles>> stacks_of_folders(const std::vector<std::string>& folders);
+
+/// Names the specs in the folder, for a report that reads none of them.
+void tell_of_specs(const std::filesystem::path& folder, Streams& streams);
 
 /// Names the files that belong to no stack, with one line for each reason.
 void tell_of_skipped(const planner::lint::FoundStacks& found, Streams& streams);

@@ -16,7 +16,7 @@ namespace planner::rules {
 inline text::Finding unless_set(bool assumed, text::Finding finding) {
   if (!assumed) return finding;
   finding.severity = std::min(finding.severity, text::Severity::warning);
-  finding.message.insert(0, "unless its variable is set, ");
+  finding.message = finding.message.after("unless its variable is set, ");
   finding.bearing.kind = text::Bearing::Kind::condition;
   finding.bearing.clause = "you set the variables whose default `swarmplan lint` warns of";
   return finding;

@@ -1,5 +1,6 @@
 #pragma once
 // All facts about the input. They are complete before any rule runs; rules and emitters only read them.
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -57,6 +58,7 @@ struct Facts {
   std::optional<geodns::Weaknesses> dns_weaknesses;
   std::optional<geodns::LoadJudged> load;  // nullopt without [dns]
   stackfile::Stack stack;
+  std::map<std::string, std::vector<std::string>> notes_on_stacks;  // further Stack::notes, by StackSource::prefix
   std::vector<text::Finding> compose_errors;   // why Cluster::services_unread
   std::vector<residency::Crossing> crossings;  // data that may be where the spec does not allow it
   std::optional<capacity::Capacity> capacity;  // nullopt if no service of the user runs in a Swarm

@@ -10,16 +10,6 @@ namespace {
 
 using BearingKind = text::Bearing::Kind;
 
-/// Rewords the message as a reason that follows the name of the service: "services.web has no image" becomes "it has no
-/// image".
-std::string reason_in(const text::Finding& finding) {
-  const std::string subject = "services." + finding.place;
-  if (!finding.message.starts_with(subject)) return finding.message;
-  const std::string rest = finding.message.substr(subject.size());
-  if (rest.starts_with(": ")) return rest.substr(2);
-  return rest.starts_with(' ') ? "it" + rest : finding.message;
-}
-
 model::Condition condition_of(const Rule& rule, const text::Finding& finding, const std::string& service) {
   const bool has_own = finding.bearing.kind == BearingKind::condition && !finding.bearing.clause.empty();
   const std::string clause = has_own ? finding.bearing.clause : std::string(rule.only_if);
@@ -40,12 +30,13 @@ model::Hazard hazard_of(const Rule& rule, const text::Finding& finding, const st
   if (hazard.kind == BearingKind::condition)
     hazard.condition = condition_of(rule, finding, service);
   else
-    hazard.why = finding.bearing.clause.empty() ? reason_in(finding) : finding.bearing.clause;
+    hazard.why = finding.bearing.clause.empty() ? finding.message.without_subject() : finding.bearing.clause;
   if (finding.severity != text::Severity::info) hazard.fix = finding.help;
   return hazard;
 }
 
 /// A refused file only adds a condition to the verdict on the intended stack, because nothing runs until it is fixed.
+/// A finding with a certain harm stops its services too.
 model::Hazard refusal_of(const text::Finding& finding) {
   return {.rule = finding.rule,
           .service = "",
@@ -73,7 +64,8 @@ std::vector<model::Hazard> hazards_of(std::span<const text::Finding> findings,
     const Rule& rule = *find_rule(finding.rule);
     const bool refused = rule.refused && finding.severity == text::Severity::error;
     if (refused) hazards.push_back(refusal_of(finding));
-    if (refused || finding.bearing.kind == BearingKind::none) continue;
+    if ((refused && finding.bearing.kind != BearingKind::certain) || finding.bearing.kind == BearingKind::none)
+      continue;
     const std::vector<std::string>& named = finding.bearing.services;
     for (const std::string& name : named.empty() ? std::vector{finding.place} : named) {
       const auto service = declared.find(name);

@@ -28,20 +28,22 @@ AroundName around_name(std::string_view text, std::string_view name) {
   return {text.substr(0, at), text.substr(at + name.size())};
 }
 
-/// Returns the message up to its consequence, or an empty string if the message has no ": ".
+/// Returns the name that the texts of the finding have for its place.
+std::string_view name_in(const text::Finding& finding) { return finding.key.empty() ? finding.place : finding.key; }
+
+/// Returns the message up to its consequence, or an empty string if it has only one part.
 std::string_view subject_in(const text::Finding& finding) {
-  const std::size_t colon = finding.message.rfind(": ");
-  return std::string_view(finding.message).substr(0, colon == std::string::npos ? 0 : colon);
+  return finding.message.tail().empty() ? std::string_view() : finding.message.head();
 }
 
-AroundName subject_shape(const text::Finding& finding) { return around_name(subject_in(finding), finding.place); }
+AroundName subject_shape(const text::Finding& finding) { return around_name(subject_in(finding), name_in(finding)); }
 
 std::string_view consequence_in(const text::Finding& finding) {
   return std::string_view(finding.message).substr(subject_in(finding).size());
 }
 
 AroundName consequence_shape(const text::Finding& finding) {
-  return around_name(consequence_in(finding), finding.place);
+  return around_name(consequence_in(finding), name_in(finding));
 }
 
 /// Equal texts have different shapes if the name of one place is a word of the text, such as "replica".
@@ -65,8 +67,9 @@ bool is_one_for_file(const text::Finding& finding) { return finding.rule == "rep
 /// A fix with a command stays as it is, so that it can be copied. A fix that is `shared` by several findings does not
 /// name a place.
 JoinKind join_kind(const text::Finding& finding, bool shared) {
-  const bool as_it_is = shared || finding.help.find("docker ") != std::string::npos;
-  return {finding.rule, finding.severity, around_name(finding.help, as_it_is ? std::string_view() : finding.place),
+  const Rule* rule = shared ? nullptr : find_rule(finding.rule);
+  const bool as_it_is = shared || (rule != nullptr && rule->fix_has_command);
+  return {finding.rule, finding.severity, around_name(finding.help, as_it_is ? std::string_view() : name_in(finding)),
           finding.help.empty() ? position_of(finding) : FindingPosition(finding.file, 0, 0)};
 }
 
@@ -105,7 +108,8 @@ std::string message_of_part(const JoinedFinding& joined) {
   }
   if (!others.empty()) return first.message + the_same_for(others);
   const int more = static_cast<int>(positions.size()) - 1;
-  return more == 0 ? first.message : first.message + "; the same in " + text::counted(more, "more place");
+  if (more == 0) return first.message;
+  return first.message + "; the same in " + text::counted(more, "more place");
 }
 
 std::string fix_of_part(const JoinedFinding& joined) {

@@ -1,7 +1,7 @@
 #pragma once
 // Merges lint findings that say the same thing about several services or source positions, so that the user reads one
 // message instead of many. Merging happens only for output: suppression comments, baselines and --fix run earlier and
-// see each finding separately. The consequence of a finding is the text after the last ": " of its message.
+// see each finding separately. The consequence of a finding is the tail of its message (text::Statement).
 #include <span>
 #include <string>
 #include <vector>

@@ -1,12 +1,18 @@
 #include "planner/rules/rule.hpp"
 
 #include <algorithm>
+#include <unordered_map>
 
 namespace planner::rules {
 
 const Rule* find_rule(std::string_view name) {
-  const auto found = std::ranges::find(all_rules(), name, [](const Rule* rule) { return rule->name; });
-  return found == all_rules().end() ? nullptr : *found;
+  static const auto kByName = [] {
+    std::unordered_map<std::string_view, const Rule*> rules;
+    for (const Rule* rule : all_rules()) rules.emplace(rule->name, rule);
+    return rules;
+  }();
+  const auto found = kByName.find(name);
+  return found == kByName.end() ? nullptr : found->second;
 }
 
 const RuleGroup& group_of(const Rule& rule) {

@@ -33,17 +33,17 @@ struct FileAndLayout {
   const capacity::StackOnLayout* judged = nullptr;  // null without a spec
   const model::Cluster& layout;                     // of the spec given with the file; otherwise empty
   std::span<const stackfile::StackFile> files;      // all that are judged together, as docker stack deploy -c A -c B
-  const Facts* facts = nullptr;                     // from facts_of_file; null if that has none
+  bool swarm_judged = false;  // the rules on the whole Swarm say whether its tasks fit, so no rule needs to estimate it
   /// traefiks_in(files), so that each of many files need not search all others. Null: a rule searches them itself.
   const std::vector<const model::Service*>* traefiks = nullptr;
+  bool one_swarm = false;  // the stacks of `files` certainly run together
 };
 
-/// A stack with a known capacity: the spec's own, or a stack file given with the spec.
+/// The services of all stacks, and whether their tasks fit.
 struct JudgedStack {
   const stackfile::Stack& stack;
   const capacity::Capacity& capacity;
   const model::Cluster& layout;
-  bool of_spec = true;  // findings belong to the spec; else to the stack file
 };
 
 /// The position of a stack's service in the spec. The parts of a split service share one header.
@@ -75,7 +75,7 @@ using CheckOf = std::vector<text::Finding> (*)(const Input&);
 /// each input of that type:
 /// - Facts: the layout of a spec or dump, with all that is known of it. Never run on stack files.
 /// - StackFile, FileAndLayout: each stack file. ServiceInFile: each service of each stack file.
-/// - JudgedStack: each stack with a known capacity: the spec's own, and those of files given with it.
+/// - JudgedStack: the services of Facts, if their capacity is known.
 /// - AllowanceInFile: each allow comment, of the spec and of stack files.
 /// - UnusedAllowance: each of these comments that silenced nothing, after the other rules ran.
 /// - Dump: the running Swarm, together with the rules on Facts.
@@ -99,13 +99,14 @@ struct Rule {
   bool in_story = false;       // the report's verdict, table or cure covers it completely
   bool in_advice = false;      // its warnings and hints are steps of the report too, as errors are
   bool on_layout = false;      // compares a stack file with a layout; for a plan, the rules on specs do that
-  bool on_all_stacks = false;  // its check of Facts takes the place of that of a stack file which a spec lists
+  bool on_all_stacks = false;  // its check of Facts also covers the stacks that are deployed as written
   bool wider = false;          // finds more in a stack file if a layout or other files are given with it
   bool running = false;        // a rule on stack files that also judges the services of a dump
   bool voids_dump = false;     // after a finding no other verdict on the dump holds, so it runs first
   bool on_defaults = false;    // skips values with a variable, so default-unusable runs it on their defaults
   bool on_keys = false;  // it is about the keys of a file as they are written, not about the services that they give
   bool minor_hints = false;    // few users act on its hints, so lint lists them only on request
+  bool fix_has_command = false;  // so the fixes for several places are not joined, and each can be copied
   const RulePage& page;        // its text and examples, from GROUP/NAME.md
   Check check;
   Check also = {};                        // for a rule on two kinds of input

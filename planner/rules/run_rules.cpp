@@ -73,7 +73,7 @@ struct RuleRun {
       add(check({facts->stack, *facts->capacity, facts->cluster}), facts->file);
     for (const FileAndLayout& in : inputs.files)
       if (in.judged != nullptr && in.judged->capacity)
-        add(check({in.judged->stack, *in.judged->capacity, in.layout, false}), in.stack.file);
+        add(check({in.judged->stack, *in.judged->capacity, in.layout}), in.stack.file);
   }
   void operator()(CheckOf<AllowanceInFile> check) const {
     if (const Facts* facts = inputs.facts)
@@ -97,6 +97,10 @@ bool is_practice(const Rule& rule) {
 }
 
 bool runs_by_default(const Rule& rule) { return !is_practice(rule); }
+
+bool needs_all_stacks(const Rule& rule) {
+  return rule.on_all_stacks || takes<JudgedStack>(rule) || group_of(rule).name == "goals";
+}
 
 bool needs_only_files(const Rule& rule) {
   return runs_by_default(rule) && !rule.on_layout && !takes<Facts>(rule) && !takes<JudgedStack>(rule);
@@ -125,6 +129,13 @@ void drop_repeated(std::vector<text::Finding>& findings, std::span<const Allowed
     return std::ranges::any_of(each.same_as, [&](std::string_view rule) {
       return said.contains({std::string(rule), each.place});
     });
+  });
+}
+
+void drop_copies(std::vector<text::Finding>& findings) {
+  std::set<std::tuple<std::string, int, int, text::Severity, std::string>> said;
+  std::erase_if(findings, [&](const text::Finding& each) {
+    return !said.emplace(each.file, each.where.line, each.where.column, each.severity, each.message).second;
   });
 }
 

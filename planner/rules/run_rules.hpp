@@ -25,7 +25,7 @@ struct Inputs {
   std::string_view today = {};
 };
 
-/// A filter returns true for the rules to run. The next four functions are filters.
+/// A filter returns true for the rules to run. The next five functions are filters.
 using RuleFilter = bool (*)(const Rule&);
 
 /// Returns true for the best-practice rules in the folder practice/, which run only on request.
@@ -34,6 +34,8 @@ bool is_practice(const Rule& rule);
 /// Returns true for every rule outside practice/.
 bool runs_by_default(const Rule& rule);
 
+/// Returns true for the rules on goals, capacity and weak parts, which depend on all stacks of the Swarm.
+bool needs_all_stacks(const Rule& rule);
 /// Returns true for the default rules that need only stack files, and no description of the nodes.
 bool needs_only_files(const Rule& rule);
 
@@ -47,6 +49,9 @@ std::vector<text::Finding> run_rules(const Inputs& inputs, RuleFilter filter = r
 /// Removes each finding whose mistake another rule already reports as a warning or error, either in `findings` or
 /// silenced in `allowed`. Each finding lists in Finding::same_as the rules that report the same mistake.
 void drop_repeated(std::vector<text::Finding>& findings, std::span<const Allowed> allowed);
+
+/// Removes the findings that an earlier one equals. Specs may share files, and so may stacks.
+void drop_copies(std::vector<text::Finding>& findings);
 
 /// Sorts by file, position and rule.
 void sort_findings(std::vector<text::Finding>& findings);

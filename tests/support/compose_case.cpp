@@ -42,7 +42,7 @@ std::string value_at(const ComposeResult& result, const std::string& path) {
 }
 
 std::string wrong(const ComposeResult& result) {
-  return result.findings.empty() ? std::string() : result.findings.front().message;
+  return result.findings.empty() ? "" : result.findings.front().message;
 }
 
 std::string reported(const ComposeResult& result, const std::string& path) {

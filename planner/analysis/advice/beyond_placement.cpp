@@ -127,7 +127,7 @@ Advice on_exclusive_volume(const ProposalContext& context, const stackfile::Excl
   if (!volume.access_known)
     advice.alternative =
         fmt::format("if the volume was created with `--scope multi --sharing all`, {}",
-                    cluster.live && !cluster.as_written
+                    cluster.only_runs()
                         ? "take a new snapshot, which shows that"
                         : "say so in its definition: `x-cluster-spec: {access_mode: {scope: multi, sharing: all}}`");
   return advice;
@@ -219,7 +219,7 @@ Advice beyond_nodes(const ProposalContext& context) {
 /// Advises on a service that Swarm does not restart, and that may be a job.
 Advice on_possible_job(const ProposalContext& context) {
   const model::Cluster& cluster = context.cluster();
-  const char* declare = cluster.live && !cluster.as_written ? "give it the label swarmplan.optional=true"
+  const char* declare = cluster.only_runs() ? "give it the label swarmplan.optional=true"
                         : file_of(cluster, cluster.services[*context.service]) > 0 ? "set mode: replicated-job"
                                                                                    : "set optional = true";
   return {.action = fmt::format("if {} is meant to keep running, remove its restart policy", context.part.id),
@@ -304,7 +304,7 @@ Advice what_it_needs(const ProposalContext& context) {
 
 Advice advice_to_share(const model::Cluster& cluster, const std::vector<std::string>& services,
                        const std::string& root) {
-  const bool is_spec = cluster.has_layout() && !cluster.live && !cluster.as_written;
+  const bool is_spec = cluster.is_planned();
   const std::string where = root.empty() ? fmt::format("storage that all nodes share, and name its folder {}",
                                                        is_spec ? "in `shared` under [stack]" : "with --shared")
                                          : root;

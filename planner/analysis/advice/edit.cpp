@@ -141,7 +141,7 @@ void merge(Edit& edit, const Edit& more) {
 }
 
 model::Cluster edited(model::Cluster cluster, const Edit& edit) {
-  const bool planned = !cluster.live && !cluster.as_written;
+  const bool planned = cluster.is_planned();
   if (planned) stackfile::remove_spread_labels(cluster);
   for (const NewNode& node : edit.nodes) model::insert_node(cluster, node.name, node.pool, node.domains);
   for (model::Pool& pool : cluster.topology.pools)

@@ -38,6 +38,7 @@ struct Strategy {
   std::vector<Proposal> proposals;  // All proposals must apply.
   bool one_at_a_time = false;       // The strategy changes the layout, which may help the next part too.
   bool for_idle = false;            // The strategy keeps the constraints, so it suits a part without eligible nodes.
+  bool independent = false;         // Its change for one part does not help another, so all parts share one trial.
 };
 
 const std::vector<Strategy>& strategies() {
@@ -46,7 +47,7 @@ const std::vector<Strategy>& strategies() {
       {{activate_managers}, true, true},
       {{let_restart}},
       {{keep_apart_in_place}},
-      {{pin_members}, true},
+      {.proposals = {pin_members}, .one_at_a_time = true, .independent = true},
       {{move_outside_members}, true},
       {{label_more_nodes}, true},
       {{drop_place_constraints}},
@@ -262,8 +263,8 @@ class FixSearch {
           futile_.emplace(&strategy, id);
           continue;
         }
-        const bool may_share = shares_trials_ && fix.tested.edit.nodes.empty() && fix.tested.edit.links.empty() &&
-                               !fix.tested.edit.active_managers;
+        const bool may_share = (shares_trials_ || strategy.independent) && fix.tested.edit.nodes.empty() &&
+                               fix.tested.edit.links.empty() && !fix.tested.edit.active_managers;
         // One change of a label may help all parts that ask for it, so the others wait for the next pass.
         if (may_share && strategy.one_at_a_time && !claim_labels(fix.tested.edit, labels)) continue;
         if (strategy.one_at_a_time) --proposals_;

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "planner/analysis/advice/proposals.hpp"
+#include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/stackfile/mere_pin.hpp"
@@ -13,14 +14,12 @@ namespace planner::advice {
 namespace {
 
 std::string name_of_stack(const model::Cluster& cluster, const model::Service& service) {
-  for (const std::string_view name : {service.stack(), service.label(model::kStackLabel)})
-    if (!name.empty()) return std::string(name);
-  if (!cluster.as_written) return cluster.name;
-  const model::AsWritten& written = *cluster.as_written;
-  if (written.stack != model::kUnknownStack || cluster.compose.empty()) return written.stack;
-  const std::string& path = cluster.compose.front().name;
+  const model::StackSource* stack = model::find_stack(cluster, service.stack);
+  if (stack == nullptr) return service.stack.empty() ? cluster.name : service.stack;
+  if (stack->name != model::kUnknownStack) return stack->name;
+  const std::string& path = cluster.compose[stack->files.front()].name;
   const std::string file = path.substr(path.rfind('/') + 1);
-  return written.folder + "-" + file.substr(0, file.rfind('.'));
+  return stack->project + "-" + file.substr(0, file.rfind('.'));
 }
 
 /// Returns true if all tasks of the service can run on the node. Labels count only if the input shows them.

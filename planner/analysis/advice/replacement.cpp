@@ -90,19 +90,19 @@ RecipeCommand command_for(const model::Cluster& cluster, const Replacement& repl
   const model::Service& service = cluster.services[replacement.service];
   std::string folder = stackfile::default_folder(recipe);
   if (replacement.one_of_several) folder += "-" + service.name;
-  if (const model::StackSource* stack = model::find_stack(cluster, service.stack());
-      cluster.lists_stacks() && !stack->files.empty())
+  if (const model::StackSource* stack = model::find_stack(cluster, service.stack);
+      stack != nullptr && stack->is_listed() && !stack->files.empty())
     folder.insert(0, folder_of(cluster.compose[stack->files.front()].name));
 
   const std::vector<std::string> files = files_with(cluster, service);
-  const std::vector<std::string>& anchors = cluster.as_written ? files : cluster.compose_source.files;
+  const std::vector<std::string>& anchors = cluster.has_given_stacks() ? files : cluster.compose_source.files;
   const std::string beside = anchors.empty() ? "" : folder_of(anchors.front());
 
   std::vector<std::string> words{"swarmplan", "init", "--recipe", std::string(recipe.name)};
   words.insert(words.end(), {"--replace", model::origin_of(cluster, service).key});
   for (const std::string& file : files) words.insert(words.end(), {"--in", file == "<stdin>" ? "-" : file});
   if (beside + folder != stackfile::default_folder(recipe)) words.push_back(beside + folder);
-  return {text::shell_command(words), cluster.as_written ? beside + folder : folder};
+  return {text::shell_command(words), cluster.has_given_stacks() ? beside + folder : folder};
 }
 
 Replacement replacement_of_store(const model::Cluster& cluster, const ClusterIndex& index, std::size_t service) {

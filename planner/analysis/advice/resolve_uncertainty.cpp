@@ -34,7 +34,7 @@ std::vector<std::string> quorum_lines(const model::Cluster& cluster, const Part&
   const model::DataQuorum& suspected =
       cluster.quorums[part.uncertainties.suspected ? *part.uncertainties.suspected : *part.quorum];
   const int needs = std::max(quorum::majority_of(part.members.total), part.members.needs);
-  if (cluster.as_written || cluster.joins_stacks)
+  if (cluster.prefers_labels() && !cluster.only_runs())
     return {fmt::format("- {}={}", model::kQuorumLabel, suspected.id),
             fmt::format("- {}={}", model::kNeedsLabel, needs)};
   if (!cluster.live)
@@ -50,7 +50,7 @@ std::vector<std::string> quorum_lines(const model::Cluster& cluster, const Part&
 }
 
 bool has_open_constraint(const model::Cluster& cluster, const Part& part) {
-  if (cluster.live && !cluster.as_written) return false;  // A running service has no variables.
+  if (cluster.only_runs()) return false;  // A running service has no variables.
   const std::vector<std::string> names =
       part.kind == PartKind::quorum ? cluster.quorums[*part.quorum].services : std::vector{part.id};
   return std::ranges::any_of(cluster.services, [&](const model::Service& service) {
@@ -68,7 +68,7 @@ bool lacks_failover(const Part& part, Cause cause) {
 std::string storage_words(const model::Cluster& cluster, const Part& part) {
   std::string words =
       fmt::format(R"(say which nodes reach the data of {}: "all", "region", "zone" or "node")", part.id);
-  const auto service = std::ranges::find(cluster.services, part.id, &model::Service::name);
+  const auto service = std::ranges::find(cluster.services, part.id, &model::Service::declared_name);
   if (service == cluster.services.end()) return words;
   const stackfile::DataFolder folder = stackfile::data_folder_of(*service);
   if (folder.why.empty() || folder.why != part.service.data.uncertainty) return words;
@@ -149,7 +149,7 @@ std::vector<std::string> lines_to_resolve(const model::Cluster& cluster, const P
     return quorum_lines(cluster, part);
   if (lacks_failover(part, cause)) return {"failover = \"automatic\"    # under [database]"};
   if (cause != Cause::storage || part.kind != PartKind::service) return {};
-  if (cluster.as_written || cluster.joins_stacks) return {fmt::format("- {}=all", model::kDataLabel)};
+  if (cluster.prefers_labels() && !cluster.only_runs()) return {fmt::format("- {}=all", model::kDataLabel)};
   if (cluster.live) return {label_command(part.id, {fmt::format("{}=all", model::kDataLabel)})};
   return {fmt::format("[services.{}]", toml_key(part.id)), "data = \"all\""};
 }

@@ -44,9 +44,8 @@ model::Condition condition_on(const model::AskedLabels& asked, bool has_layout) 
 }  // namespace
 
 void add_label_conditions(const model::Cluster& cluster, Application& application) {
-  if (!cluster.as_written) return;
   std::map<std::string_view, const model::AskedLabels*> by_service;
-  for (const model::AskedLabels& asked : cluster.as_written->labels)
+  for (const model::AskedLabels& asked : cluster.asked_labels)
     for (const std::string& service : asked.services) by_service.emplace(service, &asked);
   for (Part& part : application.parts)
     if (const auto asked = by_service.find(part.id); part.kind == PartKind::service && asked != by_service.end())
@@ -95,7 +94,7 @@ std::vector<OnlyIf> conditions_of(const model::Cluster& cluster, const Applicati
     add("", {"store-in-another-stack",
              fmt::format("{{}}, which these files name and do not define, {} the loss too{}",
                          cluster.undefined_stores.size() == 1 ? "survives" : "survive",
-                         cluster.as_written ? " (--stack NAME=FILE adds another stack)" : ""),
+                         cluster.has_given_stacks() ? " (--stack NAME=FILE adds another stack)" : ""),
              cluster.undefined_stores});
   for (const model::Condition& condition : cluster.conditions) add("", condition);
   std::ranges::stable_sort(all, {}, [](const OnlyIf& each) { return std::tie(each.part, each.condition.clause); });

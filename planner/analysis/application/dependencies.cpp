@@ -61,7 +61,6 @@ class PartLinker {
     name_parts();
     add_edges();
     add_registries();
-    mark_purposes_of_stacks();
     choose_optional();
     add_entry();
   }
@@ -73,9 +72,10 @@ class PartLinker {
   void add_registries();
   Optional asked_for(std::size_t part) const;
   bool moves_with_host_port(std::size_t part) const;
-  void mark_purposes_of_stacks();
-  std::vector<int> needed_by_application() const;
-  std::vector<int> needed_by_stacks();
+  std::set<std::size_t> proxies_for_other_stacks() const;
+  Optional kind_of_application() const;
+  void mark_purposes_of_stacks(Optional kind);
+  std::vector<int> needed_parts(Optional kind);
   void choose_optional();
   void add_entry();
   const model::Service& service_of(std::size_t part) const {
@@ -99,7 +99,7 @@ void PartLinker::name_parts() {
     if (parts_[i].kind == PartKind::quorum) of_quorum_.emplace(*parts_[i].quorum, i);
   }
   for (std::size_t i = 0; i < cluster_.roles.size(); ++i)
-    if (const auto part = services_.find(cluster_.services[i].name); part != services_.end())
+    if (const auto part = services_.find(cluster_.services[i].declared_name()); part != services_.end())
       roles_[part->second] = &cluster_.roles[i];
 }
 
@@ -167,49 +167,68 @@ Optional PartLinker::asked_for(std::size_t part) const {
   return all;
 }
 
-/// Where tools are all that a stack runs, they are its purpose.
-void PartLinker::mark_purposes_of_stacks() {
-  std::set<std::string_view> with_own;
-  for (const Optional kind : {Optional::no, Optional::tool})
-    for (std::size_t i = 0; i < parts_.size(); ++i) {
-      if (roles_[i] == nullptr || roles_[i]->optional != kind || !parts_[standing_for(i)].required) continue;
-      parts_[i].serves_stack = kind == Optional::no || !with_own.contains(parts_[i].stack);
-      if (kind == Optional::no) with_own.insert(parts_[i].stack);
-    }
+/// Returns the proxies that are in front of a service of another stack, or share a network with one.
+std::set<std::size_t> PartLinker::proxies_for_other_stacks() const {
+  std::set<std::size_t> proxies;
+  std::map<std::string_view, std::set<std::string_view>> stacks_on_network;
+  for (std::size_t i = 0; i < parts_.size(); ++i) {
+    if (roles_[i] == nullptr) continue;
+    for (const model::Attachment& network : service_of(i).networks)
+      if (network.name != "none") stacks_on_network[*network.name].insert(parts_[i].stack);
+    for (const std::size_t front : parts_[i].dependencies.behind)
+      if (parts_[front].stack != parts_[i].stack) proxies.insert(front);
+  }
+  const auto is_shared = [&](const model::Attachment& network) { return stacks_on_network[*network.name].size() > 1; };
+  for (std::size_t i = 0; i < parts_.size(); ++i)
+    if (roles_[i] != nullptr && roles_[i]->proxy && std::ranges::any_of(service_of(i).networks, is_shared))
+      proxies.insert(i);
+  return proxies;
 }
 
-/// Where tools are all that runs behind the proxies, they are the application.
-std::vector<int> PartLinker::needed_by_application() const {
-  bool has_own = false, has_tools = false;
+/// Returns `tool` if only tools and proxies keep running, `job` if nothing does, and otherwise `no`.
+Optional PartLinker::kind_of_application() const {
+  Optional kind = Optional::job;
   for (std::size_t i = 0; i < parts_.size(); ++i) {
     const Part& part = parts_[i];
     if (!part.required || (part.kind != PartKind::service && part.kind != PartKind::quorum)) continue;
-    has_own = has_own || (part.optional == Optional::no && (roles_[i] == nullptr || !roles_[i]->proxy));
-    has_tools = has_tools || part.optional == Optional::tool || part.optional == Optional::no;
+    const bool is_proxy = part.optional == Optional::no && roles_[i] != nullptr && roles_[i]->proxy;
+    kind = std::min(kind, is_proxy ? Optional::tool : part.optional);
   }
-  std::vector<int> needed;
+  return kind;
+}
+
+/// Where tools are all that a stack runs behind its own proxies, they are its purpose.
+void PartLinker::mark_purposes_of_stacks(Optional kind) {
+  const auto runs = [&](std::size_t part) { return roles_[part] != nullptr && parts_[standing_for(part)].required; };
+  const std::set<std::size_t> shared_proxies = proxies_for_other_stacks();
+  std::set<std::string_view> with_own;
   for (std::size_t i = 0; i < parts_.size(); ++i)
-    if (const Optional own = parts_[i].optional;
-        parts_[i].required &&
-        (own == Optional::no || (own == Optional::tool && !has_own) || (own == Optional::job && !has_tools)))
-      needed.push_back(static_cast<int>(i));
-  return needed;
+    if (runs(i) && roles_[i]->optional == Optional::no && (!roles_[i]->proxy || shared_proxies.contains(i)))
+      with_own.insert(parts_[i].stack);
+  for (std::size_t i = 0; i < parts_.size(); ++i) {
+    if (!runs(i)) continue;
+    const Optional own = roles_[i]->optional;
+    parts_[i].serves_stack = own <= kind || (own == Optional::tool && !with_own.contains(parts_[i].stack));
+  }
 }
 
 /// Makes the parts of the stacks that the verdict does not cover optional, and returns what the others are there for.
-std::vector<int> PartLinker::needed_by_stacks() {
-  std::set<std::string_view> optional;
+/// A stack of tools beside an application counts only if the user asks for that stack.
+std::vector<int> PartLinker::needed_parts(Optional kind) {
+  const std::string& only = cluster_.only_stack;
+  std::set<std::string_view> optional, listed;
   for (const model::StackSource& stack : cluster_.stacks)
-    if (stack.optional) optional.insert(stack.name);
+    if (stack.is_listed()) (stack.optional ? optional : listed).insert(stack.prefix);
   std::set<int> needed;
   for (std::size_t i = 0; i < parts_.size(); ++i) {
     Part& part = parts_[i];
     const bool of_stack =
         part.kind == PartKind::service || (part.quorum && !cluster_.quorums[*part.quorum].services.empty());
-    const bool covered =
-        cluster_.only_stack.empty() ? !optional.contains(part.stack) : part.stack == cluster_.only_stack;
-    if (of_stack ? covered && part.serves_stack : part.required) needed.insert(static_cast<int>(standing_for(i)));
-    if (of_stack && !covered && part.optional != Optional::declared) part.optional = Optional::stack;
+    const bool covered = !of_stack || (only.empty() ? !optional.contains(part.stack) : part.stack == only);
+    const bool is_asked_for = part.serves_stack && (!only.empty() || listed.contains(part.stack));
+    if (covered && (is_asked_for || (part.required && part.optional <= kind)))
+      needed.insert(static_cast<int>(standing_for(i)));
+    if (!covered && part.optional != Optional::declared) part.optional = Optional::stack;
   }
   return {needed.begin(), needed.end()};
 }
@@ -218,9 +237,10 @@ void PartLinker::choose_optional() {
   for (std::size_t i = 0; i < parts_.size(); ++i)
     if (parts_[i].required) parts_[i].optional = asked_for(i);
   graph::Graph uses = graph_of_uses(application_, false);
-  const bool by_stack = cluster_.lists_stacks() || !cluster_.only_stack.empty();
-  const std::vector<int> needed = by_stack ? needed_by_stacks() : needed_by_application();
-  for (const int part : by_stack ? needed : std::vector<int>())
+  const Optional kind = kind_of_application();
+  mark_purposes_of_stacks(kind);
+  const std::vector<int> needed = needed_parts(kind);
+  for (const int part : needed)
     for (const std::size_t front : parts_[at(part)].dependencies.behind)
       if (parts_[front].optional != Optional::declared) uses.edges.emplace_back(part, static_cast<int>(front));
   const std::vector<int> user = graph::DirectedGraph(uses).search_from(needed);

@@ -36,7 +36,8 @@ class PartFinder {
         hazards_(hazards_by_service(cluster)) {
     for (std::size_t i = 0; i < stack.services.size(); ++i) deployed_[stack.services[i].declared_name()].push_back(i);
     for (std::size_t i = 0; i < cluster.roles.size(); ++i)
-      if (cluster.roles[i].sealed != model::Sealed::no) sealed_[cluster.services[i].name] = cluster.roles[i].sealed;
+      if (cluster.roles[i].sealed != model::Sealed::no)
+        sealed_[cluster.services[i].declared_name()] = cluster.roles[i].sealed;
     for (const model::ServiceRole& role : cluster.roles)
       if (role.optional != model::Optional::off) used_.insert(role.uses.begin(), role.uses.end());
 
@@ -169,7 +170,7 @@ void PartFinder::add_tasks(const model::Service& service, Tasks tasks, bool vote
   if (data.reach != stackfile::DataReach::none) tasks.group.reach = data.reach;
   add_exclusive_volume(data.exclusive_volume, tasks);
   add_uncertainties(service, data, tasks, part);
-  if (hazard != nullptr) apply_hazard(*hazard, tasks.seen, tasks.group, part);
+  if (hazard != nullptr) apply_hazard(*hazard, tasks.seen && tasks.wanted > 0, tasks.group, part);
   may_grow_ = may_grow_ || tasks.may_grow;
   seen_ = tasks.seen;
   if (part.kind == PartKind::service) {
@@ -317,7 +318,7 @@ void PartFinder::add_scaled_to_zero(const model::Service& declared) {
   // A table of tasks counts as replicas only those that have a node.
   const std::string fix =
       declared.listed ? "give it a node that meets its constraints and reservations" : "give it replicas";
-  Part part = unchecked(new_part(declared.name, PartKind::service), Coverage::idle,
+  Part part = unchecked(new_part(declared.declared_name(), PartKind::service), Coverage::idle,
                         declared.listed ? "none of its tasks has a node" : "it has 0 replicas");
   part.basis.hazard = {
       .service = declared.name,
@@ -330,19 +331,24 @@ void PartFinder::add_scaled_to_zero(const model::Service& declared) {
 
 void PartFinder::add_service(const model::Service& declared) {
   if (declared.placeholder || declared.is_job()) return;
-  if (!on_hosts() && !declared.is_global() && declared.count() == 0) return add_scaled_to_zero(declared);
-  Part part = new_part(declared.name, PartKind::service);
+  const std::string& name = declared.declared_name();
+  const std::vector<std::size_t>& deployed = deployed_[name];
+  // The first service of those that are one in several zones stands for all of them.
+  if (!declared.part_of.empty() && stack_.services[deployed.front()].name != declared.name) return;
+  const auto has_no_replicas = [&](std::size_t number) { return stack_.services[number].count() == 0; };
+  if (!on_hosts() && !declared.is_global() && std::ranges::all_of(deployed, has_no_replicas))
+    return add_scaled_to_zero(declared);
+  Part part = new_part(name, PartKind::service);
   if (const auto found = quorum_of_.find(declared.name); found != quorum_of_.end()) part.quorum = found->second;
   const bool votes = part.is_member() && cluster_.quorums[*part.quorum].counts_members();
-  for (const std::size_t number : deployed_[declared.name])
-    add_tasks(stack_.services[number], tasks_.of(number, votes), false, part);
+  for (const std::size_t number : deployed) add_tasks(stack_.services[number], tasks_.of(number, votes), false, part);
   if (const auto found = suspected_.find(declared.name); found != suspected_.end() && part.members.total > 1) {
     part.uncertainties.suspected = found->second;
     part.uncertainties.if_lost = uncertainty_of(cluster_.quorums[found->second]);
   }
   part.required = !part.is_member() && (!on_hosts() || part.uncertainties.suspected);
   // A service that is seen not to run has no guarantee, so it needs no conditions.
-  if (part.members.up > 0 || !seen_ || part.is_member()) add_conditions(hazards_of(declared.name), part);
+  if (part.members.up > 0 || !seen_ || part.is_member()) add_conditions(hazards_of(name), part);
   add_attempts_in_window(declared, part);
   if (!on_hosts()) add_local_image(declared, part);
   if (!on_hosts()) add_asked_node(cluster_, declared, application_, part);
@@ -378,7 +384,7 @@ Application find_parts(const model::Cluster& cluster, const stackfile::Stack& st
     application.parts.push_back(hosts_part(cluster.topology, application));
   for (const model::Service& service : cluster.services) finder.add_service(service);
   for (const model::StackSource& source : cluster.stacks)
-    if (source.error) application.parts.push_back(unread_part(cluster.joins_stacks ? source.name : ""));
+    if (source.error) application.parts.push_back(unread_part(source.prefix));
   application.parts.push_back(database_part(cluster, application));
   application.parts.push_back(storage_part(cluster, application));
   index_domains(cluster, application);

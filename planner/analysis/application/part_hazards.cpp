@@ -17,7 +17,7 @@ std::set<std::string_view> used_inside(const model::Cluster& cluster) {
   std::set<std::string_view> names;
   for (std::size_t i = 0; i < cluster.roles.size(); ++i) {
     const model::ServiceRole& role = cluster.roles[i];
-    if (role.store) names.insert(cluster.services[i].name);
+    if (role.store) names.insert(cluster.services[i].declared_name());
     if (!role.proxy && role.optional == model::Optional::no) names.insert(role.uses.begin(), role.uses.end());
   }
   return names;
@@ -39,7 +39,8 @@ bool has_public_route(const model::Service& service) {
 std::set<std::string_view> used_through_proxy(const model::Cluster& cluster) {
   std::set<std::string_view> names;
   for (std::size_t i = 0; i < cluster.roles.size(); ++i)
-    if (!cluster.roles[i].store && has_public_route(cluster.services[i])) names.insert(cluster.services[i].name);
+    if (!cluster.roles[i].store && has_public_route(cluster.services[i]))
+      names.insert(cluster.services[i].declared_name());
   return names;
 }
 
@@ -51,7 +52,7 @@ HazardsByService hazards_by_service(const model::Cluster& cluster) {
   const std::set<std::string_view> routed = used_through_proxy(cluster);
   std::set<std::string_view> disposable;
   for (const model::Service& service : cluster.services)
-    if (stackfile::stated_reach(service) == stackfile::DataReach::none) disposable.insert(service.name);
+    if (stackfile::stated_reach(service) == stackfile::DataReach::none) disposable.insert(service.declared_name());
   HazardsByService all;
   for (model::Hazard hazard : cluster.hazards) {
     const bool decides = hazard.kind != text::Bearing::Kind::condition;

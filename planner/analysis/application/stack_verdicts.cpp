@@ -13,8 +13,7 @@ using PartsByStack = std::map<std::string, std::vector<std::size_t>>;
 PartsByStack purposes_of_stacks(const model::Cluster& cluster, const Application& application) {
   PartsByStack stacks;
   for (const model::ServiceRole& role : cluster.roles) stacks[role.stack];
-  for (const model::StackSource& stack : cluster.stacks)
-    if (cluster.joins_stacks) stacks[stack.name];
+  for (const model::StackSource& stack : cluster.stacks) stacks[stack.prefix];
   std::map<std::size_t, std::size_t> of_quorum;
   for (std::size_t i = 0; i < application.parts.size(); ++i) {
     const Part& part = application.parts[i];
@@ -93,8 +92,9 @@ const Part* StackVerdict::weakest() const {
 std::vector<StackVerdict> find_stack_verdicts(const model::Cluster& cluster, const Application& application,
                                               const Verdict& verdict) {
   PartsByStack purposes = purposes_of_stacks(cluster, application);
-  const std::size_t counted = purposes.size() - (cluster.joins_stacks ? 0 : purposes.count(""));
-  if (counted < 2 && !cluster.lists_stacks()) return {};
+  // A running Swarm may have services outside all stacks.
+  const std::size_t counted = std::max(cluster.stacks.size(), purposes.size() - purposes.count(""));
+  if (counted < 2 && std::ranges::none_of(cluster.stacks, &model::StackSource::is_listed)) return {};
 
   const std::size_t entry =
       at(std::ranges::find(application.parts, PartKind::entry, &Part::kind) - application.parts.begin());

@@ -70,9 +70,8 @@ TaskGroups::TaskGroups(const model::Cluster& cluster, const stackfile::Stack& st
     return;
   nodes_.emplace(cluster.topology);
   sizes_ = few_sizes_of(cluster.topology);
-  if (cluster.as_written)
-    for (const model::AskedLabels& asked : cluster.as_written->labels)
-      if (!asked.pins) unpinned_.insert(asked.services.begin(), asked.services.end());
+  for (const model::AskedLabels& asked : cluster.asked_labels)
+    if (!asked.pins) unpinned_.insert(asked.services.begin(), asked.services.end());
   for (HostIndex host(cluster.topology.nodes.size()); application.hosts.has(host); ++host)
     if (const auto pool = application.hosts[host].pool) first_of_pool_.emplace(*pool, host);
   std::vector<Demand> demands;

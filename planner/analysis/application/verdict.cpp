@@ -219,7 +219,7 @@ std::vector<MissedGoal> VerdictBuilder::missed(const std::vector<model::Survival
 std::vector<int> VerdictBuilder::ranks(const std::vector<int>& users) const {
   std::set<std::string_view> proxies;
   for (std::size_t i = 0; i < cluster_.roles.size(); ++i)
-    if (cluster_.roles[i].proxy) proxies.insert(cluster_.services[i].name);
+    if (cluster_.roles[i].proxy) proxies.insert(cluster_.services[i].declared_name());
   std::vector<int> ranks;
   for (const Part& part : application_.parts) {
     const bool used = users[ranks.size()] > 0;

@@ -164,4 +164,10 @@ std::string unreserved_words(const model::Cluster& cluster) {
                      names.size() == 1 ? "reserves" : "reserve");
 }
 
+std::string shortage_clause(const CapacityAfter& after) {
+  const auto lacks_addresses = [](const Bottleneck& each) { return each.kind == Shortage::Kind::addresses; };
+  const bool of_network = !after.bottlenecks.empty() && std::ranges::all_of(after.bottlenecks, lacks_addresses);
+  return of_network ? "a network has too few addresses" : "some tasks do not fit on the nodes";
+}
+
 }  // namespace planner::capacity

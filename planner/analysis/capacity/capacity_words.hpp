@@ -32,4 +32,7 @@ std::string capacity_cure(const model::Cluster& cluster, const CapacityAfter& af
 /// Explains why CPUs and memory are not judged: no service reserves them, or the amounts are variables.
 std::string unreserved_words(const model::Cluster& cluster);
 
+/// Says in a few words what is lacking: room on the nodes, or addresses.
+std::string shortage_clause(const CapacityAfter& after);
+
 }  // namespace planner::capacity

@@ -31,7 +31,7 @@ struct Packer {
   const Rest& rest;
   Manner manner;
   std::int64_t& steps;
-  std::vector<int> wanted_by = {};  // by kind of node: how many services may use it
+  const std::vector<int>& wanted_by;  // by kind of node: how many services may use it
   std::vector<Group> groups = {};
   Amounts smallest = {};  // of each resource, the least that a task needs
 
@@ -50,9 +50,6 @@ void Packer::start() {
     for (std::size_t i = 0; i < std::min(needs.size(), smallest.size()); ++i)
       smallest[i] = std::min(smallest[i], needs[i]);
   }
-  wanted_by.assign(rest.nodes.size(), 0);
-  for (const std::vector<std::int64_t>& room : rest.room)
-    for (std::size_t node = 0; node < room.size(); ++node) wanted_by[node] += room[node] > 0 ? 1 : 0;
   for (std::size_t node = 0; node < rest.nodes.size(); ++node) {
     const std::int64_t count = rest.question->nodes[node].count;
     if (count > 0) groups.push_back({{static_cast<int>(node), count, {}}, rest.nodes[node]});
@@ -159,6 +156,22 @@ std::vector<std::size_t> by_size(const Rest& rest) {
   return entries;
 }
 
+/// No order helps a service that does not fit even by itself.
+bool has_task_without_room(const Rest& rest) {
+  for (std::size_t entry = 0; entry < rest.tasks.size(); ++entry) {
+    const std::int64_t wanted = rest.question->tasks[at(rest.tasks[entry])].count;
+    std::int64_t held = 0;
+    std::size_t node = 0;
+    for (const std::int64_t room : rest.room[entry]) {
+      if (room > 0) held = saturated_sum(held, saturated_product(rest.question->nodes[node].count, room));
+      if (held >= wanted) break;
+      ++node;
+    }
+    if (held < wanted) return true;
+  }
+  return false;
+}
+
 std::vector<Packed> packed_of(const std::vector<Group>& groups) {
   std::vector<Packed> packed;
   for (const Group& group : groups) packed.push_back(group.packed);
@@ -168,12 +181,17 @@ std::vector<Packed> packed_of(const std::vector<Group>& groups) {
 }  // namespace
 
 std::vector<Packed> pack(const Rest& rest, std::int64_t& steps) {
-  for (const auto first_order : {by_size, by_difficulty})
+  if (has_task_without_room(rest)) return {};
+  std::vector<int> wanted_by(rest.nodes.size(), 0);
+  for (const std::vector<std::int64_t>& room : rest.room)
+    for (std::size_t node = 0; node < room.size(); ++node) wanted_by[node] += room[node] > 0 ? 1 : 0;
+  for (const auto order_by : {by_size, by_difficulty}) {
+    const std::vector<std::size_t> first_order = order_by(rest);
     for (const Manner manner : {Manner{true, true}, Manner{true, false}, Manner{false, true}, Manner{false, false}}) {
       if (steps <= 0) return {};
-      std::vector<std::size_t> order = first_order(rest);
+      std::vector<std::size_t> order = first_order;
       for (std::size_t turn = 0; turn <= order.size() && steps > 0; ++turn) {
-        Packer packer{rest, manner, steps};
+        Packer packer{rest, manner, steps, wanted_by};
         packer.start();
         const auto failed = std::ranges::find_if_not(order, [&](std::size_t entry) { return packer.place(entry); });
         if (failed == order.end()) return packed_of(packer.groups);
@@ -181,6 +199,7 @@ std::vector<Packed> pack(const Rest& rest, std::int64_t& steps) {
         std::rotate(order.begin(), failed, failed + 1);
       }
     }
+  }
   return {};
 }
 

@@ -113,8 +113,8 @@ std::optional<Pairs> mount_options(const stackfile::Stack& stack, const model::S
     for (const char* setting : {"driver", "driver_opts", "labels"})
       if (defined->value.find(setting) != nullptr) return std::nullopt;
   }
-  options.emplace_back(
-      "volume-label", "com.docker.stack.namespace=" + (stack.name.empty() ? std::string(service.stack()) : stack.name));
+  options.emplace_back("volume-label",
+                       "com.docker.stack.namespace=" + (stack.name.empty() ? service.stack : stack.name));
   return options;
 }
 

@@ -175,17 +175,17 @@ void ServiceComparison::compare(const model::Service& planned, const live::Dumpe
 
 /// The stack of a spec without compose files has only what the spec says.
 std::string ServiceComparison::deploy_words() const {
-  if (taken_.empty() && planned_.joins_stacks) return "deploy its stack, as NEXT.md of the plan says";
+  if (taken_.empty() && stack_.name.empty()) return "deploy its stack, as NEXT.md of the plan says";
   if (taken_.empty()) return fmt::format("deploy the stack: swarmplan stack {} prints it", spec_);
   return fmt::format(
       "make the change in the stack as it runs, which swarmplan stack --from-live {} prints, and deploy that: the "
       "stack of {} would take the {} from {}",
-      planned_.joins_stacks ? "NAME" : stack_.name, spec_, text::enumerate(taken_), stripped_);
+      stack_.name.empty() ? "NAME" : stack_.name, spec_, text::enumerate(taken_), stripped_);
 }
 
 ComparedSettings ServiceComparison::compare_settings_of(const model::Service& planned,
                                                         const live::DumpedService& live) {
-  const model::StackSource* stack = model::find_stack(planned_, planned.stack());
+  const model::StackSource* stack = model::find_stack(planned_, planned.stack);
   const bool from_files = stack != nullptr && !stack->files.empty();
   ComparedSettings compared = compare_settings(stack_, planned, from_files, live, dump_, spec_);
   has_variables_ = has_variables_ || compared.has_variables;

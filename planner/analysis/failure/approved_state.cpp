@@ -63,7 +63,7 @@ class StateFinder {
     for (const model::DataQuorum& quorum : cluster.quorums)
       if (quorum.suspected) suspected_.insert(quorum.services.begin(), quorum.services.end());
     for (std::size_t i = 0; i < cluster.roles.size(); ++i)
-      if (cluster.roles[i].sealed != model::Sealed::no) sealed_.insert(cluster.services[i].name);
+      if (cluster.roles[i].sealed != model::Sealed::no) sealed_.insert(cluster.services[i].declared_name());
   }
 
   ApprovedState find();

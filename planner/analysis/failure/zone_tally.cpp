@@ -1,6 +1,7 @@
 #include "planner/analysis/failure/zone_tally.hpp"
 
 #include <algorithm>
+#include <map>
 #include <numeric>
 
 #include "planner/analysis/placement/orchestrator.hpp"
@@ -41,12 +42,13 @@ TaskRange ZoneTally::Sum::range() const { return {min, count == 0 ? 0 : sum / co
 
 ZoneTally::ZoneTally(const SwarmLayout& swarm, const stackfile::Stack& stack)
     : swarm_(swarm), stack_(stack), mending_(stack.services.size()) {
+  std::map<std::string_view, std::size_t> numbers;
   for (std::size_t i = 0; i < stack.services.size(); ++i) {
     const model::Service& deployed = stack.services[i];
-    if (services_.empty() || services_.back().name != deployed.declared_name())
-      services_.push_back({deployed.declared_name(), {}, 0, deployed.is_global(), {}, {}, {}, 0, {}, {}});
-    services_.back().parts.emplace_back(i);
-    services_.back().replicas += deployed.count();
+    const auto [number, is_new] = numbers.emplace(deployed.declared_name(), services_.size());
+    if (is_new) services_.push_back({deployed.declared_name(), {}, 0, deployed.is_global(), {}, {}, {}, 0, {}, {}});
+    services_[number->second].parts.emplace_back(i);
+    services_[number->second].replicas += deployed.count();
   }
   for (ServiceTally& tally : services_)
     for (Sums& sums : tally.phases) sums.zones.resize(swarm.zones.size());

@@ -144,7 +144,7 @@ class Notes {
     notes.push_back(
         fmt::format("{} has the stack {} in place of {}. Under a new name, a stack starts with empty volumes. {}",
                     to_.file, text::enumerate(added), text::enumerate(gone),
-                    to_.cluster.joins_stacks || gone.size() > 1
+                    to_.stack.name.empty() || gone.size() > 1
                         ? "To keep the data, keep the name."
                         : fmt::format("To keep the data, write name = \"{}\" under [cluster].", gone.front())));
   }

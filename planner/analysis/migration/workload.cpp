@@ -103,7 +103,7 @@ void Workload::add_services() {
   const model::Cluster& cluster = base_.cluster;
   std::set<std::string_view> sealed;
   for (std::size_t i = 0; i < cluster.roles.size(); ++i)
-    if (cluster.roles[i].sealed == model::Sealed::yes) sealed.insert(cluster.services[i].name);
+    if (cluster.roles[i].sealed == model::Sealed::yes) sealed.insert(cluster.services[i].declared_name());
   std::map<std::string_view, std::size_t> part_of_service;
   std::map<std::size_t, std::size_t> part_of_quorum;
   for (std::size_t i = 0; i < start_.parts.size(); ++i) {

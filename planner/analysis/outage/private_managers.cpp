@@ -2,8 +2,12 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <map>
+
 #include "planner/base/docker/address.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/input/live/live_cluster.hpp"
 
 namespace planner::outage {
 namespace {
@@ -38,6 +42,26 @@ std::optional<PrivateManager> private_manager(const live::Dump& dump) {
     }
   }
   return found.node == nullptr || found.outside.empty() ? std::nullopt : std::optional(std::move(found));
+}
+
+NodesByAddress nodes_by_address(const model::Topology& topology, const live::Dump* dump) {
+  std::map<std::string, std::string> advertised;  // A manager may record a loopback address as that of its node.
+  const std::vector<std::string> names = dump == nullptr ? std::vector<std::string>() : live::node_names(*dump);
+  for (std::size_t i = 0; i < names.size(); ++i)
+    if (const auto& manager = dump->nodes[i].manager) advertised.emplace(names[i], address_in(manager->endpoint));
+  NodesByAddress found;
+  for (const model::NodeIndex index : topology.nodes.indices()) {
+    const model::Node& node = topology.nodes[index];
+    const model::Pool& pool = topology.pools[node.pool];
+    const std::string& address = advertised.contains(node.id) ? advertised.at(node.id) : node.address;
+    if (!pool.in_swarm || pool.down || address.empty()) continue;
+    if (const std::optional<bool> is_private = is_private_address(address))
+      (*is_private ? found.with_private : found.with_public).push_back(index);
+  }
+  const auto is_manager = [&](model::NodeIndex node) { return model::role_of(topology, node) == model::Role::manager; };
+  std::stable_partition(found.with_private.begin(), found.with_private.end(), is_manager);
+  std::stable_partition(found.with_public.begin(), found.with_public.end(), is_manager);
+  return found;
 }
 
 std::string reach_check_words(const PrivateManager& manager) {

@@ -166,7 +166,7 @@ void ResidencyJudge::judge_services(const stackfile::Stack& stack) {
     if (service.placeholder) continue;
     std::vector<model::PlaceIndex> runs_in;  // of all parts of a service that is split into zones
     for (std::size_t i = 0; i < places.size(); ++i)
-      if (stack.services[i].declared_name() == service.name)
+      if (stack.services[i].declared_name() == service.name || stack.services[i].name == service.name)
         runs_in.insert(runs_in.end(), places[i].begin(), places[i].end());
     const std::size_t before = crossings.size();
     judge_data(service, runs_in);

@@ -1,6 +1,8 @@
 #include "planner/base/catalogue/product.hpp"
 
 #include <algorithm>
+#include <array>
+#include <vector>
 
 #include "embedded/products.hpp"
 #include "embedded/publishers.hpp"
@@ -14,6 +16,17 @@ bool fits_image(std::string_view pattern, std::string_view owner, std::string_vi
   if (pattern.size() <= name.size()) return pattern == name;
   return pattern.size() == owner.size() + 1 + name.size() && pattern[owner.size()] == '/' &&
          pattern.starts_with(owner) && pattern.ends_with(name);
+}
+
+/// Lists the patterns of images by the first letter after their owner, in the order of the products.
+using PatternsByLetter = std::array<std::vector<std::pair<std::string_view, const Product*>>, 256>;
+
+PatternsByLetter patterns_by_letter() {
+  PatternsByLetter patterns;
+  for (const Product& product : kProducts)
+    for (const std::string_view pattern : product.images)
+      patterns[static_cast<unsigned char>(pattern[pattern.rfind('/') + 1])].emplace_back(pattern, &product);
+  return patterns;
 }
 
 }  // namespace
@@ -39,9 +52,10 @@ const Product* find_product(std::string_view word) {
 }
 
 const Product* product_of_image(std::string_view owner, std::string_view name) {
-  for (const Product& product : kProducts)
-    for (const std::string_view pattern : product.images)
-      if (fits_image(pattern, owner, name)) return &product;
+  static const PatternsByLetter kPatterns = patterns_by_letter();
+  if (name.empty()) return nullptr;
+  for (const auto& [pattern, product] : kPatterns[static_cast<unsigned char>(name.front())])
+    if (fits_image(pattern, owner, name)) return product;
   return nullptr;
 }
 

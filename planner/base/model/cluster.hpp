@@ -145,23 +145,12 @@ struct Live {
   std::vector<std::size_t> not_shown = {};  // services of stack files whose tasks it does not show even so; sorted
 };
 
-inline constexpr std::string_view kUnknownStack = "STACK";
-
 /// Node labels that constraints ask for, in an input that does not show which nodes have them.
 struct AskedLabels {
   std::vector<std::string> labels;    // "db=true", "engine.labels.disk=ssd"; a node must have all of them
   std::vector<std::string> services;  // that ask for them
   int nodes = 1;                      // that are taken to have them
   bool pins = true;                   // false: the tasks may move among these nodes, which are at least two
-};
-
-/// Stack files of the command line, which take the place of the layout's own services.
-struct AsWritten {
-  std::string stack;                      // in the Swarm; kUnknownStack if not shown; empty with --stack
-  bool alone = false;                     // there is no layout: the nodes are made up, and the managers are not checked
-  std::vector<std::string> hosts = {};       // of the nodes that are made up, those whose names the constraints give
-  std::vector<AskedLabels> labels = {};
-  std::string folder = {};  // the name of the project's folder; empty if unknown
 };
 
 /// These fields hold whichever services run. derived_cluster.hpp copies them together.
@@ -186,7 +175,6 @@ struct Cluster : Infrastructure {
   std::vector<Service> services;           // as declared; placeholders if the spec has none
   std::vector<ComposeFile> compose;        // the services come from these files, in this order
   std::vector<StackSource> stacks;         // empty for a running Swarm alone
-  bool joins_stacks = false;               // each service of a named stack is called NAME_service
   std::string only_stack;                  // the verdict is limited to this stack; empty: to none
   std::vector<std::string> bases;          // the specs that it extends, the nearest first, as messages show them
   ComposeObjects objects;                  // defined in them
@@ -208,18 +196,28 @@ struct Cluster : Infrastructure {
   std::size_t shared_of_base = 0;           // so many of them come from a base of the spec
   std::vector<ServiceRole> roles = {};      // by service; empty: all are required, and none uses another
   std::vector<std::string> undefined_stores = {};  // Services use these hosts as stores, and no service has the name.
-  std::optional<AsWritten> as_written = {};
+  bool nodes_made_up = false;                      // the input has no layout, so the managers are not checked
+  std::vector<std::string> named_hosts = {};  // of the nodes that are made up, those whose names the constraints give
+  std::vector<AskedLabels> asked_labels = {};
   std::vector<std::string> assumed = {};   // sentences on what stack files cannot show
   std::vector<Condition> conditions = {};  // those of it that may well be otherwise
   std::vector<Hazard> hazards = {};  // only for the commands that judge the application
 
-  bool has_layout() const { return !as_written || !as_written->alone; }
+  bool has_layout() const { return !nodes_made_up; }
+
+  // These say where the user makes a change, for the words and the commands of advice.
+  /// Whether the services come from stack files of the command line.
+  bool has_given_stacks() const { return !stacks.empty() && stacks.front().given; }
   /// Whether the services come from [stacks.NAME] of a spec.
-  bool lists_stacks() const { return joins_stacks && !as_written; }
+  bool lists_stacks() const { return !stacks.empty() && stacks.front().is_listed(); }
+  /// Whether the services come from a spec, so that a plan deploys them.
+  bool is_planned() const { return !live && !has_given_stacks(); }
+  /// Whether the services come from a running Swarm, so that there is no file to edit.
+  bool only_runs() const { return live && stacks.empty(); }
   /// Whether advice tells the user to declare something with a label of the service, and not with a key of the spec.
-  bool prefers_labels() const { return live || as_written || joins_stacks; }
+  bool prefers_labels() const { return !is_planned() || lists_stacks(); }
   /// Whether a plan writes the service, so that the spec can have a table for it.
-  bool plans(const Service& service) const { return !live && !as_written && !service.as_written; }
+  bool plans(const Service& service) const { return !live && !service.as_written; }
 };
 
 }  // namespace planner::model

@@ -8,6 +8,8 @@
 #include <string_view>
 #include <vector>
 
+#include "planner/base/text/finding.hpp"
+
 namespace planner::model {
 
 struct FileReading {
@@ -54,6 +56,7 @@ struct GivenStack {
   std::string name;  // for messages
   std::string text;
   std::string stack = {};  // the NAME of --stack; empty without it
+  std::optional<text::Finding> as_saved = {};  // why Docker refuses the file in the way that it is saved
 };
 
 /// The command line, for the commands that the output offers. Each text is quoted, and has a space in front.
@@ -80,6 +83,7 @@ struct InputFiles {
   std::string working_folder = {};
   std::string only_stack = {};  // the NAME of --stack NAME
   bool hides_secrets = false;   // variables get no value in the keys that may hold a secret
+  bool stacks_guessed = false;  // as StackSource::guessed
 };
 
 }  // namespace planner::model

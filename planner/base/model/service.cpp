@@ -17,8 +17,8 @@ const Text& missing_text() {
 }
 
 Text without_stack(const Text& name, const Service& service) {
-  const std::string_view stack = service.dumped_stack.empty() ? service.stack() : service.dumped_stack;
-  if (stack.empty() || !name->starts_with(std::string(stack) + "_")) return name;
+  const std::string& stack = service.stack;
+  if (stack.empty() || !name->starts_with(stack + "_")) return name;
   return {name->substr(stack.size() + 1), name.where};
 }
 
@@ -61,10 +61,7 @@ std::string_view Service::label(std::string_view key) const {
   return found == labels.rend() ? std::string_view() : *found->value;
 }
 
-std::string_view Service::stack() const {
-  const std::string_view stack = label(kStackLabel);
-  return name.starts_with(std::string(stack) + "_") ? stack : std::string_view();
-}
+std::string Service::key() const { return *without_stack(name, *this); }
 
 std::string Service::declared_key() const { return *without_stack(declared_name(), *this); }
 

@@ -149,7 +149,10 @@ struct Service {
   // Of a running Swarm that is known only in part.
   bool listed = false;             // only a table of its tasks has it: all but name, image and replicas is unknown
   bool placement_unknown = false;  // it is listed, or its placement depends on what the dump lacks of the nodes
-  std::string dumped_stack{};      // A dump shows that the service runs in this stack.
+
+  /// `name` is that of a service in this stack, such as shop for shop_web. It is the StackSource::prefix of its stack,
+  /// or what a dump shows. service_origin.hpp has the name in the Swarm.
+  std::string stack{};
 
   // Of a part of a service that is split into zones.
   std::string part_of{};   // the name of that service, which the part has as an alias
@@ -165,11 +168,9 @@ struct Service {
   std::vector<std::string> spread() const;
   /// The value of a label of the service; empty if it has none.
   std::string_view label(std::string_view key) const;
-  /// The NAME of a service that is called NAME_service because several stacks are judged together; else empty.
-  std::string_view stack() const;
-  /// The name without that prefix.
-  std::string key() const { return name.substr(stack().empty() ? 0 : stack().size() + 1); }
-  /// Returns `declared_name` without that prefix, or without that of `dumped_stack`.
+  /// Returns the key under `services`: "web" for shop_web.
+  std::string key() const;
+  /// Returns the same for `declared_name`.
   std::string declared_key() const;
   /// Returns the source as the service's own stack knows it: "data" for the volume shop_data of the stack shop.
   Text source_in_stack(const Mount& mount) const;

@@ -9,16 +9,27 @@ ServiceOrigin origin_of(const Cluster& cluster, const Service& service) {
   return {field == nullptr ? 0 : field->where.file, service.key()};
 }
 
+std::string implied_stack(const Cluster& cluster) {
+  if (cluster.stacks.empty()) return cluster.live ? "" : cluster.name;
+  const StackSource& first = cluster.stacks.front();
+  if (cluster.stacks.size() > 1 || !first.prefix.empty()) return "";
+  return first.of_cluster ? cluster.name : first.name;
+}
+
+std::string name_in_swarm(const Cluster& cluster, const std::string& name) {
+  const std::string stack = implied_stack(cluster);
+  return stack.empty() ? name : stack + "_" + name;
+}
+
 const StackSource* find_stack(const Cluster& cluster, std::string_view name) {
-  if (!cluster.joins_stacks) return cluster.stacks.empty() ? nullptr : &cluster.stacks.front();
-  const auto found = std::ranges::find(cluster.stacks, name, &StackSource::name);
+  const auto found = std::ranges::find(cluster.stacks, name, name.empty() ? &StackSource::prefix : &StackSource::name);
   return found == cluster.stacks.end() ? nullptr : &*found;
 }
 
 std::vector<std::string> files_of(const Cluster& cluster, const StackSource& stack) {
   std::vector<std::string> names;
   for (const std::size_t file : stack.files)
-    names.push_back(cluster.as_written ? cluster.compose[file].name : cluster.compose_source.files[file + 1]);
+    names.push_back(stack.given ? cluster.compose[file].name : cluster.compose_source.files[file + 1]);
   return names;
 }
 

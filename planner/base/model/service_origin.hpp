@@ -18,7 +18,14 @@ struct ServiceOrigin {
 
 ServiceOrigin origin_of(const Cluster& cluster, const Service& service);
 
-/// Returns the stack for a result of Service::stack, or null if the input has no files or tables for it.
+/// Returns the name of the stack that the names of all services leave out: "shop" if shop_web is called web. It is
+/// empty if the services have their names in the Swarm.
+std::string implied_stack(const Cluster& cluster);
+
+/// Returns the name that `docker service ls` shows for the service that reports call `name`.
+std::string name_in_swarm(const Cluster& cluster, const std::string& name);
+
+/// Returns the stack with this prefix or name, or null if the input has no files or tables for it.
 const StackSource* find_stack(const Cluster& cluster, std::string_view name);
 
 /// Returns the paths by which the files of the stack were read.

@@ -40,7 +40,7 @@ struct ServiceRole {
   std::vector<std::string> replicas = {};
   /// If the input has several stacks, the service belongs to this one.
   std::string stack = {};
-  /// Requests for the service pass these proxies and logins. The list is filled only for several stacks.
+  /// Requests for the service pass these proxies and logins.
   std::vector<std::string> behind = {};
   /// These stacks cannot be read, and may have something that the service needs.
   std::vector<std::string> unread_stacks = {};

@@ -36,12 +36,20 @@ struct StackInput {
   bool lacks_env_file = false;
 };
 
+/// This name stands for that of a stack which the input does not show.
+inline constexpr std::string_view kUnknownStack = "STACK";
+
 struct StackSource {
-  /// The stack has this name in Docker. It is empty for stack files that the command line gives without a name.
+  /// The stack has this name in Docker, or kUnknownStack.
   std::string name;
+  /// Reports call its services PREFIX_KEY. The prefix is the name, if the user has given one under [stacks] or with
+  /// --stack. Otherwise it is empty, and they are called by their keys.
+  std::string prefix = {};
   text::SourceRange where = {};
   bool as_written = false;  // Its files are deployed as they are. Otherwise the plan writes its file.
   bool of_cluster = false;  // It is the stack of [services] and [stack] compose, which has the cluster's name.
+  bool given = false;       // The command line names its files, which take the place of the layout's own services.
+  bool guessed = false;     // Its files were found in a folder, so it may not run beside the other stacks.
   bool optional = false;
   std::vector<std::string> after = {};
   std::vector<std::size_t> files = {};  // The indices refer to Cluster::compose.
@@ -51,12 +59,17 @@ struct StackSource {
 
   // Reading the stack sets the remaining members. Copies of a cluster share the large ones.
   std::shared_ptr<const StackInput> input = {};
-  /// The pointer is set only if the plan writes the stack's file, and the cluster joins stacks.
+  /// The pointer is set only if the plan writes the stack's file, and the stack has a prefix.
   std::shared_ptr<const StackContent> content = {};
   /// The stack cannot be read because of this error, and perhaps others. The cluster then lacks its services.
   std::optional<text::Finding> error = {};
   /// The stack joins networks that these stacks create.
   std::vector<std::string> networks_from = {};
+  /// This is the name of the project's folder, if the stack is given. It helps to name a stack that has no name.
+  std::string project = {};
+
+  /// Returns true if a spec has the stack in a list, and so states whether the goals cover it.
+  bool is_listed() const { return !given && !prefix.empty(); }
 };
 
 }  // namespace planner::model

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "planner/base/text/source_range.hpp"
+#include "planner/base/text/statement.hpp"
 
 namespace planner::text {
 
@@ -42,16 +43,22 @@ struct Bearing {
 struct Finding {
   std::string rule{};  // "quorum-lost-with-domain"
   Severity severity = Severity::error;
-  std::string message{};  // the thing, the numbers, the consequence
+  Statement message{};    // the thing, the numbers, the consequence
   std::string file{};     // as the user named it
   SourceRange where{};
   std::string place{};  // id of the place, node, domain or service; may be empty
-  std::string help{};   // the cure; may be empty for a syntax error
+  Statement help{};     // the cure; may be empty for a syntax error
   std::span<const std::string_view>
       same_as{};  // rules whose warning or error says the same, at `place` if there is one
   Bearing bearing{};
   bool has_lines = false;  // each line of `help` after the first is text to paste
   bool names_cause = false;  // The message is final: nobody needs to look for a pasted character that explains it.
+  /// These services are affected, if `place` does not say that. The first one is the subject.
+  std::vector<std::string> services{};
+  std::string key{};             // The texts call the service in `place` by this key. Empty: by that name.
+  bool among_stacks = false;     // Each of the stacks can be deployed by itself.
+  bool for_compose_too = false;  // It is also a mistake for docker compose, although its rule is about Swarm.
+  bool guessed = false;          // It holds only if the files are deployed as swarmplan guesses, so it stays a hint.
 };
 
 struct Mistake {

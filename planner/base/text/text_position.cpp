@@ -66,6 +66,7 @@ std::size_t before(const TextIndex& index, std::size_t offset) {
 
 /// The number of code points from `from` to `to`; most spans are short.
 std::size_t between(const TextIndex& index, std::size_t from, std::size_t to) {
+  if (index.is_ascii) return to - from;
   if (to - from < kBlock) return count(index.text.substr(from, to - from));
   return before(index, to) - before(index, from);
 }
@@ -107,13 +108,18 @@ Finding syntax_finding(std::string_view text, std::string_view file, const Mista
   return {"invalid-syntax", Severity::error, mistake.message, std::string(file), where, "", mistake.help};
 }
 
+bool is_ascii(std::string_view text) {
+  while (text.size() >= sizeof(std::uint64_t) && eight_ascii(text.data())) text.remove_prefix(sizeof(std::uint64_t));
+  return std::ranges::all_of(text, [](char c) { return static_cast<unsigned char>(c) < 0x80U; });
+}
+
 TextIndex index_text(std::string_view text) {
-  TextIndex index{text, {0}, {0}};
+  TextIndex index{text, {0}, {0}, is_ascii(text)};
   index.lines.reserve(1 + static_cast<std::size_t>(std::ranges::count(text, '\n')));  // growing takes twice as much
   for (std::size_t at = text.find('\n'); at != std::string_view::npos; at = text.find('\n', at + 1))
     index.lines.push_back(at + 1);
   for (std::size_t at = 0; at + kBlock <= text.size(); at += kBlock)
-    index.characters.push_back(index.characters.back() + count(text.substr(at, kBlock)));
+    index.characters.push_back(index.characters.back() + (index.is_ascii ? kBlock : count(text.substr(at, kBlock))));
   return index;
 }
 

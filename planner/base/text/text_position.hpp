@@ -31,7 +31,10 @@ struct TextIndex {
   std::string_view text;
   std::vector<std::size_t> lines;       // offset of each line; never empty
   std::vector<std::size_t> characters;  // number of code points before each block of 128 bytes
+  bool is_ascii = false;                // each byte is a code point
 };
+
+bool is_ascii(std::string_view text);
 
 TextIndex index_text(std::string_view text);
 

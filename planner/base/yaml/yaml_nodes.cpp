@@ -12,6 +12,7 @@
 #include <utility>
 
 #include "planner/base/text/size_limits.hpp"
+#include "planner/base/text/text_position.hpp"
 
 namespace planner::yaml {
 namespace {
@@ -51,6 +52,7 @@ class Collector {
 
   std::string_view yaml_;
   std::size_t deepest_;
+  bool is_ascii_ = text::is_ascii(yaml_);
   yaml_parser_t parser_{};
   YamlNodes result_;
   std::vector<std::size_t> open_;  // the collections around the next node
@@ -61,6 +63,7 @@ class Collector {
 
 /// libyaml counts characters, and its marks hardly ever go back.
 std::size_t Collector::offset(const yaml_mark_t& mark) {
+  if (is_ascii_) return std::min(mark.index, yaml_.size());
   const auto inside = [&] { return at_ < yaml_.size() && (static_cast<unsigned char>(yaml_[at_]) & 0xC0U) == 0x80U; };
   while (characters_ < mark.index && at_ < yaml_.size()) {
     ++characters_, ++at_;

@@ -66,7 +66,7 @@ std::vector<ApplicationService> application_services(const stackfile::Stack& sta
   for (const model::Service& service : stack.services) {
     ApplicationService& own = services.emplace_back();
     own.name = service.name;
-    own.deployed = service.stack().empty() ? stackfile::deployed_name(unnamed_stack, service.name) : service.name;
+    own.deployed = service.stack.empty() ? stackfile::deployed_name(unnamed_stack, service.name) : service.name;
     own.has_local_data = places.of(service).may_stay_behind();
     own.may_hold_writes = own.has_local_data;
     own.is_job = service.is_job();
@@ -99,10 +99,9 @@ std::int64_t memory_of_tasks(const stackfile::Stack& stack, std::size_t engines)
 std::string assume_labels(const model::Cluster& cluster, const stackfile::Stack& stack, RehearsedEngines& engines) {
   const model::Topology& topology = cluster.topology;
   std::map<std::string_view, int> nodes_for;  // The report assumes this many nodes for each service.
-  if (cluster.as_written)
-    for (const model::AskedLabels& asked : cluster.as_written->labels)
-      for (const std::string& service : asked.pins ? std::span<const std::string>() : asked.services)
-        nodes_for.emplace(service, asked.nodes);
+  for (const model::AskedLabels& asked : cluster.asked_labels)
+    for (const std::string& service : asked.pins ? std::span<const std::string>() : asked.services)
+      nodes_for.emplace(service, asked.nodes);
   stackfile::EligibleNodes eligible(topology);
   std::map<std::string, std::set<std::string>> nodes_with;  // The keys are labels.
   for (const model::Service& service : stack.services) {

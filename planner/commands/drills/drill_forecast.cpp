@@ -48,7 +48,7 @@ ServicePrediction prediction_of(const failure::ServiceForecast& service, const s
 
 /// True if all tasks run after the loss: then Swarm does not move them when the engines return.
 bool stays_where_it_is(const model::Cluster& booted, const failure::ServiceForecast& service) {
-  const auto declared = std::ranges::find(booted.services, service.name, &model::Service::name);
+  const auto declared = std::ranges::find(booted.services, service.name, &model::Service::declared_name);
   return service.pending == 0 && service.empty.max == 0 && !declared->is_global();
 }
 

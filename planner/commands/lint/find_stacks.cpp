@@ -52,7 +52,7 @@ bool is_for_trials(const std::string& path) {
     const std::vector<std::string> words = stackfile::words_of_name(folder.substr(folder.rfind('/') + 1));
     if (words.size() == 1 && text::is_listed(words.front(), kTrialWords)) return true;
   }
-  const bool has_word = name_has_word(path, stackfile::kOtherEnvironments) || name_has_word(path, " bak old ");
+  const bool has_word = name_has_word(path, stackfile::kOtherEnvironments) || name_has_word(path, " bak copy old ");
   return has_word && stackfile::words_of_name(stackfile::stem_of(path)).size() > 1;
 }
 

@@ -4,23 +4,26 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <map>
+#include <iterator>
 #include <set>
-#include <tuple>
 #include <utility>
 
 #include "planner/analysis/drift/match_nodes.hpp"
+#include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/path.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/commands/lint/guessed_stacks.hpp"
 #include "planner/commands/lint/join_dumps.hpp"
 #include "planner/commands/lint/lint_stacks.hpp"
+#include "planner/commands/lint/on_all_cores.hpp"
+#include "planner/commands/lint/shared_files.hpp"
 #include "planner/commands/pipeline/assess.hpp"
+#include "planner/commands/pipeline/check_stacks.hpp"
 #include "planner/commands/pipeline/memory_needed.hpp"
 #include "planner/commands/pipeline/merge_stacks.hpp"
 #include "planner/input/intake/file_kind.hpp"
 #include "planner/input/intake/pasted_causes.hpp"
-#include "planner/input/live/free_resources.hpp"
 #include "planner/input/stackfile/named_files.hpp"
 #include "planner/input/stackfile/read_stack.hpp"
 #include "planner/output/report/story/story.hpp"
@@ -53,25 +56,35 @@ std::string looked_at(const model::Cluster& cluster, const live::Dump& dump) {
   return words + "; " + (!places.empty() ? places : has_labels ? "no node has a label for its zone" : "no zones");
 }
 
-/// A stack that is merged with its recipes keeps its name, so a finding in a recipe needs the name of that file.
-void name_recipes(const LintInput& input, std::vector<text::Finding>& findings) {
-  for (text::Finding& finding : findings)
-    if (const auto files = input.with_recipes.find(finding.file); files != input.with_recipes.end())
-      finding.file = files->second.at(static_cast<std::size_t>(std::max(finding.where.file, 1) - 1));
+std::string judged_as(const model::Cluster& cluster) {
+  const std::string stack = model::implied_stack(cluster);
+  return fmt::format("The stack files were judged as {}, on the resources that other tasks have not reserved.",
+                     stack.empty()                   ? "the stacks that --stack names"
+                     : stack == model::kUnknownStack ? "a new stack"
+                                                     : "an update of the stack " + text::visible_text(stack));
 }
 
-bool has_stack_files(const LintInput& input) {
-  const auto is_stack = [](const std::string& name) { return intake::kind_of(name, "") == intake::FileKind::stack; };
+stackfile::StackReading read_files(const text::Sources& sources, const std::vector<std::string>& files,
+                                   const model::InputFiles& inputs) {
+  if (files.size() > 1) return pipeline::merge_stacks(sources, files, inputs.variables);
+  stackfile::StackReading reading = stackfile::read_stack_file(sources.at(files.front()), files.front());
+  if (!reading.stack || !inputs.variables) return reading;
+  return pipeline::with_values(std::move(*reading.stack), *inputs.variables);
+}
+
+/// A merged stack has the name of its first file, so a finding in a later one needs the name of that file.
+void name_files(const std::vector<std::string>& files, std::vector<text::Finding>& findings) {
+  for (text::Finding& finding : findings)
+    if (finding.file == files.front() && finding.where.file > 1 && at(finding.where.file) <= files.size())
+      finding.file = files[at(finding.where.file - 1)];
+}
+
+bool has_stack_files(const text::Sources& sources, const LintInput& input) {
+  const auto is_stack = [&](const std::string& name) {
+    return intake::kind_of(name, sources.at(name)) == intake::FileKind::stack;
+  };
   return !input.merged.empty() || !input.stacks.empty() || std::ranges::any_of(input.order, is_stack) ||
          std::ranges::any_of(input.found, is_stack);
-}
-
-/// Several specs may share a base or a stack file, and one file may be deployed as several stacks.
-void drop_copies(std::vector<text::Finding>& findings) {
-  std::set<std::tuple<std::string, int, int, text::Severity, std::string>> said;
-  std::erase_if(findings, [&](const text::Finding& each) {
-    return !said.emplace(each.file, each.where.line, each.where.column, each.severity, each.message).second;
-  });
 }
 
 struct Reader {
@@ -79,13 +92,13 @@ struct Reader {
   const model::InputFiles& inputs;
   pipeline::Ask ask;
   StackJudge layouts;
-  std::vector<stackfile::StackFile> stacks{};  // those that were named
-  std::vector<SeparateStack> separate{};       // those of --stack
+  std::vector<stackfile::StackFile> stacks{};  // those that were named, and are checked each by itself
   std::vector<std::string> used{};             // compose files of the specs
   std::set<std::string> listed{};              // those of them that are deployed as they are written
   std::string spec{};                          // the name of the last valid one
+  std::optional<model::Cluster> planned{};     // its layout
+  SharedFiles shared{};
   std::optional<live::Dump> dump{};            // the last one
-  std::optional<model::Cluster> running{};     // its layout
   outage::SwarmNow swarm_now{};                // what is down in it
   int specs = 0, dumps = 0;
 
@@ -106,21 +119,68 @@ struct Reader {
       }
     }
     std::erase_if(stack_names, [&](const std::string& name) { return listed.contains(text::path_from("", name)); });
-    std::vector<stackfile::StackReading> readings = read_stack_files(sources, stack_names);
-    for (std::size_t i = 0; i < readings.size(); ++i) {
-      stackfile::StackReading& reading = readings[i];
-      std::vector<std::string> files{stack_names[i]};
-      if (const auto found = input.with_recipes.find(stack_names[i]); found != input.with_recipes.end()) {
-        files = found->second;
-        reading = pipeline::merge_stacks(sources, files, inputs.variables);
-      } else if (reading.stack && inputs.variables) {
-        reading = pipeline::with_values(std::move(*reading.stack), *inputs.variables);
-      }
-      if (!accept(reading, files)) continue;
-      reading.stack->file = files.front();
-      stacks.push_back(std::move(*reading.stack));
-    }
     return stack_names;
+  }
+  /// Checks the files of `loose` without assuming that they are deployed together.
+  void check_loose(const text::Sources& sources, const std::vector<StackFiles>& loose) {
+    std::vector<stackfile::StackReading> readings(loose.size());
+    on_all_cores(loose.size(), [&](std::size_t i) { readings[i] = read_files(sources, loose[i].files, inputs); });
+    std::vector<const StackFiles*> read;
+    std::vector<stackfile::StackFile> beside;
+    for (std::size_t i = 0; i < loose.size(); ++i) {
+      if (!accept(readings[i], loose[i].files)) continue;
+      read.push_back(&loose[i]);
+      beside.emplace_back(std::move(*readings[i].stack)).file = loose[i].files.front();
+      if (dump) add_written_services(beside.back());
+    }
+    std::vector<LooseFile> files;
+    for (std::size_t i = 0; i < beside.size(); ++i) files.push_back({beside[i], read[i]->files, beside});
+    std::vector<rules::Checked> checked = layouts.check(files);
+    for (std::size_t i = 0; i < checked.size(); ++i) {
+      name_files(read[i]->files, checked[i].findings);
+      append(linted, std::move(checked[i]));
+    }
+    std::ranges::move(beside, std::back_inserter(stacks));
+  }
+  /// Checks the stacks of one Swarm together. Only the rules on files apply to one stack without nodes, and to files
+  /// that give no services.
+  void check_swarm(const text::Sources& sources, const std::vector<StackFiles>& swarm) {
+    const bool is_alone =
+        swarm.size() == 1 && swarm.front().stack.empty() && layouts.layout_of(swarm.front().files.front()) == nullptr;
+    pipeline::Assessed assessed = is_alone ? pipeline::Assessed() : layouts.assess(swarm);
+    const auto is_of_reader = [](const text::Finding& error) { return error.rule == "invalid-compose"; };
+    if (!assessed.report || (swarm.size() == 1 && std::ranges::any_of(assessed.compose, is_of_reader))) {
+      for (const StackFiles& stack : swarm) check_loose(sources, {stack});
+      return;
+    }
+    for (const text::Finding& error : assessed.compose)
+      linted.invalid = linted.invalid || (rules::find_rule(error.rule) == nullptr && !is_of_reader(error));
+    rules::Facts& facts = assessed.report->facts;
+    if (facts.dump) swarm_now = std::move(facts.swarm_now);
+    if (facts.dump && dump && !dump->tasks.empty() && pipeline::nodes_shown(facts) == pipeline::NodesShown::all)
+      linted.looked_at.push_back(judged_as(facts.cluster));
+    append(linted, {std::move(assessed.report->findings), std::move(assessed.allowed)});
+  }
+  /// `names` are the stack files that were given without -c and --stack.
+  void check_named(const text::Sources& sources, const LintInput& input, const std::vector<std::string>& names) {
+    std::vector<StackFiles> unnamed, certain = input.stacks;
+    for (const std::string& name : names) {
+      const auto with_recipes = input.with_recipes.find(name);
+      unnamed.push_back({"", with_recipes == input.with_recipes.end() ? std::vector{name} : with_recipes->second});
+    }
+    if (!input.merged.empty()) unnamed.push_back({"", input.merged});
+    if (unnamed.size() == 1 && input.found.empty())
+      certain.insert(certain.begin(), unnamed.front());
+    else
+      check_loose(sources, unnamed);
+    for (const std::vector<StackFiles>& swarm : layouts.by_swarm(certain)) check_swarm(sources, swarm);
+    if (unnamed.size() < 2 || layouts.layout_of(names.front()) == nullptr || layouts.by_swarm(unnamed).size() > 1)
+      return;
+    unnamed.insert(unnamed.end(), input.stacks.begin(), input.stacks.end());
+    if (add_guessed_findings(layouts, unnamed, linted))
+      linted.looked_at.emplace_back(
+          "Some findings are only hints, because they hold if the files are deployed together. To say that they are, "
+          "name each with -c or --stack NAME=FILE.");
   }
   /// Returns whether the file clearly is something else than its name says. YAML that parses is not invalid.
   bool refuse_other_kind(const std::string& name, const std::string& text, intake::FileKind kind) {
@@ -158,40 +218,45 @@ struct Reader {
   }
   void read_spec(const std::string& name, const std::string& text) {
     ++specs;
-    layouts.add_spec(name, judge(pipeline::open_layout(text, name, inputs), name));
+    pipeline::Assessed assessed = judge(pipeline::open_layout(text, name, inputs), name);
+    layouts.add_spec(name, text, assessed);
+    take(std::move(assessed));
   }
   void read_dump(const std::string& name, const std::string& text) {
     ++dumps;
-    running = judge(pipeline::open_dump(text, name, inputs), name);
+    pipeline::Assessed assessed = judge(pipeline::open_dump(text, name, inputs), name);
+    layouts.add_dump(name, text, assessed);
+    take(std::move(assessed));
   }
-  /// Returns the layout; nullopt if it is invalid.
-  std::optional<model::Cluster> judge(pipeline::Opened opened, const std::string& name) {
+  pipeline::Assessed judge(pipeline::Opened opened, const std::string& name) {
     const bool lost = opened.dump && live::lacks_leader(*opened.dump);  // a finding on the Swarm, not on the file
-    pipeline::Assessed assessed = pipeline::assess(std::move(opened), name, inputs, ask);
+    pipeline::Assessed assessed = pipeline::assess_with_findings(std::move(opened), name, inputs, ask);
     linted.invalid = linted.invalid || (!assessed.report && !lost);
-    linted.allowed += assessed.allowed;
-    if (assessed.report && assessed.report->facts.dump)
-      linted.looked_at.push_back(looked_at(assessed.report->facts.cluster, *assessed.report->facts.dump));
-    if (assessed.report && assessed.report->facts.dump)
-      for (const std::string& sentence : live::limits_of(*assessed.report->facts.dump))
+    return assessed;
+  }
+  /// Takes the findings of a layout, and remembers what it has.
+  void take(pipeline::Assessed assessed) {
+    if (!assessed.report) return append(linted.findings, std::move(assessed.errors));
+    rules::Facts& facts = assessed.report->facts;
+    const std::vector<std::string>& files = facts.cluster.compose_source.files;
+    shared.add(facts.file, files, assessed.report->findings);
+    append(linted, {std::move(assessed.report->findings), std::move(assessed.allowed)});
+    if (facts.dump) {
+      linted.looked_at.push_back(looked_at(facts.cluster, *facts.dump));
+      for (const std::string& sentence : live::limits_of(*facts.dump))
         linted.looked_at.push_back(text::visible_text(sentence));
-    if (assessed.report) {
-      const std::vector<std::string>& of_spec = assessed.report->facts.cluster.compose_source.files;
-      used.insert(used.end(), of_spec.begin(), of_spec.end());
-      const model::Cluster& cluster = assessed.report->facts.cluster;
-      for (std::size_t i = 0; i < cluster.compose.size(); ++i)
-        if (cluster.stacks[cluster.compose[i].stack].as_written) listed.insert(of_spec[i + 1]);
+      swarm_now = std::move(facts.swarm_now);
+      dump = std::move(facts.dump);
+      return;
     }
-    if (assessed.report && !assessed.report->facts.dump) spec = name;
-    if (assessed.report && assessed.report->facts.dump) swarm_now = std::move(assessed.report->facts.swarm_now);
-    if (assessed.report && assessed.report->facts.dump) dump = std::move(assessed.report->facts.dump);
-    append(linted.findings, assessed.report ? std::move(assessed.report->findings) : std::move(assessed.errors));
-    append(linted.findings, std::move(assessed.compose));
-    if (!assessed.report) return std::nullopt;
-    return std::move(assessed.report->facts.cluster);
+    used.insert(used.end(), files.begin(), files.end());
+    for (std::size_t i = 0; i < facts.cluster.compose.size(); ++i)
+      if (facts.cluster.stacks[facts.cluster.compose[i].stack].as_written) listed.insert(files[i + 1]);
+    spec = facts.file;
+    planned = std::move(facts.cluster);
   }
   /// Takes the findings of a reading, and looks at the files that its stack names. Returns whether it has a stack.
-  bool accept(stackfile::StackReading& reading, const std::vector<std::string>& merged = {}) {
+  bool accept(stackfile::StackReading& reading, const std::vector<std::string>& merged) {
     linted.invalid = linted.invalid || !reading.stack;
     append(linted.findings, std::move(reading.findings));
     if (!reading.stack) return false;
@@ -201,16 +266,8 @@ struct Reader {
     append(linted.findings, std::move(of_env_files));
     return true;
   }
-  void read_merged(const text::Sources& sources, const LintInput& input) {
-    if (!input.merged.empty())
-      if (auto reading = pipeline::merge_stacks(sources, input.merged, inputs.variables); accept(reading, input.merged))
-        stacks.push_back(std::move(*reading.stack));
-    for (const StackFiles& given : input.stacks)
-      if (auto reading = pipeline::merge_stacks(sources, given.files, inputs.variables); accept(reading, given.files))
-        separate.push_back({given, std::move(*reading.stack)});
-  }
   void compare_nodes() {
-    const model::Cluster& layout = *layouts.layout_of(spec);
+    const model::Cluster& layout = *planned;
     const std::vector<model::NodeIndex> nodes = drift::match_nodes(layout.topology, *dump).absent;
     const rules::AbsentNodes absent{spec, layout.topology, nodes};
     rules::Checked checked{rules::run_rules({.absent = &absent}), {}};
@@ -221,34 +278,11 @@ struct Reader {
         "differences.");
   }
   /// The stack files may show data that the dump does not.
-  void add_written_services() {
-    const auto add = [&](const stackfile::StackFile& stack) {
-      const yaml::YamlValue* volumes = stack.root.get("volumes");
-      const stackfile::DataPlaces places(volumes == nullptr ? std::span<const yaml::YamlField>() : volumes->entries,
-                                         inputs.places.shared);
-      outage::add_written_services(stack.services, {}, places, std::string(model::kUnknownStack), swarm_now);
-    };
-    for (const stackfile::StackFile& stack : stacks) add(stack);
-    for (const SeparateStack& each : separate) add(each.merged);
-  }
-  /// The stack files get what the running services leave free.
-  void take_reserved() {
-    std::set<std::string> services;
-    for (const stackfile::StackFile& stack : stacks)
-      for (const model::Service& service : stack.services) services.insert(service.name);
-    if ((services.empty() && separate.empty()) || dump->tasks.empty()) return;
-    const std::string stack = live::stack_with(*dump, services);
-    std::set<std::string> replaced;
-    for (const std::string& name : services) replaced.insert(stack + "_" + name);
-    for (const SeparateStack& each : separate)
-      for (const model::Service& service : each.merged.services) replaced.insert(each.given.stack + "_" + service.name);
-    pipeline::Opened rest = pipeline::open_dump(live::with_free_resources(*dump, replaced), inputs);
-    if (rest.cluster) running = std::move(rest.cluster);
-    linted.looked_at.push_back(
-        fmt::format("The stack files were judged as {}, on the resources that other tasks have not reserved.",
-                    !separate.empty() ? "the stacks that --stack names"
-                    : stack.empty()   ? "a new stack"
-                                      : "an update of the stack " + text::visible_text(stack)));
+  void add_written_services(const stackfile::StackFile& stack) {
+    const yaml::YamlValue* volumes = stack.root.get("volumes");
+    const stackfile::DataPlaces places(volumes == nullptr ? std::span<const yaml::YamlField>() : volumes->entries,
+                                       inputs.places.shared);
+    outage::add_written_services(stack.services, {}, places, std::string(model::kUnknownStack), swarm_now);
   }
 };
 
@@ -263,37 +297,23 @@ Linted lint(const text::Sources& sources, const LintInput& input, const model::I
   const pipeline::Ask ask{.chance = false,
                           .within = {},
                           .today = input.today,
-                          .fixes = input.fixes,
-                          .with_stack_files = has_stack_files(input),
-                          .practice = input.practice};
-  Reader reader{.inputs = inputs, .ask = ask, .layouts = StackJudge(input, inputs.places.shared)};
+                          .with_stack_files = has_stack_files(sources, input),
+                          .practice = input.practice,
+                          .verdict = false};
+  Reader reader{.inputs = inputs, .ask = ask, .layouts = StackJudge(sources, input, inputs, ask)};
   const JoinedDump joined = join_dumps(sources, input.order);
   std::vector<std::string> stack_names = reader.read_named(sources, input, joined);
   FoundFiles found(sources, input.found);
   for (const std::string& name : found.specs) reader.read_spec(name, sources.find(name)->second);
   for (const std::string& name : found.dumps)
     reader.read_dump(name, (found.joined.contains(name) ? found.joined : sources).find(name)->second);
-  reader.read_merged(sources, input);
-  if (reader.dump) reader.add_written_services();
+  reader.shared.name_specs(reader.linted.findings);
   const live::NodeSource source = reader.dump ? reader.dump->nodes.back().source : live::NodeSource::inspect;
   if (reader.dump && reader.dumps == 1 && reader.specs == 1 && !reader.spec.empty() &&
       source <= live::NodeSource::node_ls)
     reader.compare_nodes();
-  if (source != live::NodeSource::inspect) {
-    if (source == live::NodeSource::node_ls && reader.running && reader.dumps == 1)
-      reader.layouts.set_listed(std::move(*reader.running));
-    reader.dump.reset();
-    reader.running.reset();
-  }
-  if (reader.dump && reader.dumps == 1 && reader.specs == 0) reader.take_reserved();
-  if (reader.running && reader.dumps == 1) reader.layouts.set_running(std::move(*reader.running));
-  std::vector<rules::Checked> checked = check_side_by_side(reader.layouts, reader.stacks, reader.separate);
-  for (std::size_t i = 0; i < checked.size(); ++i) {
-    if (i < reader.stacks.size()) name_recipes(input, checked[i].findings);
-    append(reader.linted, std::move(checked[i]));
-  }
+  reader.check_named(sources, input, stack_names);
   rules::keep_in_place(reader.swarm_now, reader.linted.findings);
-  pipeline::name_origins(reader.linted.findings, input.merged);
   live::name_files(reader.linted.findings, live::files_in(joined.text, joined.name));
   for (const auto& [name, text] : found.joined) live::name_files(reader.linted.findings, live::files_in(text, name));
   if (!input.merged.empty()) stack_names.push_back(input.merged.front());  // the others are judged on its layout
@@ -301,6 +321,8 @@ Linted lint(const text::Sources& sources, const LintInput& input, const model::I
   for (std::string& name :
        found.judge_services(std::move(reader.stacks), reader.used, inputs, reader.layouts, input, reader.linted))
     stack_names.push_back(std::move(name));
+  if (found.may_meet && input.stacks_of_folders)
+    add_findings_of_folders(reader.layouts, input, sources, reader.used, reader.linted);
   reader.report_as_saved(input, stack_names);
   intake::name_pasted_causes(reader.linted.findings, sources);
   if (std::string line = reader.layouts.without_layout(std::move(stack_names)); !line.empty())
@@ -309,15 +331,9 @@ Linted lint(const text::Sources& sources, const LintInput& input, const model::I
   all.insert(all.end(), input.merged.begin(), input.merged.end());
   for (const StackFiles& given : input.stacks) all.insert(all.end(), given.files.begin(), given.files.end());
   all.insert(all.end(), input.found.begin(), input.found.end());
-  std::map<std::string_view, std::size_t> ranks;
-  for (const std::string& name : all) ranks.emplace(name, ranks.size());
-  const auto rank = [&](const text::Finding& finding) {
-    const auto at = ranks.find(finding.file);
-    return std::tuple(at == ranks.end() ? ranks.size() : at->second, std::string_view(finding.file), finding.where.line,
-                      finding.where.column);
-  };
-  std::ranges::stable_sort(reader.linted.findings, {}, rank);
-  if (reader.specs > 1 || !reader.listed.empty()) drop_copies(reader.linted.findings);
+  pipeline::sort_by_files(reader.linted.findings, all);
+  if (reader.specs > 1 || input.stacks.size() > 1 || (ask.with_stack_files && !reader.used.empty()))
+    rules::drop_copies(reader.linted.findings);
   pipeline::cut_many_findings(reader.linted.findings);
   return std::move(reader.linted);
 }

@@ -1,6 +1,8 @@
 #pragma once
 // Returns all findings in specs, stack files and node dumps.
+#include <functional>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -22,7 +24,7 @@ struct Linted {
   bool invalid = false;                 // some file could not be read: exit code 2
   std::vector<std::string> looked_at;   // what was judged and what was not, so that silence means something
   std::vector<FoundFile> found;         // unused recipes, then the files of LintInput::found in their order
-  int as_compose = 0;                   // compose files that were found, and are judged as such
+  std::set<std::string> as_compose;     // compose files that were found, and are judged as such
   int allowed = 0;                      // findings that comments silence
   int minor_hints = 0;                  // that take_minor_hints has removed
 };
@@ -40,7 +42,7 @@ struct LintInput {
   std::vector<std::string> order{};
   /// Stack files that are one deployment, after all others: they are judged as docker merges them.
   std::vector<std::string> merged{};
-  /// Further deployments. Each is judged by itself, but its ports and labels may meet the services of the others.
+  /// Further stacks of the same Swarm.
   std::vector<StackFiles> stacks{};
   /// Files of folders, which may be anything. Those of one folder may be one deployment. Compose files that no spec and
   /// no Swarm uses are judged as such: what Swarm would refuse is no mistake in them.
@@ -50,10 +52,12 @@ struct LintInput {
   std::string working_folder{};  // where relative names begin, with a slash at its end; may be empty
   /// What Docker refuses in the way that files are saved. Reported for those that are judged as they are deployed.
   std::vector<text::Finding> as_saved{};
-  bool fixes = true;  // as pipeline::Ask::fixes
   /// If a file of `order` or `found` is deployed with recipes, this maps its name to itself and those recipes.
   std::map<std::string, std::vector<std::string>> with_recipes{};
   std::vector<std::string> unread{};  // the templates, scripts and ignored files beside those of `found`
+  /// Returns the stacks that `report` finds in each of the folders. It reads them again, so it is called only if
+  /// needed.
+  std::function<std::vector<std::vector<StackFiles>>()> stacks_of_folders{};
 };
 
 /// The files of a stack in `stacks`, which gets the stack if it is new.

@@ -21,6 +21,7 @@
 #include "planner/rules/allow.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/services/ports_taken.hpp"
+#include "planner/rules/services/traefik_services.hpp"
 
 namespace planner::lint {
 namespace {
@@ -44,8 +45,7 @@ std::string folder_of(const std::string& name) { return name.substr(0, name.rfin
 /// Mistakes for docker compose too. All others speak of Swarm.
 bool holds_for_compose(const Found& found, const text::Finding& finding) {
   if (rules::group_of(*rules::find_rule(finding.rule)).name == "comments") return true;
-  if (finding.rule == "dollar-unescaped")  // it takes $( and the like
-    return finding.severity == text::Severity::error && finding.message.find("\"${") != std::string::npos;
+  if (finding.for_compose_too) return true;
   if (finding.rule == "object-undefined") return found.stack.root.find("include") == nullptr;
   return finding.rule == "stack-key-unknown";
 }
@@ -123,7 +123,7 @@ struct FolderReader {
       return;
     }
     words[name].words = (compose ? "a compose file: " : "a stack file: ") + recognized.why;
-    linted.as_compose += compose ? 1 : 0;
+    if (compose) linted.as_compose.insert(name);
     if (!compose && inputs.variables) reading = pipeline::with_values(std::move(*reading.stack), *inputs.variables);
     linted.invalid = linted.invalid || !reading.stack;
     if (!reading.stack) return add_to(linted.findings, std::move(reading.findings));
@@ -237,7 +237,7 @@ struct FolderReader {
     words.at(both[1]).words += "; merged into " + both[0];
     for (const std::string& recipe : recipes)
       if (std::ranges::count(both, recipe) == 0) --recipe_uses[recipe];
-    if (found[base].compose && !found[more].compose) --linted.as_compose;
+    if (found[base].compose && !found[more].compose) linted.as_compose.erase(both.front());
     found[base] = {.names = both, .stack = std::move(*merged.stack), .compose = found[more].compose, .has_addition = true};
     found.erase(found.begin() + static_cast<std::ptrdiff_t>(more));
   }
@@ -313,7 +313,7 @@ std::vector<text::Finding> counted(rules::Checked checked, Linted& linted) {
 /// Those findings that hold for the kind of the file, each with the name of the file that it is in.
 std::vector<text::Finding> own_findings(const Found& one, std::vector<text::Finding> findings) {
   std::erase_if(findings, [&](const text::Finding& finding) {
-    return finding.file != one.stack.file ||
+    return (finding.file != one.stack.file && std::ranges::count(one.names, finding.file) == 0) ||
            (one.compose && !holds_for_compose(one, finding) && !is_refused_by_parser(one, finding));
   });
   if (one.names.size() > 1) pipeline::name_origins(findings, one.names);
@@ -331,9 +331,20 @@ void add_templates(const LintInput& input, Linted& linted) {
   }
 }
 
+/// Returns false for a file that has the same findings beside any other. `clashes` compares the ports.
+bool may_depend_on_others(const Found& one) {
+  const auto is_shared = [](const stackfile::StackObject& network) {
+    return network.external || network.name.is_given();
+  };
+  const auto lacks_image = [](const model::Service& service) { return !service.image.is_given(); };
+  return std::ranges::any_of(one.stack.networks, is_shared) || std::ranges::any_of(one.stack.services, lacks_image) ||
+         !rules::traefiks_in({&one.stack, 1}).empty();
+}
+
 /// Judges the files of each folder as one deployment, and appends those that are stack files to `stacks`.
 void judge_folders(FolderReader& reader, const StackJudge& judge, std::vector<Found>& stacks) {
   std::vector<std::vector<stackfile::StackFile>> deployments;  // they borrow the stacks: a copy takes long
+  std::vector<LooseFile> files;
   for (auto& [folder, found] : reader.folders) {
     std::ranges::copy_if(reader.of_specs, std::back_inserter(found),
                          [&name = folder](const Found& one) { return folder_of(one.names.front()) == name; });
@@ -344,8 +355,13 @@ void judge_folders(FolderReader& reader, const StackJudge& judge, std::vector<Fo
       one.stack.found = true;
       deployments.back().push_back(std::move(one.stack));
     }
+    for (std::size_t i = 0; i < found.size(); ++i) {
+      const bool is_stack = !found[i].compose && !found[i].of_spec;
+      files.push_back(
+          {deployments.back()[i], is_stack ? found[i].names : std::vector<std::string>(), deployments.back()});
+    }
   }
-  std::vector<rules::Checked> checked = judge.check(deployments);
+  std::vector<rules::Checked> checked = judge.check(files);
   auto result = checked.begin();
   auto deployment = deployments.begin();
   for (auto& [folder, found] : reader.folders) {
@@ -417,6 +433,7 @@ std::vector<std::string> FoundFiles::judge_services(std::vector<stackfile::Stack
                                                     const std::vector<std::string>& used,
                                                     const model::InputFiles& inputs, const StackJudge& judge,
                                                     const LintInput& input, Linted& linted) {
+  if (files.empty() && input.unread.empty()) return {};
   FolderReader reader{sources, input, used, inputs, linted};
   reader.read_all(services);
   reader.merge_all();
@@ -432,6 +449,10 @@ std::vector<std::string> FoundFiles::judge_services(std::vector<stackfile::Stack
     linted.found.back().file = name;
   }
   add_templates(input, linted);
+  const auto meets_others = [&](const Found& one) {
+    return judge.layout_of(one.stack.file) != nullptr || may_depend_on_others(one);
+  };
+  may_meet = !linted.as_compose.empty() || (services.size() > 1 && std::ranges::any_of(stacks, meets_others));
   std::vector<std::string> names, unlisted;
   for (std::size_t i = judged; i < stacks.size(); ++i)
     std::ranges::copy(stacks[i].names,

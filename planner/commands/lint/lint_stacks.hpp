@@ -10,69 +10,71 @@
 #include "planner/base/model/input_files.hpp"
 #include "planner/base/text/sources.hpp"
 #include "planner/commands/lint/lint.hpp"
+#include "planner/commands/pipeline/all_findings.hpp"
 #include "planner/input/stackfile/read_stack.hpp"
 #include "planner/input/stackfile/stack_file.hpp"
 #include "planner/rules/run_rules.hpp"
 
 namespace planner::lint {
 
-/// Applies the rules to stack files: each on the layout that belongs to it, and all of them on all cores.
+/// A stack file of which it is not known with which others it is deployed.
+struct LooseFile {
+  const stackfile::StackFile& stack;
+  /// It was merged from these files. The list is empty if the file does not go to a Swarm.
+  std::vector<std::string> names;
+  /// It may refer to what these files define, and is one of them.
+  std::span<const stackfile::StackFile> beside;
+};
+
+/// Checks stack files, each on the layout that belongs to it.
 class StackJudge {
  public:
-  StackJudge(const LintInput& input, const std::vector<std::string>& shared) : input_(input) { none_.shared = shared; }
+  StackJudge(const text::Sources& sources, const LintInput& input, const model::InputFiles& inputs, pipeline::Ask ask);
 
-  /// `layout` is nullopt for a spec that is invalid. It still keeps the specs above it from the files of its folder.
-  void add_spec(const std::string& name, std::optional<model::Cluster> layout);
+  /// A spec that is invalid has no report. It still keeps the specs above it from the files of its folder.
+  void add_spec(const std::string& name, std::string_view text, const pipeline::Assessed& assessed);
+  /// The layout of a running Swarm counts if there is no spec and no other dump.
+  void add_dump(const std::string& name, std::string_view text, const pipeline::Assessed& assessed);
 
-  /// The layout of a running Swarm, which counts where there is no spec.
-  void set_running(model::Cluster layout) { running_ = std::move(layout); }
-
-  /// The same for the nodes of `docker node ls`. Without labels and sizes they show only the releases of the engines,
-  /// and that no node has the name or role that a service asks for.
-  void set_listed(model::Cluster layout);
   /// Null if the file has none: see spec_of in found_files.hpp.
   const model::Cluster* layout_of(const std::string& file) const;
-
   /// Returns true if a spec for the file has [stacks], and so says which files go to its Swarm.
   bool is_beside_list(const std::string& file) const;
 
-  /// One result for each file, in their order. The files of one deployment may refer to each other.
-  std::vector<rules::Checked> check(std::span<const std::vector<stackfile::StackFile>> deployments) const;
-
-  /// The same for some of the files of one deployment.
-  std::vector<rules::Checked> check(std::span<const stackfile::StackFile> some,
-                                    std::span<const stackfile::StackFile> deployment) const;
-
-  /// Checks one file. `traefiks` has the Traefiks of all files in `deployment`.
-  rules::Checked check(const stackfile::StackFile& file, std::span<const stackfile::StackFile> deployment,
-                       const std::vector<const model::Service*>& traefiks) const;
+  /// Divides the stacks into those that have the same layout.
+  std::vector<std::vector<StackFiles>> by_swarm(const std::vector<StackFiles>& stacks) const;
+  /// Assesses the stacks of one Swarm as `report` does. There is no report if none of them can be read.
+  pipeline::Assessed assess(const std::vector<StackFiles>& stacks, bool guessed = false) const;
+  /// Checks each file as if it ran alone on its layout, on all cores. Returns one result for each, in their order.
+  std::vector<rules::Checked> check(const std::vector<LooseFile>& files) const;
 
   /// A line that names those of the stack files that have no layout although there are several specs; else empty.
   std::string without_layout(std::vector<std::string> files) const;
 
  private:
-  rules::FileAndLayout on_layout(const stackfile::StackFile& stack,
-                                 std::span<const stackfile::StackFile> deployment) const;
-  std::vector<text::Finding> on_listed_nodes(const rules::FileAndLayout& in) const;
-  rules::Checked check_one(rules::FileAndLayout in) const;
-  std::vector<rules::Checked> check_each(const std::vector<rules::FileAndLayout>& files) const;
+  struct Layout {
+    std::string name;
+    pipeline::CheckedLayout checked;
+    pipeline::Opened opened;  // This is the result of read_layout.
+  };
 
+  Layout layout_from(const std::string& name, std::string_view text, const pipeline::Assessed& assessed) const;
+  const Layout* find_layout(const std::string& file) const;
+  pipeline::Assessed assess(const std::vector<StackFiles>& stacks, model::InputFiles inputs,
+                            const pipeline::Ask& ask) const;
+  rules::Checked check_one(const LooseFile& file, const std::vector<const model::Service*>* traefiks,
+                           const model::InputFiles& inputs) const;
+
+  const text::Sources& sources_;
   const LintInput& input_;
+  const model::InputFiles& inputs_;
+  pipeline::Ask ask_;
   model::Cluster none_;             // the layout of a file that has none
   std::vector<std::string> specs_;  // paths from the working folder
-  std::map<std::string, model::Cluster, std::less<>> layouts_;
-  std::optional<model::Cluster> running_, listed_;
+  std::map<std::string, Layout, std::less<>> layouts_;
+  std::optional<Layout> running_;
+  int dumps_ = 0;
 };
-
-/// A stack of --stack, merged.
-struct SeparateStack {
-  const StackFiles& given;
-  stackfile::StackFile merged;
-};
-
-/// Judges the files without a stack name as one deployment, and each of the other stacks as one of its own.
-std::vector<rules::Checked> check_side_by_side(const StackJudge& judge, std::vector<stackfile::StackFile>& unnamed,
-                                               std::vector<SeparateStack>& stacks);
 
 /// Parses stack files on all cores. One result for each name, in their order.
 std::vector<stackfile::StackReading> read_stack_files(const text::Sources& sources,
@@ -84,6 +86,7 @@ struct FoundFiles {
   std::vector<std::string> specs{}, dumps{}, services{};  // of `files`; the rest is left alone
   std::vector<FoundFile> words{};                         // what each was taken for
   text::Sources joined{};  // the texts of those dumps whose folder has further parts of them
+  bool may_meet = false;   // judge_services sets it if the files may have other findings as the stacks of one Swarm
 
   FoundFiles(const text::Sources& of, const std::vector<std::string>& found);
 

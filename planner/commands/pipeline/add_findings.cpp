@@ -1,32 +1,74 @@
 #include "planner/commands/pipeline/add_findings.hpp"
 
 #include <algorithm>
+#include <iterator>
+#include <map>
 #include <set>
 
-#include "planner/base/text/path.hpp"
-#include "planner/commands/pipeline/judge_listed_stacks.hpp"
+#include "planner/base/model/service_origin.hpp"
 #include "planner/commands/pipeline/unknown_placement.hpp"
-#include "planner/input/live/read_dump.hpp"
-#include "planner/rules/allow.hpp"
-#include "planner/rules/run_rules.hpp"
 #include "planner/rules/wording/keep_in_place.hpp"
 
 namespace planner::pipeline {
 namespace {
 
-/// A service of a compose file has the position of the key that names the file; its findings belong to its own line.
-void move_to_compose_files(std::vector<text::Finding>& findings, const rules::Facts& facts) {
-  const model::ComposeSource& source = facts.cluster.compose_source;
-  std::set<text::SourceRange> keys;
-  for (const model::ComposeFile& file : facts.cluster.compose) keys.insert(file.where);
-  for (text::Finding& finding : findings) {
-    if (finding.file != facts.file || !keys.contains(finding.where)) continue;
-    const yaml::YamlField* service = source.tree.service(finding.place);
-    if (service == nullptr) continue;
-    finding.where = service->where;
-    finding.file = source.files[static_cast<std::size_t>(service->where.file)];
+/// Gives the findings on the whole Swarm their positions in the user's files. Allow comments and baselines refer to
+/// these positions, so they must not change between releases.
+class Positions {
+ public:
+  explicit Positions(const rules::Facts& facts) : facts_(facts), source_(facts.cluster.compose_source) {
+    for (const model::ComposeFile& file : facts.cluster.compose) keys_.insert(file.where);
+    for (const model::Service& service : facts.cluster.services)
+      services_.insert({{service.name, &service}, {service.declared_name(), &service}});
   }
-}
+
+  /// A service of a compose file has the position of the key that names the file. Its findings belong to its own line.
+  void move_from_key_of_files(text::Finding& finding) const {
+    if (finding.file == facts_.file && keys_.contains(finding.where) && services_.contains(finding.place))
+      move_to_service(finding);
+  }
+
+  /// Of the members of a quorum, the first one in the file gets the finding.
+  void move_to_service(text::Finding& finding) const {
+    std::set<text::SourceRange> positions;
+    const bool is_on_part = rules::find_rule(finding.rule)->in_story && !finding.services.empty();
+    for (const std::string& name : is_on_part ? finding.services : std::vector{name_of_subject(finding)})
+      if (const auto service = services_.find(name); service != services_.end())
+        if (const yaml::YamlField* written = source_.tree.service(service->second->name))
+          positions.insert(written->where);
+    if (!positions.empty()) move_to(*positions.begin(), finding);
+  }
+
+  /// A finding on a quorum or on the availability stays at the name of the service.
+  void move_to_replicas(text::Finding& finding) const {
+    const auto service = services_.find(name_of_subject(finding));
+    if (service == services_.end() || finding.rule == "availability-goal-missed") return;
+    const auto is_its_quorum = [&](const model::DataQuorum& quorum) {
+      return quorum.id == finding.place && quorum.services == finding.services && !quorum.suspected;
+    };
+    const bool is_on_part = rules::find_rule(finding.rule)->in_story;
+    if (finding.rule == "data-quorum-lost-with-domain" ||
+        (is_on_part && (finding.services.size() > 1 || std::ranges::any_of(facts_.cluster.quorums, is_its_quorum))))
+      return;
+    move_to(service->second->replicas.where, finding);
+  }
+
+ private:
+  static std::string name_of_subject(const text::Finding& finding) {
+    return finding.services.empty() ? finding.place : finding.services.front();
+  }
+
+  void move_to(text::SourceRange where, text::Finding& finding) const {
+    if (where.file <= 0) return;
+    finding.where = where;
+    finding.file = source_.files[at(where.file)];
+  }
+
+  const rules::Facts& facts_;
+  const model::ComposeSource& source_;
+  std::set<text::SourceRange> keys_;
+  std::map<std::string_view, const model::Service*> services_;
+};
 
 /// Reports the allow comments of the spec that silenced nothing in `allowed`.
 std::vector<text::Finding> unused_comments(const rules::Facts& facts, std::span<const rules::Allowed> allowed) {
@@ -36,81 +78,100 @@ std::vector<text::Finding> unused_comments(const rules::Facts& facts, std::span<
   return rules::run_rules({.unused = rules::unused_allowances(facts.file, own, allowed, facts.today, ran)});
 }
 
-/// In a stack file, the finding of `lint` stands on the service, and so does a comment that allows it.
-bool is_allowed_at_service(const rules::Facts& facts, text::Finding finding) {
-  const model::ComposeSource& source = facts.cluster.compose_source;
-  const yaml::YamlField* service = source.tree.service(finding.place);
-  if (service == nullptr) return false;
-  const auto file = static_cast<std::size_t>(service->where.file);
-  finding.file = source.files[file];
-  finding.where = service->where;
-  std::vector<text::Finding> one{std::move(finding)};
-  return !rules::silence(one, source.files[file], source.allowances[file], facts.today).empty();
+bool counts_addresses(const rules::Rule& rule) { return rule.name == "network-too-small"; }
+
+/// A table shows neither labels nor sizes. It can prove that tasks do not fit, and the rest is a hint.
+void keep_what_table_proves(std::vector<text::Finding>& findings) {
+  for (text::Finding& finding : findings)
+    if (finding.rule != "replicas-do-not-fit" && finding.rule != "network-too-small")
+      finding.severity = text::Severity::info;
 }
 
-void add_missed_goals(const rules::Facts& facts, std::vector<text::Finding>& findings) {
-  const auto is_goal = [](const rules::Rule& rule) { return rules::group_of(rule).name == "goals"; };
-  std::vector<text::Finding> missed = rules::run_rules({.facts = &facts}, is_goal);
-  rules::silence(missed, facts.file, facts.cluster.allowances, facts.today);
-  std::set<std::string> said;
-  for (const text::Finding& finding : findings) said.insert(finding.rule);
-
-  std::ranges::copy_if(missed, std::back_inserter(findings), [&](const text::Finding& finding) {
-    return !said.contains(finding.rule) && !is_allowed_at_service(facts, finding);
+/// The layout has been checked by itself, so these are the findings that the stacks add. They stand in the stack files.
+std::vector<text::Finding> findings_on_given_stacks(const rules::Facts& facts, std::vector<rules::Allowed>& allowed) {
+  const NodesShown shown = nodes_shown(facts);
+  if (shown == NodesShown::none && !is_swarm_judged(facts)) return {};
+  std::vector<text::Finding> findings =
+      rules::run_rules({.facts = &facts}, shown == NodesShown::none ? counts_addresses : rules::needs_all_stacks);
+  if (shown == NodesShown::names) keep_what_table_proves(findings);
+  const Positions positions(facts);
+  apply_comments(facts, findings, allowed);
+  for (text::Finding& finding : findings) positions.move_to_service(finding);
+  apply_comments(facts, findings, allowed);
+  for (text::Finding& finding : findings) positions.move_to_replicas(finding);
+  apply_comments(facts, findings, allowed);
+  std::erase_if(findings, [](const text::Finding& finding) {
+    return finding.where.file <= 0 && rules::group_of(*rules::find_rule(finding.rule)).name != "goals";
   });
+  for (text::Finding& finding : findings)
+    if (finding.where.file > 0) finding.file = facts.cluster.compose[at(finding.where.file - 1)].name;
+  return findings;
 }
 
-std::vector<text::Finding> findings_on_facts(const rules::Facts& facts, std::vector<SingleStack>& singles) {
+std::vector<text::Finding> findings_on_layout(const rules::Facts& facts, std::vector<text::Finding> on_conversion,
+                                              std::vector<rules::Allowed>& allowed) {
   std::vector<text::Finding> findings = rules::run_rules({.facts = &facts});
   if (facts.cluster.lists_stacks()) leave_to_single_stacks(facts.cluster, findings);
-  for (SingleStack& single : singles) {
-    if (single.source->as_written) continue;
-    use_names_in_swarm(single, single.findings);
-    std::ranges::move(single.findings, std::back_inserter(findings));
-  }
+  std::ranges::move(on_conversion, std::back_inserter(findings));
+  const Positions positions(facts);
+  apply_comments(facts, findings, allowed);
+  for (text::Finding& finding : findings) positions.move_from_key_of_files(finding);
+  apply_comments(facts, findings, allowed);
   return findings;
 }
 
 }  // namespace
 
-int add_findings(report::Report& report, std::vector<SingleStack> singles, const model::InputFiles& inputs,
-                 const Ask& ask, std::vector<text::Finding>& refused) {
-  const rules::Facts& facts = report.facts;
-  if (ask.findings) report.findings = findings_on_facts(facts, singles);
-  std::vector<rules::Allowed> allowed =
-      rules::silence(report.findings, facts.file, facts.cluster.allowances, facts.today);
-  move_to_compose_files(report.findings, facts);
-  rules::sort_findings(report.findings);
-
-  std::vector<stackfile::StackFile> comments;
-  if (ask.stack) comments = comments_of(facts.cluster.compose_source);
-  for (const stackfile::StackFile& each : comments)
-    std::ranges::move(rules::silence(report.findings, each.file, each.allowances, facts.today),
-                      std::back_inserter(allowed));
-  if (ask.stack && (refused.empty() || facts.cluster.lists_stacks())) {
-    StackJudged judged = facts.cluster.lists_stacks() ? judge_listed_stacks(facts, std::move(singles), comments, ask)
-                                                      : judge_stack(report, comments, inputs.size, !ask.findings);
-    refused = std::move(judged.refused);
-    std::ranges::move(judged.kept, std::back_inserter(report.findings));
-    std::ranges::move(judged.allowed, std::back_inserter(allowed));
+std::vector<text::Finding> findings_on_conversion(const std::vector<SingleStack>& stacks) {
+  std::vector<text::Finding> all;
+  for (const SingleStack& stack : stacks) {
+    if (stack.source->as_written) continue;
+    const auto first = all.insert(all.end(), stack.findings.begin(), stack.findings.end());
+    use_names_in_swarm(stack, {first, all.end()});
   }
-
-  if (ask.findings && ask.stack && refused.empty())
-    std::ranges::move(unused_comments(facts, allowed), std::back_inserter(report.findings));
-  if (facts.dump) drop_guesses(report.findings, *facts.dump);
-  rules::keep_in_place(facts.swarm_now, report.findings);
-  rules::drop_repeated(report.findings, allowed);
-  if (facts.dump) live::name_files(report.findings, facts.dump->files);
-  return static_cast<int>(allowed.size());
+  return all;
 }
 
-void complete_linted(const rules::Facts& facts, std::vector<text::Finding>& findings) {
-  std::set<std::string> with_error;
-  for (const text::Finding& finding : findings)
-    if (finding.severity == text::Severity::error) with_error.insert(text::path_from("", finding.file));
-  for (const text::Finding& error : facts.compose_errors)
-    if (!with_error.contains(error.file)) findings.push_back(error);
-  add_missed_goals(facts, findings);
+void add_findings(const rules::Facts& facts, std::vector<text::Finding> on_conversion, StackFindings& found) {
+  const bool given = facts.cluster.has_given_stacks();
+  std::vector<text::Finding> findings = given ? findings_on_given_stacks(facts, found.allowed)
+                                              : findings_on_layout(facts, std::move(on_conversion), found.allowed);
+  rules::sort_findings(findings);
+  std::ranges::move(found.kept, std::back_inserter(findings));
+  if (given) rules::sort_findings(findings);
+  if (!given && found.refused.empty())
+    std::ranges::move(unused_comments(facts, found.allowed), std::back_inserter(findings));
+  if (facts.dump) drop_guesses(findings, *facts.dump);
+  rules::keep_in_place(facts.swarm_now, findings);
+  rules::drop_repeated(findings, found.allowed);
+  if (facts.dump) live::name_files(findings, facts.dump->files);
+  found.kept = std::move(findings);
+}
+
+void keep_to_one_stack(const rules::Facts& facts, std::vector<text::Finding>& findings) {
+  const model::Cluster& cluster = facts.cluster;
+  if (cluster.only_stack.empty()) return;
+  const auto is_kept = [&](const std::string& stack) {
+    return stack == cluster.only_stack ||
+           (!facts.stacks.empty() && std::ranges::binary_search(facts.stacks.front().uses, stack));
+  };
+  std::set<std::string> kept_files, other_files, other_services;
+  std::set<text::SourceRange> other_keys;
+  for (const model::StackSource& stack : cluster.stacks)
+    for (const std::string& file : model::files_of(cluster, stack))
+      (is_kept(stack.prefix) ? kept_files : other_files).insert(file);
+  for (const model::ComposeFile& file : cluster.compose)
+    if (!is_kept(cluster.stacks[file.stack].prefix)) other_keys.insert(file.where);
+  for (std::size_t i = 0; i < cluster.roles.size(); ++i)
+    if (!is_kept(cluster.roles[i].stack))
+      other_services.insert({cluster.services[i].name, cluster.services[i].declared_name()});
+  std::erase_if(findings, [&](const text::Finding& finding) {
+    const auto is_of_kept_stack = [&](const std::string& name) { return !other_services.contains(name); };
+    if (std::ranges::any_of(finding.services, is_of_kept_stack)) return false;
+    return other_services.contains(finding.place) ||
+           (finding.rule == "missing-file" && other_keys.contains(finding.where)) ||
+           (other_files.contains(finding.file) && !kept_files.contains(finding.file));
+  });
 }
 
 }  // namespace planner::pipeline

@@ -1,17 +1,20 @@
+// Runs the rules on the whole Swarm, and joins their findings with those on its stacks. This is the last stage of
+// assess.hpp.
 #pragma once
-// Runs the last two stages of assess.hpp, which turn the facts into findings.
-#include "planner/commands/pipeline/assess.hpp"
-#include "planner/commands/pipeline/single_stacks.hpp"
+
+#include <vector>
+
+#include "planner/commands/pipeline/check_stacks.hpp"
 
 namespace planner::pipeline {
 
-/// Sets the findings of a spec or a dump, and returns how many the comments silence. `refused` has the errors of the
-/// compose files, and gets those for which `docker stack deploy` would refuse a file of the plan.
-int add_findings(report::Report& report, std::vector<SingleStack> singles, const model::InputFiles& inputs,
-                 const Ask& ask, std::vector<text::Finding>& refused);
+/// Returns the findings of the rules that compare the compose files of each stack with what the plan makes of them.
+std::vector<text::Finding> findings_on_conversion(const std::vector<SingleStack>& stacks);
 
-/// Completes the findings of `lint` on the stack files of the command line. It judges them one by one, and may not see
-/// that they miss a goal together, or that they cannot be read.
-void complete_linted(const rules::Facts& facts, std::vector<text::Finding>& findings);
+/// Adds the findings on the whole Swarm and `on_conversion` to `found`, which is the result of check_stacks.
+void add_findings(const rules::Facts& facts, std::vector<text::Finding> on_conversion, StackFindings& found);
+
+/// Removes the findings on stacks that Cluster::only_stack does not use.
+void keep_to_one_stack(const rules::Facts& facts, std::vector<text::Finding>& findings);
 
 }  // namespace planner::pipeline

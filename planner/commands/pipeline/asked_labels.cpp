@@ -88,8 +88,7 @@ std::vector<model::AskedLabels> find_asked_labels(const model::Cluster& cluster)
 }
 
 void treat_labels_as_pins(model::Cluster& cluster) {
-  if (!cluster.as_written) return;
-  for (model::AskedLabels& asked : cluster.as_written->labels) {
+  for (model::AskedLabels& asked : cluster.asked_labels) {
     if (cluster.has_layout())
       asked.pins = true;
     else if (!asked.pins)

@@ -18,7 +18,6 @@
 #include "planner/commands/pipeline/assumed_nodes.hpp"
 #include "planner/commands/pipeline/find_hazards.hpp"
 #include "planner/commands/pipeline/find_quorums.hpp"
-#include "planner/commands/pipeline/judge_listed_stacks.hpp"
 #include "planner/commands/pipeline/memory_needed.hpp"
 #include "planner/commands/pipeline/open_stacks.hpp"
 #include "planner/commands/pipeline/open_values.hpp"
@@ -43,7 +42,7 @@ std::vector<text::Finding> load_services(model::Cluster& cluster, std::string_vi
                                          const model::InputFiles& inputs) {
   cluster.shared.insert(cluster.shared.end(), inputs.places.shared.begin(), inputs.places.shared.end());
   std::vector<text::Finding> errors;
-  if (!cluster.compose.empty() || cluster.joins_stacks)
+  if (!cluster.compose.empty() || cluster.lists_stacks())
     errors = compose::read_compose(cluster, file, inputs);
   else if (cluster.services.empty())
     cluster.services = stackfile::placeholder_services(cluster.topology);
@@ -78,10 +77,11 @@ Opened invalid_spec(const model::Cluster& cluster, std::vector<text::Finding> er
 Opened limited_to(const std::string& stack, Opened opened, std::string_view file) {
   if (stack.empty() || !opened.cluster) return opened;
   std::set<std::string> names;
-  for (const model::StackSource& source : opened.cluster->stacks) names.insert(source.name);
+  for (const model::StackSource& source : opened.cluster->stacks)
+    names.insert(source.given ? source.prefix : source.name);
   for (const model::ServiceRole& role : opened.cluster->roles) names.insert(role.stack);
   names.erase("");
-  if (opened.cluster->joins_stacks || opened.dump) opened.cluster->only_stack = stack;
+  if (stack != model::implied_stack(*opened.cluster)) opened.cluster->only_stack = stack;
   if (const model::StackSource* source = model::find_stack(*opened.cluster, stack); source && source->optional) {
     opened.cluster->goals.application.clear();
     opened.cluster->goals.availability.reset();
@@ -137,15 +137,12 @@ namespace {
 
 Opened open_all_stacks(std::string_view text, std::string_view file, const model::InputFiles& inputs) {
   if (!inputs.stacks.empty() && inputs.stacks.front().name == file) return open_stacks(std::nullopt, file, inputs);
+  if (!inputs.stacks.empty()) return open_stacks(read_layout(text, file, inputs), file, inputs);
   if (std::optional<text::Finding> refused = intake::refuse_kind(text, file, intake::Wanted::layout))
     return {std::nullopt, {std::move(*refused)}, {}};
-  if (intake::kind_of("-", text) == intake::FileKind::dump) {
-    Opened opened = read_and_open_dump(text, file, inputs);
-    return inputs.stacks.empty() ? std::move(opened) : open_stacks(std::move(opened), file, inputs);
-  }
+  if (intake::kind_of("-", text) == intake::FileKind::dump) return read_and_open_dump(text, file, inputs);
   layout::Reading reading = guesses::read_spec_with_advice(text, file, inputs.read);
   if (!reading.cluster) return {std::nullopt, std::move(reading.findings), {}};
-  if (!inputs.stacks.empty()) return open_stacks(Opened{std::move(reading.cluster), {}, {}}, file, inputs);
   Opened opened = open_services(std::move(*reading.cluster), file, inputs);
   if (!opened.cluster || !opened.compose.empty()) return opened;
   std::vector<text::Finding> errors = check_declared_quorums(*opened.cluster, reading.quorums, file);
@@ -154,6 +151,14 @@ Opened open_all_stacks(std::string_view text, std::string_view file, const model
 }
 
 }  // namespace
+
+Opened read_layout(std::string_view text, std::string_view file, const model::InputFiles& inputs) {
+  if (std::optional<text::Finding> refused = intake::refuse_kind(text, file, intake::Wanted::layout))
+    return {std::nullopt, {std::move(*refused)}, {}};
+  if (intake::kind_of("-", text) == intake::FileKind::dump) return read_and_open_dump(text, file, inputs);
+  layout::Reading reading = guesses::read_spec_with_advice(text, file, inputs.read);
+  return {std::move(reading.cluster), std::move(reading.findings), {}};
+}
 
 Opened open_layout(std::string_view text, std::string_view file, const model::InputFiles& inputs) {
   return limited_to(inputs.only_stack, open_all_stacks(text, file, inputs), file);
@@ -174,7 +179,7 @@ Opened open_services(model::Cluster cluster, std::string_view file, const model:
     return {std::nullopt, {std::move(*refused)}, {}};
   stackfile::add_spread_labels(*opened.cluster);
   model::Cluster& whole = *opened.cluster;
-  if (whole.joins_stacks) use_names_of_stacks(whole);
+  use_names_of_stacks(whole);
   // Without its services, a quorum would seem to have no members.
   const auto is_absent = [&](const std::string& name) {
     return !std::ranges::binary_search(whole.services, name, {}, &model::Service::name);
@@ -273,18 +278,21 @@ void judge_availability(rules::Facts& facts, const Ask& ask) {
 /// Whoever reviews the stack file may not read the report.
 void note_empty_restarts(rules::Facts& facts) {
   const model::Cluster& cluster = facts.cluster;
-  if (cluster.live || cluster.as_written || cluster.joins_stacks || cluster.control != model::Control::centralized)
-    return;
+  if (!cluster.is_planned() || cluster.control != model::Control::centralized) return;
   const stackfile::DataPlaces places(facts.stack);
-  const auto has_local_data = [&](const model::Service& service) { return places.of(service).may_stay_behind(); };
+  const auto has_local_data = [&](const model::Service& service) {
+    return !service.as_written && places.of(service).may_stay_behind();
+  };
   if (std::ranges::none_of(facts.stack.services, has_local_data)) return;
-  std::vector<std::string> names;
+  std::map<std::string, std::vector<std::string>> keys;
   for (const application::Part& part : application::find_parts(cluster, facts.stack).parts)
-    if (part.service.restarts_empty && !part.is_member()) names.push_back(part.id);
-  if (!names.empty())
-    facts.stack.notes.push_back(fmt::format(
-        "After the loss of a node, Swarm may start {} without the data. swarmplan report says how to prevent that.",
-        text::enumerate(names)));
+    if (part.service.restarts_empty && !part.is_member())
+      keys[part.stack].push_back(model::Service{.name = part.id, .stack = part.stack}.key());
+  for (const auto& [stack, names] : keys)
+    (stack.empty() ? facts.stack.notes : facts.notes_on_stacks[stack])
+        .push_back(fmt::format(
+            "After the loss of a node, Swarm may start {} without the data. swarmplan report says how to prevent that.",
+            text::enumerate(names)));
 }
 
 /// After the capacity, which knows the losses that leave too little room.
@@ -299,6 +307,16 @@ std::vector<failure::ServiceLoss> judge_service_losses(const rules::Facts& facts
   return losses;
 }
 
+/// Finds what builds on the verdict.
+void judge_further(report::Report& report, const Ask& ask) {
+  rules::Facts& facts = report.facts;
+  find_advice(facts, ask);
+  judge_availability(facts, ask);
+  if (ask.chance) facts.lost_data = application::find_lost_data(facts.cluster, facts.application, facts.verdict);
+  if (ask.services && facts.quorum && facts.compose_errors.empty() && !facts.cluster.has_given_stacks())
+    report.services = judge_service_losses(facts);
+}
+
 }  // namespace
 
 Assessed assess(std::string_view text, std::string_view file, const model::InputFiles& inputs, const Ask& ask) {
@@ -307,7 +325,6 @@ Assessed assess(std::string_view text, std::string_view file, const model::Input
 
 Assessed assess(Opened opened, std::string_view file, const model::InputFiles& inputs, const Ask& ask) {
   if (!opened.cluster) return {std::nullopt, std::move(opened.errors), {}};
-  std::vector<text::Finding> compose = std::move(opened.compose);
 
   report::Report report;
   rules::Facts& facts = report.facts;
@@ -319,7 +336,7 @@ Assessed assess(Opened opened, std::string_view file, const model::InputFiles& i
   facts.cluster = std::move(*opened.cluster);
   facts.dump = std::move(opened.dump);
   facts.swarm_now = std::move(opened.swarm_now);
-  facts.compose_errors = compose;
+  facts.compose_errors = std::move(opened.compose);
   facts.shared_option = inputs.places.shared;
   if (ask.findings && ask.fixes) facts.stack_texts = texts_of_stacks(facts.cluster);
 
@@ -328,27 +345,24 @@ Assessed assess(Opened opened, std::string_view file, const model::InputFiles& i
   if (ask.stack) facts.stack = stackfile::make_stack(facts.cluster);
   if (ask.stack) note_empty_restarts(facts);
   std::vector<SingleStack> singles = ask.stack ? single_stacks(facts.cluster, inputs) : std::vector<SingleStack>();
-  if (ask.findings) find_hazards(facts.cluster, facts.stack, singles);
-  if (facts.cluster.as_written) singles.clear();  // They are large, and their findings are in `ask.linted`.
-  if (ask.findings) judge_fitting(facts);
+  const bool judges = ask.findings && (ask.verdict || facts.cluster.has_layout());
+  if (judges) find_hazards(facts.cluster, facts.stack, singles);
+  if (judges) judge_fitting(facts);
   if (!facts.cluster.has_layout()) facts.quorum.reset();  // its managers are made up
-  if (ask.findings) find_advice(facts, ask);
-  if (ask.findings) judge_availability(facts, ask);
-  if (ask.findings && ask.chance)
-    facts.lost_data = application::find_lost_data(facts.cluster, facts.application, facts.verdict);
-  int allowed = 0;
-  if (facts.cluster.as_written) {
-    report.findings = ask.linted;
-    if (ask.findings) complete_linted(facts, report.findings);
-  } else {
-    if (ask.services && facts.quorum && compose.empty()) report.services = judge_service_losses(facts);
-    allowed = add_findings(report, std::move(singles), inputs, ask, compose);
-  }
-  for (std::vector<text::Finding>* findings : {&report.findings, &compose, &facts.compose_errors}) {
+
+  // The single stacks are large, so they are checked and released before the search for fixes.
+  std::vector<text::Finding> on_conversion = findings_on_conversion(singles);
+  StackFindings found{.refused = facts.compose_errors};
+  if (ask.stack && ask.files) found = check_stacks(facts, std::move(singles), inputs, ask);
+  if (judges) judge_further(report, ask);
+  if (ask.findings) add_findings(facts, std::move(on_conversion), found);
+  for (std::vector<text::Finding>* findings : {&found.kept, &found.refused, &facts.compose_errors}) {
     keep_to_one_stack(facts, *findings);
+    if (facts.cluster.stacks.size() > 1) rules::drop_copies(*findings);
     layout::name_bases(facts.cluster.bases, *findings);
   }
-  return {std::move(report), {}, std::move(compose), allowed};
+  report.findings = std::move(found.kept);
+  return {std::move(report), {}, std::move(found.refused), std::move(found.allowed)};
 }
 
 }  // namespace planner::pipeline

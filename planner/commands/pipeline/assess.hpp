@@ -12,8 +12,8 @@
 //   6 judge_fitting    whether the tasks fit, where their requests and data go, what stops each part of the application
 //     find_advice      the best places for managers and members, and a tried fix for each weak part
 //     judge_availability   the minutes a year that the application is down, now and with those fixes
-//   7 run_rules        facts → findings
-//   8 judge_stack      stack → findings, as on a user's own stack file
+//   7 check_stacks     each stack → findings of the rules on files
+//   8 add_findings     facts → findings of the rules on the whole Swarm
 #include <optional>
 #include <string>
 #include <string_view>
@@ -22,6 +22,7 @@
 #include "planner/base/model/input_files.hpp"
 #include "planner/base/text/finding.hpp"
 #include "planner/output/report/story/report.hpp"
+#include "planner/rules/allow.hpp"
 
 namespace planner::pipeline {
 
@@ -37,10 +38,12 @@ struct Ask {
   std::string today = {};     // "2026-12-31", for comments with a last day; empty: none is over
   bool all_advice = false;    // the best layout of every quorum, also of those that need no fix
   bool fixes = true;          // the search for the fixes of weak parts; without it their findings lack the fix
-  std::vector<text::Finding> linted = {};   // of InputFiles::stacks, which only `lint` judges as files
   advice::Scope scope = advice::Scope::some;  // of that search
   bool with_stack_files = false;            // as in rules::Facts
-  bool practice = false;                    // give advice on the stack files that a spec lists, too
+  bool practice = false;                    // give advice on stacks that are deployed as written, too
+  bool verdict = true;                      // false: the application is judged only as far as findings depend on it
+  bool files = true;                        // false: the caller runs the rules on files itself
+  const model::Cluster* layout = nullptr;   // for InputFiles::stacks: layout_for_files of the layout by itself
 };
 
 struct Opened {
@@ -54,6 +57,9 @@ struct Opened {
 
 /// Stages 1 and 2 of a spec or, if the text is JSON, of a dump. With InputFiles::stacks, see open_stacks.hpp.
 Opened open_layout(std::string_view text, std::string_view file, const model::InputFiles& inputs);
+
+/// Reads a spec or a dump as far as open_stacks needs it.
+Opened read_layout(std::string_view text, std::string_view file, const model::InputFiles& inputs);
 
 /// Stages 1 and 2 of a dump.
 Opened open_dump(std::string_view text, std::string_view file, const model::InputFiles& inputs);
@@ -78,7 +84,7 @@ struct Assessed {
   std::optional<report::Report> report;  // nullopt if the spec is invalid
   std::vector<text::Finding> errors;     // why it is invalid
   std::vector<text::Finding> compose;    // errors in the compose files; the report then has no stack
-  int allowed = 0;                       // findings that comments silence
+  std::vector<rules::Allowed> allowed = {};  // findings that comments silence
 };
 
 /// Runs all requested stages.

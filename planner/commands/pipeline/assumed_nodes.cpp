@@ -90,8 +90,7 @@ std::string label_name(const std::string& key) { return key.substr(key.find('.',
 
 class NodeMaker {
  public:
-  NodeMaker(const std::vector<model::Service>& services, model::AsWritten& written,
-            std::vector<model::Condition>& conditions);
+  explicit NodeMaker(model::Cluster& cluster);
 
   model::Topology topology() const;
   std::vector<std::string> sentences() const;
@@ -101,7 +100,6 @@ class NodeMaker {
   void add_node(std::string name, const NodeRequirements& required);
   std::string free_name(const std::string& stem, bool numbered);
 
-  model::AsWritten& written_;
   std::vector<model::Condition>& conditions_;
   std::vector<std::pair<std::string, NodeRequirements>> nodes_;
   std::set<std::string> names_;
@@ -115,14 +113,13 @@ class NodeMaker {
   std::vector<std::string> hosts_, labelled_;
 };
 
-NodeMaker::NodeMaker(const std::vector<model::Service>& services, model::AsWritten& written,
-                     std::vector<model::Condition>& conditions)
-    : written_(written), conditions_(conditions) {
+NodeMaker::NodeMaker(model::Cluster& cluster) : conditions_(cluster.conditions) {
+  const std::vector<model::Service>& services = cluster.services;
   std::map<NodeRequirements, int> wanted;
   std::map<std::pair<NodeRequirements, std::string>, int> on_port;  // The counted tasks need one host port.
   std::map<std::string, NodeRequirements> hosts;
   std::map<std::string_view, model::AskedLabels*> by_service;
-  for (model::AskedLabels& asked : written.labels)
+  for (model::AskedLabels& asked : cluster.asked_labels)
     for (const std::string& service : asked.services) by_service.emplace(service, &asked);
   for (const model::Service& service : services) {
     const NodeRequirements required = node_requirements_of(service);
@@ -149,7 +146,7 @@ NodeMaker::NodeMaker(const std::vector<model::Service>& services, model::AsWritt
     host.values.insert(required.values.begin(), required.values.end());
   }
   for (const auto& [name, required] : hosts) add_node(hosts_.emplace_back(name), required);
-  written_.hosts = hosts_;
+  cluster.named_hosts = hosts_;
   std::vector<std::pair<NodeRequirements, int>> sets(wanted.begin(), wanted.end());
   std::ranges::stable_sort(sets, std::greater<>(), [](const auto& each) {
     return std::tuple(each.first.values.size(), each.first.manager || each.first.worker);
@@ -292,8 +289,8 @@ void assume_nodes(model::Cluster& cluster) {
       name_nodes(constraint);
     }
   assume_global_tasks(cluster.services);
-  cluster.as_written->labels = find_asked_labels(cluster);
-  const NodeMaker maker(cluster.services, *cluster.as_written, cluster.conditions);
+  cluster.asked_labels = find_asked_labels(cluster);
+  const NodeMaker maker(cluster);
   cluster.topology = maker.topology();
   assume_generic_resources(cluster);
   cluster.engines = layout::engines_of(cluster.topology, "", {});

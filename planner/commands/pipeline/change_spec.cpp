@@ -80,11 +80,9 @@ class SpecChange {
 
   std::string apply(std::string_view spec, const distribution::Arrangement& target, bool name_new) {
     suggestion_.not_editable.clear();
-    if (const int file = file_of_changes(); file < 0)
-      return refuse(facts_.cluster.bases[at(-file - 1)] +
-                    " has places that would change, and other specs may extend it too");
-    layout::EditedSpec edited = facts_.dump ? layout::EditedSpec{import_with_roles(), ""}
-                                            : layout::edit_managers(spec, edits_for(spec, name_new));
+    edited_bases_.clear();
+    suggestion_.added.clear();
+    layout::EditedSpec edited = facts_.dump ? layout::EditedSpec{import_with_roles(), ""} : edit_files(spec, name_new);
     if (!edited.obstacle.empty()) return refuse(std::move(edited.obstacle));
     if (!suggestion_.new_site.empty()) {
       const bool crlf = spec.find("\r\n") != std::string_view::npos;
@@ -102,26 +100,52 @@ class SpecChange {
       return refuse(fmt::format("after the change, {} would stand for another machine", name));
     compare_figures(after.report->facts);
     add_new_findings(after.report->findings);
+    if (!edited_bases_.empty())
+      suggestion_.not_editable =
+          edited_bases_.begin()->first + " has places that would change, and other specs may extend it too";
     return std::move(edited.text);
   }
 
  private:
-  /// Returns a base that has one of the changed places, or else 0.
-  int file_of_changes() const {
+  /// Divides the edits among the files that have their machines. The keys are values of SourceRange::file.
+  std::map<int, layout::ManagerEdits> edits_by_file(layout::ManagerEdits all) const {
     const model::Topology& topology = facts_.cluster.topology;
-    const distribution::RoleChanges& roles = suggestion_.roles;
-    int file = 0;
-    for (const auto* nodes : {&roles.promote, &roles.demote, &roles.remove})
-      for (const model::NodeIndex node : *nodes)
-        file = std::min(file, topology.places[model::place_of(topology, node)].where.file);
-    for (const distribution::AddedManagers& added : roles.add)
-      file = std::min(file, topology.places[added.place].where.file);
-    return file;
+    const auto file_of = [&](const std::string& host) {
+      return topology.pools[std::ranges::find(topology.nodes, host, &model::Node::id)->pool].where.file;
+    };
+    std::map<int, layout::ManagerEdits> by_file;
+    for (const std::string& host : all.promote) by_file[file_of(host)].promote.push_back(host);
+    for (const std::string& host : all.demote) by_file[file_of(host)].demote.push_back(host);
+    for (layout::PlaceManagers& change : all.places) {
+      const model::Place& place = *std::ranges::find(topology.places, change.place, &model::Place::id);
+      const int file = change.today.empty() ? place.where.file : file_of(change.today.front().name);
+      by_file[file].places.push_back(std::move(change));
+    }
+    for (auto& [file, edits] : by_file) edits.name_new = all.name_new;
+    return by_file;
+  }
+
+  /// A base is edited only in memory, to find what the change would do.
+  layout::EditedSpec edit_files(std::string_view spec, bool name_new) {
+    layout::EditedSpec own{std::string(spec), ""};
+    for (const auto& [file, edits] : edits_by_file(edits_for(spec, name_new))) {
+      const std::string base = file < 0 ? facts_.cluster.bases[at(-file - 1)] : "";
+      layout::EditedSpec edited =
+          layout::edit_managers(file < 0 ? inputs_.read(base).text.value_or("") : own.text, edits);
+      if (!edited.obstacle.empty()) return edited;
+      (file < 0 ? edited_bases_[base] : own.text) = std::move(edited.text);
+    }
+    return own;
   }
 
   Assessed judged(std::string_view spec) const {
     const Ask ask{.chance = false, .within = {}, .fixes = false};
-    return assess(spec, facts_.file, facts_.dump ? model::InputFiles() : inputs_, ask);
+    model::InputFiles inputs = facts_.dump ? model::InputFiles() : inputs_;
+    if (!edited_bases_.empty())
+      inputs.read = [this](const std::string& path) {
+        return edited_bases_.contains(path) ? model::FileReading{edited_bases_.at(path), ""} : inputs_.read(path);
+      };
+    return assess(spec, facts_.file, inputs, ask);
   }
 
   layout::ManagerEdits edits_for(std::string_view spec, bool name_new) const {
@@ -130,7 +154,7 @@ class SpecChange {
     std::map<model::PlaceIndex, layout::PlaceManagers> places;
     for (const model::NodeIndex node : roles.remove) places[model::place_of(topology, node)];
     for (const distribution::AddedManagers& added : roles.add) places[added.place];
-    const std::set<std::string> named = layout::named_hosts(spec);
+    const std::set<std::string> named = named_hosts(spec, facts_.cluster, inputs_);
     for (const model::NodeIndex node : model::managers_of(topology))
       if (const auto place = places.find(model::place_of(topology, node));
           place != places.end() && !named.contains(topology.nodes[node].id))
@@ -224,9 +248,17 @@ class SpecChange {
   const rules::Facts& facts_;
   const model::InputFiles& inputs_;
   report::Suggestion& suggestion_;
+  std::map<std::string, std::string> edited_bases_;  // Maps the path of a base to its text after the change.
 };
 
 }  // namespace
+
+std::set<std::string> named_hosts(std::string_view spec, const model::Cluster& cluster,
+                                  const model::InputFiles& inputs) {
+  std::set<std::string> hosts = layout::named_hosts(spec);
+  for (const std::string& base : cluster.bases) hosts.merge(layout::named_hosts(inputs.read(base).text.value_or("")));
+  return hosts;
+}
 
 std::string change_spec(std::string_view spec, const report::Report& before, const model::InputFiles& inputs,
                         const distribution::Arrangement& target, report::Suggestion& suggestion) {

@@ -3,6 +3,7 @@
 // managers and the heartbeat period that they need, and finds the side effects. If the input is a running Swarm, the
 // result is a new spec that describes that Swarm after the change. A Suggestion holds the analysis of the present
 // Swarm, the proposed role changes, and their consequences.
+#include <set>
 #include <string>
 #include <string_view>
 
@@ -23,5 +24,9 @@ std::string change_spec(std::string_view spec, const report::Report& before, con
 /// Evaluates the services of a running Swarm before and after the promotions and demotions in `suggestion.roles`, and
 /// adds each regression to `suggestion.worse`.
 void compare_services(report::Suggestion& suggestion);
+
+/// Returns the host names in the lists `nodes` of the spec of `cluster`, and of its bases.
+std::set<std::string> named_hosts(std::string_view spec, const model::Cluster& cluster,
+                                  const model::InputFiles& inputs);
 
 }  // namespace planner::pipeline

@@ -32,7 +32,8 @@ scripts::DeployedStack planned_stack(const report::Report& report, const model::
 /// A service may crash until what it uses is there. So its stack comes later, unless that makes a cycle.
 std::vector<model::StackSource> after_used_stacks(const model::Cluster& cluster) {
   std::map<std::string, std::string> stack_of;
-  for (std::size_t i = 0; i < cluster.roles.size(); ++i) stack_of[cluster.services[i].name] = cluster.roles[i].stack;
+  for (std::size_t i = 0; i < cluster.roles.size(); ++i)
+    stack_of[cluster.services[i].declared_name()] = cluster.roles[i].stack;
   std::map<std::string, std::set<std::string>> used;
   for (const model::ServiceRole& role : cluster.roles)
     for (const std::string& name : role.uses)
@@ -75,7 +76,7 @@ std::vector<scripts::DeployedStack> deployed_stacks(const report::Report& report
   for (const model::StackSource* source : model::deploy_order(sources).stacks)
     if (source->as_written)
       stacks.push_back(own_stack(cluster, *source));
-    else if (cluster.joins_stacks)
+    else if (source->content)
       stacks.push_back(planned_stack(deployment::report_on_stack(report, *source), *source, artifacts));
     else
       stacks.push_back(planned_stack(report, *source, artifacts));

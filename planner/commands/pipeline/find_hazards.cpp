@@ -9,7 +9,6 @@
 
 #include "planner/base/model/derived_cluster.hpp"
 #include "planner/base/model/service_origin.hpp"
-#include "planner/commands/pipeline/judge_listed_stacks.hpp"
 #include "planner/input/stackfile/named_files.hpp"
 #include "planner/input/stackfile/read_stack.hpp"
 #include "planner/input/stackfile/rehearsable.hpp"
@@ -63,7 +62,7 @@ std::vector<model::Hazard> hazards_in_files(const model::Cluster& cluster, const
   const model::Cluster layout = cluster.has_layout() ? model::infrastructure_of(cluster) : model::Cluster();
   std::map<std::string_view, std::vector<model::Service>> names;
   for (const model::Service& service : stack.services)
-    names[cluster.joins_stacks ? service.stack() : ""].push_back({.name = service.name, .part_of = service.part_of});
+    names[service.stack].push_back({.name = service.name, .part_of = service.part_of});
 
   std::vector<model::Hazard> hazards;
   for (const SingleStack& single : singles) {
@@ -76,8 +75,8 @@ std::vector<model::Hazard> hazards_in_files(const model::Cluster& cluster, const
     std::erase_if(findings,
                   [](const text::Finding& each) { return !rules::informs_evaluator(*rules::find_rule(each.rule)); });
     use_names_in_swarm(single, findings);
-    for (model::Hazard& hazard : rules::hazards_of(findings, names[single.source->name])) {
-      hazard.condition.stack = single.source->name;
+    for (model::Hazard& hazard : rules::hazards_of(findings, names[single.source->prefix])) {
+      hazard.condition.stack = single.source->prefix;
       if (!single.source->error) hazards.push_back(std::move(hazard));
     }
   }
@@ -123,13 +122,17 @@ void add_unset_variables(const yaml::YamlValue& tree, const std::string& stack, 
 std::vector<text::Finding> findings_of_kind(const model::Cluster& cluster, stackfile::Stack& stack, bool as_written) {
   std::set<std::string> others;
   for (const model::Service& service : stack.services)
-    if ((service.as_written || cluster.as_written.has_value()) != as_written) others.insert(service.name);
+    if ((service.as_written || cluster.has_given_stacks()) != as_written) others.insert(service.name);
   if (others.size() == stack.services.size()) return {};
   const rules::RuleFilter filter = as_written     ? harms_written_service
                                    : cluster.live ? harms_running_service
                                                   : harms_planned_service;
   std::vector<text::Finding> findings = findings_in_stack(cluster, stack, filter, !as_written && !cluster.live);
   std::erase_if(findings, [&](const text::Finding& finding) { return others.contains(finding.place); });
+  // Stacks that were only found in one folder may be alternatives. A clash within one of them has its own finding.
+  if (std::ranges::any_of(cluster.stacks, &model::StackSource::guessed))
+    for (text::Finding& finding : findings)
+      if (finding.rule == "port-clash" && finding.severity == text::Severity::error) finding.bearing = {};
   return findings;
 }
 
@@ -141,7 +144,7 @@ void find_hazards(model::Cluster& cluster, stackfile::Stack& stack, const model:
 
 void find_hazards(model::Cluster& cluster, stackfile::Stack& stack, const std::vector<SingleStack>& singles) {
   std::vector<text::Finding> findings;
-  if (!cluster.as_written && !cluster.live) findings = findings_in_spec(cluster, stack);
+  if (cluster.is_planned()) findings = findings_in_spec(cluster, stack);
   if (cluster.lists_stacks()) leave_to_single_stacks(cluster, findings);
   const bool has_services = !std::ranges::all_of(cluster.services, &model::Service::placeholder);
   if (cluster.control == model::Control::centralized && has_services)
@@ -151,7 +154,7 @@ void find_hazards(model::Cluster& cluster, stackfile::Stack& stack, const std::v
   std::ranges::move(rules::hazards_of(findings, stack.services), std::back_inserter(cluster.hazards));
 
   for (const SingleStack& single : singles)
-    if (!single.source->error) add_unset_variables(single.file.root, single.source->name, cluster);
+    if (!single.source->error) add_unset_variables(single.file.root, single.source->prefix, cluster);
   if (has_services && singles.empty() && !cluster.live) add_unset_variables(stack.tree, "", cluster);
 }
 

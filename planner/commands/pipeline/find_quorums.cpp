@@ -5,10 +5,14 @@
 
 #include <map>
 #include <optional>
+#include <set>
 
 #include "planner/analysis/capacity/stack_room.hpp"
+#include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/stackfile/stack.hpp"
+#include "planner/input/stackfile/zone_parts.hpp"
+#include "planner/input/stackfile/zone_siblings.hpp"
 #include "planner/input/systems/outside_stores.hpp"
 #include "planner/input/systems/recognise_quorums.hpp"
 #include "planner/input/systems/service_roles.hpp"
@@ -48,8 +52,29 @@ void move_to_compose_file(model::DataQuorum& quorum, const model::ComposeSource&
 }
 
 std::string name_in_cluster(const model::Cluster& cluster, const std::string& name) {
+  if (!model::implied_stack(cluster).empty()) return name;
   const std::string own = stackfile::deployed_name(cluster.name, name);
   return std::ranges::binary_search(cluster.services, own, {}, &model::Service::name) ? own : name;
+}
+
+/// Marks the services that are one service in several zones. The members of a store each have their own data or vote.
+void mark_zone_parts(model::Cluster& cluster, live::Dump* dump) {
+  std::vector<const model::Service*> services;
+  for (std::size_t i = 0; i < cluster.services.size(); ++i) {
+    if (cluster.services[i].placeholder) return;
+    services.push_back(dump != nullptr ? &dump->services[i] : &cluster.services[i]);
+  }
+  std::set<std::string> members;
+  for (const model::DataQuorum& quorum : cluster.quorums)
+    members.insert(quorum.services.begin(), quorum.services.end());
+  const std::vector<std::string> wholes = stackfile::wholes_of(services);
+  for (std::size_t i = 0; i < wholes.size(); ++i) {
+    model::Service& service = cluster.services[i];
+    if (wholes[i].empty() || members.contains(service.name) || stackfile::is_split(service)) continue;
+    service.part_of = wholes[i];
+    service.per_place = true;
+    if (dump != nullptr) dump->services[i].part_of = wholes[i];
+  }
 }
 
 }  // namespace
@@ -57,7 +82,7 @@ std::string name_in_cluster(const model::Cluster& cluster, const std::string& na
 void use_names_of_stacks(model::Cluster& cluster) {
   for (model::DataQuorum& quorum : cluster.quorums)
     for (std::string& name : quorum.services) name = name_in_cluster(cluster, name);
-  if (!cluster.residency) return;
+  if (!cluster.residency || !model::implied_stack(cluster).empty()) return;
   for (model::ServiceResidency& own : cluster.residency->services) own.service = name_in_cluster(cluster, own.service);
   for (model::ServiceResidency& own : cluster.residency->volumes)
     if (const std::string name = stackfile::deployed_name(cluster.name, own.service);
@@ -76,13 +101,12 @@ std::vector<text::Finding> check_declared_quorums(const model::Cluster& cluster,
     return (*counts)[service.name];
   };
   std::vector<layout::QuorumSpec> deployed(declared.begin(), declared.end());
-  for (std::size_t i = 0; cluster.joins_stacks && i < deployed.size(); ++i)
-    for (layout::Located<std::string>& name : deployed[i].services) name.value = name_in_cluster(cluster, name.value);
+  for (layout::QuorumSpec& quorum : deployed)
+    for (layout::Located<std::string>& name : quorum.services) name.value = name_in_cluster(cluster, name.value);
   return layout::check_quorums(deployed, cluster.services, tasks_of, file);
 }
 
-std::vector<text::Finding> add_quorums_and_roles(model::Cluster& cluster, std::string_view file,
-                                                 const live::Dump* dump) {
+std::vector<text::Finding> add_quorums_and_roles(model::Cluster& cluster, std::string_view file, live::Dump* dump) {
   std::vector<systems::NamedService> services;
   if (dump != nullptr)
     for (const live::DumpedService& service : dump->services)
@@ -104,16 +128,17 @@ std::vector<text::Finding> add_quorums_and_roles(model::Cluster& cluster, std::s
   systems::suspect_clusters(services, {cluster.objects.volumes, cluster.shared}, on_hosts, cluster.quorums);
   for (std::size_t i = declared; i < cluster.quorums.size(); ++i)
     move_to_compose_file(cluster.quorums[i], cluster.compose_source);
+  if (!on_hosts) mark_zone_parts(cluster, dump);
   systems::Roles roles = systems::find_roles(services, cluster.quorums);
   cluster.roles = std::move(roles.of);
   for (std::size_t i = 0; i < cluster.roles.size(); ++i)
     cluster.services[i].runs_once = cluster.roles[i].optional == model::Optional::job;
-  if (cluster.joins_stacks || dump != nullptr) systems::link_stacks(services, cluster.stacks, cluster.roles);
+  systems::link_stacks(services, cluster.stacks, cluster.roles);
   const auto is_unread = [](const model::StackSource& stack) { return stack.error.has_value(); };
   if (std::ranges::any_of(cluster.stacks, is_unread)) roles.in_spec.clear();  // The names may be in that stack.
-  if (cluster.as_written || !cluster.compose.empty())
+  if (!cluster.compose.empty())
     cluster.undefined_stores =
-        systems::outside_stores(services, cluster.roles, cluster.as_written ? std::nullopt : cluster.database);
+        systems::outside_stores(services, cluster.roles, cluster.has_given_stacks() ? std::nullopt : cluster.database);
   for (text::Finding& error : roles.in_spec) {
     error.rule = "unknown-reference";
     error.file = file;

@@ -41,7 +41,7 @@ std::set<std::string> declare_optional(model::Cluster& running) {
     const model::ServiceRole& role = running.roles[i];
     if (role.sealed != model::Sealed::no || !role.uncertainty.empty()) doubted.insert(service.name);
     const bool by_image = catalogue::is_tool(service);
-    const model::Optional own = optional[service.name];
+    const model::Optional own = optional[service.declared_name()];
     const bool by_other_signs = !by_image && role.optional == model::Optional::tool;  // the spec may have only some
     if (!by_other_signs && own == (by_image ? model::Optional::tool : model::Optional::no)) continue;
     service.labels.insert(service.labels.begin(),

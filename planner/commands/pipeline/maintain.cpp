@@ -28,8 +28,9 @@ std::vector<text::Finding> findings_of(Opened opened, std::string_view file, con
 std::vector<text::Finding> findings_with(Opened opened, std::vector<model::EngineGroup> engines, std::string_view file,
                                          const model::InputFiles& inputs) {
   opened.cluster->engines = std::move(engines);
-  std::vector<text::Finding> findings = opened.cluster->as_written ? findings_after_deploy(*opened.cluster)
-                                                                   : findings_of(std::move(opened), file, inputs);
+  std::vector<text::Finding> findings = opened.cluster->has_given_stacks()
+                                            ? findings_after_deploy(*opened.cluster)
+                                            : findings_of(std::move(opened), file, inputs);
   // The upgrade lists the faults of a release itself, and engines differ during every upgrade.
   std::erase_if(findings, [](const text::Finding& finding) {
     return finding.severity == text::Severity::info || finding.rule == "engine-release-faulty" ||
@@ -89,7 +90,7 @@ changes::PlannedMaintenance plan_order(const migration::Side& layout) {
 
 /// A script needs the real nodes, and must spare all that runs on them.
 std::optional<text::Finding> refuse_script(const Opened& opened, std::string_view file) {
-  if (opened.cluster->joins_stacks && model::find_stack(*opened.cluster, "") != nullptr)
+  if (opened.cluster->stacks.size() > 1 && model::find_stack(*opened.cluster, "") != nullptr)
     return text::Finding{.rule = "invalid-value",
                          .message = "a script for several stacks needs the name of each of them",
                          .file = std::string(file),

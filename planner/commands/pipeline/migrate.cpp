@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "planner/analysis/drift/drift.hpp"
+#include "planner/base/model/service_origin.hpp"
 #include "planner/commands/pipeline/assess.hpp"
 #include "planner/commands/pipeline/find_hazards.hpp"
 #include "planner/commands/pipeline/swarm_steps.hpp"
@@ -15,8 +16,7 @@ namespace {
 /// A dump cannot declare a quorum, so it takes those of the spec whose services all run in it.
 void adopt_quorums(model::Cluster& running, const model::Cluster& planned) {
   for (model::DataQuorum quorum : planned.quorums) {
-    for (std::string& service : quorum.services)
-      if (!planned.joins_stacks) service = stackfile::deployed_name(planned.name, service);
+    for (std::string& service : quorum.services) service = model::name_in_swarm(planned, service);
     const auto runs = [&](const std::string& name) {
       return std::ranges::count(running.services, name, &model::Service::name) > 0;
     };

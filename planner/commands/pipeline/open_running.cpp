@@ -87,7 +87,7 @@ void add_tasks(const Opened& running, model::Cluster& cluster) {
   std::vector<std::string> missing;
   for (std::size_t i = 0; i < cluster.services.size(); ++i) {
     model::Service& service = cluster.services[i];
-    const std::string name = stackfile::deployed_name(cluster.as_written->stack, service.name);
+    const std::string name = model::name_in_swarm(cluster, service.name);
     if (const auto found = in_dump.find(name); found != in_dump.end()) {
       in_cluster.emplace(found->second, i);
       follow_running(shown.services[found->second], service);
@@ -121,8 +121,8 @@ void add_dumped_services(const live::Dump& running, live::Dump& dump) {
 
 Opened open_running(std::string_view text, std::string_view file, const model::InputFiles& inputs) {
   Opened opened = open_layout(text, file, inputs);
-  if (!opened.cluster || !opened.dump || !opened.cluster->as_written || !opened.compose.empty()) return opened;
-  const std::string stack = opened.cluster->as_written->stack;
+  if (!opened.cluster || !opened.dump || !opened.cluster->has_given_stacks() || !opened.compose.empty()) return opened;
+  const std::string stack = model::implied_stack(*opened.cluster);
   if (stack == model::kUnknownStack) return opened;  // No service of the stack files is running.
   const Opened running = open_dump(text, file, inputs);
   const Names others(opened.left_out.begin(), opened.left_out.end());

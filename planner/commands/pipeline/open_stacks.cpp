@@ -26,24 +26,28 @@
 namespace planner::pipeline {
 namespace {
 
+model::StackSource given_stack(const model::GivenStack& first_file, const model::InputFiles& inputs) {
+  return {.name = first_file.stack.empty() ? std::string(model::kUnknownStack) : first_file.stack,
+          .prefix = first_file.stack,
+          .as_written = true,
+          .given = true,
+          .guessed = inputs.stacks_guessed,
+          .project = stackfile::project_of(text::path_from(inputs.working_folder + "/", first_file.name))};
+}
+
 /// Reads the stack files into the cluster, and returns the errors.
 std::vector<text::Finding> read_given_stacks(model::Cluster& cluster, model::InputFiles inputs) {
-  model::AsWritten& written = cluster.as_written.emplace(model::AsWritten{std::string(model::kUnknownStack)});
   std::map<std::string, std::string> texts;
   cluster.compose.clear();
   cluster.stacks.clear();
-  cluster.joins_stacks = false;
   std::map<std::string, std::size_t> numbers;
   for (model::GivenStack& file : inputs.stacks) {
     const auto [number, is_new] = numbers.emplace(file.stack, cluster.stacks.size());
-    if (is_new) cluster.stacks.push_back({.name = file.stack, .as_written = true});
+    if (is_new) cluster.stacks.push_back(given_stack(file, inputs));
     cluster.stacks[number->second].files.push_back(cluster.compose.size());
     cluster.compose.push_back({file.name, {}, number->second});
-    cluster.joins_stacks = cluster.joins_stacks || !file.stack.empty();
     texts.emplace(text::path_from("", file.name), std::move(file.text));
   }
-  if (cluster.joins_stacks) written.stack.clear();
-  written.folder = stackfile::project_of(text::path_from(inputs.working_folder + "/", cluster.compose.front().name));
   inputs.read = [&texts, read = inputs.read](const std::string& path) -> model::FileReading {
     if (const auto found = texts.find(path); found != texts.end()) return {found->second, {}};
     return read ? read(path) : model::FileReading{{}, "it is not available"};
@@ -56,7 +60,7 @@ std::vector<text::Finding> read_given_stacks(model::Cluster& cluster, model::Inp
 void add_composed(model::Cluster spec, std::vector<model::Service>& own, std::string_view file,
                   const model::InputFiles& inputs) {
   spec.services = own;
-  if ((!spec.compose.empty() || spec.joins_stacks) && compose::read_compose(spec, file, inputs).empty())
+  if ((!spec.compose.empty() || spec.lists_stacks()) && compose::read_compose(spec, file, inputs).empty())
     for (const model::Service& service : spec.services)
       if (std::ranges::count(own, service.name, &model::Service::name) == 0) own.push_back({.name = service.name});
 }
@@ -73,7 +77,7 @@ void use_deployed_names(std::vector<model::Service>& of_spec, model::Cluster& cl
   const std::set<std::string> names = names_of(cluster.services);
   std::multimap<std::string, std::string> by_key;
   for (const model::Service& service : cluster.services)
-    if (!service.stack().empty()) by_key.emplace(model::origin_of(cluster, service).key, service.name);
+    if (!service.stack.empty()) by_key.emplace(service.key(), service.name);
   const auto deployed = [&](const std::string& name) {
     if (names.contains(name) || !by_key.contains(name)) return name;
     if (std::string own = stackfile::deployed_name(cluster.name, name); names.contains(own)) return own;
@@ -109,7 +113,7 @@ void follow_spec(std::vector<model::Service> of_spec, Opened& opened) {
     for (const model::Pair& label : declared.labels)
       if (label.name->starts_with("swarmplan.")) found->second->labels.insert(found->second->labels.begin(), label);
   }
-  if (cluster.as_written->stack == model::kUnknownStack) cluster.as_written->stack = cluster.name;
+  if (model::implied_stack(cluster) == model::kUnknownStack) cluster.stacks.front().name = cluster.name;
 }
 
 /// Rewrites constraints to use host names, because a layout knows its nodes only by name.
@@ -146,9 +150,9 @@ void follow_dump(live::Dump& dump, const model::InputFiles& inputs, Opened& open
   // Services of stacks named with --stack go into `replaced`, and the others into `unnamed`.
   std::set<std::string> replaced, unnamed;
   for (const model::Service& service : cluster.services)
-    (service.stack().empty() ? unnamed : replaced).insert(service.name);
+    (service.stack.empty() ? unnamed : replaced).insert(service.name);
   const std::string stack = running_stack(dump, cluster.services, unnamed);
-  if (!stack.empty() && cluster.as_written->stack == model::kUnknownStack) cluster.as_written->stack = stack;
+  if (!stack.empty() && model::implied_stack(cluster) == model::kUnknownStack) cluster.stacks.front().name = stack;
   for (const std::string& name : unnamed)
     if (!stack.empty()) replaced.insert(stackfile::deployed_name(stack, name));
   for (const live::DumpedService& service : dump.services)
@@ -173,9 +177,9 @@ void record_label_assumptions(model::Cluster& cluster) {
   if (!cluster.topology.labels_unknown) return;
   assume_global_tasks(cluster.services);
   assume_generic_resources(cluster);
-  cluster.as_written->labels = find_asked_labels(cluster);
+  cluster.asked_labels = find_asked_labels(cluster);
   std::set<std::string> labels;
-  for (model::AskedLabels& asked : cluster.as_written->labels) {
+  for (model::AskedLabels& asked : cluster.asked_labels) {
     if (std::cmp_greater(asked.nodes, cluster.topology.nodes.size()))
       asked.pins = true;  // The tasks have no spare node.
     if (asked.pins) labels.insert(asked.labels.begin(), asked.labels.end());
@@ -218,7 +222,7 @@ Opened open_stacks(std::optional<Opened> layout, std::string_view file, const mo
     return error.rule == "too-large" || (error.rule != "invalid-compose" && cluster.services_unread);
   };
   if (std::ranges::any_of(opened.compose, ends_run)) return {std::nullopt, std::move(opened.compose), {}};
-  cluster.as_written->alone = !layout;
+  cluster.nodes_made_up = !layout;
   if (!layout)
     assume_nodes(cluster);
   else if (opened.dump)
@@ -237,7 +241,7 @@ Opened open_stacks(std::optional<Opened> layout, std::string_view file, const mo
   record_variable_assumptions(cluster);
   if (opened.dump)
     outage::add_written_services(cluster.services, cluster.roles, {cluster.objects.volumes, cluster.shared},
-                                 cluster.as_written->stack, opened.swarm_now);
+                                 model::implied_stack(cluster), opened.swarm_now);
   return opened;
 }
 

@@ -71,7 +71,7 @@ void record_unknown_images(model::Cluster& cluster) {
     if (!service.as_written || !is_hidden_image(service.image)) continue;
     const bool settled = in_front.contains(*service.image) || cluster.roles[i].optional != model::Optional::no ||
                          !service.label(model::kDataLabel).empty() || !service.label(model::kQuorumLabel).empty();
-    const std::string stack(service.stack());
+    const std::string stack(service.stack);
     (settled ? hidden : uncertain[stack])
         .push_back(fmt::format("{} ({})", service.name, text::shortened(*service.image)));
     if (!settled) uncertain_services[stack].push_back(service.name);
@@ -113,7 +113,7 @@ void record_empty_variables(model::Cluster& cluster) {
 void record_variable_assumptions(model::Cluster& cluster) {
   record_unknown_replicas(cluster);
   record_unknown_images(cluster);
-  if (cluster.lists_stacks()) record_hidden_ties(cluster);
+  if (cluster.stacks.size() > 1) record_hidden_ties(cluster);
   record_empty_variables(cluster);
 }
 

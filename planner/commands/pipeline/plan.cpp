@@ -11,6 +11,7 @@
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/path.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/commands/pipeline/all_findings.hpp"
 #include "planner/commands/pipeline/assess.hpp"
 #include "planner/commands/pipeline/deployed_stacks.hpp"
 #include "planner/commands/pipeline/services_alone.hpp"
@@ -178,7 +179,7 @@ bool is_later_plan_file(std::string_view name) {
 }
 
 Printed print(std::string_view text, std::string_view file, std::string_view name, const model::InputFiles& inputs,
-              std::optional<int> within, int columns, const Linter& linter) {
+              std::optional<int> within, int columns) {
   const emit::Emitter& emitter = *emit::find_emitter(name);
   const std::string_view command = name.substr(0, name.find('-'));
   const intake::Wanted wanted = command == "report" ? intake::Wanted::layout : intake::Wanted::spec;
@@ -190,18 +191,15 @@ Printed print(std::string_view text, std::string_view file, std::string_view nam
       return {true, std::move(steps), {}, std::move(opened.errors)};
   if (command == "report" && !opened.cluster && !opened.dump)
     if (std::optional<Printed> outage = print_services_alone(text, file, name, columns)) return std::move(*outage);
-  Ask ask = ask_for(emitter.needs, within);
-  if (linter && opened.cluster) ask.linted = linter();
-  Assessed assessed = assess(std::move(opened), file, inputs, ask);
+  const Ask ask = ask_for(emitter.needs, within);
+  Assessed assessed = command == "report" ? assess_input(std::move(opened), text, file, inputs, ask)
+                                          : assess(std::move(opened), file, inputs, ask);
   if (!assessed.report) return {false, {}, {}, std::move(assessed.errors)};
   if (command == "stack") assessed.compose = errors_for_deploy(assessed.report->facts.cluster, assessed.compose);
   if ((command == "stack" || emitter.name == "machines-tfvars") && !assessed.compose.empty())
     return {false, {}, {}, std::move(assessed.compose)};
-  // As in `lint`. The errors of stack files are among `linted` already.
-  if (command == "report" && !assessed.report->facts.cluster.as_written)
-    std::ranges::move(assessed.compose, std::back_inserter(assessed.report->findings));
   std::string refusal = refusal_of(*assessed.report, emitter);
-  if (command == "stack" && assessed.report->facts.cluster.joins_stacks)
+  if (command == "stack" && assessed.report->facts.cluster.lists_stacks())
     if (const std::string why = choose_stack(*assessed.report); !why.empty())
       refusal = fmt::format("{}: {}", file, why);
   assessed.report->columns = columns;

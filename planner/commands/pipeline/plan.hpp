@@ -1,6 +1,5 @@
 #pragma once
 // Turns the text of a spec into all artifacts.
-#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -51,12 +50,9 @@ struct Printed {
   std::vector<text::Finding> errors = {};  // of a stack file: the errors that `plan` reports for the same spec
 };
 
-/// Gives Ask::linted. It is called only if the input is valid.
-using Linter = std::function<std::vector<text::Finding>()>;
-
 /// `within`: the largest cut sets to list. `columns`: the width of a text report.
 Printed print(std::string_view text, std::string_view file, std::string_view emitter,
               const model::InputFiles& inputs = {}, std::optional<int> within = std::nullopt,
-              int columns = text::kPageWidth, const Linter& linter = {});
+              int columns = text::kPageWidth);
 
 }  // namespace planner::pipeline

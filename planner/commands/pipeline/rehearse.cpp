@@ -154,7 +154,8 @@ void leave_out(model::Cluster& cluster, std::vector<std::string>& notes) {
 
 /// The placeholder image reads no file, so the paths of the single stacks do not matter.
 void deploy_as_one_stack(model::Cluster& cluster, std::vector<std::string>& notes) {
-  cluster.joins_stacks = false;
+  cluster.stacks = {{.name = cluster.name, .of_cluster = true}};
+  for (model::ComposeFile& file : cluster.compose) file.stack = 0;
   cluster.objects.secrets.clear();
   cluster.objects.configs.clear();
   for (model::Service& service : cluster.services)
@@ -311,7 +312,7 @@ PlannedRehearsal plan_rehearsal(std::string_view text, std::string_view file, co
   drills::RehearsalPlan& plan = planned.plan;
   plan.notes = notes_on(whole, facts.cluster);
   leave_out(facts.cluster, plan.notes);
-  if (facts.cluster.joins_stacks) deploy_as_one_stack(facts.cluster, plan.notes);
+  if (facts.cluster.lists_stacks()) deploy_as_one_stack(facts.cluster, plan.notes);
   if (question.machine) take_machine(facts.cluster.topology, *question.machine);
   judge_quorum(facts, {.figures = false, .chance = false, .within = {}});
   facts.stack = stackfile::make_stack(facts.cluster);

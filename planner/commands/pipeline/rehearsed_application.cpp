@@ -45,7 +45,7 @@ std::vector<drills::Deployment> deployments_of(const report::Report& report, con
   std::vector<drills::Deployment> deployments;
   for (const model::StackSource* stack : model::deploy_order(cluster.stacks).stacks) {
     drills::Deployment& own = deployments.emplace_back();
-    own.stack = stack->name.empty() ? unnamed_stack : stack->name;
+    own.stack = stack->name == model::kUnknownStack ? unnamed_stack : stack->name;
     own.folder = text::folder_of(stack->as_written ? model::files_of(cluster, *stack).front() : report.facts.file);
     for (const auto& [name, value] : stack->input ? *stack->input->variables : *inputs.variables)
       own.environment.push_back(name + "=" + value);

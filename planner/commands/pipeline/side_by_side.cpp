@@ -11,7 +11,7 @@ stackfile::StackFile seen_from_outside(const stackfile::StackFile& file, const s
   if (stack.empty()) return seen;
   for (model::Service& service : seen.services) {
     service.name = stackfile::deployed_name(stack, service.name);
-    service.labels.push_back({std::string(model::kStackLabel), stack});
+    service.stack = stack;
   }
   return seen;
 }

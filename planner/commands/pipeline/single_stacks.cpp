@@ -1,10 +1,13 @@
 #include "planner/commands/pipeline/single_stacks.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include "planner/base/model/derived_cluster.hpp"
-#include "planner/commands/pipeline/judge_stack.hpp"
+#include "planner/base/text/path.hpp"
 #include "planner/commands/pipeline/merge_stacks.hpp"
+#include "planner/input/stackfile/named_files.hpp"
+#include "planner/input/stackfile/read_stack.hpp"
 #include "planner/rules/run_rules.hpp"
 
 namespace planner::pipeline {
@@ -33,15 +36,37 @@ std::vector<SingleStack> single_stacks(const model::Cluster& cluster, const mode
   return stacks;
 }
 
+stackfile::StackFile take_planned_file(rules::Facts& facts, const model::FileSize& size_of) {
+  const std::string name = text::folder_of(facts.file) + "stack.yml";  // Its paths begin next to the spec.
+  stackfile::StackFile stack = stackfile::read_stack(std::move(facts.stack.tree), name);
+  stack.planned = !facts.cluster.live;
+  stackfile::look_up_sizes(stack, size_of);
+  return stack;
+}
+
+void leave_to_single_stacks(const model::Cluster& cluster, std::vector<text::Finding>& findings) {
+  std::set<text::SourceRange> keys;
+  for (const model::ComposeFile& file : cluster.compose)
+    if (cluster.stacks[file.stack].as_written) keys.insert(file.where);
+  std::erase_if(findings, [&](const text::Finding& finding) {
+    const rules::Rule& rule = *rules::find_rule(finding.rule);
+    const int file = finding.where.file;
+    const bool as_written =
+        file > 0 ? cluster.stacks[cluster.compose[at(file - 1)].stack].as_written : keys.contains(finding.where);
+    return is_about_conversion(rule) || (as_written && !rules::needs_all_stacks(rule));
+  });
+}
+
 bool is_about_conversion(const rules::Rule& rule) {
   return std::holds_alternative<rules::CheckOf<rules::Facts>>(rule.check) && rules::group_of(rule).name == "stackfile";
 }
 
-void use_names_in_swarm(const SingleStack& stack, std::vector<text::Finding>& findings) {
+void use_names_in_swarm(const SingleStack& stack, std::span<text::Finding> findings) {
   const auto rename = [&](std::string& name) {
-    if (!name.empty()) name = stackfile::deployed_name(stack.source->name, name);
+    if (!name.empty()) name = stackfile::deployed_name(stack.source->prefix, name);
   };
   for (text::Finding& finding : findings) {
+    finding.key = finding.place;
     rename(finding.place);
     std::ranges::for_each(finding.bearing.services, rename);
   }

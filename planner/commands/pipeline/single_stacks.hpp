@@ -22,10 +22,16 @@ struct SingleStack {
 /// cannot be parsed.
 std::vector<SingleStack> single_stacks(const model::Cluster& cluster, const model::InputFiles& inputs);
 
+/// Moves the tree of `facts.stack` into a stack file. `size_of` finds the files of secrets and configs.
+stackfile::StackFile take_planned_file(rules::Facts& facts, const model::FileSize& size_of);
+
+/// Removes the findings of rules on the whole spec that are made for each stack by itself instead.
+void leave_to_single_stacks(const model::Cluster& cluster, std::vector<text::Finding>& findings);
+
 /// Returns true for the rules that compare the compose files of one stack with what the plan makes of them.
 bool is_about_conversion(const rules::Rule& rule);
 
 /// Gives the services that the findings refer to their names in the Swarm. The messages keep the keys of the file.
-void use_names_in_swarm(const SingleStack& stack, std::vector<text::Finding>& findings);
+void use_names_in_swarm(const SingleStack& stack, std::span<text::Finding> findings);
 
 }  // namespace planner::pipeline

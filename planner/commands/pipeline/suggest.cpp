@@ -21,12 +21,13 @@
 namespace planner::pipeline {
 namespace {
 
-distribution::MachineHints machine_hints(const rules::Facts& facts, std::string_view spec) {
+distribution::MachineHints machine_hints(const rules::Facts& facts, std::string_view spec,
+                                         const model::InputFiles& inputs) {
   distribution::MachineHints hints;
   if (facts.dump)
     hints.leader = live::leader_of(*facts.dump);
   else
-    hints.named = layout::named_hosts(spec);
+    hints.named = named_hosts(spec, facts.cluster, inputs);
   hints.busy = distribution::nodes_in_use(facts.application);
   return hints;
 }
@@ -80,13 +81,13 @@ Proposal best_proposal(std::string_view text, const report::Report& report, cons
     if (facts.dump && !wants_spec) suggestion.not_editable.clear();
     return proposal;
   };
-  distribution::MachineHints hints = machine_hints(facts, text);
+  distribution::MachineHints hints = machine_hints(facts, text, inputs);
   Proposal first = propose(hints);
   if (facts.dump || first.first.harm == 0 || first.first.roles.promote.empty()) return first;
   for (const model::NodeIndex node : facts.cluster.topology.nodes.indices())
     if (model::role_of(facts.cluster.topology, node) == model::Role::worker) hints.busy.insert(node);
   Proposal second = propose(hints);
-  return second.first.not_editable.empty() && second.first.harm < first.first.harm ? second : first;
+  return !second.second.empty() && second.first.harm < first.first.harm ? second : first;
 }
 
 Suggested refuse_suggestion(std::string_view file, std::string message, std::string help) {
@@ -128,7 +129,7 @@ std::string with_stated_name(const std::string& spec, const rules::Facts& facts,
 Suggested suggest(std::string_view text, std::string_view file, const model::InputFiles& inputs,
                   const SuggestRequest& request) {
   Opened opened = open_layout(text, file, inputs);
-  const bool prints_fixes = opened.cluster && (opened.cluster->as_written || !opened.cluster->quorums.empty());
+  const bool prints_fixes = opened.cluster && (opened.cluster->has_given_stacks() || !opened.cluster->quorums.empty());
   const Ask ask{.chance = false, .within = {}, .all_advice = true, .fixes = prints_fixes};
   Assessed assessed = assess(std::move(opened), file, inputs, ask);
   if (!assessed.report) return {std::move(assessed.errors)};

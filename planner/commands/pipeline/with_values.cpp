@@ -71,9 +71,8 @@ struct ValueSetter {
 
   void refuse(const yaml::YamlValue& value, const std::string& variable) {
     if (reported.insert(value.where).second)
-      refused.push_back({.message = fmt::format("the required variable {} has no value: docker stack deploy refuses "
-                                                "the file",
-                                                text::shortened(variable)),
+      refused.push_back({.message = {fmt::format("the required variable {} has no value", text::shortened(variable)),
+                                     "docker stack deploy refuses the file"},
                          .where = value.where,
                          .help = "set it in --env-file FILE, or in the environment with --interpolate"});
   }

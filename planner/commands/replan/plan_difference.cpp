@@ -9,6 +9,7 @@
 #include "planner/base/text/visible_text.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/commands/replan/changed_rows.hpp"
+#include "planner/commands/replan/new_findings.hpp"
 #include "planner/input/stackfile/data_folder.hpp"
 #include "planner/output/comparison/report_changes.hpp"
 
@@ -57,9 +58,8 @@ std::string headline_of(const std::vector<ReportChange>& risks) {
   std::set<std::string> names;
   for (const ReportChange& each : risks) names.insert(each.part);
   const ReportChange& first = risks.front();
-  if (const std::string said = fmt::format("The deploy leaves the data of {} behind", first.part);
-      names.size() == 1 && first.why.starts_with(said))
-    return fmt::format("{} LEAVES THE DATA OF {} BEHIND{}", kStart, first.part, first.why.substr(said.size()));
+  if (names.size() == 1 && !first.left_behind.empty())
+    return fmt::format("{} LEAVES THE DATA OF {} BEHIND{}", kStart, first.part, first.left_behind);
   return fmt::format("{} PUTS THE DATA OF {} AT RISK. {}", kStart, text::enumerate({names.begin(), names.end()}),
                      first.why);
 }
@@ -114,11 +114,13 @@ class Screen {
     for (const ChangedRow& row : services) services_.all.push_back(row_text(row));
   }
 
+  void add_finding(const std::string& sentence) { findings_.all.push_back(wrapped(sentence)); }
+
   void add_advice(const std::string& words) { advice_ += wrapped(words); }
 
   /// Each kind of change gets its first piece, and then they take turns.
   PlanDifference finish() {
-    const std::array kinds{&data_, &worse_, &machines_, &services_};
+    const std::array kinds{&data_, &worse_, &machines_, &services_, &findings_};
     std::size_t left = 0;
     for (const Pieces* each : kinds) left += each->all.size();
     if (left == 0) return {};
@@ -138,7 +140,7 @@ class Screen {
       rows += fmt::format("  and {}; with --diff, a plan lists all\n",
                           text::counted(static_cast<int>(left), "more change"));
     if (text.empty()) text = "This plan differs from the last one:\n";
-    return {fmt::format("{}\n{}{}{}", text, rows, rows.empty() ? "" : "\n", advice_),
+    return {fmt::format("{}\n{}{}{}{}", text, rows, rows.empty() ? "" : "\n", findings_.text(), advice_),
             data_.all.empty() ? "" : data_.all.front()};
   }
 
@@ -166,7 +168,7 @@ class Screen {
   }
 
   const DifferenceLook& look_;
-  Pieces data_, worse_, machines_, services_;
+  Pieces data_, worse_, machines_, services_, findings_;
   std::string advice_;
   std::size_t width_ = 0;
 };
@@ -186,6 +188,7 @@ PlanDifference plan_difference(const PlanFiles& before, const PlanFiles& after, 
   screen.add_rows(machine_rows(old_machines, machines), rows);
   if (after.contains("deploy.sh") && !rows.empty() && rows.front().sign == '-')
     screen.add_advice("Only deploy.sh --prune removes a service, and only docker stack rm a stack.");
+  for (const std::string& sentence : new_findings(before, after)) screen.add_finding(sentence);
   screen.add_advice(verdict_words(changes));
   return screen.finish();
 }

@@ -44,7 +44,7 @@ Batch::Batch(const file_edits::WrittenInput& input, const FittedRecipes& recipes
 std::string Batch::name_of_file(int file) const {
   const model::Cluster& cluster = input_.cluster;
   if (file == 0) return input_.facts.file;
-  return cluster.as_written ? cluster.compose[at(file - 1)].name : cluster.compose_source.files[at(file)];
+  return cluster.has_given_stacks() ? cluster.compose[at(file - 1)].name : cluster.compose_source.files[at(file)];
 }
 
 void Batch::add_recipe_files(const advice::RecipeUse& recipe, Project& project) const {
@@ -53,12 +53,11 @@ void Batch::add_recipe_files(const advice::RecipeUse& recipe, Project& project) 
   for (auto [name, text] : written.files) {
     const std::string path = file_edits::path_of_folder(input_, recipe) + "/" + name;
     const bool is_stack = name == stackfile::kRecipeStackFile;
-    if (is_stack && draft_.new_versions.contains(std::string(service.stack())))
+    if (is_stack && draft_.new_versions.contains(service.stack))
       text = yaml::with_changes(text, std::array{file_edits::version_change()}).value_or(text);
     const bool exists = project.inputs.read && project.inputs.read(path).text;
     if (!exists) project.edited.emplace(path, EditedFile{std::nullopt, text, is_stack && written.has_password});
-    if (is_stack && input_.cluster.as_written)
-      project.inputs.stacks.push_back({path, text, std::string(service.stack())});
+    if (is_stack && input_.cluster.has_given_stacks()) project.inputs.stacks.push_back({path, text, service.stack});
   }
 }
 
@@ -110,7 +109,7 @@ void Batch::add_recipe_to(const advice::RecipeUse& recipe, report::FixRecord& re
   const model::ServiceOrigin origin = model::origin_of(cluster, service);
   for (const std::string& pin : written.removed_pins)
     record.files[name_of_file(origin.file)].push_back({fmt::format("removed the constraint {} of ", pin), origin.key});
-  record.recipes.push_back({service.name, std::string(service.stack()), recipe.replacement.recipe, folder,
+  record.recipes.push_back({service.name, service.stack, recipe.replacement.recipe, folder,
                             written.files.front().second.find(".acme.storage") != std::string::npos,
                             written.before_deploy, written.move});
 }

@@ -24,13 +24,13 @@ std::map<std::string, std::set<std::string>> settings_in_spec(const Project& pro
                                                               const file_edits::WrittenInput& input) {
   constexpr std::string_view kOfPlacement = " on where replicas spread max_per_node restart update data ";
   std::map<std::string, std::set<std::string>> settings;
-  if (!input.has_spec() || input.cluster.as_written) return settings;
+  if (!input.has_spec() || input.cluster.has_given_stacks()) return settings;
   for (const toml_text::Entry& entry : toml_text::entries_of(project.layout_text)) {
     const bool is_listed = entry.path.size() > 2 && entry.path[0] == "stacks";
     const std::span<const std::string> path = std::span(entry.path).subspan(is_listed ? 2 : 0);
     if (path.size() < 3 || path[0] != "services" || text::is_listed(path[2], kOfPlacement)) continue;
     const std::string& stack = is_listed ? entry.path[1] : input.cluster.name;
-    settings[stackfile::deployed_name(input.cluster.joins_stacks ? stack : "", path[1])].insert(path[2]);
+    settings[stackfile::deployed_name(input.cluster.lists_stacks() ? stack : "", path[1])].insert(path[2]);
   }
   return settings;
 }
@@ -102,8 +102,7 @@ FittedRecipes fit_recipes(const Project& project, const file_edits::WrittenInput
   std::map<std::string_view, std::vector<file_edits::AutoFix*>> by_stack;
   for (file_edits::AutoFix& auto_fix : auto_fixes)
     if (auto_fix.kind == file_edits::AutoFix::Kind::recipe && auto_fix.obstacle.empty())
-      by_stack[input.cluster.services[auto_fix.change.recipes.front().replacement.service].stack()].push_back(
-          &auto_fix);
+      by_stack[input.cluster.services[auto_fix.change.recipes.front().replacement.service].stack].push_back(&auto_fix);
   if (by_stack.empty()) return {};
 
   const model::InputFiles files = project.files();

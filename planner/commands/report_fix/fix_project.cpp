@@ -64,7 +64,7 @@ std::map<std::string, std::string> other_paths_of_files(const model::Cluster& cl
   std::map<std::string, std::string> others;
   std::map<std::string, std::size_t> first_uses;
   const std::vector<std::string>& paths = cluster.compose_source.files;
-  for (std::size_t file = 1; cluster.joins_stacks && file < paths.size(); ++file) {
+  for (std::size_t file = 1; file < paths.size(); ++file) {
     const std::size_t first = first_uses.emplace(options.identity_of(paths[file]), file).first->second;
     if (cluster.compose[first - 1].stack == cluster.compose[file - 1].stack) continue;
     others.emplace(paths[file], paths[first]);
@@ -164,7 +164,7 @@ class FixLoop {
   void apply_options(const file_edits::WrittenInput& input, AutoFix& auto_fix) const {
     if (auto_fix.is_unsafe && !options_.unsafe)
       auto_fix.obstacle = "two tasks could corrupt it there after a network cut. If you accept that risk, add --unsafe";
-    if (auto_fix.kind == AutoFix::Kind::recipe && auto_fix.obstacle.empty() && input.cluster.as_written)
+    if (auto_fix.kind == AutoFix::Kind::recipe && auto_fix.obstacle.empty() && input.cluster.has_given_stacks())
       auto_fix.obstacle =
           why_no_comment(input, input.cluster.services[auto_fix.change.recipes.front().replacement.service]);
     std::optional<file_edits::Question>& question = auto_fix.question;
@@ -175,7 +175,7 @@ class FixLoop {
                                                          const AutoFix& auto_fix) const {
     if (has_answer(options_, "pin:" + auto_fix.part)) return file_edits::Question{{}, "recipe:" + auto_fix.part};
     const model::Service& service = input.cluster.services[auto_fix.change.recipes.front().replacement.service];
-    const auto blocker = blockers_.find(std::string(service.stack()));
+    const auto blocker = blockers_.find(service.stack);
     if (blocker == blockers_.end()) return std::nullopt;
     return file_edits::recipe_question(
         auto_fix.part, blocker->second.empty() ? "The stack would survive no more than now."
@@ -224,7 +224,7 @@ class FixLoop {
       needs_hand = !why.empty();
     }
     if (why.empty()) {
-      pipeline::Assessed after = evaluate(next, options_.linter);
+      pipeline::Assessed after = evaluate(next);
       why = harm_of(report_, after, auto_fixes, recipes);
       if (why.empty()) return accept(batch, auto_fixes, {std::move(next), std::move(*after.report)});
     }
@@ -291,7 +291,7 @@ std::string wrong_option(const rules::Facts& facts, const FixOptions& options) {
 
 std::string refusal_of(const report::Report& report, const FixOptions& options) {
   const model::Cluster& cluster = report.facts.cluster;
-  if (cluster.live && !cluster.as_written)
+  if (cluster.only_runs())
     return fmt::format(
         "a running Swarm has no file to edit, so name its stack files too: swarmplan report {} stack.yml --fix. With "
         "--details, the report has the commands that change the services themselves",
@@ -319,13 +319,13 @@ Blockers stacks_without_gain(std::map<std::string, StackLosses> before, const Fi
 }  // namespace
 
 FixResult fix_project(Project project, const FixOptions& options) {
-  pipeline::Assessed first = evaluate(project, options.linter);
+  pipeline::Assessed first = evaluate(project);
   if (!first.report) return {.errors = std::move(first.errors)};
   if (std::string why = refusal_of(*first.report, options); !why.empty()) return {.refusal = std::move(why)};
   std::map<std::string, StackLosses> losses = losses_by_stack(first.report->facts);
   FixResult result = FixLoop(project, std::move(*first.report), options).run();
   if (Blockers blockers = stacks_without_gain(std::move(losses), result, options); !blockers.empty()) {
-    pipeline::Assessed again = evaluate(project, options.linter);
+    pipeline::Assessed again = evaluate(project);
     result = FixLoop(std::move(project), std::move(*again.report), options, std::move(blockers)).run();
   }
   save_steps(result.report->facts, result.record, result.project);

@@ -17,8 +17,6 @@ struct FixOptions {
   std::vector<std::string> allowed;
   /// If true, data moves to shared storage even if two tasks could corrupt it after a network partition (--unsafe).
   bool unsafe = false;
-  /// This callback lints the stack files whenever the project is evaluated.
-  ProjectLinter linter;
   /// This callback says why a file must not be written. Fixes that edit such a file are declined.
   WhyNotWritable why_not_writable;
   /// This callback returns true for a symbolic link to a file in another folder.

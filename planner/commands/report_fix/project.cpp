@@ -1,6 +1,7 @@
 #include "planner/commands/report_fix/project.hpp"
 
 #include "planner/base/text/path.hpp"
+#include "planner/commands/pipeline/all_findings.hpp"
 
 namespace planner::report_fix {
 
@@ -26,15 +27,11 @@ model::InputFiles Project::files() const {
   return files;
 }
 
-pipeline::Assessed evaluate(const Project& project, const ProjectLinter& linter) {
+pipeline::Assessed evaluate(const Project& project) {
   const model::InputFiles files = project.files();
   pipeline::Opened opened = pipeline::open_layout(project.layout_text, project.layout_name, files);
-  pipeline::Ask ask{.within = {}, .scope = advice::Scope::all};
-  if (opened.cluster) ask.linted = linter(project);
-  pipeline::Assessed assessed = pipeline::assess(std::move(opened), project.layout_name, files, ask);
-  if (assessed.report && !assessed.report->facts.cluster.as_written)
-    assessed.report->findings.insert(assessed.report->findings.end(), assessed.compose.begin(), assessed.compose.end());
-  return assessed;
+  const pipeline::Ask ask{.within = {}, .scope = advice::Scope::all};
+  return pipeline::assess_input(std::move(opened), project.layout_text, project.layout_name, files, ask);
 }
 
 }  // namespace planner::report_fix

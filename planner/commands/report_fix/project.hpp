@@ -36,11 +36,8 @@ struct Project {
   model::InputFiles files() const;
 };
 
-/// This callback runs the lint rules on the stack files of a project, and returns the findings.
-using ProjectLinter = std::function<std::vector<text::Finding>(const Project&)>;
-
 /// Returns the failure analysis and the lint findings of the edited files, as `swarmplan report` computes them, or else
 /// the errors that make the input invalid. Errors in compose files become findings.
-pipeline::Assessed evaluate(const Project& project, const ProjectLinter& linter);
+pipeline::Assessed evaluate(const Project& project);
 
 }  // namespace planner::report_fix

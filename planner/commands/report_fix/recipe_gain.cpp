@@ -23,7 +23,7 @@ std::map<std::string, StackLosses> losses_by_stack(const rules::Facts& facts) {
         part.kind == application::PartKind::quorum && !facts.cluster.quorums[*part.quorum].services.empty();
     const std::optional<std::size_t> service =
         index.service(has_services ? facts.cluster.quorums[*part.quorum].services.front() : part.id);
-    StackLosses& stack = stacks[service ? std::string(facts.cluster.services[*service].stack()) : ""];
+    StackLosses& stack = stacks[service ? facts.cluster.services[*service].stack : ""];
     const bool is_to_blame =
         service && (stopped.contains(&part) || !verdict->second.own.empty() || verdict->second.stops.empty());
     if (stack.weakest.empty() && is_to_blame) stack.weakest = application::part_name(part);

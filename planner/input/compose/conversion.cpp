@@ -64,7 +64,7 @@ void Conversion::use_default(yaml::YamlValue& value, const std::string& path, do
 void Conversion::too_large(const yaml::YamlValue& at, std::string_view path, std::string_view message,
                            std::string help) {
   errors.push_back({.rule = "too-large",
-                    .message = fmt::format("{}: {}", path, message),
+                    .message = {std::string(path), message},
                     .file = file_of(at.where),
                     .where = at.where,
                     .help = std::move(help)});

@@ -229,13 +229,14 @@ void convert_for_hosts(Conversion& conversion, yaml::YamlValue root, const model
 void convert(Conversion& conversion, yaml::YamlValue root, const model::Cluster& cluster,
              const model::StackSource& stack, model::StackContent& content) {
   yaml::YamlValue& services = yaml::mapping_in(root, "services");
-  if (services.entries.empty() && !(cluster.joins_stacks && stack.as_written))
+  const bool may_have_only_objects = stack.as_written && (!stack.prefix.empty() || cluster.stacks.size() > 1);
+  if (services.entries.empty() && !may_have_only_objects)
     return conversion.error(
         root, "services", "it has no services",
         conversion.as_written ? "add services" : "add services, or remove the file from [stack] compose");
   std::erase_if(services.entries, [](const yaml::YamlField& service) { return !service.value.is_mapping(); });
   check_names(conversion, services, cluster, stack);
-  if (!cluster.as_written) check_moved_services(conversion, cluster, stack);
+  if (!stack.given) check_moved_services(conversion, cluster, stack);
   if (!conversion.as_written) choose_by_profile(conversion, services, cluster);
   check_images(conversion, services, cluster);
   if (!conversion.as_written) read_env_files(conversion, root);

@@ -105,11 +105,11 @@ void add_objects(const model::StackSource& stack, model::StackContent& content, 
                  Section definitions, JoinedObjects& objects) {
   NewKeys keys;
   for (const yaml::YamlField& object : content.objects.*definitions)
-    keys.emplace(object.key, objects.add(stack.name, object));
+    keys.emplace(object.key, objects.add(stack.prefix, object));
   for (model::Service& service : content.services)
     for (model::Text* name : references_of(service, section)) {
       const bool is_implied = !name->has_variable() && docker::is_object_name(**name) && !keys.contains(**name);
-      if (is_implied) keys.emplace(**name, objects.add(stack.name, implied_object(*name, section)));
+      if (is_implied) keys.emplace(**name, objects.add(stack.prefix, implied_object(*name, section)));
       if (const auto key = keys.find(**name); key != keys.end()) *name = {key->second, name->where};
     }
 }
@@ -119,7 +119,7 @@ void note_network_owners(model::StackSource& stack, const model::StackContent& c
   for (const model::Service& service : content.services)
     for (const model::Attachment& network : service.networks) owners.insert(networks.creator_of(*network.name));
   owners.erase("");
-  owners.erase(stack.name);
+  owners.erase(stack.prefix);
   stack.networks_from.assign(owners.begin(), owners.end());
 }
 
@@ -132,6 +132,7 @@ void add_service(const std::string& stack, model::Service service, model::StackC
     mount.short_form = fmt::format("{}", fmt::join(parts, ":"));
   }
   if (!stack.empty()) {
+    service.stack = stack;
     service.name = stackfile::deployed_name(stack, service.name);
     std::erase_if(service.labels, [](const model::Pair& label) { return label.name == model::kStackLabel; });
     service.labels.push_back({std::string(model::kStackLabel), stack});
@@ -148,6 +149,7 @@ void add_written_services(const std::string& stack, const model::ComposeTree& tr
 }  // namespace
 
 model::StackContent join_stacks(std::span<model::StackSource> stacks, std::vector<model::StackContent> contents) {
+  if (stacks.size() == 1 && stacks.front().prefix.empty()) return std::move(contents.front());  // No name changes.
   constexpr std::array<std::pair<std::string_view, Section>, 4> kObjects{
       {{"networks", &model::ComposeObjects::networks},
        {"volumes", &model::ComposeObjects::volumes},
@@ -160,7 +162,7 @@ model::StackContent join_stacks(std::span<model::StackSource> stacks, std::vecto
     JoinedObjects objects;
     for (const bool unnamed : {false, true})  // The objects of stacks whose names are known get their keys first.
       for (std::size_t i = 0; i < stacks.size(); ++i)
-        if (stacks[i].name.empty() == unnamed) add_objects(stacks[i], contents[i], section, definitions, objects);
+        if (stacks[i].prefix.empty() == unnamed) add_objects(stacks[i], contents[i], section, definitions, objects);
     for (std::size_t i = 0; section == "networks" && i < stacks.size(); ++i)
       note_network_owners(stacks[i], contents[i], objects);
     yaml::mapping_in(root, section).entries = joined.objects.*definitions = objects.take();
@@ -168,10 +170,10 @@ model::StackContent join_stacks(std::span<model::StackSource> stacks, std::vecto
 
   for (std::size_t i = 0; i < stacks.size(); ++i) {
     model::StackContent content = std::move(contents[i]);
-    for (model::Service& service : content.services) add_service(stacks[i].name, std::move(service), joined);
-    add_written_services(stacks[i].name, content.tree, yaml::mapping_in(root, "services"));
+    for (model::Service& service : content.services) add_service(stacks[i].prefix, std::move(service), joined);
+    add_written_services(stacks[i].prefix, content.tree, yaml::mapping_in(root, "services"));
     joined.has_env_values = joined.has_env_values || content.has_env_values;
-    for (model::LeftOutService& service : content.left_out) service.stack = stacks[i].name;
+    for (model::LeftOutService& service : content.left_out) service.stack = stacks[i].prefix;
     std::ranges::move(content.left_out, std::back_inserter(joined.left_out));
   }
   std::ranges::stable_sort(joined.services, {}, &model::Service::name);

@@ -13,8 +13,8 @@
 namespace planner::compose {
 namespace {
 
-std::string key_of_files(const model::Cluster& cluster, const model::StackSource& stack) {
-  if (stack.of_cluster || cluster.as_written) return "stack.compose";
+std::string key_of_files(const model::StackSource& stack) {
+  if (stack.of_cluster || stack.given) return "stack.compose";
   return fmt::format("stacks.{}.{}", stack.name, stack.as_written ? "files" : "compose");
 }
 
@@ -65,7 +65,7 @@ class StackReader {
     const bool lacks_env_file = !conversion.conditions.empty();
     if (!stack.of_cluster) cluster_.services = std::exchange(stack.declared, {});
     model::StackContent content = convert_stack(conversion, cluster_, stack);
-    if (cluster_.joins_stacks) check_names_in_swarm(conversion, stack, content);
+    check_names_in_swarm(conversion, stack, content);
 
     conversion.texts.resize(stack.files.size());
     stack.input = std::make_shared<const model::StackInput>(model::StackInput{
@@ -81,10 +81,10 @@ class StackReader {
     }
 
     for (model::Condition& condition : conversion.conditions) {
-      if (cluster_.joins_stacks) condition.stack = stack.name;
+      condition.stack = stack.prefix;
       cluster_.conditions.push_back(std::move(condition));
     }
-    if (cluster_.joins_stacks && !stack.as_written)
+    if (!stack.prefix.empty() && !stack.as_written)
       stack.content = std::make_shared<const model::StackContent>(content);
     return content;
   }
@@ -97,12 +97,12 @@ class StackReader {
  private:
   Conversion conversion_for(const model::StackSource& stack, const model::InputFiles& inputs) {
     return {.inputs = inputs,
-            .stack = stack.name.empty() ? cluster_.as_written->stack : stack.name,
+            .stack = stack.name,
             .spec_folder = spec_folder_,
             .project_folder = stack.files.empty() ? "" : folder_of(cluster_.compose[stack.files.front()].name),
             .on_hosts = cluster_.control == model::Control::decentralized,
             .as_written = stack.as_written,
-            .key_of_files = key_of_files(cluster_, stack),
+            .key_of_files = key_of_files(stack),
             .source = std::move(cluster_.compose_source),
             .ports = ports_,
             .bytes = bytes_};
@@ -112,7 +112,7 @@ class StackReader {
   void check_names_in_swarm(Conversion& conversion, const model::StackSource& stack,
                             const model::StackContent& content) {
     for (const model::Service& service : content.services) {
-      const std::string name = stackfile::deployed_name(stack.name, service.name);
+      const std::string name = stackfile::deployed_name(stack.prefix, service.name);
       if (names_.insert(name).second) continue;
       const yaml::YamlField* written = content.tree.service(service.name);
       yaml::YamlValue position;
@@ -137,8 +137,7 @@ std::vector<text::Finding> read_compose(model::Cluster& cluster, std::string_vie
   StackReader reader(cluster, spec, inputs);
   std::vector<model::StackContent> contents(cluster.stacks.size());
   for (std::size_t i = 0; i < contents.size() && !reader.is_full(); ++i) contents[i] = reader.read(cluster.stacks[i]);
-  model::set_content(
-      cluster.joins_stacks ? join_stacks(cluster.stacks, std::move(contents)) : std::move(contents.front()), cluster);
+  model::set_content(join_stacks(cluster.stacks, std::move(contents)), cluster);
   cluster.compose_source.empty_variables.assign(reader.empty_variables.begin(), reader.empty_variables.end());
   cluster.services_unread = !reader.errors.empty() && cluster.services.empty();
   return std::move(reader.errors);

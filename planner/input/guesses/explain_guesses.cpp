@@ -92,8 +92,10 @@ layout::Reading read_spec_with_advice(std::string_view text, std::string_view fi
   };
   if (reading.cluster || text.size() > kLongestGuess || std::ranges::any_of(reading.findings, ends_reading))
     return reading;
-  Draft draft{value_of(toml_text::read_toml(text, file).table, {}), {}};
-  if (draft.root.find("extends") != nullptr) return reading;  // The rewrites need the whole spec in one text.
+  const toml_text::TomlReading written = toml_text::read_toml(text, file);
+  for (const auto& [key, value] : written.table)  // The rewrites need the whole spec in one text.
+    if (key == "extends" || value.value_or(std::string()).ends_with(".toml")) return reading;
+  Draft draft{value_of(written.table, {}), {}};
   for (const text::Finding& error : reading.findings) draft.error_lines.insert(error.where.line);
   for (const auto rewrite :
        {rewrite_tables, rewrite_layout, rewrite_places, rewrite_settings, rewrite_services, rewrite_fields})

@@ -65,7 +65,9 @@ std::string expected(const Field& field) {
 }
 
 /// For a failure rate that is written as one number, such as the availability that a provider promises.
-std::string rate_to_write(const Field& field, const toml::node& value) {
+std::string form_to_write(const Field& field, const toml::node& value) {
+  if (field.name == "stacks")
+    return "write [stacks.NAME] for each stack, and below it a line such as files = \"stack.yml\"";
   if (field.extra.record != &kFailureRecord) return "";
   const std::string typed = value.is_number() ? fmt::format("{}", value.value_or(0.0)) : value.value_or(std::string());
   const std::string number = toml_text::number_to_write("p", typed);
@@ -79,7 +81,7 @@ void decode_one(Decoder& decoder, const Field& field, const Item& item, void* ob
   if (!table) {
     decoder.error("wrong-type", range_of(*item.value),
                   fmt::format("{}: expected {}, found {}", path.text(), expected(field), type_of(*item.value)),
-                  rate_to_write(field, *item.value));
+                  form_to_write(field, *item.value));
     return;
   }
   const text::SourceRange where = item.where;
@@ -98,7 +100,8 @@ void decode_map(Decoder& decoder, const Field& field, const Item& item, void* ob
   const toml::table* table = item.value->as_table();
   if (!table) {
     decoder.error("wrong-type", range_of(*item.value),
-                  fmt::format("{}: expected a table, found {}", path.text(), type_of(*item.value)));
+                  fmt::format("{}: expected a table, found {}", path.text(), type_of(*item.value)),
+                  form_to_write(field, *item.value));
     return;
   }
   for (const Item& entry : items_of(*table)) {
@@ -193,9 +196,16 @@ void report_unknown_key(Decoder& decoder, const Item& item, const std::string& t
                         const std::vector<std::string_view>& known) {
   const std::string_view near = text::nearest(item.key, known);
   const std::string where = table.empty() ? "at the top level" : "in " + table;
-  decoder.error("unknown-key", item.where,
-                near.empty() ? fmt::format("unknown key {} {}", item.key, where)
-                             : fmt::format("unknown key {} {}; did you mean {}?", item.key, where, near),
+  const std::string unknown = fmt::format("unknown key {} {}", item.key, where);
+  if (const std::string path = item.value->value_or(std::string()); path.ends_with(".toml"))
+    return decoder.error(
+        "unknown-key", item.where, unknown,
+        fmt::format("to build on another spec, write extends = \"{}\" as the first line, above all tables",
+                    text::shortened(path)));
+  if (table == "stack" && item.value->is_table())
+    return decoder.error("unknown-key", item.where, unknown,
+                         fmt::format("for one of several stacks, write [stacks.{}]", item.key));
+  decoder.error("unknown-key", item.where, near.empty() ? unknown : fmt::format("{}; did you mean {}?", unknown, near),
                 fmt::format("{}possible here: {}", near.empty() ? "remove it, or use a key that is " : "",
                             fmt::join(known, ", ")));
 }

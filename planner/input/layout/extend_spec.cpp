@@ -13,12 +13,21 @@ namespace {
 
 constexpr std::size_t kMostBases = 8;
 
+/// A service has one of three scales, so a later one replaces that of the base.
+void drop_replaced_scale(toml::table& base, const toml::table& later) {
+  const bool has_replicas = later.contains("replicas");
+  if (!has_replicas && !later.contains("per_zone") && !later["global"].value_or(false)) return;
+  for (const std::string_view key : {"replicas", "per_zone", "global"}) base.erase(key);
+  if (!has_replicas) base.erase("strict_zone");
+}
+
 /// Moves the entries of `later` into `base`. A copy would lose their positions.
-void merge_tables(toml::table& base, toml::table& later) {
+void merge_tables(toml::table& base, toml::table& later, std::string_view key = "") {
   for (auto&& entry : later) {
     toml::table* known = base.get_as<toml::table>(entry.first.str());
     if (known != nullptr && entry.second.is_table()) {
-      merge_tables(*known, *entry.second.as_table());
+      if (key == "services") drop_replaced_scale(*known, *entry.second.as_table());
+      merge_tables(*known, *entry.second.as_table(), entry.first.str());
       continue;
     }
     base.erase(entry.first.str());

@@ -112,8 +112,8 @@ void resolve_stacks(Resolver& resolver) {
                                   "[stacks] needs a Swarm, and this plan is decentralized: each service host runs one "
                                   "Compose project",
                                   "name the files as compose under [stack], or give the layout managers and workers");
-  cluster.joins_stacks = true;
   for (const NamedStackSpec& stack : spec.stacks) add_named_stack(resolver, stack);
+  for (model::StackSource& stack : cluster.stacks) stack.prefix = stack.name;
   check_stack_names(resolver);
   check_stack_order(resolver);
 }

@@ -66,7 +66,6 @@ struct DumpedPlatform {
 /// the names of variables and options without their values. It always has `reserve`, `limit` and the three policies.
 struct DumpedService : model::Service {
   std::string id;
-  std::string stack;                      // that it was deployed with; empty: none
   std::vector<DumpedPlatform> platforms;  // of the image; empty: any
   std::string update_state;  // "updating", "paused", "completed", "rollback_paused" …; empty: never updated
   std::string update_message;

@@ -56,7 +56,7 @@ model::Service service_of(const Dump& dump, const DumpedService& dumped, const s
                          .restart = dumped.restart,
                          .listed = dumped.listed,
                          .placement_unknown = dumped.placement_unknown,
-                         .dumped_stack = dumped.stack};
+                         .stack = dumped.stack};
   service.on = {model::Role::manager, model::Role::loadbalancer, model::Role::worker, model::Role::service};
   for (const model::Pair& label : dumped.labels)
     if (label.name->starts_with("swarmplan.") || catalogue::label_names_hosts(*label.name))

@@ -103,7 +103,7 @@ void add_service(const JsonValue& value, const text::TextIndex& index, Dump& dum
   service.where = range_of(index, spec["Name"].span.bytes > 0 ? spec["Name"].span : value.span);
   read_settings(spec, service);
   service.id = value["ID"].text;
-  service.stack = service.dumped_stack = spec["Labels"]["com.docker.stack.namespace"].text;
+  service.stack = spec["Labels"]["com.docker.stack.namespace"].text;
   for (const JsonValue& platform : task["Placement"]["Platforms"].items)
     service.platforms.push_back({platform["OS"].text, platform["Architecture"].text});
   service.update_state = value["UpdateStatus"]["State"].text;

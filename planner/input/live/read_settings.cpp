@@ -208,7 +208,8 @@ void read_settings(const JsonValue& spec, model::Service& service) {
   service.name = spec["Name"].text;
   read_container(task["ContainerSpec"], service);
   for (const JsonValue& port : spec["EndpointSpec"]["Ports"].items) service.ports.push_back(read_port(port));
-  for (std::string& id : texts_in(task["Networks"], "Target")) service.networks.push_back({std::move(id)});
+  for (const JsonValue& network : task["Networks"].items)
+    service.networks.push_back({network["Target"].text, values_in(network["Aliases"])});
   if (const std::string& folder = task["ContainerSpec"]["Dir"].text; !folder.empty()) service.working_dir = folder;
   service.other_keys = read_other_keys(task["ContainerSpec"], task["LogDriver"]);
   read_mode(spec["Mode"], service);

@@ -45,7 +45,7 @@ OwnRegistries::OwnRegistries(std::span<const model::Service> services) {
     for (const std::string& host : hosts_of(service)) {
       const auto [known, fresh] = by_host_.emplace(host, &service);
       // The web interface of a registry may share its host name.
-      if (!fresh && is_registry(service)) known->second = &service;
+      if (!fresh && known->second != &service && is_registry(service)) known->second = &service;
     }
   }
 }

@@ -75,6 +75,12 @@ void append(std::vector<StackTrouble>& to, std::vector<StackTrouble> from) {
 
 using Path = std::vector<std::string>;
 
+bool has_dollar(const yaml::YamlValue& value) {
+  for (const yaml::YamlField& entry : value.entries)
+    if (has_dollar(entry.value)) return true;
+  return value.text.find('$') != std::string::npos || std::ranges::any_of(value.items, has_dollar);
+}
+
 /// Calls `visit(value, default, key, path)`. `branch` and the key are null where the table of keys ends.
 template <class Value, class Visit>
 void each_default(Value& value, const docker::KeyBranch* branch, Path& path, const Visit& visit) {
@@ -128,7 +134,12 @@ StackFile read_stack(yaml::YamlValue root, std::string_view file) {
   }
   read_version(stack);
   stack.services.reserve(written_services(stack).size());
-  for (const yaml::YamlField& entry : written_services(stack)) stack.services.push_back(read_service(entry));
+  for (const yaml::YamlField& entry : written_services(stack)) {
+    model::Service& service = stack.services.emplace_back(read_service(entry));
+    // In the tree of several stacks, this label says which of them has the service.
+    const std::string owner(service.label(model::kStackLabel));
+    if (service.name.starts_with(owner + "_")) service.stack = owner;
+  }
   stack.networks = read_objects(stack.root, "networks");
   stack.volumes = read_objects(stack.root, "volumes");
   stack.secrets = read_objects(stack.root, "secrets");
@@ -213,6 +224,7 @@ StackReading read_stack_file(std::string_view yaml, std::string_view file) {
 }
 
 std::optional<StackFile> with_defaults(const StackFile& file) {
+  if (!has_dollar(file.root)) return std::nullopt;
   bool has_default = false;
   Path top;
   each_default(file.root, nullptr, top, [&](const auto&...) { has_default = true; });

@@ -21,8 +21,8 @@ using Limits =
 
 /// "web", or "shop.web" for a service of [stacks.shop]. No service has a dot in its name.
 std::string name_in_label(const model::Cluster& cluster, const model::Service& service) {
-  const bool of_cluster = !cluster.joins_stacks || service.stack() == cluster.name;
-  return of_cluster ? service.key() : std::string(service.stack()) + "." + service.key();
+  const bool of_cluster = service.stack.empty() || service.stack == cluster.name;
+  return of_cluster ? service.key() : service.stack + "." + service.key();
 }
 
 /// Those of one label.
@@ -114,8 +114,8 @@ void add_spread_labels(model::Cluster& cluster) {
     const std::string level = service.spread().front();
     const bool on_workers = service.on.size() == 1 && service.on.front() == model::Role::worker;
     const std::string over = on_workers ? model::spread_label(labeller->nodes.levels, level) : level;
-    const auto [found, fresh] = known.try_emplace(
-        {service.on, model::values_of(service.constraints), service.arch, over, std::string(service.stack())});
+    const auto [found, fresh] =
+        known.try_emplace({service.on, model::values_of(service.constraints), service.arch, over, service.stack});
     if (const std::string key = level + kOfService + name_in_label(cluster, service);
         fresh && labeller->label(service, over, key))
       found->second = key;

@@ -70,6 +70,14 @@ SqliteSigns sqlite_signs_of(const model::Service& service) {
   return signs;
 }
 
+/// This test is much quicker than reading the settings.
+bool may_have_sqlite(const model::Service& service) {
+  std::string settings;
+  for (const auto& [name, value] : service.env) settings.append(*name).append(*value);
+  for (const model::Text& word : service.command) settings += *word;
+  return has_any_part(text::lower_case(settings), {"sqlite", ".db"}) || catalogue::product_of(service) != nullptr;
+}
+
 /// Returns the innermost mount that contains the path. The working directory is not known, so a relative path may begin
 /// in any mount that is named like its first folder.
 const model::Mount* mount_with_path(const model::Service& service, std::string path) {
@@ -134,6 +142,7 @@ bool is_network_mount(const model::Service& service, const model::Mount& mount, 
 
 std::optional<SqliteFile> find_sqlite(const model::Service& service) {
   if (stated_reach(service) == DataReach::none) return std::nullopt;
+  if (!may_have_sqlite(service)) return std::nullopt;
   const SqliteSigns signs = sqlite_signs_of(service);
   std::optional<SqliteFile> file = sqlite_in_settings(service, signs);
   if (!file) file = sqlite_of_image(service, signs);
@@ -143,7 +152,9 @@ std::optional<SqliteFile> find_sqlite(const model::Service& service) {
 }
 
 std::optional<SqliteFile> find_sqlite_on_network(const model::Service& service, const DataPlaces& places) {
-  const std::optional<SqliteFile> file = service.volumes.empty() ? std::nullopt : find_sqlite(service);
+  const auto is_on_network = [&](const model::Mount& mount) { return is_network_mount(service, mount, places); };
+  if (std::ranges::none_of(service.volumes, is_on_network)) return std::nullopt;
+  const std::optional<SqliteFile> file = find_sqlite(service);
   if (!file || file->mount == nullptr || !is_network_mount(service, *file->mount, places)) return std::nullopt;
   return file;
 }

@@ -10,6 +10,7 @@
 #include "planner/base/docker/read_value.hpp"
 #include "planner/base/docker/swarm_defaults.hpp"
 #include "planner/base/model/node_labels.hpp"
+#include "planner/base/model/service_origin.hpp"
 #include "planner/input/stackfile/placement_constraints.hpp"
 #include "planner/input/stackfile/swarm_terms.hpp"
 #include "planner/input/stackfile/zone_parts.hpp"
@@ -147,8 +148,7 @@ std::optional<int> underlay_mtu(const model::Cluster& cluster) {
 
 Stack stack_to_judge(const model::Cluster& cluster) {
   Stack stack;
-  if (!cluster.live && !cluster.joins_stacks) stack.name = cluster.name;
-  if (cluster.as_written) stack.name = cluster.as_written->stack;
+  stack.name = model::implied_stack(cluster);
   stack.mtu = underlay_mtu(cluster);
   stack.definitions = cluster.objects;
   stack.shared = cluster.shared;

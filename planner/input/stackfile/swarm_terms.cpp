@@ -66,7 +66,9 @@ std::vector<model::Attachment> attachments_of(const model::Service& service) {
   if (service.part_of.empty()) return networks;
   if (networks.empty()) networks.push_back({"default"});
   const std::string alias = service.declared_key();
-  for (model::Attachment& network : networks) network.aliases.insert(network.aliases.begin(), alias);
+  for (model::Attachment& network : networks)
+    if (std::ranges::count(model::values_of(network.aliases), alias) == 0)
+      network.aliases.insert(network.aliases.begin(), alias);
   return networks;
 }
 

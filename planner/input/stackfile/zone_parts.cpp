@@ -8,6 +8,7 @@
 #include <set>
 
 #include "planner/base/docker/names.hpp"
+#include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/ascii.hpp"
 
 namespace planner::stackfile {
@@ -65,7 +66,7 @@ std::vector<int> shares_of(const model::Service& service, std::size_t zones) {
 }
 
 std::vector<std::string> part_names(const model::Cluster& cluster, const std::vector<ZonePart>& parts) {
-  const std::size_t longest = docker::kLongestServiceName - (cluster.joins_stacks ? 0 : cluster.name.size() + 1);
+  const std::size_t longest = docker::kLongestServiceName - model::name_in_swarm(cluster, "").size();
   std::map<std::string, int> uses;
   for (const model::Service& service : cluster.services) ++uses[text::lower_case(service.name)];
   std::vector<std::string> names, exact;

@@ -39,15 +39,16 @@ bool runs_one_of(const ProgramSettings& settings, std::string_view list) {
   return std::ranges::any_of(split_at(list, " "), [&](const std::string& name) { return settings.runs({name}); });
 }
 
+std::string variables_in_lower_case(const model::Service& service) {
+  std::string all;
+  for (const auto& [name, value] : service.env) all.append(*name).append("=").append(*value).append("\n");
+  return text::lower_case(all);
+}
+
 /// Returns false if no variable can set one of the keys. This test is much quicker than reading the settings.
-bool may_set(const model::Service& service, std::string_view keys) {
+bool may_set(std::string_view variables, std::string_view keys) {
   const std::string_view stem = keys.substr(0, keys.find('_'));  // The keys of one system begin with the same word.
-  const auto has_stem = [&](std::string_view text) {
-    const auto same = [](char a, char b) { return text::lower_case(a) == b; };
-    return std::search(text.begin(), text.end(), stem.begin(), stem.end(), same) != text.end();
-  };
-  return std::ranges::any_of(service.env,
-                             [&](const model::Pair& each) { return has_stem(*each.name) || has_stem(*each.value); });
+  return variables.find(stem) != std::string_view::npos;
 }
 
 void read_listed_keys(const System& system, const ProgramSettings& settings, MemberConfig& config) {
@@ -93,14 +94,15 @@ std::optional<Server> server_of(const model::Service& service) {
   std::string image = program_name(service);
   if (image.empty()) image = name;  // The image is built from a Dockerfile.
   const std::string words = image.starts_with('$') ? image + " " + name : image;
-  if (has_listed_word(words, kTools)) return {};
   const bool has_command = !service.command.empty() || !service.entrypoint.empty();
+  const std::string variables = has_command ? "" : variables_in_lower_case(service);
   std::optional<ProgramSettings> settings;
   for (const System& system : known_systems()) {
     const bool by_image = has_listed_word(words, system.images);
     const bool by_keys =
-        !system.own_keys.empty() && !service.env.empty() && (has_command || may_set(service, system.own_keys));
+        !system.own_keys.empty() && !service.env.empty() && (has_command || may_set(variables, system.own_keys));
     if (!by_image && !by_keys && !has_command) continue;
+    if (!settings && has_listed_word(words, kTools)) return {};
     if (!settings) settings = settings_of(service);
     const bool started = runs_one_of(*settings, system.servers);
     const bool own_key = by_keys && settings->find_listed(system.own_keys) != nullptr;

@@ -262,7 +262,7 @@ void Recogniser::add(const System& system, std::vector<Member> group, const std:
 }  // namespace
 
 NamedService with_hostname(const model::Service& service, const yaml::YamlValue& keys, std::string stack) {
-  if (stack.empty()) stack = service.stack();
+  if (stack.empty()) stack = service.stack;
   return {&service,
           plain_text(docker::read_text(keys.get("hostname"))),
           std::move(stack),

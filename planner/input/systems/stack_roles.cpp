@@ -206,7 +206,7 @@ std::vector<UnreadStack> unread_among(std::span<const model::StackSource> stacks
   std::vector<UnreadStack> unread;
   for (const model::StackSource& stack : stacks) {
     if (!stack.error) continue;
-    unread.push_back({stack.name, "", std::ranges::count(stack.input->texts, "") > 0});
+    unread.push_back({stack.prefix, "", std::ranges::count(stack.input->texts, "") > 0});
     for (const std::string& text : stack.input->texts) unread.back().text += text::lower_case(text);
   }
   return unread;

@@ -48,6 +48,14 @@ std::vector<Setting> settings_with_addresses(const model::Service& service) {
   return std::move(all.settings);
 }
 
+/// Every name is then known to every service.
+bool all_have_same_networks(std::span<const NamedService> services) {
+  const auto key = [](const model::Attachment& network) -> const std::string& { return *network.name; };
+  return std::ranges::all_of(services, [&](const NamedService& named) {
+    return std::ranges::equal(named.service->networks, services.front().service->networks, {}, key, key);
+  });
+}
+
 class NetworkNames {
  public:
   NetworkNames(std::span<const NamedService> services, std::span<const yaml::YamlField> networks)
@@ -89,6 +97,7 @@ std::vector<UnreachedHost> find_unreached_hosts(std::span<const NamedService> se
                                                 std::span<const yaml::YamlField> networks) {
   const auto has_networks = [](const NamedService& named) { return !named.service->networks.empty(); };
   if (std::ranges::none_of(services, has_networks)) return {};
+  if (all_have_same_networks(services)) return {};
   const NetworkNames names(services, networks);
   std::map<std::pair<std::size_t, std::size_t>, UnreachedHost> by_pair;
   const std::set<Variable> common = common_variables(services);

@@ -79,7 +79,7 @@ Shell services_function(const PlannedMaintenance& maintained, const std::vector<
 Shell emit_maintenance_script(const PlannedMaintenance& maintained) {
   const migration::Side& layout = maintained.layout;
   std::vector<std::string> written;
-  if (layout.cluster.as_written && layout.stack.name == model::kUnknownStack)
+  if (layout.cluster.has_given_stacks() && layout.stack.name == model::kUnknownStack)
     for (const model::Service& service : layout.stack.services)
       if (!service.is_job()) written.push_back(service.name);
   Shell script("#!/usr/bin/env bash\n# Reboots or upgrades the nodes of {}.\n", shell_comment(layout.file));

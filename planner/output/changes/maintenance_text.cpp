@@ -318,11 +318,11 @@ report::Story maintenance_story(const PlannedMaintenance& maintained, int column
   }
   Section notes{"Notes", {}};
   for (std::string& note : maintenance_notes(maintained)) notes.blocks.emplace_back(item(std::move(note)));
-  if (maintained.layout.stack.name == model::kUnknownStack && cluster.as_written)
+  if (maintained.layout.stack.name == model::kUnknownStack && cluster.has_given_stacks())
     notes.blocks.emplace_back(
         item("STACK stands for the name under which the stack is deployed; `--stack NAME=FILE` gives it."));
   if (!notes.blocks.empty()) story.sections.push_back(std::move(notes));
-  if (cluster.as_written) story.sections.push_back(report::assumed_section(cluster, maintained.application));
+  if (cluster.has_given_stacks()) story.sections.push_back(report::assumed_section(cluster, maintained.application));
   if (only_warnings) return story;
   if (!cluster.has_layout())
     story.sections.push_back(

@@ -67,7 +67,7 @@ Shell machine_line(const std::string& name, std::string_view state, const std::s
 }
 
 Shell name_in_swarm(const migration::Side& layout, const std::string& service) {
-  return layout.cluster.as_written && layout.stack.name == model::kUnknownStack
+  return layout.cluster.has_given_stacks() && layout.stack.name == model::kUnknownStack
              ? "\"$stack\"" + Shell::of("_" + service)
              : Shell::of(stackfile::deployed_name(layout.stack.name, service));
 }

@@ -100,15 +100,15 @@ class MountComparer {
       add_other_subpath(name, earlier, *mount, source);
     } else if (old_folder && new_folder) {
       if (moves)
-        add(name, before.data_folder, now.data_folder, true,
-            fmt::format("The deploy leaves the data of {0} behind, because {0} now looks for it in another folder of "
-                        "{1}. Move or convert the data before you deploy.",
-                        name, source));
+        leave_behind(name, before.data_folder, now.data_folder,
+                     fmt::format(", because {0} now looks for it in another folder of "
+                                 "{1}. Move or convert the data before you deploy.",
+                                 name, source));
     } else if (old_folder && !now.data_folder.empty() && now.data_folder != before.data_folder) {
-      add(name, before.data_folder, now.data_folder, true,
-          fmt::format("The deploy leaves the data of {0} behind in {1}, because {0} now looks for it in {2}, which no "
-                      "mount covers.",
-                      name, source, now.data_folder));
+      leave_behind(name, before.data_folder, now.data_folder,
+                   fmt::format(" in {1}, because {0} now looks for it in {2}, which no "
+                               "mount covers.",
+                               name, source, now.data_folder));
     } else if (same_source && mount->target != earlier.target) {
       add(name, earlier.target, mount->target, false,
           fmt::format("{} now mounts {} at {}, and no longer at {}. Check that it looks for its data there.", name,
@@ -128,10 +128,10 @@ class MountComparer {
     const auto words = [](const StoredMount& each) {
       return each.source.subpath.empty() ? "the top" : "the subpath " + each.source.subpath;
     };
-    add(name, words(earlier), words(now), true,
-        fmt::format("The deploy leaves the data of {0} behind at {1} of {2}, because {0} now mounts {3}. Move the data "
-                    "before you deploy.",
-                    name, words(earlier), source, words(now)));
+    leave_behind(name, words(earlier), words(now),
+                 fmt::format(" at {1} of {2}, because {0} now mounts {3}. Move the data "
+                             "before you deploy.",
+                             name, words(earlier), source, words(now)));
   }
 
   /// People also compare copies of one spec under other file names, so this does not count as worse.
@@ -169,10 +169,10 @@ class MountComparer {
     const std::string from = identity_.words_of(earlier.source, reports_.before);
     if (!of_store && (earlier.reach == "all" || still_written_.contains(key_of(earlier.source))))
       return add(name, from, {}, false, fmt::format("{} no longer mounts {}.", name, from));
-    add(name, from, {}, true,
-        fmt::format("The deploy leaves the data of {0} behind in {1}, because {0} no longer mounts it. If you need "
-                    "that data, move it as part of the deploy.",
-                    name, from));
+    leave_behind(name, from, {},
+                 fmt::format(" in {1}, because {0} no longer mounts it. If you need "
+                             "that data, move it as part of the deploy.",
+                             name, from));
   }
 
   /// New options for the same volume count as a fix if they make its files safer. A data store must never start empty.
@@ -187,10 +187,10 @@ class MountComparer {
                              name, from, to, stack));
     if (earlier.source.of_stack && now.source.of_stack && earlier.source.volume == now.source.volume &&
         !identity_.is_same_volume(earlier.source, now.source))
-      return add(name, from, to, true,
-                 fmt::format("The deploy leaves the data of {} behind in {}, because the stack is renamed, and gets "
-                             "{}. To keep the data, write name = \"{}\" under [cluster].",
-                             name, from, to, reports_.before.name));
+      return leave_behind(name, from, to,
+                          fmt::format(" in {}, because the stack is renamed, and gets "
+                                      "{}. To keep the data, write name = \"{}\" under [cluster].",
+                                      from, to, reports_.before.name));
     if (identity_.is_same_volume(earlier.source, now.source))
       return add(
           name, from, to, of_store || !loses_less_.contains(name),
@@ -198,10 +198,14 @@ class MountComparer {
               "The data of {} must move from {} to {}, because the volume has other options. Copy the data before you "
               "deploy, and give the volume a new name: a node that has the old one ignores the new options.",
               name, from, to));
-    add(name, from, to, true,
-        fmt::format("The deploy leaves the data of {0} behind in {1}, because {0} now mounts {2} at {3}. Copy the data "
-                    "before you deploy.",
-                    name, from, to, now.target));
+    leave_behind(name, from, to,
+                 fmt::format(" in {1}, because {0} now mounts {2} at {3}. Copy the data "
+                             "before you deploy.",
+                             name, from, to, now.target));
+  }
+
+  void leave_behind(const std::string& name, const std::string& from, ChangedValue to, const std::string& words) {
+    changes_.push_back(data_left_behind(name, from, std::move(to), words));
   }
 
   void add(const std::string& name, const std::string& from, ChangedValue to, bool worse, std::string words) {

@@ -117,18 +117,18 @@ std::optional<NodeMove> move_of(const StoredData& before, const StoredData& afte
 std::string move_words(const std::string& name, const NodeMove& move) {
   if (move.leaves == Leaves::if_pin_is_wrong)
     return fmt::format("{} now runs only {}. Check that its data is there, or it starts empty.", name, move.to);
-  if (move.leaves == Leaves::maybe)
-    return fmt::format(
-        "The deploy may leave the data of {0} behind {1}, because {0} now runs {2}. Check that the data is there, or "
-        "copy it before you deploy.",
-        name, move.from, move.to);
   return fmt::format(
-      "The deploy leaves the data of {0} behind {1}, because {0} now runs {2}. It starts without that data, unless you "
+      "The deploy may leave the data of {0} behind {1}, because {0} now runs {2}. Check that the data is there, or "
       "copy it before you deploy.",
       name, move.from, move.to);
 }
 
 ReportChange change_of(const std::string& name, const NodeMove& move) {
+  if (move.leaves != Leaves::if_pin_is_wrong && move.leaves != Leaves::maybe)
+    return data_left_behind(
+        name, move.from, move.to,
+        fmt::format(" {}, because {} now runs {}. It starts without that data, unless you copy it before you deploy.",
+                    move.from, name, move.to));
   return {.aspect = Aspect::data_left,
           .part = name,
           .kind = "service",

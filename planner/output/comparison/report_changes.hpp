@@ -66,7 +66,13 @@ struct ReportChange {
   int gravity = 0;
   /// The reason is worded to follow "because". For Aspect::data_left, it describes the whole change in sentences.
   std::string why = {};
+  /// If the deploy certainly leaves data behind, these words say where and why. They follow the word "behind".
+  std::string left_behind = {};
 };
+
+/// Returns the change in which the deploy leaves the data of `service` behind. `words` become
+/// ReportChange::left_behind.
+ReportChange data_left_behind(const std::string& service, std::string from, ChangedValue to, const std::string& words);
 
 struct ReportChanges {
   /// The name of the cluster comes from the present report.

@@ -16,6 +16,8 @@ report::Report report_on_stack(const report::Report& all, const model::StackSour
   one.facts.spec_from_plan = all.facts.spec_from_plan;
   one.facts.cluster = model::with_one_stack(all.facts.cluster, stack);
   one.facts.stack = stackfile::make_stack(one.facts.cluster);
+  if (const auto notes = all.facts.notes_on_stacks.find(stack.prefix); notes != all.facts.notes_on_stacks.end())
+    one.facts.stack.notes.insert(one.facts.stack.notes.end(), notes->second.begin(), notes->second.end());
   return one;
 }
 

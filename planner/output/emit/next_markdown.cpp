@@ -262,7 +262,7 @@ Markdown changes_note(const rules::Facts& facts) {
 
 Markdown deploy_step(const report::Report& report, int number) {
   const rules::Facts& facts = report.facts;
-  if (facts.cluster.joins_stacks) return stacks_step(report, number) + login_note(facts.stack);
+  if (facts.cluster.lists_stacks()) return stacks_step(report, number) + login_note(facts.stack);
   const bool placeholder = has_placeholder(facts.cluster.services);
   std::vector<std::string> unset = docker::variables_without_default(yaml::print_yaml(facts.stack.tree));
   if (placeholder) std::erase(unset, "APP_IMAGE");  // the command already sets it

@@ -214,7 +214,7 @@ class AutoFixFinder {
 };
 
 bool may_be_edited(const WrittenInput& input) {
-  const bool has_files = input.has_spec() || input.cluster.as_written;
+  const bool has_files = input.has_spec() || input.cluster.has_given_stacks();
   return has_files && !input.cluster.services_unread && stranded_service(input.facts) == nullptr;
 }
 
@@ -252,7 +252,7 @@ AutoFix recipe_fix(const WrittenInput& input, const advice::Replacement& replace
                    {.recipes = {{replacement, advice::command_for(cluster, replacement).folder}}}};
 
   const std::string label = recipes::member_label(*replacement.recipe, origin.key, cluster.compose_source.tree.root());
-  const std::string prefix = with_own_label && cluster.lists_stacks() ? std::string(service.stack()) + "." : "";
+  const std::string prefix = with_own_label && cluster.lists_stacks() ? service.stack + "." : "";
   if (label.empty())
     auto_fix.change.active_managers = input.has_spec() && has_drained_manager(cluster.topology);
   else if (!label_members(input, service, prefix + label, auto_fix.change))

@@ -22,7 +22,7 @@ constexpr int kFormatOfVolumeName = 4, kFormatOfRecipes = 6, kFormatOfPlacement 
 std::map<std::string_view, int> needed_formats(const WrittenInput& input, const advice::Edit& change) {
   std::map<std::string_view, int> formats;
   const auto need = [&](std::size_t service, int format) {
-    int& known = formats[input.cluster.services[service].stack()];
+    int& known = formats[input.cluster.services[service].stack];
     known = std::max(known, format);
   };
   for (const auto& [index, edit] : change.services)
@@ -68,7 +68,7 @@ Draft draft_of(const WrittenInput& input, const advice::Edit& change) {
   draft_replacements(input, change, draft);
   draft_routes(input, change, draft);
   for (const auto& [index, edit] : change.services)
-    if (cluster.live && !cluster.as_written)
+    if (cluster.only_runs())
       draft_update(input, cluster.services[index], edit, draft);
     else
       draft_service(input, cluster.services[index], edit, draft);

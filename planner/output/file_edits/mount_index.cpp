@@ -31,7 +31,7 @@ std::string path_on_node(const WrittenInput& input, const model::Service& servic
   if (path.empty() || path.find('$') != std::string::npos) path = *mount.mount->source;
   if (!path.starts_with('.')) return without_last_slash(path);
 
-  const std::vector<int> files = input.files_of_stack(service.stack());
+  const std::vector<int> files = input.files_of_stack(service.stack);
   const std::string first = files.empty() ? "" : input.cluster.compose_source.files[at(files.front())];
   path = without_last_slash(text::path_from(first.substr(0, first.rfind('/') + 1), path));
   if (path.empty() || path == ".") return ".";
@@ -58,7 +58,7 @@ ServiceMounts mounts_with(const std::multimap<std::string, const ServiceMount*>&
 MountIndex::MountIndex(const WrittenInput& input) : by_service_(input.cluster.services.size()) {
   const model::Cluster& cluster = input.cluster;
   const std::map<std::string, std::string> stated = stated_names(cluster);
-  const std::string& stack = cluster.as_written ? cluster.as_written->stack : cluster.name;
+  const std::string stack = model::implied_stack(cluster);
   for (std::size_t i = 0; i < cluster.services.size(); ++i) {
     const model::Service& service = cluster.services[i];
     by_service_[i].reserve(service.volumes.size());
@@ -72,7 +72,7 @@ MountIndex::MountIndex(const WrittenInput& input) : by_service_(input.cluster.se
 
       const std::string& key = *mount.source;
       by_volume_.emplace(key, &each);
-      const std::string usual = service.stack().empty() ? stackfile::deployed_name(stack, key) : key;
+      const std::string usual = service.stack.empty() ? stackfile::deployed_name(stack, key) : key;
       const auto [name, is_new] = names_.try_emplace(key, stated.contains(key) ? stated.at(key) : usual);
       if (is_new) all_names_.insert(name->second);
     }

@@ -21,7 +21,7 @@ std::vector<std::string> outer_zones(const model::Topology& topology) {
 /// The first file with the service gets a comment that names `new_file`, unless that is empty.
 void take_out(const WrittenInput& input, const model::Service& service, const std::string& new_file, Draft& draft) {
   const model::ServiceOrigin origin = model::origin_of(input.cluster, service);
-  for (const int file : input.files_of_stack(service.stack())) {
+  for (const int file : input.files_of_stack(service.stack)) {
     if (input.definition(file, "services", origin.key) == nullptr) continue;
     const bool names_it = file == origin.file && !new_file.empty();
     const std::string& name = input.cluster.compose_source.files[at(file)];
@@ -80,7 +80,7 @@ void list_new_files(const model::Cluster& cluster, const model::StackSource& sta
 
 std::string path_of_folder(const WrittenInput& input, const advice::RecipeUse& recipe) {
   const std::string& spec = input.facts.file;
-  return text::path_from(input.cluster.as_written ? "" : spec.substr(0, spec.rfind('/') + 1), recipe.folder);
+  return text::path_from(input.cluster.has_given_stacks() ? "" : spec.substr(0, spec.rfind('/') + 1), recipe.folder);
 }
 
 void draft_replacements(const WrittenInput& input, const advice::Edit& change, Draft& draft) {
@@ -92,10 +92,10 @@ void draft_replacements(const WrittenInput& input, const advice::Edit& change, D
     const std::string file = fmt::format("/{}", stackfile::kRecipeStackFile);
     take_out(input, cluster.services[recipe.replacement.service], path_of_folder(input, recipe) + file, draft);
     note_other_mounts(input, recipe.replacement.service, draft);
-    new_files[model::find_stack(cluster, cluster.services[recipe.replacement.service].stack())].push_back(
-        recipe.folder + file);
+    new_files[model::find_stack(cluster, cluster.services[recipe.replacement.service].stack)].push_back(recipe.folder +
+                                                                                                        file);
   }
-  if (cluster.as_written || cluster.live) return;
+  if (!cluster.is_planned()) return;
   for (const auto& [stack, files] : new_files) list_new_files(cluster, *stack, files, draft);
 }
 

@@ -181,7 +181,7 @@ void draft_routes(const WrittenInput& input, const advice::Edit& change, Draft& 
     if (replaced.contains(i)) continue;
     const model::Service& service = cluster.services[i];
     std::vector<std::string> labels;
-    for (const int file : input.files_of_stack(service.stack()))
+    for (const int file : input.files_of_stack(service.stack))
       for (std::string& name :
            change_labels(input, file, model::origin_of(cluster, service).key, proxy.value_or(OldProxy()), draft))
         labels.push_back(std::move(name));

@@ -57,7 +57,7 @@ bool holds_uploads(const model::Service& service, const model::Mount& mount) {
 bool may_be_source_code(const WrittenInput& input, const ServiceMount& bind) {
   const model::Service& service = input.cluster.services[bind.service];
   if (!bind.path.starts_with('.')) return false;
-  for (const int file : input.files_of_stack(service.stack())) {
+  for (const int file : input.files_of_stack(service.stack)) {
     const yaml::YamlValue* written = input.definition(file, "services", model::origin_of(input.cluster, service).key);
     const yaml::YamlValue* context = written == nullptr ? nullptr : written->get("build");
     if (context != nullptr && !context->is_scalar()) context = context->get("context");
@@ -127,7 +127,7 @@ SharedMount SharedMounts::of_volume(const std::string& volume) {
   if (users.empty()) return {fmt::format("a variable hides whether {} is a volume or a path", volume)};
   const auto stack_and_key = [&](const ServiceMount* user) {
     const model::Service& service = input_.cluster.services[user->service];
-    return std::pair(service.stack(), *service.source_in_stack(*user->mount));
+    return std::pair(service.stack, *service.source_in_stack(*user->mount));
   };
   const auto [stack, key] = stack_and_key(users.front());
   const std::string& path = users.front()->path;

@@ -37,7 +37,7 @@ class StorageKeys {
     const Phrase moved{"moved the volume ", key, " to " + root_, "", "moved the volumes "};
 
     bool is_defined = false;
-    for (const int file : input_.files_of_stack(user.stack()))
+    for (const int file : input_.files_of_stack(user.stack))
       if (const yaml::YamlValue* definition = input_.definition(file, "volumes", key)) {
         redefine(file, key, *definition, folder);
         draft_.summary[file].push_back(moved);

@@ -21,16 +21,16 @@ void add_user(std::string_view service, const yaml::YamlValue& value,
 }  // namespace
 
 bool WrittenInput::is_in_spec(const model::Service& service) const {
-  if (!has_spec() || cluster.as_written) return false;
-  const model::StackSource* stack = model::find_stack(cluster, service.stack());
+  if (!has_spec() || cluster.has_given_stacks()) return false;
+  const model::StackSource* stack = model::find_stack(cluster, service.stack);
   return stack == nullptr || stack->files.empty() || service.where != cluster.compose[stack->files.front()].where;
 }
 
 std::vector<std::string> WrittenInput::keys_in_spec(const model::Service& service,
                                                     const std::vector<std::string>& keys) const {
   std::vector<std::string> path{"services", service.key()};
-  if (const model::StackSource* stack = model::find_stack(cluster, service.stack());
-      cluster.lists_stacks() && !stack->of_cluster)
+  if (const model::StackSource* stack = model::find_stack(cluster, service.stack);
+      stack != nullptr && stack->is_listed() && !stack->of_cluster)
     path.insert(path.begin(), {"stacks", stack->name});
   path.insert(path.end(), keys.begin(), keys.end());
   return path;
@@ -47,7 +47,7 @@ bool WrittenInput::has_several_stacks(int file) const {
   const std::vector<std::string>& paths = cluster.compose_source.files;
   if (uses_of_files_.empty())
     for (const std::string& path : paths) ++uses_of_files_[path];
-  return file > 0 && uses_of_files_.at(paths[at(file)]) > 1;
+  return file > 0 && cluster.stacks.size() > 1 && uses_of_files_.at(paths[at(file)]) > 1;
 }
 
 const WrittenInput::File& WrittenInput::file_at(int file) const {
@@ -105,7 +105,7 @@ const application::Part* WrittenInput::part_of(const model::Service& service) co
   if (parts_.empty())
     for (const application::Part& part : facts.application.parts)
       if (part.kind == application::PartKind::service) parts_.emplace(part.id, &part);
-  const auto found = parts_.find(service.name);
+  const auto found = parts_.find(service.declared_name());
   return found == parts_.end() ? nullptr : found->second;
 }
 

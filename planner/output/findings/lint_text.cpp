@@ -172,17 +172,15 @@ struct Indices {
   }
 };
 
-}  // namespace
-
-Terminal emit_findings_text(std::span<const text::Finding> findings, const text::Sources& sources, bool colour,
-                            std::optional<int> columns) {
+Terminal text_of_joined(const std::vector<rules::JoinedFinding>& findings, const text::Sources& sources, bool colour,
+                        std::optional<int> columns) {
   Indices indices{sources, {}};
   const Paint paint{colour};
   std::map<std::string_view, std::size_t> printed, left_out;  // positions, by rule
   FixesTold fixes;
   std::size_t excerpts = 0;
   Terminal text;
-  for (const rules::JoinedFinding& joined : hints_last(rules::join_findings(findings))) {
+  for (const rules::JoinedFinding& joined : hints_last(findings)) {
     const text::Finding& first = joined.first();
     const std::vector<rules::FurtherPosition> further = rules::further_positions(joined);
     const std::size_t before = printed[first.rule];
@@ -203,10 +201,18 @@ Terminal emit_findings_text(std::span<const text::Finding> findings, const text:
   return text;
 }
 
+}  // namespace
+
+Terminal emit_findings_text(std::span<const text::Finding> findings, const text::Sources& sources, bool colour,
+                            std::optional<int> columns) {
+  return text_of_joined(rules::join_findings(findings), sources, colour, columns);
+}
+
 Terminal emit_lint_text(std::span<const text::Finding> findings, const text::Sources& sources, bool colour,
                         std::optional<int> columns, int allowed) {
-  const Terminal text = emit_findings_text(findings, sources, colour, columns);
-  return Terminal("{}{}{}\n", text, text.empty() ? Terminal() : "\n", summary(rules::join_findings(findings), allowed));
+  const std::vector<rules::JoinedFinding> joined = rules::join_findings(findings);
+  const Terminal text = text_of_joined(joined, sources, colour, columns);
+  return Terminal("{}{}{}\n", text, text.empty() ? Terminal() : "\n", summary(joined, allowed));
 }
 
 }  // namespace planner::findings

@@ -161,13 +161,20 @@ std::string verdict_and_goals(const ReportContext& survey) {
   return result_with_goals(survey, verdict_in_a_clause(survey));
 }
 
-/// Adds "; 2 errors, 2 warnings", as far as that fits on one line of a page, whatever the terminal.
-std::string with_counts(const Report& report, const std::string& words) {
-  for (const text::Severity least : {text::Severity::warning, text::Severity::error})
-    if (const std::string counts = count_findings(report.findings, least);
-        !counts.empty() && text::width_of(words + "; " + counts) <= kRoomOfResult)
-      return words + "; " + counts;
-  return words;
+/// Adds "; 2 errors, 2 warnings" to the result, which is one line of a page, whatever the terminal. If that does not
+/// fit, a screen has the numbers at the end of what was not checked.
+void add_counts(const Report& report, bool is_short, Story& story) {
+  const auto append = [&](const std::string& counts) {
+    const bool fits = text::width_of(story.result + "; " + counts) <= kRoomOfResult;
+    if (fits && !counts.empty()) story.result += "; " + counts;
+    return fits;
+  };
+  const std::string all = count_findings(report.findings, text::Severity::warning);
+  if (all.empty() || append(all)) return;
+  const std::string errors = count_findings(report.findings, text::Severity::error);
+  append(errors);
+  Paragraph* last = is_short ? std::get_if<Paragraph>(&story.sections.back().blocks.back()) : nullptr;
+  if (last != nullptr) last->text += fmt::format(" Findings: {}.", all);
 }
 
 }  // namespace
@@ -181,10 +188,11 @@ Story report_story(const Report& report, Length length) {
   std::erase_if(sections, [](const Section& section) { return section.blocks.empty(); });
   Story story{facts.cluster.name, "",   files_words(facts.cluster, facts.file), std::move(sections),
               report.columns,     false};
-  if (facts.cluster.as_written && has_stack_rows(facts) && (facts.dump || !facts.cluster.has_layout()))
+  if (facts.cluster.has_given_stacks() && has_stack_rows(facts) && (facts.dump || !facts.cluster.has_layout()))
     story.name = text::counted(static_cast<int>(facts.stacks.size()), "stack");
   if (!facts.cluster.only_stack.empty()) story.name = facts.cluster.only_stack;
-  story.result = with_counts(report, outage ? outage->result : verdict_and_goals(survey));
+  story.result = outage ? outage->result : verdict_and_goals(survey);
+  add_counts(report, survey.is_short(), story);
   return story;
 }
 

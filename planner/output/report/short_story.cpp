@@ -123,7 +123,7 @@ Section limits_on_screen(const Report& report, const ReportContext& context) {
   Section section{"", {}, Purpose::limits};
   if (facts.dump) section.blocks = not_shown_section(*facts.dump).blocks;
   const model::Cluster& cluster = facts.cluster;
-  const bool guesses_tasks = cluster.live && cluster.as_written && !cluster.assumed.empty();
+  const bool guesses_tasks = cluster.live && cluster.has_given_stacks() && !cluster.assumed.empty();
   if ((is_all_clear(context) && context.verdict.stopped.empty()) || guesses_tasks)
     std::ranges::move(assumed_in_short(facts.cluster, facts.application), std::back_inserter(section.blocks));
   std::ranges::move(not_checked_in_short(report), std::back_inserter(section.blocks));

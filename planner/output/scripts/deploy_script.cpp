@@ -74,7 +74,7 @@ class StackLines {
     for (std::size_t i = 0; i < facts.cluster.roles.size(); ++i)
       if (const model::ServiceRole& role = facts.cluster.roles[i];
           role.store || role.server || role.proxy || role.published || role.routed)
-        servers_.insert(facts.cluster.services[i].name);
+        servers_.insert(facts.cluster.services[i].declared_name());
   }
 
   void add(const DeployedStack& stack) {

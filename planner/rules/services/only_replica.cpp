@@ -75,6 +75,7 @@ std::map<std::string, StartFirstTrial> try_start_first(const FileAndLayout& in, 
   std::optional<capacity::StackOnLayout> scheduled;
   if (in.layout.control == model::Control::centralized && !in.layout.topology.nodes.empty())
     trial.judged = &scheduled.emplace(capacity::judge_stack(in.layout, changed));
+  trial.swarm_judged = scheduled && scheduled->capacity;
   for (const text::Finding& finding : run_rules({.files = {&trial, 1}}, checks_start_first)) {
     if (finding.rule == kSlowProxyRule)
       trials[finding.place].proxy_fix = finding.help;
@@ -111,10 +112,8 @@ std::vector<text::Finding> hints_on_only_replicas(const UpdatedStack& stack, con
     const UpdatedService& each = stack.services[index];
     // A second task on another node would split the service's files between two nodes.
     if (trials.at(each.service.name).lacks_capacity && places.of(each.service).may_stay_behind()) continue;
-    std::string message = fmt::format(
-        "services.{} has 1 replica and updates stop-first: each update stops the only task, and requests fail until "
-        "the new one is ready",
-        each.service.name);
+    text::Statement message = {fmt::format("services.{} has 1 replica and updates stop-first", each.service.name),
+                               "each update stops the only task, and requests fail until the new one is ready"};
     findings.push_back(stack.hint(each, each.policy_position(), std::move(message),
                                   only_replica_help(each, trials.at(each.service.name))));
   }

@@ -13,6 +13,6 @@ using SameService = bool (*)(const model::Service&, const model::Service&);
 /// A finding for each port of `stack` that another service of `other` publishes too. At most 1,000 ports of each file
 /// are compared.
 std::vector<text::Finding> ports_taken(const stackfile::StackFile& stack, const stackfile::StackFile& other,
-                                       SameService same);
+                                       SameService same, bool one_swarm = false);
 
 }  // namespace planner::rules

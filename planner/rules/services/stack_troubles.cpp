@@ -106,9 +106,8 @@ std::optional<text::Finding> built_without_registry(std::string_view path, const
   if (!image || image->find('/') != std::string_view::npos) return std::nullopt;
   return text::Finding{
       .severity = text::Severity::warning,
-      .message = fmt::format("{} has no effect, and the image {} names no registry: nodes that did not build it "
-                             "reject each task (No such image)",
-                             path, text::shortened(*image)),
+      .message = {fmt::format("{} has no effect, and the image {} names no registry", path, text::shortened(*image)),
+                  "nodes that did not build it reject each task (No such image)"},
       .help = "push the image to a registry, and use its full name, such as registry.example/shop/api:1.4",
       .bearing = {.kind = text::Bearing::Kind::condition,
                   .clause = "every node has the image {}",

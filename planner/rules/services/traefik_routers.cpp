@@ -106,7 +106,7 @@ void add_router_findings(const RoutedService& routed, const std::vector<RouterFa
     findings.push_back(
         unless_set(fault.assumed && fault.unless.empty() && !needs.leads_to_dashboard(*fault.router),
                    {.severity = fault.unless.empty() ? text::Severity::warning : text::Severity::info,
-                    .message = fmt::format("services.{}: the {}", routed.service->name, router_words(fault)),
+                    .message = {"services." + routed.service->name, fmt::format("the {}", router_words(fault))},
                     .where = fault.where,
                     .place = routed.service->name,
                     .help = fault.help,

@@ -56,7 +56,7 @@ std::string UpdatedService::setting(std::string_view key, std::string_view value
   return fmt::format("{}.{} to {}", set_in_spec ? "update" : "update_config", key, value);
 }
 
-text::Finding UpdatedStack::hint(const UpdatedService& about, text::SourceRange where, std::string message,
+text::Finding UpdatedStack::hint(const UpdatedService& about, text::SourceRange where, text::Statement message,
                                  std::string help) const {
   const bool in_compose_file = where.file > 0 && where.file < std::ssize(files);
   return {.severity = text::Severity::info,
@@ -85,7 +85,8 @@ UpdatedStack updated_stack(const Facts& facts) {
   const yaml::YamlValue* written = facts.stack.tree.get("services");  // A decentralized plan has no stack.
   if (written == nullptr || cluster.roles.size() != cluster.services.size()) return {};
   std::map<std::string_view, const model::ServiceRole*> roles;
-  for (std::size_t i = 0; i < cluster.services.size(); ++i) roles.emplace(cluster.services[i].name, &cluster.roles[i]);
+  for (std::size_t i = 0; i < cluster.services.size(); ++i)
+    roles.emplace(cluster.services[i].declared_name(), &cluster.roles[i]);
 
   const std::vector<capacity::StackRoom> eligible = capacity::rooms_of(cluster.topology, facts.stack.services);
   UpdatedStack stack{.running = cluster.live.has_value(),

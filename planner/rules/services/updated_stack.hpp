@@ -51,7 +51,8 @@ struct UpdatedStack {
   std::span<const std::string> files = {};
 
   /// Builds a finding of severity info on the service `about`, with `help` as its fix.
-  text::Finding hint(const UpdatedService& about, text::SourceRange where, std::string message, std::string help) const;
+  text::Finding hint(const UpdatedService& about, text::SourceRange where, text::Statement message,
+                     std::string help) const;
 };
 
 /// Describes `in.stack`, the parsed stack file that is being linted. `quorums` are the replicated systems found in the

@@ -8,7 +8,13 @@
 namespace planner::rules {
 
 PartFindings::PartFindings(const Facts& facts) : facts_(facts) {
-  for (const model::Service& service : facts.cluster.services) services_.emplace(service.name, &service);
+  for (const model::Service& service : facts.cluster.services) services_.emplace(service.declared_name(), &service);
+}
+
+std::vector<std::string> services_in(const model::Cluster& cluster, const application::Part& part) {
+  if (part.kind == application::PartKind::quorum) return cluster.quorums[*part.quorum].services;
+  if (part.kind == application::PartKind::service && !part.stands_for_all) return {part.id};
+  return {};
 }
 
 text::Finding PartFindings::of(const application::PartOutcome& hit, const application::Losable& worst,
@@ -16,15 +22,15 @@ text::Finding PartFindings::of(const application::PartOutcome& hit, const applic
   const application::Part& part = *hit.part;
   const model::Cluster& cluster = facts_.cluster;
   const std::string name = application::part_name(part), why = application::why_it_stops(hit);
-  text::Finding finding{.where = cluster.where, .help = hit_fix_words(facts_, hit)};
+  text::Finding finding{
+      .where = cluster.where, .help = hit_fix_words(facts_, hit), .services = services_in(cluster, part)};
   if (!hit.outcome.stops())
-    finding.message = fmt::format("it is not known whether {} survives{}{}: {}", name,
-                                  lost.empty() ? "" : " the loss of ", lost, why);
+    finding.message = {
+        fmt::format("it is not known whether {} survives{}{}", name, lost.empty() ? "" : " the loss of ", lost), why};
   else if (lost.empty())
-    finding.message = fmt::format("{} does not work even before a loss: {}", name, why);
+    finding.message = {fmt::format("{} does not work even before a loss", name), why};
   else
-    finding.message =
-        fmt::format("losing {} {} {}: {}", lost, hit.outcome.by_choice() ? "may stop" : "stops", name, why);
+    finding.message = {fmt::format("losing {} {} {}", lost, hit.outcome.by_choice() ? "may stop" : "stops", name), why};
 
   if (part.kind == application::PartKind::quorum) {
     finding.file = cluster.quorums[*part.quorum].file;

@@ -8,6 +8,9 @@
 
 namespace planner::rules {
 
+/// Returns the services of a part, for Finding::services.
+std::vector<std::string> services_in(const model::Cluster& cluster, const application::Part& part);
+
 class PartFindings {
  public:
   /// `facts` holds the user's nodes and services, and the analysis of which failures they survive. It must outlive this

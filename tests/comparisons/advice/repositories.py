@@ -77,12 +77,12 @@ class Lint(InOwnFolder):
         stack_file("b/stack.yml", web=routed("b", "traefik.http.routers.b.middlewares=zip", ports=["8080:80"]))
         write("c/stack.yml", "services: {web: {image: c, container_name: c}}\n")
         write("cluster.toml", NODES + listed("proxy", "a", "b", "c"))
-        found = findings(".")
-        self.assertIn(("b/stack.yml", "port-clash", "warning"), found)
+        found = findings(".", code=1)
+        self.assertIn(("b/stack.yml", "port-clash", "error"), found)
         write("nodes.toml", NODES)
         given = [f"--stack={name}={name}/stack.yml" for name in ("proxy", "a", "b", "c")]
-        self.assertEqual(sorted(found), sorted(findings("nodes.toml", *given)))
-        self.assertEqual(sorted(found), sorted(findings("cluster.toml", "b/stack.yml")))
+        self.assertEqual(sorted(found), sorted(findings("nodes.toml", *given, code=1)))
+        self.assertEqual(sorted(found), sorted(findings("cluster.toml", "b/stack.yml", code=1)))
 
     def test_an_override_needs_evidence_and_must_be_found(self):
         stack_file("a/stack.aws.yml", web=OVERRIDE)

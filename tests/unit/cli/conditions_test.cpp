@@ -135,8 +135,11 @@ TEST_CASE("a goal that cannot be evaluated fails --fail-on error, in report and 
   given.folder.write("plain.yml", "version: '3.8'\nservices:\n  web: {image: shop/web:1}\n");
   given.folder.write("goal.toml", "[goals]\napplication = { node = 1 }\n" + nodes);
   CHECK(run({"report", "goal.toml", "plain.yml", "--fail-on", "error"}).code == 0);
-  CHECK(run({"report", "goal.toml", "stack.yml", "--fail-on", "error"}).code == 1);
-  CHECK(has(run({"lint", "goal.toml", "stack.yml"}).out, "application-goal-missed"));
+  // An absent env file is a condition of the goal, as it is for a stack that the spec lists.
+  const Outcome conditional = run({"report", "goal.toml", "stack.yml", "--fail-on", "error"});
+  CHECK(conditional.code == 0);
+  CHECK(has(conditional.out, "only if you put absent.env in place"));
+  CHECK(run({"lint", "goal.toml", "stack.yml"}).code == 0);
   for (const std::string goal : {"downtime = \"1h\"", "commit_latency = \"50ms\"", "capacity = { zone = 1 }"}) {
     CAPTURE(goal);
     given.folder.write("goal.toml", "[goals]\n" + goal + "\n" + nodes);

@@ -175,7 +175,7 @@ TEST_CASE("permissions of secrets and configs: decimal, where the digits are tho
         only(judge_file({"s.yml", "version: \"3.8\"\nservices:\n  s: {image: box:1, " + kind +
                                       ": [{source: k, mode: " + mode + "}]}\n" + kind + ": {k: {external: true}}\n"}),
              "file-mode-decimal");
-    return findings.empty() ? std::string() : findings[0].message;
+    return findings.empty() ? "" : findings[0].message;
   };
   CHECK(message("400").find("0620 and not 0400") != std::string::npos);
   CHECK(message("444", "configs").find("the config k gets the permissions 0674 and not 0444") != std::string::npos);

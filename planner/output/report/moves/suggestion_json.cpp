@@ -52,7 +52,7 @@ JsonText suggestion_json(const Suggestion& suggestion) {
     add_advice(quorum, topology, advice, "members");
     json["quorums"].push_back(std::move(quorum));
   }
-  if (facts.cluster.as_written) json["application"] = json_application(facts);
+  if (facts.cluster.has_given_stacks()) json["application"] = json_application(facts);
   return json_text(json) + JsonText("\n");
 }
 

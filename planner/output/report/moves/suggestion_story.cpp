@@ -207,7 +207,7 @@ Section quorum_advice_section(const rules::Facts& facts, const application::Part
   }
   const AdviceContext advised{facts.cluster.topology, found->second, part.id};
   const advice::Fix* fix = rules::fix_of(facts, part);
-  const bool said = facts.cluster.as_written && part.required;  // "What to change" already has the fix.
+  const bool said = facts.cluster.has_given_stacks() && part.required;  // "What to change" already has the fix.
   if (fix == nullptr)
     section.blocks.emplace_back(plain("Keep them where they are. No other placement on these sites survives more."));
   if (fix != nullptr && !said) {
@@ -285,7 +285,7 @@ Story suggestion_story(const Suggestion& suggestion) {
   const rules::Facts& facts = suggestion.facts;
   Story story{facts.cluster.name, "", files_words(facts.cluster, facts.file), {}};
   story.capital_titles = false;
-  if (facts.cluster.as_written) {
+  if (facts.cluster.has_given_stacks()) {
     const ReportContext context(facts, Length::details);
     story.sections = {unread_section(facts, context.length), verdict_section(context), changes_section(context, {})};
   }
@@ -305,7 +305,7 @@ Story suggestion_story(const Suggestion& suggestion) {
   for (const application::Part& part : facts.application.parts)
     if (part.kind == application::PartKind::quorum && part.members.needs > 1 && facts.cluster.has_layout())
       story.sections.push_back(quorum_advice_section(facts, part));
-  if (facts.cluster.as_written && facts.cluster.has_layout())
+  if (facts.cluster.has_given_stacks() && facts.cluster.has_layout())
     story.sections.push_back(assumed_section(facts.cluster, facts.application));
   story.sections.push_back(next_commands_section(suggestion));
   std::erase_if(story.sections, [](const Section& section) { return section.blocks.empty(); });

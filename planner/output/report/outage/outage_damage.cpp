@@ -6,6 +6,7 @@
 #include "planner/input/live/manager_trouble.hpp"
 #include "planner/input/live/node_attributes.hpp"
 #include "planner/output/report/outage/outage_parts.hpp"
+#include "planner/rules/rule.hpp"
 #include "planner/rules/wording/return_words.hpp"
 
 namespace planner::report {
@@ -104,7 +105,7 @@ void add_stopped_parts(Damage& damage) {
   const rules::Facts& facts = damage.facts;
   for (const application::Part* part : facts.verdict.stopped) {
     if (part->hindered()) continue;
-    if (part->kind == application::PartKind::service && facts.cluster.as_written &&
+    if (part->kind == application::PartKind::service && facts.cluster.has_given_stacks() &&
         is_pinned_to_down_node(facts, part->id))
       add_stopped_service(part->id, damage);
     if (part->kind == application::PartKind::quorum && part->checked() &&
@@ -130,6 +131,19 @@ std::vector<std::string> Damage::services_down() const {
 
 bool Damage::is_none() const {
   return nodes.empty() && unknown.empty() && old_entries.empty() && troubled().empty() && completed.empty();
+}
+
+const text::Finding* explanation_of(const Damage& damage, const outage::ServiceNow& service) {
+  if (!service.waits_for.empty() || service.starting) return nullptr;
+  for (const text::Finding& finding : damage.report.findings) {
+    const bool is_about_it = finding.place == service.name || std::ranges::count(finding.services, service.name) > 0;
+    const rules::Rule* rule = is_about_it ? rules::find_rule(finding.rule) : nullptr;
+    if (rule == nullptr || finding.severity != text::Severity::error || rule->harm != model::Harm::start) continue;
+    // The rules on a running Swarm say what is down, and not why. A task stays New only for lack of an address.
+    if (rules::group_of(*rule).name != "live" && service.unallocated == (rule->name == "network-too-small"))
+      return &finding;
+  }
+  return nullptr;
 }
 
 Damage damage_of(const Report& report) {

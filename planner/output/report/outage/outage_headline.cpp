@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 
 #include "planner/analysis/application/part_words.hpp"
 #include "planner/base/text/wording.hpp"
@@ -222,6 +223,16 @@ void add_reasons(const ServicesNow& troubled, Section& section) {
   section.blocks.emplace_back(std::move(paragraph));
 }
 
+void add_explanations(const Damage& damage, Section& section) {
+  std::set<const text::Finding*> said;
+  for (const outage::ServiceNow* service : damage.troubled()) {
+    if (said.size() == kReasonsQuoted) return;
+    if (const text::Finding* finding = explanation_of(damage, *service);
+        finding != nullptr && said.insert(finding).second)
+      section.blocks.emplace_back(plain(fmt::format("Error {}: {}.", finding->rule, finding->message)));
+  }
+}
+
 }  // namespace
 
 Section outage_headline(const Damage& damage) {
@@ -233,6 +244,7 @@ Section outage_headline(const Damage& damage) {
   add_completed(damage.completed, section);
   add_odd_managers(damage, section);
   add_reasons(damage.troubled(), section);
+  add_explanations(damage, section);
   for (Block& remark : remarks_section(*damage.facts.dump).blocks) section.blocks.push_back(std::move(remark));
   return section;
 }

@@ -66,6 +66,9 @@ struct Damage {
 /// Finds what is wrong now. `report` must describe a running Swarm.
 Damage damage_of(const Report& report);
 
+/// Returns the error of `lint` that says why the tasks of the service do not start, or null.
+const text::Finding* explanation_of(const Damage& damage, const outage::ServiceNow& service);
+
 /// Holds one step of "What to do now".
 struct OutageStep {
   std::string words;         // These sentences say what to do.

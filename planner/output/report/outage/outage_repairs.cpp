@@ -12,11 +12,8 @@ std::vector<Repair> repairs_of(const Report& report) {
   for (const auto& [rule, lead] : kLeads)
     for (const text::Finding& finding : report.findings) {
       if (finding.rule != rule) continue;
-      const std::size_t end = std::min(finding.help.find(": docker node "), finding.help.size());
-      const bool has_command = end < finding.help.size();
-      repairs.push_back({{finding.message + ".", lead, "", 0},
-                         finding.help.substr(0, end),
-                         has_command ? finding.help.substr(end + 2) : ""});
+      repairs.push_back(
+          {{finding.message + ".", lead, "", 0}, std::string(finding.help.head()), std::string(finding.help.tail())});
     }
   return repairs;
 }

@@ -3,6 +3,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include "planner/base/text/shell_word.hpp"
@@ -80,15 +81,24 @@ OutageStep restarted_step(const ServicesNow& services) {
 OutageSteps service_steps(const Damage& damage) {
   OutageSteps steps;
   ServicesNow failing;
+  std::map<const text::Finding*, ServicesNow> explained;
   for (const outage::ServiceNow* service : damage.troubled()) {
     const bool waits_for_node =
         !service->waits_for.empty() || (service->error.empty() && !service->unallocated && service->left);
     if (rules::waits_for_its_data(*service)) continue;
+    // Where Docker gives a reason, the fix for that reason has a command.
+    const bool lacks_reason = service->unallocated || rules::cause_of(*service) == nullptr;
+    const text::Finding* finding = lacks_reason && !service->is_stranded() ? explanation_of(damage, *service) : nullptr;
     if (service->given_up)
       steps.push_back(given_up_step(*service));
+    else if (finding != nullptr)
+      explained[finding].push_back(service);
     else if (!waits_for_node)
       failing.push_back(service);
   }
+  for (const auto& [finding, services] : explained)
+    steps.push_back(
+        {fmt::format("Fix for {}: {}.", few_names(service_names(services)), finding->help), "", "", services});
   std::stable_partition(failing.begin(), failing.end(),
                         [](const auto* service) { return rules::cause_of(*service) != nullptr; });
   for (const ServicesNow& group : by_cause(failing)) steps.push_back(fix_step(group));

@@ -189,13 +189,21 @@ void add_lines_of_hazards(const rules::Facts& facts, std::vector<AdviceStep>& ad
         advice::merge(step.advice.edit, file_edits::change_for_hazard(input, hazard));
 }
 
-ServicesByFix services_with_conditions(const rules::Facts& facts, const ProxyAdvice& proxy) {
+/// Leaves out the conditions that come from an error in `findings`, which has a step of its own.
+ServicesByFix services_with_conditions(const rules::Facts& facts, const ProxyAdvice& proxy,
+                                       const std::vector<text::Finding>& findings) {
+  std::set<std::pair<std::string, std::string>> errors;  // Each pair has a rule and a service.
+  for (const text::Finding& finding : findings) {
+    const rules::Rule* rule = finding.severity == text::Severity::error ? rules::find_rule(finding.rule) : nullptr;
+    if (rule != nullptr && !rule->in_story) errors.emplace(finding.rule, finding.place);
+  }
   std::set<std::pair<std::string, std::string>> told;  // Each pair has a part and the clause of a condition.
   for (const auto& [part, condition] : application::conditions_of(facts.cluster, facts.application))
     if (!part.empty()) told.emplace(part, condition.clause);
   ServicesByFix by_fix;
   for (const model::Hazard& hazard : facts.cluster.hazards)
-    if (!hazard.fix.empty() && !proxy.covers(hazard) && told.erase({hazard.service, hazard.condition.clause}) > 0)
+    if (!hazard.fix.empty() && !proxy.covers(hazard) && !errors.contains({hazard.rule, hazard.service}) &&
+        told.erase({hazard.service, hazard.condition.clause}) > 0)
       by_fix[hazard.fix].push_back(hazard.service);
   return by_fix;
 }
@@ -289,7 +297,7 @@ std::vector<FixLines> settling_lines(const model::Cluster& cluster, const applic
   if (lines.empty()) return {};
   if (part.kind == application::PartKind::database)
     return {{"Add this line to the spec:", "", "toml", std::move(lines)}};
-  if (cluster.as_written || cluster.joins_stacks)
+  if (cluster.prefers_labels() && !cluster.only_runs())
     return {{"To declare it, adapt this and add it to deploy.labels of each of its services:", "", "yaml",
              std::move(lines)}};
   if (cluster.live) return {{"To declare it, adapt and run:", "", "sh", std::move(lines)}};
@@ -426,7 +434,8 @@ std::vector<AdviceStep> advice_steps(const ReportContext& context, const std::ve
   add_heartbeat_fix(context.facts, advice);
   if (context.verdict.weakest == nullptr || goals_promise_application(context)) {
     add_label_step(context.facts, advice);
-    add_hazard_fixes(services_with_conditions(context.facts, proxy), "that removes a condition of the verdict", advice);
+    add_hazard_fixes(services_with_conditions(context.facts, proxy, findings),
+                     "that removes a condition of the verdict", advice);
   }
   add_errors(context, findings, advice);
   add_remarks(findings, advice);

@@ -22,13 +22,12 @@ namespace {
 
 /// Returns a deploy command for each stack, in command-line order, because a stack may need an earlier one's networks.
 std::vector<std::string> deploy_commands(const model::Cluster& cluster) {
-  const std::string unnamed = cluster.joins_stacks ? std::string(model::kUnknownStack) : cluster.as_written->stack;
   std::vector<std::string> commands;
   for (const model::StackSource& stack : cluster.stacks) {
     if (!cluster.only_stack.empty() && stack.name != cluster.only_stack) continue;
     std::vector<std::string> words{"docker", "stack", "deploy"};
     for (const std::string& file : model::files_of(cluster, stack)) words.insert(words.end(), {"-c", file});
-    words.push_back(stack.name.empty() ? unnamed : stack.name);
+    words.push_back(stack.name);
     commands.push_back(text::shell_command(words));
   }
   return commands;
@@ -100,7 +99,7 @@ class DeploySteps {
   }
 
   std::string stack_of(const NewRecipe& recipe) const {
-    return !recipe.stack.empty() ? recipe.stack : cluster_.as_written ? cluster_.as_written->stack : cluster_.name;
+    return recipe.stack.empty() ? model::implied_stack(cluster_) : recipe.stack;
   }
 
   void add_storage() {
@@ -149,9 +148,9 @@ class DeploySteps {
 
   void add_labels_of_spec() {
     const std::string spec = text::shell_word(facts_.file), plan = "swarmplan plan " + spec + facts_.typed.variables;
-    if (!cluster_.as_written && record_.labels.empty()) add("Write the plan:", {plan});
+    if (!cluster_.has_given_stacks() && record_.labels.empty()) add("Write the plan:", {plan});
     if (record_.labels.empty()) return;
-    if (cluster_.as_written)
+    if (cluster_.has_given_stacks())
       add("Label the nodes. On a manager, run:", {fmt::format("swarmplan labels {} | bash", spec)});
     else
       add("Write the plan. If the Swarm already runs, label its nodes:", {plan, "plan/labels.sh"});
@@ -229,7 +228,7 @@ class DeploySteps {
     }
     if (commands.empty()) return;
     std::string words = "Start the new database alone. Export the variables of your deploy first.";
-    if (!cluster_.as_written && cluster_.network.mtu)
+    if (!cluster_.has_given_stacks() && cluster_.network.mtu)
       words +=
           " Also copy the `driver_opts` of its network from the plan into its file, because Docker never changes "
           "a network.";
@@ -256,11 +255,11 @@ class DeploySteps {
   }
 
   void add_deploy() {
-    if (!cluster_.as_written) return add("Deploy as plan/NEXT.md says.");
+    if (!cluster_.has_given_stacks()) return add("Deploy as plan/NEXT.md says.");
     std::string words = record_.recipes.empty() ? "Deploy." : "From now on, deploy with all of these files.";
     if (facts_.typed.variables.find("--env-file") != std::string::npos)
       words += " Export your variables first, because Docker does not read their file.";
-    if (cluster_.as_written->stack == model::kUnknownStack && record_.recipes.empty() && record_.moves.empty())
+    if (model::implied_stack(cluster_) == model::kUnknownStack && record_.recipes.empty() && record_.moves.empty())
       words += " STACK is the name of your stack.";
     add(std::move(words), deploy_commands(cluster_));
   }
@@ -312,7 +311,8 @@ Section before_deploy_section(const rules::Facts& facts, const FixRecord& record
 
 std::string before_deploy_page(const rules::Facts& facts, const FixRecord& record) {
   DeploySteps steps(facts, record);
-  const bool lacks_name = facts.cluster.as_written && facts.cluster.as_written->stack == model::kUnknownStack;
+  const bool lacks_name =
+      facts.cluster.has_given_stacks() && model::implied_stack(facts.cluster) == model::kUnknownStack;
   const std::string start = fmt::format(
       "{}Follow these steps in their order, and stop if a command fails. For a stack that has never run, skip those "
       "that stop, save, remove and restore. {}Delete this file when you are done.",

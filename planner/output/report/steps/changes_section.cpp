@@ -51,7 +51,7 @@ bool knows_main_service(const rules::Facts& facts) {
   const application::Application& all = facts.application;
   std::set<std::string_view> proxies;
   for (std::size_t i = 0; i < facts.cluster.roles.size(); ++i)
-    if (facts.cluster.roles[i].proxy) proxies.insert(facts.cluster.services[i].name);
+    if (facts.cluster.roles[i].proxy) proxies.insert(facts.cluster.services[i].declared_name());
   const auto is_main = [&](std::size_t index) {
     const application::Part& part = all.parts[index];
     return part.required && !part.service.store && !proxies.contains(part.id);
@@ -72,7 +72,7 @@ std::string optional_hint(const ReportContext& context) {
   });
   if (weak == context.verdict.weaknesses.end() || !knows_main_service(context.facts)) return "";
   const application::Part& part = *weak->hit.part;
-  const auto service = std::ranges::find(cluster.services, part.id, &model::Service::name);
+  const auto service = std::ranges::find(cluster.services, part.id, &model::Service::declared_name);
   const model::ServiceRole& role = cluster.roles[static_cast<std::size_t>(service - cluster.services.begin())];
   const auto is_external = [&](const model::Attachment& network) {
     const auto defined = std::ranges::find(cluster.objects.networks, *network.name, &yaml::YamlField::key);

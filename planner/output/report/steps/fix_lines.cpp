@@ -118,8 +118,8 @@ std::string anchor_words(const std::vector<std::string>& names) {
 std::string file_words(const file_edits::WrittenInput& input, int file) {
   const model::Cluster& cluster = input.cluster;
   const std::string& path = cluster.compose_source.files[at(file)];
-  if (!cluster.joins_stacks || !input.has_several_stacks(file)) return path;
-  const std::string& stack = cluster.stacks[cluster.compose[at(file - 1)].stack].name;
+  if (!input.has_several_stacks(file)) return path;
+  const std::string& stack = cluster.stacks[cluster.compose[at(file - 1)].stack].prefix;
   return fmt::format("a copy of {} that only {} uses", path, stack.empty() ? "this stack" : "the stack " + stack);
 }
 

@@ -58,7 +58,7 @@ class LabelSetter {
       const model::Pool& pool = topology.pools[run.pool];
       if (pool.down || pool.availability != model::Availability::active) continue;
       for (const model::NodeIndex node : IndexRange(run.first, run.count))
-        if (cluster_.has_layout() || std::ranges::binary_search(cluster_.as_written->hosts, topology.nodes[node].id))
+        if (cluster_.has_layout() || std::ranges::binary_search(cluster_.named_hosts, topology.nodes[node].id))
           by_turn.emplace(turns[pool.place]++, topology.nodes[node].id);
     }
     std::vector<std::string> names;
@@ -78,14 +78,14 @@ class LabelSetter {
 
 std::vector<std::string> label_commands(const rules::Facts& facts, const std::set<std::string>& keys) {
   const model::Cluster& cluster = facts.cluster;
-  if (!cluster.as_written || cluster.as_written->labels.empty()) return {};
+  if (cluster.asked_labels.empty()) return {};
   const std::set<std::size_t> quorums = application::required_quorums(facts.application);
   std::map<std::string_view, const application::Part*> needed;
   for (const application::Part& part : facts.application.parts)
     if (part.kind == application::PartKind::service && application::counts_for_verdict(part, quorums))
       needed.emplace(part.id, &part);
   LabelSetter setter(cluster);
-  for (const model::AskedLabels& asked : cluster.as_written->labels) {
+  for (const model::AskedLabels& asked : cluster.asked_labels) {
     const auto name = std::ranges::find_if(asked.services, [&](const auto& each) { return needed.contains(each); });
     const auto is_wanted = [&](const std::string& label) { return keys.contains(label.substr(0, label.find('='))); };
     if (name == asked.services.end() || (!keys.empty() && std::ranges::none_of(asked.labels, is_wanted))) continue;

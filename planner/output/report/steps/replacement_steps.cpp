@@ -37,8 +37,8 @@ std::vector<std::string> removal_clauses(const file_edits::WrittenInput& input, 
 /// Says how to deploy the recipe if no spec lists the stack files.
 std::string deploy_clause(const model::Cluster& cluster, const advice::RecipeUse& recipe) {
   const std::string file = text::shell_word(fmt::format("{}/{}", recipe.folder, stackfile::kRecipeStackFile));
-  if (!cluster.as_written) return fmt::format("deploy {} with it", file);
-  const std::string_view stack = cluster.services[recipe.replacement.service].stack();
+  if (!cluster.has_given_stacks()) return fmt::format("deploy {} with it", file);
+  const std::string_view stack = cluster.services[recipe.replacement.service].stack;
   return fmt::format("name {} as the last file for swarmplan and for docker stack deploy{}", file,
                      stack.empty() ? "" : fmt::format(", as a file of the stack {}", stack));
 }
@@ -74,7 +74,7 @@ std::vector<FixLines> ReplacementSteps::recipe_for(const advice::Replacement& re
   std::vector<FixLines> steps;
   if (replacement.changes_product) steps.push_back({std::string(stackfile::kFromMySqlToMariaDb)});
   for (const auto& [file, changes] : draft.stacks)
-    if (cluster_.joins_stacks && input_.has_several_stacks(file))
+    if (input_.has_several_stacks(file))
       steps.push_back(
           {fmt::format("Several stacks have the file {}. If this stack has no copy yet, make one in the same folder, "
                        "and list it in place of that file. Then name the copy after --in.",
@@ -86,7 +86,7 @@ std::vector<FixLines> ReplacementSteps::recipe_for(const advice::Replacement& re
                    "sh",
                    {advice::command_for(cluster_, replacement).line}});
   std::vector<std::string> clauses = removal_clauses(input_, draft, replacement);
-  if (cluster_.as_written || cluster_.live) clauses.push_back(deploy_clause(cluster_, change.recipes.front()));
+  if (!cluster_.is_planned()) clauses.push_back(deploy_clause(cluster_, change.recipes.front()));
   steps.push_back({fmt::format("Then {}.", text::join(clauses, ", and "))});
   std::ranges::move(lines_of(input_, change, draft), std::back_inserter(steps));
   if (!draft.obstacle.empty()) steps.push_back({fmt::format("For the recipe, {}.", draft.obstacle)});
@@ -118,7 +118,7 @@ void ReplacementSteps::add_single_task(const advice::Replacement& replacement, s
         {fmt::format("As one pinned task, {0} {1} its data, but the application stops with its node. If "
                      "that node never returns, only a backup has the data.",
                      service.name, part.service.pinned ? "keeps" : "would keep")});
-  if (cluster_.live && !cluster_.as_written) return;
+  if (cluster_.only_runs()) return;
   const file_edits::StorageMove storage_move = storage_.plan_move(replacement.service);
   if (!storage_move.obstacle.empty() && is_last_option)
     steps.push_back(
@@ -137,7 +137,7 @@ std::vector<FixLines> ReplacementSteps::instead_of(const advice::Replacement& re
 }
 
 std::vector<FixLines> ReplacementSteps::sharing_data_of(const std::vector<std::string>& services) {
-  if (cluster_.control != model::Control::centralized || (cluster_.live && !cluster_.as_written)) return {};
+  if (cluster_.control != model::Control::centralized || cluster_.only_runs()) return {};
   advice::Edit change;
   std::vector<FixLines> remarks;
   for (const std::string& name : services) {

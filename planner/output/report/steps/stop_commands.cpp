@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/input/stackfile/kept_data.hpp"
 #include "planner/input/stackfile/stack.hpp"
@@ -51,11 +52,9 @@ std::vector<const model::Service*> possible_clients(const model::Cluster& cluste
 
 std::vector<std::string> running_names(const model::Cluster& cluster, const FixRecord& record,
                                        const std::string& service) {
-  const std::string& stack = cluster.as_written ? cluster.as_written->stack : cluster.name;
   const auto parts = record.zone_parts.find(service);
   std::vector<std::string> names = parts == record.zone_parts.end() ? std::vector{service} : parts->second;
-  if (!cluster.joins_stacks)
-    for (std::string& name : names) name = stackfile::deployed_name(stack, name);
+  for (std::string& name : names) name = model::name_in_swarm(cluster, name);
   return names;
 }
 

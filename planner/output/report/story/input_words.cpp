@@ -45,13 +45,13 @@ std::string input_words(const rules::Facts& facts, bool lint) {
   if (facts.cluster.has_layout()) words.push_back(layout_words(facts) + facts.typed.parts);
   const model::Cluster& cluster = facts.cluster;
   if (!facts.typed.folder.empty()) words.push_back(typed_file(facts.typed.folder));
-  for (std::size_t i = 0; cluster.as_written && facts.typed.folder.empty() && i < cluster.compose.size(); ++i) {
+  for (std::size_t i = 0; cluster.has_given_stacks() && facts.typed.folder.empty() && i < cluster.compose.size(); ++i) {
     const model::StackSource& stack = cluster.stacks[cluster.compose[i].stack];
     const std::string file = typed_file(cluster.compose[i].name);
     const bool merged = lint && stack.files.size() > 1;
-    words.push_back(!stack.name.empty() ? fmt::format("--stack {}={}", stack.name, file)
-                    : merged            ? "-c " + file
-                                        : file);
+    words.push_back(!stack.prefix.empty() ? fmt::format("--stack {}={}", stack.name, file)
+                    : merged              ? "-c " + file
+                                          : file);
   }
   if (!lint && !cluster.only_stack.empty()) words.push_back(text::shell_command({"--stack", cluster.only_stack}));
   return fmt::format("{}{}{}{}", fmt::join(words, " "), facts.typed.places, facts.typed.variables,
@@ -68,7 +68,8 @@ std::string migrate_command(const rules::Facts& facts, const std::string& target
 std::string files_words(const model::Cluster& cluster, const std::string& file) {
   constexpr std::size_t kFilesInTitle = 4;
   std::vector<std::string> files;
-  if (cluster.as_written) std::ranges::transform(cluster.compose, std::back_inserter(files), &model::ComposeFile::name);
+  if (cluster.has_given_stacks())
+    std::ranges::transform(cluster.compose, std::back_inserter(files), &model::ComposeFile::name);
   if (files.size() > kFilesInTitle) files = {text::counted(static_cast<int>(files.size()), "stack file")};
   if (cluster.has_layout()) files.insert(files.begin(), file == "-" ? "standard input" : file);
   return fmt::to_string(fmt::join(files, ", "));

@@ -156,7 +156,7 @@ Section assumed_section(const model::Cluster& cluster, const application::Applic
     return part.basis.assumed && !assumed_words(cluster, part).empty();
   };
   if (std::ranges::any_of(application.parts, is_recognised))
-    sentences.push_back(cluster.as_written || cluster.live
+    sentences.push_back(!cluster.is_planned()
                             ? "If that is wrong for a cluster, give its services the labels swarmplan.quorum=NAME and "
                               "swarmplan.needs=N."
                             : "If that is wrong for a cluster, declare it in [quorums.NAME] of the spec; `needs = 1` "

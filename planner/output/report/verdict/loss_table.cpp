@@ -269,14 +269,21 @@ Table loss_table(const ReportContext& survey) {
   return table;
 }
 
-/// The worst of each row, and of the parts that have no column.
+/// The worst of each row, and of the parts that have no column. The managers have their own column, and tasks keep
+/// running without them.
 void add_application_column(const ReportContext& survey, Table& table) {
   const application::Verdict& verdict = survey.verdict;
+  const bool has_managers = verdict.parts.front()->kind == application::PartKind::swarm;
+  bool keeps_running = false;  // after the loss of any one node
   table.head.insert(table.head.begin() + 1, "application");
   for (std::size_t row = 0; row < table.rows.size(); ++row) {
     State state = !verdict.stopped.empty() ? State::stops : !verdict.unchecked.empty() ? State::unknown : State::works;
-    for (const State each : table.fates[row]) state = std::max(state, each);
-    table.rows[row].emplace(table.rows[row].begin() + 1, word_for(state));
+    const std::span<const State> fates = table.fates[row];
+    for (const State each : fates.subspan(has_managers ? 1 : 0)) state = std::max(state, each);
+    const bool only_managers = has_managers && state == State::works && fates.front() >= State::may_stop;
+    if (has_managers) state = std::max(state, fates.front());
+    table.rows[row].emplace(table.rows[row].begin() + 1, only_managers ? "keeps running" : word_for(state));
+    keeps_running = keeps_running || (row == 0 && only_managers);
     table.fates[row].insert(table.fates[row].begin(), state);
   }
   std::set<std::string> nodes;
@@ -286,7 +293,7 @@ void add_application_column(const ReportContext& survey, Table& table) {
     if (weak.hit.outcome.state == State::stops) nodes.insert(weak.lost.begin(), weak.lost.end());
     named = named && names_the_loss(survey, weak);
   }
-  if (nodes.empty() || !verdict.stopped.empty()) return;
+  if (nodes.empty() || !verdict.stopped.empty() || keeps_running) return;
   const std::string names = text::join({nodes.begin(), nodes.end()}, " or ");
   const bool fits = text::width_of(names) <= kNamesInACell;
   if (survey.is_short() && !(named && fits)) return;

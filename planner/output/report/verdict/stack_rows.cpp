@@ -7,6 +7,7 @@
 #include <map>
 #include <set>
 
+#include "planner/analysis/capacity/capacity_words.hpp"
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/output/report/story/application_words.hpp"
@@ -194,7 +195,7 @@ Section stacks_headline(const ReportContext& context) {
   if (const model::FailureDomain* zone = only_zone(context))
     words += fmt::format(" Losing {} stops everything.", zone->id);
   if (context.facts.capacity && context.facts.capacity->now.fits == capacity::Fits::no)
-    words += " Some tasks do not fit on the nodes even now.";
+    words += fmt::format(" Even now, {}.", capacity::shortage_clause(context.facts.capacity->now));
   section.blocks.emplace_back(
       Paragraph{words.substr(words.starts_with(' ') ? 1 : 0), text::upper(sentence(shown)), "", 0});
 

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "planner/analysis/capacity/capacity_words.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/output/report/verdict/goal_headlines.hpp"
 #include "planner/output/report/verdict/stack_rows.hpp"
@@ -57,7 +58,8 @@ std::string verdict_in_a_clause(const ReportContext& context) {
   if (has_stack_rows(facts) && facts.unless_shared.paths.empty()) return stacks_in_a_clause(context);
   if (!facts.compose_errors.empty()) return "the services could not be read";
   if (!verdict.stopped.empty()) return stopped_clause(verdict);
-  if (facts.capacity && facts.capacity->now.fits == capacity::Fits::no) return "some tasks do not fit on the nodes";
+  if (facts.capacity && facts.capacity->now.fits == capacity::Fits::no)
+    return capacity::shortage_clause(facts.capacity->now);
   if (model::count_roles(facts.cluster.topology).total() == 1) return "stops if its only node fails";
   if (!facts.unless_shared.paths.empty()) return "survives only if all nodes share its storage";
   const auto weak = std::ranges::find_if_not(

@@ -219,7 +219,7 @@ bool has_node_names(const ReportContext& context, const Weakness& weak) {
   const model::Cluster& cluster = context.facts.cluster;
   if (cluster.has_layout()) return weak.hit.part->fatal.nodes.size() >= weak.lost.size();
   return std::ranges::all_of(
-      weak.lost, [&](const std::string& name) { return std::ranges::binary_search(cluster.as_written->hosts, name); });
+      weak.lost, [&](const std::string& name) { return std::ranges::binary_search(cluster.named_hosts, name); });
 }
 
 std::string largest_losses(const ReportContext& context) {

@@ -11,13 +11,14 @@ std::vector<text::Finding> check(const AllowanceInFile& in) {
   const text::Allowance& allowance = in.allowance;
   if (const std::string_view day = wrong_day_of(allowance); !day.empty())
     return {{.severity = text::Severity::warning,
-             .message = fmt::format("\"until {}\" ends nothing: {} stays allowed for ever", day, allowance.rule),
+             .message = {fmt::format("\"until {}\" ends nothing", day),
+                         fmt::format("{} stays allowed for ever", allowance.rule)},
              .help = "write the last day as year, month and day: until 2027-01-31"}};
   if (!allowance.rule.empty()) return {};
   return {
       {.severity = text::Severity::warning,
-       .message = fmt::format("\"{}\" silences nothing: it is not of the form # swarmplan: allow RULE because REASON",
-                              allowance.text),
+       .message = {fmt::format("\"{}\" silences nothing: it is not of the form # swarmplan", allowance.text),
+                   "allow RULE because REASON"},
        .help =
            "write # swarmplan: allow RULE because REASON, all on one line, or start the comment with another word"}};
 }

@@ -18,10 +18,10 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
     const std::string driver = volume->driver->empty() ? "PLUGIN" : *volume->driver;
     findings.push_back(unless_set(
         mount.type.is_assumed() || mount.source.is_assumed() || volume->assumed_own,
-        {.message =
-             fmt::format("services.{} mounts the cluster volume {}, which docker stack deploy does not create: its "
-                         "tasks stay pending for ever",
-                         in.service.name, *mount.source),
+        {.message = text::service_that(
+             in.service.name,
+             {fmt::format("mounts the cluster volume {}, which docker stack deploy does not create", *mount.source),
+              "its tasks stay pending for ever"}),
          .where = mount.where,
          .help = fmt::format("docker volume create --driver {} --type mount --sharing all --scope multi {}, then "
                              "external: true and name: {} on the volume",
@@ -38,6 +38,7 @@ extern const Rule rule{
     .name = "cluster-volume-missing",
     .severity = text::Severity::error,
     .harm = model::Harm::start,
+    .fix_has_command = true,
     .page = page,
     .check = check,
 };

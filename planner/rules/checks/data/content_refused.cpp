@@ -13,14 +13,14 @@ void check_objects(std::string_view section, const std::vector<stackfile::StackO
                    std::vector<text::Finding>& findings) {
   for (const stackfile::StackObject& object : objects) {
     if (!object.bytes || (*object.bytes > 0 && *object.bytes <= most)) continue;
-    findings.push_back(unless_set(
-        object.file.is_assumed() || object.assumed_own,
-        {.message = fmt::format("{}.{}: {} has {} bytes, but Swarm accepts 1 to {}: docker stack deploy stops there, "
-                                "after it has created the networks",
-                                section, object.key, text::shortened(*object.file), *object.bytes, most),
-         .where = object.file.where,
-         .help = *object.bytes == 0 ? "put content into the file, or remove the object"
-                                    : "split it into several, or put it into the image or a volume"}));
+    findings.push_back(
+        unless_set(object.file.is_assumed() || object.assumed_own,
+                   {.message = {fmt::format("{}.{}: {} has {} bytes, but Swarm accepts 1 to {}", section, object.key,
+                                            text::shortened(*object.file), *object.bytes, most),
+                                "docker stack deploy stops there, after it has created the networks"},
+                    .where = object.file.where,
+                    .help = *object.bytes == 0 ? "put content into the file, or remove the object"
+                                               : "split it into several, or put it into the image or a volume"}));
   }
 }
 

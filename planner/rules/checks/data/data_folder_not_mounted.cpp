@@ -35,9 +35,9 @@ text::Finding without_volume(const model::Service& service) {
   static constexpr std::array<std::string_view, 1> kSaysTheSame{"application-lost-with-domain"};
   return {
       .severity = text::Severity::warning,
-      .message =
-          fmt::format("services.{} runs {} without a named volume: it loses all its data at each restart or update",
-                      service.name, catalogue::database_served(service)),
+      .message = {fmt::format("services.{} runs {} without a named volume", service.name,
+                              catalogue::database_served(service)),
+                  "it loses all its data at each restart or update"},
       .where = service.where,
       .place = service.name,
       .help =
@@ -48,15 +48,17 @@ text::Finding without_volume(const model::Service& service) {
 
 text::Finding beside_volume(const model::Service& service, const stackfile::KeptData& data) {
   const std::string& refusal = data.refusal;
-  return {.severity = text::Severity::warning,
-          .message = fmt::format("services.{}: {}, {}", service.name, data.what,
-                                 refusal.empty() ? "so it loses its data at each restart or update" : "and " + refusal),
-          .where = service.volumes.front().where,
-          .place = service.name,
-          .help = fmt::format("mount the volume at {}; {}", data.missing_mount,
-                              refusal.empty()
-                                  ? "if the service already runs, save its data first"
-                                  : "if it has data of an older release, name that release in the tag instead")};
+  return {
+      .severity = text::Severity::warning,
+      .message = {"services." + service.name,
+                  fmt::format("{}, {}", data.what,
+                              refusal.empty() ? "so it loses its data at each restart or update" : "and " + refusal)},
+      .where = service.volumes.front().where,
+      .place = service.name,
+      .help =
+          fmt::format("mount the volume at {}; {}", data.missing_mount,
+                      refusal.empty() ? "if the service already runs, save its data first"
+                                      : "if it has data of an older release, name that release in the tag instead")};
 }
 
 std::vector<text::Finding> check(const FileAndLayout& in) {

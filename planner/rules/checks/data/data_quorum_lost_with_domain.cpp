@@ -67,7 +67,8 @@ text::Finding QuorumCheck::finding(std::string_view level, const std::vector<std
                        .file = quorum.file,
                        .where = quorum.where,
                        .place = ids.front(),
-                       .help = part_fix_words(facts, part)};
+                       .help = part_fix_words(facts, part),
+                       .services = quorum.services};
   if (outcome.cause == application::Cause::partition) result.message += "; the others are cut off from each other";
   if (ids.size() > 1)
     result.message += fmt::format("; it is also at risk from the loss of {}",
@@ -122,12 +123,6 @@ std::vector<text::Finding> check(const Facts& facts) {
   return findings;
 }
 
-/// Checks a stack file that is given with a spec or a dump, as if it were deployed there.
-std::vector<text::Finding> check_file(const FileAndLayout& in) {
-  if (in.facts == nullptr || quorums_of(in.stack, in.layout.quorums).size() == in.layout.quorums.size()) return {};
-  return check(*in.facts);
-}
-
 }  // namespace
 
 extern const RulePage page;  // data_quorum_lost_with_domain.md
@@ -141,7 +136,6 @@ extern const Rule rule{
     .on_all_stacks = true,
     .page = page,
     .check = check,
-    .also = check_file,
 };
 
 }  // namespace planner::rules::data_quorum_lost_with_domain

@@ -67,11 +67,10 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
     if (counted.members <= counted.needs || left >= counted.needs) continue;
     findings.push_back(
         {.severity = text::Severity::warning,
-         .message = fmt::format("{} needs {} of its {} members, and Swarm may put {} on one node: if that node fails, "
-                                "the cluster {}",
-                                cluster_words(counted.quorum), counted.needs, counted.members,
-                                left == 0 ? "all of them" : fmt::format("{} of them", together),
-                                without_quorum_words(counted.quorum)),
+         .message = {fmt::format("{} needs {} of its {} members, and Swarm may put {} on one node",
+                                 cluster_words(counted.quorum), counted.needs, counted.members,
+                                 left == 0 ? "all of them" : fmt::format("{} of them", together)),
+                     fmt::format("if that node fails, the cluster {}", without_quorum_words(counted.quorum))},
          .where = counted.quorum.where,
          .place = counted.services.front()->name,
          .help = help_for(counted)});

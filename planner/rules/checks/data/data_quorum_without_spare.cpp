@@ -14,11 +14,12 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
     const bool raised = counted.needs > counted.members / 2 + 1;
     findings.push_back(
         {.severity = text::Severity::warning,
-         .message =
-             fmt::format("{} has {} and needs {}: {} it {}", cluster_words(counted.quorum),
-                         text::counted(counted.members, "member"), counted.needs,
+         .message = {fmt::format("{} has {} and needs {}", cluster_words(counted.quorum),
+                                 text::counted(counted.members, "member"), counted.needs),
+                     fmt::format(
+                         "{} it {}",
                          counted.members < counted.needs ? "even with all of them up," : "if any one of them fails,",
-                         without_quorum_words(counted.quorum)),
+                         without_quorum_words(counted.quorum))},
          .where = counted.quorum.where,
          .place = counted.services.front()->name,
          .help = raised ? fmt::format("run {} members on different nodes, or set it to need only a majority",

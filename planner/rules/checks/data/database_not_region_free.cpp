@@ -27,13 +27,15 @@ std::vector<text::Finding> check(const Facts& facts) {
   const catalogue::DatabaseEngine& engine = *catalogue::find_database_engine(database->engine);
   const std::optional<InOneRegion> data = in_one_region(facts.cluster, database->regions);
   if (engine.region_free || !data) return {};
-  return {{.severity = text::Severity::warning,
-           .message = fmt::format("{} lies in one region{}, the plan has {}: {} ask it from afar, and when that region "
-                                  "is down all of them are without their records",
-                                  engine.product, data->region, data->regions, data->nodes),
-           .where = database->where,
-           .help = "give it a standby in another region, name both in database.regions, and set database.failover" +
-                   alternatives(facts.cluster)}};
+  return {
+      {.severity = text::Severity::warning,
+       .message = {fmt::format("{} lies in one region{}, the plan has {}", engine.product, data->region, data->regions),
+                   fmt::format(
+                       "{} ask it from afar, and when that region is down all of them are without their records",
+                       data->nodes)},
+       .where = database->where,
+       .help = "give it a standby in another region, name both in database.regions, and set database.failover" +
+               alternatives(facts.cluster)}};
 }
 
 }  // namespace

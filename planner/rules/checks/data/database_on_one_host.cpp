@@ -17,10 +17,10 @@ std::vector<text::Finding> check(const Facts& facts) {
   if (nodes.count < 2) return {};
   const catalogue::DatabaseEngine& engine = *catalogue::find_database_engine(database->engine);
   return {{.severity = text::Severity::warning,
-           .message =
-               fmt::format("all services ask one {}{} that you run yourselves: when it is down, so is what runs on {}",
-                           engine.product, database->host.empty() ? "" : fmt::format(", {},", database->host),
-                           text::counted(nodes.count, model::name_of(nodes.role))),
+           .message = {fmt::format("all services ask one {}{} that you run yourselves", engine.product,
+                                   database->host.empty() ? "" : fmt::format(", {},", database->host)),
+                       fmt::format("when it is down, so is what runs on {}",
+                                   text::counted(nodes.count, model::name_of(nodes.role)))},
            .where = database->where,
            .help = "a managed one, or a cluster of it behind one address with what fails over; if that is what the "
                    "address is, name its places in `regions` and set failover = \"automatic\""}};

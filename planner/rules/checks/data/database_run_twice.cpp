@@ -22,27 +22,25 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   if (!systems::is_database_without_replication(service)) return {};
   if (service.mode == "global" && service.constraints.empty() && (in.room == nullptr || in.room->nodes > 1))
     return {{.severity = text::Severity::warning,
-             .message = fmt::format("services.{} runs {} on each node that it may use: each task is a separate "
-                                    "database, and clients reach any of them",
-                                    service.name, database),
+             .message = {fmt::format("services.{} runs {} on each node that it may use", service.name, database),
+                         "each task is a separate database, and clients reach any of them"},
              .where = service.mode.where,
              .help = "run one replica, and pin it to the node that has the data"}};
   if (service.mode != "replicated") return {};
   if (service.replicas.value_or(1) > 1)
     return {
         {.severity = text::Severity::warning,
-         .message = fmt::format("services.{} runs {} {} times: tasks with one volume damage each other's files, and "
-                                "those with their own are different databases behind one name",
-                                service.name, database, service.replicas.value_or(1)),
+         .message = {fmt::format("services.{} runs {} {} times", service.name, database, service.replicas.value_or(1)),
+                     "tasks with one volume damage each other's files, and those with their own are different "
+                     "databases behind one name"},
          .where = service.replicas.where,
          .help = "run one replica; for several servers, write one service for each and set up the database's own "
                  "replication"}};
   if (service.replicas.value_or(1) == 1 && service.update_order() == "start-first" && keeps_data(service))
     return {
         {.severity = text::Severity::warning,
-         .message = fmt::format("services.{} starts {} anew before the old task has ended: for a while both write to "
-                                "the same files",
-                                service.name, database),
+         .message = {fmt::format("services.{} starts {} anew before the old task has ended", service.name, database),
+                     "for a while both write to the same files"},
          .where = service.update_order().where,
          .help = "set update_config.order to stop-first, which is the default"}};
   return {};

@@ -130,7 +130,7 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   text::Finding finding = finding_for(in.service, "services." + in.service.name, *environment, needed);
   // `docker stack deploy` also fills an empty value from the variable of the same name.
   if (empty_entry(*environment, needed) != nullptr)
-    finding.message.insert(0, "unless the shell that deploys sets it, ");
+    finding.message = finding.message.after("unless the shell that deploys sets it, ");
   return {finding};
 }
 

@@ -41,9 +41,8 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
         !(mount.source == "/dev/net/tun" && may_make_tunnels(in.written.value)))
       findings.push_back(
           {.severity = text::Severity::warning,
-           .message = fmt::format("services.{} mounts the device {}: its process sees the file but cannot open it "
-                                  "(operation not permitted)",
-                                  service.name, text::shortened(*mount.source)),
+           .message = {fmt::format("services.{} mounts the device {}", service.name, text::shortened(*mount.source)),
+                       "its process sees the file but cannot open it (operation not permitted)"},
            .where = mount.where,
            .help =
                "run this container outside the Swarm, with docker run --device on its node; or access the device over "

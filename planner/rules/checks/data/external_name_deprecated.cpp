@@ -18,9 +18,8 @@ void check_section(const stackfile::StackFile& stack, std::string_view section, 
     if (name == nullptr || object.value.find("name") != nullptr) continue;  // both are refused, and reported as refused
     findings.push_back(
         {.severity = text::Severity::info,
-         .message =
-             fmt::format("{}.{} uses external.name, which is deprecated: docker stack deploy accepts it with a warning",
-                         section, text::shortened(object.key)),
+         .message = {fmt::format("{}.{} uses external.name, which is deprecated", section, text::shortened(object.key)),
+                     "docker stack deploy accepts it with a warning"},
          .where = name->where,
          .help = fmt::format("write external: true and name: {}", text::shortened(name->value.text))});
   }

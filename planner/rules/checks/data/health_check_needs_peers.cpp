@@ -28,10 +28,10 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
     const model::Service& service = *member.named->service;
     findings.push_back(
         {.severity = text::Severity::warning,
-         .message =
-             fmt::format("the health check of services.{} uses \"{}\", which needs a quorum of {}, and Swarm "
-                         "resolves the name of a task only once it is healthy: the members never find each other",
-                         service.name, part, system.name),
+         .message = {fmt::format("the health check of services.{} uses \"{}\", which needs a quorum of {}, and Swarm "
+                                 "resolves the name of a task only once it is healthy",
+                                 service.name, part, system.name),
+                     "the members never find each other"},
          .where = service.healthcheck->test.back().where,
          .place = service.name,
          .help = advice_for(system),

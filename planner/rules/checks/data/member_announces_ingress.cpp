@@ -17,10 +17,10 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
     if (port == nullptr || !members.has(service)) continue;
     findings.push_back(
         {.severity = text::Severity::warning,
-         .message = fmt::format("services.{} publishes a port through the routing mesh, so each task also has an "
-                                "address in the ingress network: {} may announce that one, and its peers cannot reach "
-                                "it there",
-                                service.name, system.name),
+         .message = {fmt::format("services.{} publishes a port through the routing mesh, so each task also has an "
+                                 "address in the ingress network",
+                                 service.name),
+                     fmt::format("{} may announce that one, and its peers cannot reach it there", system.name)},
          .where = port->where,
          .place = service.name,
          .help =

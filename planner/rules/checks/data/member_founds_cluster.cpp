@@ -17,9 +17,10 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
     const std::string setting = text::shortened(member.config.founds);
     findings.push_back(
         {.severity = text::Severity::warning,
-         .message = fmt::format("services.{} founds a new cluster at each start, because of {}: after a restart it "
-                                "refuses to start or is a second cluster, and never joins the others again",
-                                service.name, setting),
+         .message = text::service_that(
+             service.name,
+             {fmt::format("founds a new cluster at each start, because of {}", setting),
+              "after a restart it refuses to start or is a second cluster, and never joins the others again"}),
          .where = service.where,
          .place = service.name,
          .help = fmt::format("once the cluster runs, remove {}, give it the addresses of the other members, and deploy "

@@ -25,10 +25,11 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
     if (service.is_global() && member.config.listed > 0 && is_named_by_slot(*member.named) && members.has(service))
       findings.push_back(
           {.severity = text::Severity::warning,
-           .message = fmt::format(
-               "services.{} is global and names its members with {{{{.Task.Slot}}}}: a global task has no "
-               "slot, so Swarm puts the id of its node there, and {} does not find it in its list of members",
-               service.name, system.name),
+           .message = text::service_that(service.name,
+                                         {"is global and names its members with {{.Task.Slot}}",
+                                          fmt::format("a global task has no slot, so Swarm puts the id of its node "
+                                                      "there, and {} does not find it in its list of members",
+                                                      system.name)}),
            .where = service.where,
            .place = service.name,
            .help = "use replicas with max_replicas_per_node: 1, or name the members with {{.Node.Hostname}}"});
@@ -38,10 +39,11 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
                                                    : service.name;
     findings.push_back(
         {.severity = text::Severity::warning,
-         .message =
-             fmt::format("services.{} runs {}, which knows a member and its data by {}, and that changes with "
-                         "each task: after a restart it is another member, and the cluster waits for the old one",
-                         service.name, system.name, source),
+         .message = text::service_that(
+             service.name,
+             {fmt::format("runs {}, which knows a member and its data by {}, and that changes with each task",
+                          system.name, source),
+              "after a restart it is another member, and the cluster waits for the old one"}),
          .where = service.where,
          .place = service.name,
          .help = fmt::format("give each member a name that stays: set {} to {}",

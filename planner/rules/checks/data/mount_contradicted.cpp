@@ -77,9 +77,9 @@ void add_finding(std::string_view service, std::string_view target, std::string_
   for (Mistake& mistake : mistakes)
     findings.push_back(unless_set(
         mistake.assumed,
-        {.message = fmt::format("services.{}: the mount at {} has the type {} {}: docker stack deploy refuses it",
-                                text::shortened(service), target.empty() ? "no target" : text::shortened(target), type,
-                                mistake.words),
+        {.message = {fmt::format("services.{}: the mount at {} has the type {} {}", text::shortened(service),
+                                 target.empty() ? "no target" : text::shortened(target), type, mistake.words),
+                     "docker stack deploy refuses it"},
          .where = mistake.where,
          .place = text::shortened(service),
          .help = std::move(mistake.help)}));

@@ -46,13 +46,13 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   for (const model::Mount& mount : service.volumes)
     for (const std::string& option : mount.options)
       if (!is_heard(option) && !is_for_desktop(option) && (option != "z" || !is_volume(mount)))
-        findings.push_back({.severity = text::Severity::warning,
-                            .message = fmt::format("services.{}: the option {} of the mount at {} is ignored by "
-                                                   "docker stack deploy: {}",
-                                                   service.name, text::shortened(option),
-                                                   text::shortened(*mount.target), consequence(mount, option)),
-                            .where = mount.where,
-                            .help = cure(mount, option)});
+        findings.push_back(
+            {.severity = text::Severity::warning,
+             .message = {fmt::format("services.{}: the option {} of the mount at {} is ignored by docker stack deploy",
+                                     service.name, text::shortened(option), text::shortened(*mount.target)),
+                         consequence(mount, option)},
+             .where = mount.where,
+             .help = cure(mount, option)});
   return findings;
 }
 

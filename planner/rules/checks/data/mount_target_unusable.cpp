@@ -78,9 +78,8 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
     if (why.empty() || (drive && on_windows(service))) continue;
     findings.push_back(unless_set(
         mount.target.is_assumed(),
-        {.message = fmt::format("services.{} has a mount {}: engines reject every one of its tasks, and try again "
-                                "forever",
-                                service.name, why),
+        {.message = text::service_that(service.name, {fmt::format("has a mount {}", why),
+                                                      "engines reject every one of its tasks, and try again forever"}),
          .where = mount.where,
          .help = drive ? "a name of two letters or more" : "a target that begins with / and names a folder"}));
   }

@@ -27,9 +27,9 @@ void check_references(const model::Service& service, const std::vector<model::Te
     if (!entry || keys.contains(*entry) || (kind == "network" && entry == "default")) continue;
     findings.push_back(unless_set(
         entry.is_assumed(),
-        {.message = fmt::format(
-             "services.{} uses the {} {}, which the file does not define: docker stack deploy refuses the service",
-             service.name, kind, *entry),
+        {.message = {fmt::format("services.{} uses the {} {}, which the file does not define", service.name, kind,
+                                 *entry),
+                     "docker stack deploy refuses the service"},
          .where = entry.where,
          .place = service.name,
          .help = fmt::format("define it under the top-level key {}s, with external: true if it is created elsewhere",

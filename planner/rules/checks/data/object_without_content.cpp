@@ -21,13 +21,12 @@ void check_objects(const stackfile::StackFile& stack, std::string_view section,
   for (const stackfile::StackObject& object : objects) {
     if (object.external || object.from_file || !object.driver->empty()) continue;
     if (has_refused_content(stack, section, object)) continue;
-    findings.push_back(
-        unless_set(object.assumed_own,
-                   {.message = fmt::format("{}.{} has neither file nor external: true: docker stack deploy finds "
-                                           "no content for it and stops after it has created the networks",
-                                           section, object.key),
-                    .where = object.where,
-                    .help = "external: true for one that exists, file for one that the stack makes"}));
+    findings.push_back(unless_set(
+        object.assumed_own,
+        {.message = {fmt::format("{}.{} has neither file nor external: true", section, object.key),
+                     "docker stack deploy finds no content for it and stops after it has created the networks"},
+         .where = object.where,
+         .help = "external: true for one that exists, file for one that the stack makes"}));
   }
 }
 

@@ -13,7 +13,7 @@ std::vector<text::Finding> check(const Facts& facts) {
     if (change.kind != model::ComposeChange::Kind::left_out || !change.path.ends_with(".volumes")) continue;
     const std::size_t name = change.path.find('.') + 1;
     findings.push_back({.severity = text::Severity::warning,
-                        .message = fmt::format("{}: {}", change.path, change.explanation),
+                        .message = {change.path, change.explanation},
                         .file = change.file,
                         .where = change.where,
                         .place = change.path.substr(name, change.path.rfind('.') - name),

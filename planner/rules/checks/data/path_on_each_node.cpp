@@ -50,41 +50,41 @@ std::optional<Kind> kind_of(const model::Service& service, const model::Mount& m
   return stays ? Kind::with_data : Kind::needed;
 }
 
-/// What follows the last colon is the same for one path and for several, so that the findings of a stack are joined.
+/// The consequence is the same for one path and for several, so that the findings of a stack are joined.
 text::Finding word(const model::Service& service, const model::Cluster& layout, Kind kind,
                    const std::vector<std::string>& paths) {
   const std::string mounts = fmt::format("services.{} mounts {}", service.name, text::enumerate(paths));
   if (kind == Kind::relative_device)
     return {.severity = text::Severity::warning,
-            .message = mounts +
-                       " as the device of a volume: docker stack deploy passes a relative path on as it is, so no node "
-                       "looks for it next to this file",
+            .message = {mounts + " as the device of a volume",
+                        "docker stack deploy passes a relative path on as it is, so no node "
+                        "looks for it next to this file"},
             .help = "write the absolute path on the node as device"};
   if (kind == Kind::relative)
     return {
         .severity = text::Severity::warning,
         .message =
-            mounts +
-            ": docker stack deploy does not copy files to other nodes, and a node without such a path rejects the task",
+            {mounts,
+             "docker stack deploy does not copy files to other nodes, and a node without such a path rejects the task"},
         .help = kRelativePathFix};
   if (kind == Kind::relative_pinned)
     return {.severity = text::Severity::warning,
-            .message = mounts +
-                       ": docker stack deploy does not copy files to other nodes, so the task is rejected unless you "
-                       "deploy from its node",
+            .message = {mounts,
+                        "docker stack deploy does not copy files to other nodes, so the task is rejected unless you "
+                        "deploy from its node"},
             .help = kRelativePathFix};
   if (kind == Kind::with_data)
     return {
         .severity = text::Severity::warning,
-        .message = mounts +
-                   ": Swarm may start it on another node, which lacks its data, or lacks the path and rejects the task",
+        .message = {mounts,
+                    "Swarm may start it on another node, which lacks its data, or lacks the path and rejects the task"},
         .help = keep_with_data(service, layout)};
   if (kind == Kind::needed_by_member)
     return {.severity = text::Severity::info,
-            .message = mounts + ": a node without such a path rejects the task",
+            .message = {mounts, "a node without such a path rejects the task"},
             .help = "copy the files to the node of each member, or use configs"};
   return {.severity = text::Severity::info,
-          .message = mounts + ": Swarm may start it on several nodes, and a node without such a path rejects the task",
+          .message = {mounts, "Swarm may start it on several nodes, and a node without such a path rejects the task"},
           .help = "create the path on every node that may run the service"};
 }
 

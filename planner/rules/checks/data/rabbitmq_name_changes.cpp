@@ -39,10 +39,10 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
                                                      : service.name;
   return {
       {.severity = text::Severity::warning,
-       .message = fmt::format("services.{} runs RabbitMQ, which stores its data under its host name, and each new "
-                              "task gets another host name: after an update or a restart it starts without its "
-                              "queues, messages and users",
-                              service.name),
+       .message = text::service_that(
+           service.name,
+           {"runs RabbitMQ, which stores its data under its host name, and each new task gets another host name",
+            "after an update or a restart it starts without its queues, messages and users"}),
        .where = data->where,
        .help = fmt::format("set hostname: {}; if the broker already has data, export its definitions and empty its "
                            "queues first",

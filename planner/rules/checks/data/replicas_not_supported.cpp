@@ -28,7 +28,7 @@ text::Finding finding_on_program(const model::Service& service) {
       "received it",
       catalogue::program_name(service));
   return {.severity = text::Severity::warning,
-          .message = fmt::format("services.{} has several tasks, but {}", service.name, why),
+          .message = text::service_that(service.name, fmt::format("has several tasks, but {}", why)),
           .help = "run one replica of " + service.name,
           .bearing = {text::Bearing::Kind::doubt, why}};
 }
@@ -45,11 +45,13 @@ std::optional<text::Finding> finding_on_sqlite(const ServiceInFile& in) {
                         "no tasks on different nodes need the same SQLite database of {}"};
   if (is_certain)
     bearing = {text::Bearing::Kind::doubt, fmt::format("it keeps its data in SQLite, so its {}", kResult)};
-  return text::Finding{.severity = is_certain ? text::Severity::warning : text::Severity::info,
-                       .message = fmt::format("services.{} has several tasks and {} its data in SQLite: {}",
-                                              service.name, is_certain ? "keeps" : "may keep", kResult),
-                       .help = "use a database server, or run one replica of " + service.name,
-                       .bearing = std::move(bearing)};
+  return text::Finding{
+      .severity = is_certain ? text::Severity::warning : text::Severity::info,
+      .message = text::service_that(
+          service.name,
+          {fmt::format("has several tasks and {} its data in SQLite", is_certain ? "keeps" : "may keep"), kResult}),
+      .help = "use a database server, or run one replica of " + service.name,
+      .bearing = std::move(bearing)};
 }
 
 std::vector<text::Finding> check(const ServiceInFile& in) {

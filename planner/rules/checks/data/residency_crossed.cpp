@@ -23,10 +23,9 @@ text::Finding of_service(const Facts& facts, const Crossing& crossing) {
   const std::string outside = text::enumerate(crossing.outside);
   text::Finding finding{.where = crossing.where, .place = crossing.what};
   if (crossing.nowhere) {
-    finding.message = fmt::format(
-        "services.{} must be in two jurisdictions: its data may be in {} only, and the nodes "
-        "that may run it are all in {}",
-        crossing.what, allowed_in(crossing), outside);
+    finding.message = {fmt::format("services.{} must be in two jurisdictions", crossing.what),
+                       fmt::format("its data may be in {} only, and the nodes that may run it are all in {}",
+                                   allowed_in(crossing), outside)};
     finding.help = "change its constraints, or name places of its own in [residency.services]";
     return finding;
   }
@@ -43,10 +42,10 @@ text::Finding of_logs(const Facts& facts, const Crossing& crossing) {
   const std::string allowed = allowed_in(crossing), outside = text::enumerate(crossing.outside);
   text::Finding finding{.where = crossing.where, .place = crossing.what};
   if (!crossing.sent) {
-    finding.message = fmt::format(
-        "the logs of services.{} may be in {} only, and Docker keeps them on the node that "
-        "runs it: {} in {}",
-        crossing.what, allowed, crossing.everywhere ? "also" : "Swarm may start it", outside);
+    finding.message = {
+        fmt::format("the logs of services.{} may be in {} only, and Docker keeps them on the node that runs it",
+                    crossing.what, allowed),
+        fmt::format("{} in {}", crossing.everywhere ? "also" : "Swarm may start it", outside)};
     finding.help = fmt::format("where = [\"{}\"], or a log driver that sends them to {}",
                                constraint_for(facts.cluster.topology, crossing.allowed.front()), allowed);
   } else if (crossing.known) {

@@ -22,13 +22,11 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
       if (!first || object.where < *first) first = object.where;
     }
   if (!first) return {};
-  return {
-      {.severity = text::Severity::info,
-       .message = fmt::format(
-           "{} {} a fixed name: Swarm cannot change a secret or config, so the next deploy fails if you edit its file",
-           text::enumerate(fixed), fixed.size() == 1 ? "has" : "have"),
-       .where = *first,
-       .help = "put a version or a hash of the file into the name, as in name: settings-${HASH}"}};
+  return {{.severity = text::Severity::info,
+           .message = {fmt::format("{} {} a fixed name", text::enumerate(fixed), fixed.size() == 1 ? "has" : "have"),
+                       "Swarm cannot change a secret or config, so the next deploy fails if you edit its file"},
+           .where = *first,
+           .help = "put a version or a hash of the file into the name, as in name: settings-${HASH}"}};
 }
 
 }  // namespace

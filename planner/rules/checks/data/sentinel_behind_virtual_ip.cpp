@@ -26,10 +26,10 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
     if (primary == nullptr) continue;
     findings.push_back(
         {.severity = text::Severity::warning,
-         .message = fmt::format("services.{} reaches its primary through the virtual IP of {}, so the primary reports "
-                                "it to Sentinel with the address of Swarm's load balancer: Sentinel cannot reach this "
-                                "replica and never promotes it",
-                                service.name, primary->name),
+         .message = {fmt::format("services.{} reaches its primary through the virtual IP of {}, so the primary reports "
+                                 "it to Sentinel with the address of Swarm's load balancer",
+                                 service.name, primary->name),
+                     "Sentinel cannot reach this replica and never promotes it"},
          .where = service.command.empty() ? service.where : service.command.front().where,
          .place = service.name,
          .help = fmt::format("set deploy.endpoint_mode: dnsrr on {}, or start each replica with "

@@ -35,10 +35,10 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
     if (shared == service.volumes.end()) continue;
     findings.push_back(
         {.severity = alone ? text::Severity::warning : text::Severity::info,
-         .message = fmt::format("services.{} has one replica and writes to {}, which all nodes reach: if its node is "
-                                "cut off from the managers, Swarm starts a second task while the first still runs, and "
-                                "both write the same files",
-                                service.name, places.of(service, *shared).name),
+         .message = {fmt::format("services.{} has one replica and writes to {}, which all nodes reach", service.name,
+                                 places.of(service, *shared).name),
+                     "if its node is cut off from the managers, Swarm starts a second task while the first still runs, "
+                     "and both write the same files"},
          .where = shared->where,
          .place = service.name,
          .help = alone ? "use storage that only one node can attach, or let the program replicate its data. Pinning it "

@@ -20,9 +20,11 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
                             stackfile::written_services(in.stack)[i].value.find("env_file") == nullptr;
     findings.push_back(
         {.severity = is_certain ? text::Severity::warning : text::Severity::info,
-         .message = fmt::format("services.{} {} an SQLite database in {}, which all nodes reach: its locks and its "
-                                "write-ahead log are not safe on a network file system, so it can become corrupt",
-                                service.name, is_certain ? "keeps" : "may keep", data.name),
+         .message = text::service_that(
+             service.name,
+             {fmt::format("{} an SQLite database in {}, which all nodes reach", is_certain ? "keeps" : "may keep",
+                          data.name),
+              "its locks and its write-ahead log are not safe on a network file system, so it can become corrupt"}),
          .where = file->mount->where,
          .place = service.name,
          .help = "use a database server, or keep the database on a local volume of a pinned service, with backups",

@@ -27,9 +27,9 @@ std::vector<text::Finding> check(const Facts& facts) {
   const std::vector<std::string> local = local_uses(*storage);
   if (local.empty() || nodes.count < 2) return {};
   return {{.severity = text::Severity::error,
-           .message = fmt::format("{} are kept on the disk of whichever of {} a task runs on: what is written on one "
-                                  "is not found on the others, and is lost with it",
-                                  text::enumerate(local), text::counted(nodes.count, model::name_of(nodes.role))),
+           .message = {fmt::format("{} are kept on the disk of whichever of {} a task runs on", text::enumerate(local),
+                                   text::counted(nodes.count, model::name_of(nodes.role))),
+                       "what is written on one is not found on the others, and is lost with it"},
            .where = catalogue::find_storage_driver(storage->driver)->local ? storage->where : storage->uses_where,
            .help = catalogue::find_storage_driver(storage->driver)->local
                        ? "a driver that every node reaches, such as s3 or r2"

@@ -25,9 +25,12 @@ std::vector<text::Finding> check(const Facts& facts) {
   const std::optional<InOneRegion> data = in_one_region(facts.cluster, storage->regions);
   if (driver.region_free || driver.local || !data) return {};
   return {{.severity = text::Severity::warning,
-           .message = fmt::format("a bucket of {} lies in one region{}, the plan has {}: {} read and write it from "
-                                  "afar, and when that region is down all of them are without their files",
-                                  driver.company, data->region, data->regions, data->nodes),
+           .message =
+               {fmt::format("a bucket of {} lies in one region{}, the plan has {}", driver.company, data->region,
+                            data->regions),
+                fmt::format(
+                    "{} read and write it from afar, and when that region is down all of them are without their files",
+                    data->nodes)},
            .where = storage->where,
            .help = fmt::format("use a region-free driver: {}. Or keep copies in several regions and say so: "
                                "storage.regions = [\"…\", \"…\"]",

@@ -33,12 +33,11 @@ void check_targets(const model::Service& service, std::string_view kind, const s
     const bool assumed = target.is_assumed() || fixed.insert(path).second;
     if (taken.insert(path).second) continue;
     findings.push_back(unless_set(
-        assumed,
-        {.message = fmt::format("services.{} has two {} at {}: {}", service.name, kind, text::shortened(*target),
-                                again ? "the engine refuses the service" : "every node rejects its tasks"),
-         .where = target.where,
-         .place = service.name,
-         .help = "give one of the two another target, or remove it"}));
+        assumed, {.message = {fmt::format("services.{} has two {} at {}", service.name, kind, text::shortened(*target)),
+                              again ? "the engine refuses the service" : "every node rejects its tasks"},
+                  .where = target.where,
+                  .place = service.name,
+                  .help = "give one of the two another target, or remove it"}));
   }
 }
 

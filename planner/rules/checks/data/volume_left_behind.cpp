@@ -60,18 +60,19 @@ void check_service(const FileAndLayout& in, std::size_t index, const stackfile::
     const std::string_view level = reach == stackfile::DataReach::zone ? "zone" : "region";
     return findings.push_back(
         {.severity = text::Severity::warning,
-         .message = fmt::format("services.{0} has its data in {1}, which only one {2} reaches: Swarm may start it in "
-                                "another {2}, where it cannot reach its data",
-                                service.name, text::enumerate(volumes), level),
+         .message = {fmt::format("services.{} has its data in {}, which only one {} reaches", service.name,
+                                 text::enumerate(volumes), level),
+                     fmt::format("Swarm may start it in another {}, where it cannot reach its data", level)},
          .where = first,
          .place = service.name,
          .help = fmt::format("add a constraint on the {0} that has the data (node.labels.{0} == NAME)", level)});
   }
   findings.push_back(
       {.severity = is_hint ? text::Severity::info : text::Severity::warning,
-       .message = fmt::format("services.{} has the {} {}{}: Swarm may start it on another node, where it starts empty",
-                              service.name, volumes.size() == 1 ? "local volume" : "local volumes",
-                              text::enumerate(volumes), external ? " (an external volume is taken to be local)" : ""),
+       .message = {fmt::format("services.{} has the {} {}{}", service.name,
+                               volumes.size() == 1 ? "local volume" : "local volumes", text::enumerate(volumes),
+                               external ? " (an external volume is taken to be local)" : ""),
+                   "Swarm may start it on another node, where it starts empty"},
        .where = first,
        .place = service.name,
        .help = keep_with_data(service, layout)});

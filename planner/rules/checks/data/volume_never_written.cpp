@@ -31,9 +31,9 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
       const std::string volume = text::shortened(*mount.source);
       findings.push_back(
           {.severity = text::Severity::info,
-           .message = fmt::format("services.{} reads the volume {}, which no service of this file writes: on another "
-                                  "node it has only what the image has at that path",
-                                  service.name, volume),
+           .message = {fmt::format("services.{} reads the volume {}, which no service of this file writes",
+                                   service.name, volume),
+                       "on another node it has only what the image has at that path"},
            .where = mount.where,
            .place = service.name,
            .help = "use configs or secrets for these files, or fill the volume on every node",

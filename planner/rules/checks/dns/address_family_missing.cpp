@@ -14,8 +14,8 @@ std::vector<text::Finding> check(const Facts& facts) {
   const bool all = regions.size() == facts.dns->entrances.regions.size();
   const model::Place& first = topology.places[facts.dns_weaknesses->without_ipv4.front()];
   return {{.severity = text::Severity::warning,
-           .message = fmt::format("the load balancers of {} have IPv6 addresses only: clients with IPv4 {}",
-                                  text::enumerate(regions), all ? "get no answer" : "get another region"),
+           .message = {fmt::format("the load balancers of {} have IPv6 addresses only", text::enumerate(regions)),
+                       fmt::format("clients with IPv4 {}", all ? "get no answer" : "get another region")},
            .where = first.where,
            .place = first.id,
            .help = fmt::format("add a load balancer with an IPv4 address in {}", text::enumerate(regions))}};

@@ -11,14 +11,13 @@ std::vector<text::Finding> check(const Facts& facts) {
   const model::Topology& topology = facts.cluster.topology;
   const model::FailureDomain& domain = topology.domains[*facts.dns_weaknesses->takes_all];
   const auto left = topology.nodes.size() - model::nodes_of(topology, domain).size();
-  return {
-      {.severity = domain.place ? text::Severity::error : text::Severity::warning,
-       .message = fmt::format("losing {} takes every load balancer: DNS has no other answer, and no client reaches the "
-                              "{} that {} left",
-                              domain.id, left == 1 ? "node" : fmt::format("{} nodes", left), left == 1 ? "is" : "are"),
-       .where = domain.where,
-       .place = domain.id,
-       .help = fmt::format("loadbalancer = 1 outside {}", domain.id)}};
+  return {{.severity = domain.place ? text::Severity::error : text::Severity::warning,
+           .message = {fmt::format("losing {} takes every load balancer", domain.id),
+                       fmt::format("DNS has no other answer, and no client reaches the {} that {} left",
+                                   left == 1 ? "node" : fmt::format("{} nodes", left), left == 1 ? "is" : "are")},
+           .where = domain.where,
+           .place = domain.id,
+           .help = fmt::format("loadbalancer = 1 outside {}", domain.id)}};
 }
 
 }  // namespace

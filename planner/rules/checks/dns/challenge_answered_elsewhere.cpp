@@ -36,12 +36,11 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   const std::string_view challenge = challenge_of(in.service);
   if (challenge.empty()) return {};
   return {{.severity = text::Severity::error,
-           .message = fmt::format(
-               "services.{} runs {}, and each task requests certificates by {}: the certificate authority may reach a "
-               "task that did not ask, and then issues no certificate",
-               in.service.name,
-               global ? "on each node that it may use" : fmt::format("{} times", in.service.replicas.value_or(1)),
-               challenge),
+           .message = {fmt::format("services.{} runs {}, and each task requests certificates by {}", in.service.name,
+                                   global ? "on each node that it may use"
+                                          : fmt::format("{} times", in.service.replicas.value_or(1)),
+                                   challenge),
+                       "the certificate authority may reach a task that did not ask, and then issues no certificate"},
            .where = in.service.where,
            .help = "use --certificatesresolvers.NAME.acme.dnschallenge.provider=…, or one replica that gets "
                    "all certificates"}};

@@ -27,8 +27,9 @@ std::vector<text::Finding> check(const Facts& facts) {
     if (dark.empty()) continue;
     return {
         {.severity = text::Severity::warning,
-         .message = fmt::format("without {} no home serves {}, and DNS goes on sending clients there: {}", loss.id,
-                                text::folded(dark, named_at_most), why),
+         .message = {fmt::format("without {} no home serves {}, and DNS goes on sending clients there", loss.id,
+                                 text::folded(dark, named_at_most)),
+                     why},
          .where = facts.cluster.dns->where,
          .place = dark.front(),
          .help = fmt::format("check = {{ path = \"{}\", port = {} }} under [dns], with the port of a service that runs "

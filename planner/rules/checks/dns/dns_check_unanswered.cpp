@@ -24,9 +24,8 @@ std::vector<text::Finding> check(const Facts& facts) {
     return {};
   return {
       {.severity = text::Severity::warning,
-       .message = fmt::format("DNS checks port {}, which no service publishes: unless another program answers there, "
-                              "all load balancers count as down, and DNS never fails over",
-                              port),
+       .message = {fmt::format("DNS checks port {}, which no service publishes", port),
+                   "unless another program answers there, all load balancers count as down, and DNS never fails over"},
        .where = cluster.dns->where,
        .help = "check a port that a service publishes, or publish this one"}};
 }

@@ -15,11 +15,11 @@ std::vector<text::Finding> check(const Facts& facts) {
   const double checks_s = dns.failover_s - dns.ttl;
   return {
       {.severity = text::Severity::warning,
-       .message = fmt::format(
-           "clients keep asking a dead load balancer for up to {}: {:g} s until the health checks notice ({} every "
-           "{} s, and a timeout of {} s), then the TTL of {} s",
-           text::minutes(dns.failover_s / 60), checks_s, text::counted(dns.check.threshold, "check"),
-           dns.check.interval, dns.check.timeout, dns.ttl),
+       .message =
+           {fmt::format("clients keep asking a dead load balancer for up to {}", text::minutes(dns.failover_s / 60)),
+            fmt::format(
+                "{:g} s until the health checks notice ({} every {} s, and a timeout of {} s), then the TTL of {} s",
+                checks_s, text::counted(dns.check.threshold, "check"), dns.check.interval, dns.check.timeout, dns.ttl)},
        .where = dns.where,
        .help = dns.ttl > checks_s ? "ttl = 60" : "check = { interval = \"10s\", timeout = \"5s\", threshold = 3 }"}};
 }

@@ -15,11 +15,12 @@ std::vector<text::Finding> check(const Facts& facts) {
     const std::string_view known = geodns::known_provider(provider);
     text::Finding finding{.severity = text::Severity::warning, .where = facts.cluster.dns->where};
     if (known.empty()) {
-      finding.message = fmt::format("`plan` writes no file for the DNS provider {}: it knows {}", provider,
-                                    text::enumerate({geodns::kKnownProviders.begin(), geodns::kKnownProviders.end()}));
+      finding.message = {fmt::format("`plan` writes no file for the DNS provider {}", provider),
+                         fmt::format("it knows {}", text::enumerate({geodns::kKnownProviders.begin(),
+                                                                     geodns::kKnownProviders.end()}))};
       finding.help = "give the answers in dns.json to your provider with a tool of your own";
     } else if (const auto limit = geodns::provider_refuses(facts.cluster, known)) {
-      finding.message = fmt::format("`plan` writes no file for {}: {}", provider, limit->what);
+      finding.message = {fmt::format("`plan` writes no file for {}", provider), limit->what};
       finding.help = limit->fix;
     } else {
       continue;

@@ -10,15 +10,13 @@ namespace {
 std::vector<text::Finding> check(const Facts& facts) {
   if (!facts.dns_weaknesses || !facts.dns_weaknesses->name_servers) return {};
   const model::FailureDomain& domain = facts.cluster.topology.domains[*facts.dns_weaknesses->name_servers];
-  return {
-      {.severity = text::Severity::warning,
-       .message = fmt::format("all {} DNS servers of {} are in {}: after its loss no client finds the load balancers "
-                              "elsewhere",
-                              facts.cluster.dns->servers.size(),
-                              facts.cluster.dns->zone.empty() ? "the zone" : facts.cluster.dns->zone, domain.id),
-       .where = facts.cluster.dns->where,
-       .place = domain.id,
-       .help = fmt::format("add a server outside {} to [dns].servers", domain.id)}};
+  return {{.severity = text::Severity::warning,
+           .message = {fmt::format("all {} DNS servers of {} are in {}", facts.cluster.dns->servers.size(),
+                                   facts.cluster.dns->zone.empty() ? "the zone" : facts.cluster.dns->zone, domain.id),
+                       "after its loss no client finds the load balancers elsewhere"},
+           .where = facts.cluster.dns->where,
+           .place = domain.id,
+           .help = fmt::format("add a server outside {} to [dns].servers", domain.id)}};
 }
 
 }  // namespace

@@ -13,9 +13,10 @@ std::vector<text::Finding> check(const Facts& facts) {
   const model::Dns& dns = *facts.cluster.dns;
   return {
       {.severity = text::Severity::warning,
-       .message = fmt::format("with a TTL of {} s clients ask DNS {}: they wait for it, and while the DNS servers are "
-                              "down nobody connects, though every load balancer works",
-                              dns.ttl, dns.ttl == 0 ? "before every connection" : "again and again"),
+       .message =
+           {fmt::format("with a TTL of {} s clients ask DNS {}", dns.ttl,
+                        dns.ttl == 0 ? "before every connection" : "again and again"),
+            "they wait for it, and while the DNS servers are down nobody connects, though every load balancer works"},
        .where = dns.where,
        .help = "ttl = 30"}};
 }

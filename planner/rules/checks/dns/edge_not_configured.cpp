@@ -34,15 +34,14 @@ std::vector<text::Finding> check(const Facts& facts) {
     return !row.order.choices.empty() &&
            std::ranges::count(published, facts.dns->entrances.regions[row.order.choices.front().entrance].region) > 0;
   });
-  return {
-      {.severity = text::Severity::warning,
-       .message = fmt::format("DNS sends the clients of {} {} to {}, which the plan does not set up: it has no "
-                              "haproxy.sh, because {}",
-                              countries, countries == 1 ? "country" : "countries", text::folded(names, kNamed), why),
-       .where = topology.places[published.front()].where,
-       .place = names.front(),
-       .help = "give each load balancer and service host of the edges and their homes an `address`, and publish a "
-               "TCP port; or configure the edges yourself before you publish the zone"}};
+  return {{.severity = text::Severity::warning,
+           .message = {fmt::format("DNS sends the clients of {} {} to {}, which the plan does not set up", countries,
+                                   countries == 1 ? "country" : "countries", text::folded(names, kNamed)),
+                       fmt::format("it has no haproxy.sh, because {}", why)},
+           .where = topology.places[published.front()].where,
+           .place = names.front(),
+           .help = "give each load balancer and service host of the edges and their homes an `address`, and publish a "
+                   "TCP port; or configure the edges yourself before you publish the zone"}};
 }
 
 }  // namespace

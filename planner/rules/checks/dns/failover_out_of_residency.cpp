@@ -18,11 +18,11 @@ std::vector<text::Finding> check(const Facts& facts) {
     const model::FailureDomain& lost = topology.domains[crossing.lost];
     findings.push_back(
         {.severity = residency.users.empty() ? text::Severity::error : text::Severity::info,
-         .message = fmt::format("while {} is down, DNS sends clients in {} to {}: what they write is decrypted there, "
-                                "and data may be in {} only",
-                                lost.id, text::folded(crossing.countries, kCountriesNamed),
-                                text::enumerate(model::place_ids(topology, crossing.regions)),
-                                text::enumerate(model::place_ids(topology, residency.places))),
+         .message = {fmt::format("while {} is down, DNS sends clients in {} to {}", lost.id,
+                                 text::folded(crossing.countries, kCountriesNamed),
+                                 text::enumerate(model::place_ids(topology, crossing.regions))),
+                     fmt::format("what they write is decrypted there, and data may be in {} only",
+                                 text::enumerate(model::place_ids(topology, residency.places)))},
          .where = lost.where,
          .place = lost.id,
          .help = "name the countries whose requests must stay inside in residency.users: DNS gives them no region "

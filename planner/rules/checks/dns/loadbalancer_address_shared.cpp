@@ -16,9 +16,9 @@ std::vector<text::Finding> check(const Facts& facts) {
     const model::Place& second = topology.places[shared.regions[1]];
     findings.push_back(
         {.severity = text::Severity::warning,
-         .message = fmt::format("load balancers in {} have the same address, {}: DNS sends the clients of all these "
-                                "regions to one region, and its loss affects all of them",
-                                text::enumerate(regions), shared.address),
+         .message = {fmt::format("load balancers in {} have the same address, {}", text::enumerate(regions),
+                                 shared.address),
+                     "DNS sends the clients of all these regions to one region, and its loss affects all of them"},
          .where = second.where,
          .place = second.id,
          .help = "correct the address; if it is an anycast address, allow this finding"});

@@ -15,13 +15,15 @@ std::vector<text::Finding> check(const Facts& facts) {
   std::vector<std::string> names;
   for (const model::NodeIndex node : facts.dns_weaknesses->without_public) names.push_back(topology.nodes[node].id);
   const model::Node& first = topology.nodes[facts.dns_weaknesses->without_public.front()];
-  return {{.severity = text::Severity::warning,
-           .message = fmt::format("{} {} no public address{}: DNS cannot send clients there",
-                                  text::folded(names, kNamedAtMost), names.size() == 1 ? "has" : "have",
-                                  first.address.empty() ? "" : fmt::format(", and {} is a private one", first.address)),
-           .where = topology.pools[first.pool].where,
-           .place = first.id,
-           .help = "add public = \"ADDRESS\", the address that clients reach"}};
+  return {
+      {.severity = text::Severity::warning,
+       .message = {fmt::format("{} {} no public address{}", text::folded(names, kNamedAtMost),
+                               names.size() == 1 ? "has" : "have",
+                               first.address.empty() ? "" : fmt::format(", and {} is a private one", first.address)),
+                   "DNS cannot send clients there"},
+       .where = topology.pools[first.pool].where,
+       .place = first.id,
+       .help = "add public = \"ADDRESS\", the address that clients reach"}};
 }
 
 }  // namespace

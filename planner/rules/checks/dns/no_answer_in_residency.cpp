@@ -21,13 +21,12 @@ std::vector<text::Finding> check(const Facts& facts) {
     if (only.region) {
       finding.severity = text::Severity::warning;
       finding.place = topology.places[*only.region].id;
-      finding.message = fmt::format("while {} is down, clients in {} get no answer: residency.users keeps them in {}",
-                                    finding.place, clients, kept);
+      finding.message = {fmt::format("while {} is down, clients in {} get no answer", finding.place, clients),
+                         fmt::format("residency.users keeps them in {}", kept)};
     } else {
-      finding.message = fmt::format(
-          "clients in {} get no answer: residency.users keeps them in {}, where no region has "
-          "a load balancer and a location",
-          clients, kept);
+      finding.message = {
+          fmt::format("clients in {} get no answer", clients),
+          fmt::format("residency.users keeps them in {}, where no region has a load balancer and a location", kept)};
       finding.help = fmt::format("give a region of {} both a load balancer and a `location`", kept);
     }
     findings.push_back(std::move(finding));

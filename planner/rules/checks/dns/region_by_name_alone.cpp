@@ -28,10 +28,10 @@ std::vector<text::Finding> check(const Facts& facts) {
   }
   if (!others || first == nullptr) return {};
   return {{.severity = text::Severity::warning,
-           .message = fmt::format("the load balancer of {} has a name, {}, and those of other regions have addresses: "
-                                  "one DNS name cannot have both, so the files for DNS leave {} out",
-                                  text::enumerate(regions), text::shortened(first->addresses.front()),
-                                  regions.size() == 1 ? "this region" : "these regions"),
+           .message = {fmt::format("the load balancer of {} has a name, {}, and those of other regions have addresses",
+                                   text::enumerate(regions), text::shortened(first->addresses.front())),
+                       fmt::format("one DNS name cannot have both, so the files for DNS leave {} out",
+                                   regions.size() == 1 ? "this region" : "these regions")},
            .where = topology.places[first->region].where,
            .place = topology.places[first->region].id,
            .help = "the fixed address of the load balancer, if its provider gives one; or names for all regions"}};

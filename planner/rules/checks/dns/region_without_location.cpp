@@ -18,10 +18,10 @@ std::vector<text::Finding> check(const Facts& facts) {
   if (one && facts.dns->entrances.regions.empty()) return {};  // nothing to choose from
   return {
       {.severity = text::Severity::warning,
-       .message =
-           fmt::format("{} {} and no location, so DNS cannot compute whose nearest region {}: no client gets there",
-                       text::folded(regions, kNamedAtMost), one ? "has a load balancer" : "have load balancers",
-                       one ? "it is" : "they are"),
+       .message = {fmt::format("{} {} and no location, so DNS cannot compute whose nearest region {}",
+                               text::folded(regions, kNamedAtMost), one ? "has a load balancer" : "have load balancers",
+                               one ? "it is" : "they are"),
+                   "no client gets there"},
        .where = first.where,
        .place = first.id,
        .help = fmt::format("add location = {{ lat = …, lon = … }} to [{}]{}", first.id, one ? "" : " and the others")}};

@@ -17,10 +17,9 @@ std::vector<text::Finding> check(const Facts& facts) {
     if (choice.km < kFarKm) continue;
     const model::Place& region = topology.places[choice.region];
     findings.push_back({.severity = text::Severity::info,
-                        .message = fmt::format(
-                            "while {} is down, its clients get {}, at least {} km away: a round trip takes {} ms or "
-                            "more",
-                            region.id, topology.places[choice.next].id, choice.km, choice.km / kKmPerMsOfRoundTrip),
+                        .message = {fmt::format("while {} is down, its clients get {}, at least {} km away", region.id,
+                                                topology.places[choice.next].id, choice.km),
+                                    fmt::format("a round trip takes {} ms or more", choice.km / kKmPerMsOfRoundTrip)},
                         .where = region.where,
                         .place = region.id,
                         .help = fmt::format("add a load balancer in a region nearer to {}", region.id)});

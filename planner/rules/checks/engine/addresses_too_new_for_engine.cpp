@@ -17,9 +17,9 @@ std::vector<text::Finding> check(const Facts& facts) {
     const model::Pool& pool = cluster.topology.pools[node.pool];
     const std::optional<docker::Subnet> address = docker::parse_subnet(node.address);
     if (!pool.in_swarm || !address || address->v4) continue;
-    return {{.message = fmt::format("{} has the address {}, and engine {} connects nodes only through IPv4: tasks on "
-                                    "two nodes cannot reach each other",
-                                    node.id, node.address, docker::worst(fact, cluster.engines)->version),
+    return {{.message = {fmt::format("{} has the address {}, and engine {} connects nodes only through IPv4", node.id,
+                                     node.address, docker::worst(fact, cluster.engines)->version),
+                         "tasks on two nodes cannot reach each other"},
              .where = pool.where,
              .place = node.id,
              .help = fmt::format("give every node an IPv4 address, or upgrade every engine to {} or later",

@@ -77,13 +77,15 @@ std::vector<text::Finding> check_moving_tag(const ServiceInFile& in) {
   if (!tag || !uses_engine(service)) return {};
   const Refused by = refused(tag->client->speaks, held_to_role(service, "manager") != nullptr, in.layout.engines);
   if (by.holds != docker::Holds::yes) return {};
-  return {{.severity = text::Severity::warning,
-           .message = fmt::format("services.{}: a running service keeps the image of its last deploy, so {} may still "
-                                  "use version 1.{} of Docker's API, and {} 1.{} or later: then {}",
-                                  service.name, text::shortened(*service.image), tag->client->speaks, engine_of(by),
-                                  by.oldest, tag->client->effect),
-           .where = service.image.where,
-           .help = fmt::format("check that this is {}, and write the release in the tag", tag->mended)}};
+  return {
+      {.severity = text::Severity::warning,
+       .message = text::in_service(
+           service.name, {fmt::format("a running service keeps the image of its last deploy, so {} may still use "
+                                      "version 1.{} of Docker's API, and {} 1.{} or later",
+                                      text::shortened(*service.image), tag->client->speaks, engine_of(by), by.oldest),
+                          fmt::format("then {}", tag->client->effect)}),
+       .where = service.image.where,
+       .help = fmt::format("check that this is {}, and write the release in the tag", tag->mended)}};
 }
 
 std::vector<text::Finding> check(const ServiceInFile& in) {
@@ -100,9 +102,10 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
                            : client->mended.empty() ? "use another program, or a maintained fork of it"
                                                     : fmt::format("upgrade to {}", client->mended);
   return {{.severity = by.holds == docker::Holds::yes ? text::Severity::error : text::Severity::warning,
-           .message = fmt::format("services.{}: {} uses version 1.{} of Docker's API, and {} 1.{} or later: {}",
-                                  service.name, text::shortened(*service.image), speaks, engine_of(by), by.oldest,
-                                  client != nullptr ? client->effect : "each of its requests is refused"),
+           .message = text::in_service(service.name,
+                                       {fmt::format("{} uses version 1.{} of Docker's API, and {} 1.{} or later",
+                                                    text::shortened(*service.image), speaks, engine_of(by), by.oldest),
+                                        client != nullptr ? client->effect : "each of its requests is refused"}),
            .where = service.image.where,
            .help = cure}};
 }

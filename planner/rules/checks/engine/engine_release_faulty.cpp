@@ -15,7 +15,7 @@ text::Finding finding_of(const docker::EngineFact& fact, const model::EngineGrou
   const std::optional<docker::Release> mended = docker::mended_in(fact, group.version);
   const std::string upgrade = mended ? fmt::format("upgrade to {} or later", docker::write_release(*mended)) : "";
   return {.severity = mended && fact.fault != docker::Fault::hint ? text::Severity::warning : text::Severity::info,
-          .message = fmt::format("engine {} on {}: {}", group.version, text::counted(group.nodes, "node"), fact.what),
+          .message = {fmt::format("engine {} on {}", group.version, text::counted(group.nodes, "node")), fact.what},
           .where = group.where,
           .place = group.first,
           .help = fmt::format("{}{}{}", upgrade, mended && !fact.cure.empty() ? "; until then " : "", fact.cure)};

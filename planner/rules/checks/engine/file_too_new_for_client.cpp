@@ -48,13 +48,14 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
   constexpr const docker::EngineFact& no_jobs = docker::engine_fact("jobs-unknown");
   for (const model::Service& service : in.stack.services)
     if (service.is_job() && holds(no_jobs, in.layout))
-      findings.push_back({.severity = text::Severity::warning,
-                          .message = fmt::format("services.{} is a {}: {} does not know this mode and refuses the file",
-                                                 service.name, *service.mode, client_of(no_jobs, in.layout)),
-                          .where = service.mode.where,
-                          .place = service.name,
-                          .help = fmt::format("deploy with a client of {} or later, or docker service create --mode {}",
-                                              docker::over_since(no_jobs), *service.mode)});
+      findings.push_back(
+          {.severity = text::Severity::warning,
+           .message = {fmt::format("services.{} is a {}", service.name, *service.mode),
+                       fmt::format("{} does not know this mode and refuses the file", client_of(no_jobs, in.layout))},
+           .where = service.mode.where,
+           .place = service.name,
+           .help = fmt::format("deploy with a client of {} or later, or docker service create --mode {}",
+                               docker::over_since(no_jobs), *service.mode)});
   return findings;
 }
 

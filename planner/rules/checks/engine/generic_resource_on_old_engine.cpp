@@ -16,11 +16,13 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   if (generic.empty() || docker::holds_on_manager(fact, in.layout.engines) != docker::Holds::yes) return {};
   const bool any = docker::holds_on_manager(named, in.layout.engines) == docker::Holds::yes;
   return {
-      {.message = fmt::format("services.{} reserves {}: a manager with engine {} rejects its tasks as soon as "
-                              "anything changes on their node, such as a label or a network{}",
-                              service.name, text::shortened(generic.front().first),
-                              docker::worst_manager(any ? named : fact, in.layout.engines)->version,
-                              any ? "" : ", if the node has the resource as a number and a task takes less than all"),
+      {.message = text::service_that(
+           service.name,
+           {fmt::format("reserves {}", text::shortened(generic.front().first)),
+            fmt::format("a manager with engine {} rejects its tasks as soon as anything changes on their node, such as "
+                        "a label or a network{}",
+                        docker::worst_manager(any ? named : fact, in.layout.engines)->version,
+                        any ? "" : ", if the node has the resource as a number and a task takes less than all")}),
        .where = service.where,
        .help = fmt::format("upgrade the managers to {} or later; or pin the service to these nodes by a label, with "
                            "max_replicas_per_node",

@@ -23,9 +23,11 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
     if (path == nullptr || docker::read_text(&path->value)->empty()) continue;
     findings.push_back(
         {.severity = text::Severity::warning,
-         .message = fmt::format("services.{} mounts the folder {} of a volume: a docker client {} leaves "
-                                "subpath out without a word, and the service gets the whole volume",
-                                in.service.name, text::shortened(path->value.text), client),
+         .message = {fmt::format("services.{} mounts the folder {} of a volume", in.service.name,
+                                 text::shortened(path->value.text)),
+                     fmt::format(
+                         "a docker client {} leaves subpath out without a word, and the service gets the whole volume",
+                         client)},
          .where = path->where,
          .help = fmt::format("a volume of its own for the service; or deploy with a client of {} or later", since)});
   }

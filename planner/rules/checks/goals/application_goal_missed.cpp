@@ -11,21 +11,17 @@
 namespace planner::rules::application_goal_missed {
 namespace {
 
-/// A finding for a stack file points to the part, because the goal is in another file.
-std::vector<text::Finding> findings_of(const Facts& facts, bool of_file) {
+std::vector<text::Finding> findings_of(const Facts& facts) {
   std::vector<text::Finding> findings;
   const PartFindings parts(facts);
   for (const application::MissedGoal& missed : facts.verdict.missed_application) {
-    const application::PartKind kind = missed.hit.part->kind;
-    if (of_file && kind != application::PartKind::service && kind != application::PartKind::quorum) continue;
     const model::SurvivalGoal& goal = facts.cluster.goals.application[missed.goal];
     const application::Losable worst = missed.witness.empty() ? application::Losable() : missed.witness.front();
     text::Finding& finding = findings.emplace_back(parts.of(missed.hit, worst, text::enumerate(missed.lost)));
     finding.message =
-        fmt::format("the goal that the application survives the loss of {} is missed: {}",
-                    text::counted(goal.losses.front().second, goal.losses.front().first), finding.message);
+        finding.message.after(fmt::format("the goal that the application survives the loss of {} is missed: ",
+                                          text::counted(goal.losses.front().second, goal.losses.front().first)));
     if (finding.help.empty()) finding.help = "spread it over more failure domains, or lower the goal";
-    if (of_file) continue;
     finding.file.clear();
     finding.where = goal.where;
   }
@@ -40,9 +36,10 @@ text::Finding no_worker_left(const Facts& facts, const model::SurvivalGoal& goal
     return lost.size() == 1 && each.level == level && each.id == lost.front();
   });
   const bool one = domain != facts.cluster.topology.domains.end();
-  return {.message = fmt::format(
-              "the goal that the application survives the loss of {} is missed: {}", text::counted(count, level),
-              lost.empty() ? "no node runs tasks" : fmt::format("losing {} leaves no worker", text::enumerate(lost))),
+  return {.message = {fmt::format("the goal that the application survives the loss of {} is missed",
+                                  text::counted(count, level)),
+                      lost.empty() ? "no node runs tasks"
+                                   : fmt::format("losing {} leaves no worker", text::enumerate(lost))},
           .where = goal.where,
           .place = lost.size() == 1 ? lost.front() : "",
           .help = one ? workers_fix(facts, *domain)
@@ -51,24 +48,11 @@ text::Finding no_worker_left(const Facts& facts, const model::SurvivalGoal& goal
 }
 
 std::vector<text::Finding> check(const Facts& facts) {
-  std::vector<text::Finding> findings = findings_of(facts, false);
+  std::vector<text::Finding> findings = findings_of(facts);
   for (const model::SurvivalGoal& goal : facts.cluster.goals.application)
     if (const auto lost = loss_of_all_workers(facts, goal); lost && !may_grow_without(facts, *lost))
       findings.push_back(no_worker_left(facts, goal, *lost));
   return findings;
-}
-
-std::vector<text::Finding> check_file(const FileAndLayout& in) {
-  if (in.facts == nullptr || in.layout.goals.application.empty()) return {};
-  const auto unread = std::ranges::find_if(
-      in.stack.env_files, [](const stackfile::StackEnvFile& file) { return file.absent || !file.barred.empty(); });
-  if (unread == in.stack.env_files.end()) return findings_of(*in.facts, true);
-  return {{.message = fmt::format(
-               "the goal that the application survives cannot be judged, because the env file {} of {} cannot be read",
-               text::shortened(unread->path), unread->service),
-           .where = unread->where,
-           .place = unread->service,
-           .help = "put the file in place; a copy without the passwords is enough"}};
 }
 
 }  // namespace
@@ -80,9 +64,9 @@ extern const Rule rule{
     .severity = text::Severity::error,
     .harm = model::Harm::none,
     .in_story = true,
+    .fix_has_command = true,
     .page = page,
     .check = check,
-    .also = check_file,
 };
 
 }  // namespace planner::rules::application_goal_missed

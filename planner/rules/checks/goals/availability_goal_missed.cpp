@@ -6,6 +6,7 @@
 #include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/wording/availability_words.hpp"
+#include "planner/rules/wording/part_findings.hpp"
 #include "planner/rules/wording/placement_fix.hpp"
 
 namespace planner::rules::availability_goal_missed {
@@ -17,6 +18,14 @@ const application::Part& part_of(const Facts& facts, const availability::PartDow
     if (downtime.id == availability::kSharedStorageId) return !part.service.data.systems.empty();
     return part.kind == downtime.kind && part.id == downtime.id;
   });
+}
+
+std::vector<std::string> services_most_down(const Facts& facts) {
+  const availability::Availability& found = *facts.availability;
+  for (const auto& downtime : found.never_guaranteed.empty() ? found.by_part : found.never_guaranteed)
+    if (std::vector<std::string> services = services_in(facts.cluster, part_of(facts, downtime)); !services.empty())
+      return services;
+  return {};
 }
 
 std::string help(const Facts& facts) {
@@ -31,37 +40,17 @@ std::vector<text::Finding> check(const Facts& facts) {
   const std::optional<model::AvailabilityGoal>& goal = facts.cluster.goals.availability;
   if (!goal || availability::meets(facts.availability, *goal)) return {};
   if (!facts.availability)
-    return {{.message = fmt::format("the goal of {} % availability could not be judged: the spec does not say how "
-                                    "often anything fails",
-                                    goal->percent),
+    return {{.message = {fmt::format("the goal of {} % availability could not be judged", goal->percent),
+                         "the spec does not say how often anything fails"},
              .where = goal->where,
              .help = R"(give figures in [availability], such as node = { mtbf = "1y", mttr = "2h" })"}};
   const availability::PartDowntime* cause = facts.availability->main_cause();
-  return {{.message = fmt::format("the goal of {} % availability is missed: {}", goal->percent,
-                                  missed_availability_words(*facts.availability, *goal)),
+  return {{.message = {fmt::format("the goal of {} % availability is missed", goal->percent),
+                       missed_availability_words(*facts.availability, *goal)},
            .where = goal->where,
            .place = cause == nullptr ? "" : cause->id,
-           .help = help(facts)}};
-}
-
-/// The finding points to the service that causes the most downtime, because the goal is in another file.
-std::vector<text::Finding> check_file(const FileAndLayout& in) {
-  if (in.facts == nullptr || !in.facts->availability) return {};
-  std::vector<text::Finding> findings = check(*in.facts);
-  const availability::Availability& found = *in.facts->availability;
-  for (const availability::PartDowntime& downtime :
-       found.never_guaranteed.empty() ? found.by_part : found.never_guaranteed) {
-    const application::Part& part = part_of(*in.facts, downtime);
-    const bool is_quorum = part.kind == application::PartKind::quorum;
-    if (findings.empty() || (!is_quorum && part.kind != application::PartKind::service)) continue;
-    const std::string& name = is_quorum ? in.facts->cluster.quorums[*part.quorum].services.front() : part.id;
-    const auto service = std::ranges::find(in.stack.services, name, &model::Service::name);
-    if (service == in.stack.services.end()) continue;
-    findings.front().where = service->where;
-    findings.front().place = name;
-    return findings;
-  }
-  return {};
+           .help = help(facts),
+           .services = services_most_down(facts)}};
 }
 
 }  // namespace
@@ -75,7 +64,6 @@ extern const Rule rule{
     .in_story = true,
     .page = page,
     .check = check,
-    .also = check_file,
 };
 
 }  // namespace planner::rules::availability_goal_missed

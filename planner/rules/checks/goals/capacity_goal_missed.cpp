@@ -10,12 +10,12 @@ namespace {
 
 text::Finding unproved(const capacity::CapacityGoalJudged& judged, std::string_view goal) {
   return {
-      .message = fmt::format(
-          "{} could not be decided: {}", goal,
-          judged.worst
-              ? fmt::format("after the loss of {} the search found neither a placement nor a proof that there is none",
+      .message = {fmt::format("{} could not be decided", goal),
+                  judged.worst
+                      ? fmt::format(
+                            "after the loss of {} the search found neither a placement nor a proof that there is none",
                             text::enumerate(judged.worst->lost))
-              : "there are too many losses to check"),
+                      : "there are too many losses to check"},
       .help = "leave more room, or ask for fewer domains at once"};
 }
 
@@ -27,18 +27,10 @@ text::Finding unknown_sizes(const model::Cluster& cluster, const capacity::Capac
                                     : fmt::format("{} proves nothing: {}, so any node takes any number of tasks", goal,
                                                   capacity::unreserved_words(cluster)),
         .help = "set reserve = { cpus = 0.5, memory = \"512MiB\" } on each service, with the amounts that it needs"};
-  return {.message = fmt::format(
-              "{} could not be judged: {} {} reserved, but the spec gives no size for some node that may be used", goal,
-              text::enumerate(capacity.unsized), capacity.unsized.size() == 1 ? "is" : "are"),
+  return {.message = {fmt::format("{} could not be judged", goal),
+                      fmt::format("{} {} reserved, but the spec gives no size for some node that may be used",
+                                  text::enumerate(capacity.unsized), capacity.unsized.size() == 1 ? "is" : "are")},
           .help = "give every node its size, such as [defaults] workers = { cpus = 8, memory = \"32GiB\" }"};
-}
-
-/// In a stack file, the position of what does not fit, else of the first service; in the spec, that of the goal.
-text::SourceRange position_of(const JudgedStack& judged, const capacity::CapacityGoalJudged& goal,
-                              text::SourceRange in_spec) {
-  if (judged.of_spec) return in_spec;
-  if (!goal.met) return where_of(judged.stack, goal.worst->bottlenecks.front().services.front());
-  return judged.stack.services.front().where;
 }
 
 std::vector<text::Finding> check(const JudgedStack& judged) {
@@ -50,8 +42,9 @@ std::vector<text::Finding> check(const JudgedStack& judged) {
         fmt::format("the goal of room for every task after the loss of {}", text::counted(goal.count, goal.level));
     text::Finding finding{};
     if (!goal.met) {
-      finding.message = fmt::format("{} is missed: without {} {}", words, text::enumerate(goal.worst->lost),
-                                    capacity::bottlenecks_words(*goal.worst));
+      finding.message = {
+          fmt::format("{} is missed", words),
+          fmt::format("without {} {}", text::enumerate(goal.worst->lost), capacity::bottlenecks_words(*goal.worst))};
       finding.help = capacity::capacity_cure(judged.layout, *goal.worst);
     } else if (!goal.proved) {
       finding = unproved(goal, words);
@@ -60,7 +53,9 @@ std::vector<text::Finding> check(const JudgedStack& judged) {
     } else {
       continue;
     }
-    finding.where = position_of(judged, goal, judged.layout.goals.capacity[i].where);
+    finding.where = judged.layout.goals.capacity[i].where;
+    finding.services = {goal.met ? judged.stack.services.front().name
+                                 : goal.worst->bottlenecks.front().services.front()};
     if (goal.worst && goal.worst->lost.size() == 1) finding.place = goal.worst->lost.front();
     findings.push_back(std::move(finding));
   }

@@ -44,17 +44,17 @@ std::vector<text::Finding> check(const Facts& facts) {
   if (!goal || !facts.quorum) return {};
   const double limit = goal->seconds / 60;
   if (!facts.loss)
-    return {{.message = fmt::format("the goal of at most {} a year without a quorum could not be judged: the spec does "
-                                    "not say how often anything fails",
-                                    text::minutes(limit)),
+    return {{.message = {fmt::format("the goal of at most {} a year without a quorum could not be judged",
+                                     text::minutes(limit)),
+                         "the spec does not say how often anything fails"},
              .where = goal->where,
              .help = "give figures in [availability], such as zone = { mtbf = \"1y\", mttr = \"4h\" }"}};
   const double probability = facts.loss->with_links.value_or(facts.loss->total.probability);
   if (facts.limits.downtime->met) return {};
-  return {{.message = fmt::format("the goal of at most {} a year without a quorum is missed: {} are expected, a chance "
-                                  "of {:.2g} at any moment{}",
-                                  text::minutes(limit), text::minutes(facts.limits.downtime->found), probability,
-                                  facts.loss->with_links ? ", failing links included" : ""),
+  return {{.message = {fmt::format("the goal of at most {} a year without a quorum is missed", text::minutes(limit)),
+                       fmt::format("{} are expected, a chance of {:.2g} at any moment{}",
+                                   text::minutes(facts.limits.downtime->found), probability,
+                                   facts.loss->with_links ? ", failing links included" : "")},
            .where = goal->where,
            .place = facts.loss->importance.empty() ? "" : facts.loss->importance.front().id,
            .help = help(facts)}};

@@ -12,8 +12,9 @@ text::Finding missed(const model::Topology& topology, const model::EdgeGoal& goa
   const std::string& first = topology.places[judged.dark.front()].id;
   const std::string dark = text::enumerate(model::place_ids(topology, judged.dark));
   text::Finding finding{.where = goal.where, .place = first};
-  finding.message = fmt::format("the goal to serve every edge after the loss of any {} is missed: ",
-                                text::counted(goal.count, goal.level));
+  finding.message = {fmt::format("the goal to serve every edge after the loss of any {} is missed",
+                                 text::counted(goal.count, goal.level)),
+                     ""};
   if (judged.lost.empty()) {
     finding.message += fmt::format("no home serves {} even now", dark);
     finding.help = fmt::format("give {} a home with a load balancer", first);
@@ -41,11 +42,13 @@ std::vector<text::Finding> check(const Facts& facts) {
     if (!judged.met)
       findings.push_back(missed(facts.cluster.topology, goals[i], judged));
     else if (!judged.proved)
-      findings.push_back({.message = fmt::format("the goal to serve every edge after the loss of any {} is neither "
-                                                 "proved nor disproved: there are too many losses to try",
-                                                 text::counted(goals[i].count, goals[i].level)),
-                          .where = goals[i].where,
-                          .help = "ask for fewer losses at once"});
+      findings.push_back(
+          {.message = {fmt::format(
+                           "the goal to serve every edge after the loss of any {} is neither proved nor disproved",
+                           text::counted(goals[i].count, goals[i].level)),
+                       "there are too many losses to try"},
+           .where = goals[i].where,
+           .help = "ask for fewer losses at once"});
   }
   return findings;
 }

@@ -14,22 +14,23 @@ std::vector<text::Finding> check(const Facts& facts) {
   const std::string allowed = text::milliseconds(judged.allowed_ms);
   std::vector<text::Finding> findings;
   if (judged.unknown > 0)
-    findings.push_back(
-        {.message = fmt::format("the goal to have a home within {} could not be judged for {}: the spec "
-                                "gives no round-trip time to the home that serves {}",
-                                allowed, text::counted(judged.unknown, "edge"), judged.unknown == 1 ? "it" : "them"),
-         .where = where,
-         .help = "give rtt_ms in [[links]], a matrix in [latency], or a location to every region"});
+    findings.push_back({.message = {fmt::format("the goal to have a home within {} could not be judged for {}", allowed,
+                                                text::counted(judged.unknown, "edge")),
+                                    fmt::format("the spec gives no round-trip time to the home that serves {}",
+                                                judged.unknown == 1 ? "it" : "them")},
+                        .where = where,
+                        .help = "give rtt_ms in [[links]], a matrix in [latency], or a location to every region"});
   if (judged.met()) return findings;
   const std::string& edge = facts.cluster.topology.places[*judged.edge].id;
   findings.push_back(
-      {.message =
-           fmt::format("the goal to have a home within {} is missed: {} is {} from {}, which serves it{}{}", allowed,
-                       edge, text::milliseconds(judged.found_ms), facts.cluster.topology.places[*judged.home].id,
-                       judged.estimated ? " (estimated from coordinates)" : "",
-                       judged.light_ms ? fmt::format("; no link can help, because light needs {} to the nearest region",
-                                                     text::milliseconds(*judged.light_ms))
-                                       : ""),
+      {.message = {fmt::format("the goal to have a home within {} is missed", allowed),
+                   fmt::format("{} is {} from {}, which serves it{}{}", edge, text::milliseconds(judged.found_ms),
+                               facts.cluster.topology.places[*judged.home].id,
+                               judged.estimated ? " (estimated from coordinates)" : "",
+                               judged.light_ms
+                                   ? fmt::format("; no link can help, because light needs {} to the nearest region",
+                                                 text::milliseconds(*judged.light_ms))
+                                   : "")},
        .where = where,
        .place = edge,
        .help = judged.light_ms

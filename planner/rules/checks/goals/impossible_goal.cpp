@@ -31,8 +31,8 @@ std::vector<text::Finding> check(const Facts& facts) {
     if (!why) continue;
     const bool places = why->needed_domains > 0;
     findings.push_back(
-        {.message = fmt::format("no distribution of managers can reach this goal: {}",
-                                places ? too_few_places(*why) : too_few_managers(*why)),
+        {.message = {"no distribution of managers can reach this goal",
+                     places ? too_few_places(*why) : too_few_managers(*why)},
          .where = goal.where,
          .help = places ? fmt::format("add {}, each with a manager, or lower the goal",
                                       text::counted(why->needed_domains - why->domains, why->level))

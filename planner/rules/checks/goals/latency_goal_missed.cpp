@@ -16,8 +16,8 @@ std::vector<text::Finding> check(const Facts& facts) {
   const double limit = goal->seconds * 1000;
   if (!facts.latency.latency) {
     const std::string& reason = facts.latency.reason;
-    return {{.message = fmt::format("the goal to commit in {} could not be judged: {}", text::milliseconds(limit),
-                                    reason.empty() ? "the spec gives no round-trip time" : reason),
+    return {{.message = {fmt::format("the goal to commit in {} could not be judged", text::milliseconds(limit)),
+                         reason.empty() ? "the spec gives no round-trip time" : reason},
              .where = goal->where,
              .help = "give rtt_ms in [[links]], a matrix in [latency], or a location to every region"}};
   }
@@ -25,14 +25,16 @@ std::vector<text::Finding> check(const Facts& facts) {
   if (facts.limits.commit_latency->met) return {};
   const auto worst = std::ranges::max_element(latency.leaders, {}, &links::Leader::commit_ms);
   const std::string& place = facts.cluster.topology.places[worst->place].id;
-  return {{.message = fmt::format("the goal to commit in {} is missed: with the leader in {} a change takes {}{}, the "
-                                  "round trip to the {} of {} managers that must write it",
-                                  text::milliseconds(limit), place, text::milliseconds(latency.worst_ms),
-                                  latency.estimated ? " (estimated from coordinates)" : "", facts.quorum->majority,
-                                  facts.quorum->managers),
-           .where = goal->where,
-           .place = place,
-           .help = managers_fix(facts)}};
+  return {
+      {.message =
+           {fmt::format("the goal to commit in {} is missed", text::milliseconds(limit)),
+            fmt::format(
+                "with the leader in {} a change takes {}{}, the round trip to the {} of {} managers that must write it",
+                place, text::milliseconds(latency.worst_ms), latency.estimated ? " (estimated from coordinates)" : "",
+                facts.quorum->majority, facts.quorum->managers)},
+       .where = goal->where,
+       .place = place,
+       .help = managers_fix(facts)}};
 }
 
 }  // namespace

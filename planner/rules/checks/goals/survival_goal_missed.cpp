@@ -22,8 +22,8 @@ text::Finding of_data_quorum(const Facts& facts, const application::MissedGoal& 
   const application::Outcome& outcome = missed.hit.outcome;
   const std::string promise = fmt::format("the goal to survive the loss of {}", losses_words(goal));
   if (!outcome.stops() || !part.checked())
-    return {.message = fmt::format("{} could not be checked for {}: {}", promise, part.id,
-                                   application::why_it_stops(missed.hit)),
+    return {.message = {fmt::format("{} could not be checked for {}", promise, part.id),
+                        application::why_it_stops(missed.hit)},
             .where = goal.where,
             .place = part.id,
             .help = "constrain each member to one node by its host name or a label of the spec"};
@@ -33,12 +33,11 @@ text::Finding of_data_quorum(const Facts& facts, const application::MissedGoal& 
         "no such loss may take more than {} of the {} of {}: add members, spread them over more places, or lower the "
         "goal",
         part.members.total - part.members.needs, text::counted(part.members.total, "member"), part.id);
-  return {
-      .message = fmt::format("{} is missed: {}", promise,
-                             data_quorum_lost(part, text::enumerate(missed.lost), outcome.left, outcome.by_choice())),
-      .where = goal.where,
-      .place = missed.lost.size() == 1 ? missed.lost.front() : "",
-      .help = std::move(fix)};
+  return {.message = {fmt::format("{} is missed", promise),
+                      data_quorum_lost(part, text::enumerate(missed.lost), outcome.left, outcome.by_choice())},
+          .where = goal.where,
+          .place = missed.lost.size() == 1 ? missed.lost.front() : "",
+          .help = std::move(fix)};
 }
 
 std::vector<text::Finding> check(const Facts& facts) {
@@ -59,10 +58,11 @@ std::vector<text::Finding> check(const Facts& facts) {
                         "that breaks the goal";
       finding.help = "ask for fewer domains at once, or declare domains that overlap less";
     } else {
-      finding.message =
-          fmt::format("{} is missed: losing {} leaves {} of {} managers{}, {} are needed", promise,
-                      text::enumerate(result.witness), result.left, quorum.managers,
-                      result.parted ? " on the largest side, others cut off from it" : "", quorum.majority);
+      finding.message = {
+          fmt::format("{} is missed", promise),
+          fmt::format("losing {} leaves {} of {} managers{}, {} are needed", text::enumerate(result.witness),
+                      result.left, quorum.managers, result.parted ? " on the largest side, others cut off from it" : "",
+                      quorum.majority)};
       finding.help = result.parted ? fmt::format("join the sides with a link that does not pass through {}",
                                                  text::enumerate(result.witness))
                                    : managers_fix(facts);

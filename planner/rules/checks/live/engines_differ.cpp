@@ -54,7 +54,7 @@ std::vector<text::Finding> check(const Facts& facts) {
   if (!differ) return {};
   text::Finding finding{
       .severity = text::Severity::warning,
-      .message = fmt::format("the engines differ: {}", text::enumerate(parts)),
+      .message = {"the engines differ", text::enumerate(parts)},
       .where = fewest->where,
       .place = fewest->first,
       .help = "finish the upgrade, one node at a time: first the managers, then the workers; drain each node before"};

@@ -35,6 +35,7 @@ extern const Rule rule{
     .severity = text::Severity::info,
     .harm = model::Harm::none,
     .in_advice = true,
+    .fix_has_command = true,
     .page = page,
     .check = check,
 };

@@ -46,9 +46,8 @@ std::vector<text::Finding> check(const live::Dump& dump) {
     for (const live::DumpedNode* node : nodes) ids.push_back(node->id);
     findings.push_back(
         {.severity = text::Severity::warning,
-         .message = fmt::format("{} nodes have the host name {} ({}): docker refuses it as ambiguous, and a "
-                                "constraint on node.hostname matches all of them",
-                                nodes.size(), name, text::enumerate(ids)),
+         .message = {fmt::format("{} nodes have the host name {} ({})", nodes.size(), name, text::enumerate(ids)),
+                     "docker refuses it as ambiguous, and a constraint on node.hostname matches all of them"},
          .where = nodes[1]->where,
          .place = std::string(name),
          .help = cure(nodes)});
@@ -64,6 +63,7 @@ extern const Rule rule{
     .name = "host-name-twice",
     .severity = text::Severity::warning,
     .harm = model::Harm::none,
+    .fix_has_command = true,
     .page = page,
     .check = check,
 };

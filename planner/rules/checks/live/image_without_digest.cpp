@@ -21,9 +21,9 @@ std::vector<text::Finding> check(const live::Dump& dump) {
     if (count < 2 || service.image->empty() || service.image->find('@') != std::string::npos) continue;
     findings.push_back(
         {.severity = text::Severity::info,
-         .message = fmt::format("{}: {} has no digest, and its tasks run on {}: each node has what it found "
-                                "under this name, and they may differ",
-                                service.name, text::shortened(*service.image), text::counted(count, "node")),
+         .message = {fmt::format("{}: {} has no digest, and its tasks run on {}", service.name,
+                                 text::shortened(*service.image), text::counted(count, "node")),
+                     "each node has what it found under this name, and they may differ"},
          .where = service.where,
          .place = service.name,
          .help = "docker service update --image IMAGE SERVICE looks the digest up, if a registry has it"});
@@ -39,6 +39,7 @@ extern const Rule rule{
     .name = "image-without-digest",
     .severity = text::Severity::info,
     .harm = model::Harm::none,
+    .fix_has_command = true,
     .page = page,
     .check = check,
 };

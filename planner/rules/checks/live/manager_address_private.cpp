@@ -1,4 +1,4 @@
-// Reports a manager that advertises a private address, while workers connect from public ones.
+// Reports a Swarm in which some nodes have private addresses and others public ones, and no tunnel is planned.
 #include <fmt/format.h>
 
 #include "planner/analysis/outage/private_managers.hpp"
@@ -8,21 +8,36 @@
 namespace planner::rules::manager_address_private {
 namespace {
 
+/// "a and b have private addresses"
+std::string nodes_with(const model::Topology& topology, const std::vector<model::NodeIndex>& nodes,
+                       std::string_view kind) {
+  constexpr std::size_t kNamedAtMost = 3;
+  std::vector<std::string> names;
+  names.reserve(nodes.size());
+  for (const model::NodeIndex node : nodes) names.push_back(topology.nodes[node].id);
+  if (names.size() == 1) return fmt::format("{} has a {} address", names.front(), kind);
+  return fmt::format("{} have {} addresses", text::folded(names, kNamedAtMost), kind);
+}
+
 std::vector<text::Finding> check(const Facts& facts) {
+  const model::Topology& topology = facts.cluster.topology;
+  if (facts.cluster.control != model::Control::centralized || facts.cluster.network.wireguard_port) return {};
+  const outage::NodesByAddress nodes = outage::nodes_by_address(topology, facts.dump ? &*facts.dump : nullptr);
+  if (nodes.with_private.empty() || nodes.with_public.empty()) return {};
+  const model::Node& first = topology.nodes[nodes.with_private.front()];
+  // Baselines know the finding by the first such manager of a dump.
   const std::optional<outage::PrivateManager> manager =
       facts.dump ? outage::private_manager(*facts.dump) : std::nullopt;
-  if (!manager) return {};
-  const int outside = static_cast<int>(manager->outside.size());
   return {{.severity = text::Severity::info,
-           .message = fmt::format("{} advertises the private address {}, but {} from a public one: unless the private "
-                                  "network is routed there, a promotion stops the Swarm",
-                                  live::name_of(*manager->node), manager->endpoint,
-                                  outside == 1 ? "1 worker connects" : text::counted(outside, "worker") + " connect"),
-           .where = manager->node->where,
-           .place = live::name_of(*manager->node),
-           .help = fmt::format("before any promotion, {}. If not, connect the nodes by a VPN, or give the manager an "
-                               "--advertise-addr that all nodes reach",
-                               outage::reach_check_words(*manager))}};
+           .message = {fmt::format("{}, but {}", nodes_with(topology, nodes.with_private, "private"),
+                                   nodes_with(topology, nodes.with_public, "public")),
+                       "unless the private network is routed to all nodes, overlay networks and published ports do not "
+                       "reach every task, and a promotion can stop the Swarm"},
+           .where = manager ? manager->node->where : topology.pools[first.pool].where,
+           .place = manager ? live::name_of(*manager->node) : first.id,
+           .help = fmt::format("check that every node reaches every other at its address. If not, add routes, use "
+                               "public addresses, or connect the nodes by {}",
+                               facts.dump ? "a VPN" : "WireGuard, with `wireguard` under [network]")}};
 }
 
 }  // namespace

@@ -54,9 +54,9 @@ std::vector<text::Finding> check(const Facts& facts) {
   const text::SourceRange where = topology.pools[first->pool].where;
   const std::string running = still_running_words(facts);
   return {{.severity = now.tolerated == 0 ? text::Severity::error : text::Severity::warning,
-           .message = fmt::format("{} {} down: {} of {} managers {} up and {} are needed, so {}",
-                                  text::enumerate(names), names.size() == 1 ? "is" : "are", now.up, now.managers,
-                                  now.up == 1 ? "is" : "are", now.majority, consequence(now)),
+           .message = {fmt::format("{} {} down", text::enumerate(names), names.size() == 1 ? "is" : "are"),
+                       fmt::format("{} of {} managers {} up and {} are needed, so {}", now.up, now.managers,
+                                   now.up == 1 ? "is" : "are", now.majority, consequence(now))},
            .where = where,
            .place = names.front(),
            .help = cure(facts.cluster, now, names) + (facts.dump ? certificate_words(*facts.dump) : "") +
@@ -72,6 +72,7 @@ extern const Rule rule{
     .severity = text::Severity::error,
     .harm = model::Harm::none,
     .in_story = true,
+    .fix_has_command = true,
     .page = page,
     .check = check,
 };

@@ -19,7 +19,7 @@ std::string evidence(const live::DumpedNode& old) {
                      old.manager->reachability == "reachable" ? ", though Docker calls it Reachable" : "");
 }
 
-std::string fix_of(const live::DumpedNode& old, const quorum::Quorum& now) {
+text::Statement fix_of(const live::DumpedNode& old, const quorum::Quorum& now) {
   if (now.up < now.majority)
     return "get the quorum back first (swarmplan explain quorum-lost); then demote and remove it";
   const std::string id = id_word(old);
@@ -28,10 +28,8 @@ std::string fix_of(const live::DumpedNode& old, const quorum::Quorum& now) {
           ? "Check that `docker node inspect --pretty ID` shows the same address for both entries. Only then run"
       : id == "ID" ? "Its ID is in the row that `docker node ls` shows as Down. Run"
                    : "Run";
-  return fmt::format(
-      "restart no manager before the old entry is gone. {0} on a manager: docker node demote {1} && docker node rm "
-      "--force {1}",
-      first, id);
+  return {fmt::format("restart no manager before the old entry is gone. {} on a manager", first),
+          fmt::format("docker node demote {0} && docker node rm --force {0}", id)};
 }
 
 std::vector<text::Finding> check(const Facts& facts) {
@@ -60,6 +58,7 @@ extern const Rule rule{
     .severity = text::Severity::error,
     .harm = model::Harm::none,
     .in_story = true,
+    .fix_has_command = true,
     .page = page,
     .check = check,
 };

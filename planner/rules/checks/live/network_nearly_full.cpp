@@ -12,6 +12,7 @@ namespace planner::rules::network_nearly_full {
 namespace {
 
 constexpr std::int64_t kPercent = 80;  // our threshold; Docker states none
+constexpr std::string_view kTooSmall[] = {"network-too-small"};
 
 /// What the running tasks, the services and the nodes on it take.
 capacity::AddressCount taken_in(const capacity::OverlayNetwork& network, const Facts& facts) {
@@ -39,13 +40,14 @@ std::vector<text::Finding> check(const Facts& facts) {
     if (taken.sum() * 100 < network.addresses * kPercent) continue;
     findings.push_back(
         {.severity = text::Severity::warning,
-         .message =
-             fmt::format("the network {} has {} addresses, and {} are taken: {} by tasks, {} by services, {} by nodes; "
-                         "without one a task stays pending",
-                         network.name, network.addresses, taken.sum(), taken.tasks, taken.virtual_ips, taken.nodes),
+         .message = {fmt::format("the network {} has {} addresses, and {} are taken", network.name, network.addresses,
+                                 taken.sum()),
+                     fmt::format("{} by tasks, {} by services, {} by nodes; without one a task stays pending",
+                                 taken.tasks, taken.virtual_ips, taken.nodes)},
          .where = network.services.front()->where,
          .place = network.services.front()->name,
-         .help = "make a network with a larger subnet and move some services to it"});
+         .help = "make a network with a larger subnet and move some services to it",
+         .same_as = kTooSmall});
   }
   return findings;
 }

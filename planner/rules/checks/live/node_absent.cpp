@@ -13,14 +13,14 @@ std::vector<text::Finding> check(const AbsentNodes& absent) {
   const model::Topology& topology = absent.topology;
   std::vector<std::string> names;
   for (const model::NodeIndex node : absent.nodes) names.push_back(topology.nodes[node].id);
-  return {
-      {.severity = text::Severity::warning,
-       .message = fmt::format(
-           "{} of {} planned nodes {} absent from the running Swarm, so it survives less than the spec: {}",
-           names.size(), topology.nodes.size(), names.size() == 1 ? "is" : "are", text::folded(names, named_at_most)),
-       .where = topology.pools[topology.nodes[absent.nodes.front()].pool].where,
-       .place = names.front(),
-       .help = "join them with bootstrap.sh, or take them out of the spec; swarmplan drift lists all differences"}};
+  return {{.severity = text::Severity::warning,
+           .message = {fmt::format(
+                           "{} of {} planned nodes {} absent from the running Swarm, so it survives less than the spec",
+                           names.size(), topology.nodes.size(), names.size() == 1 ? "is" : "are"),
+                       text::folded(names, named_at_most)},
+           .where = topology.pools[topology.nodes[absent.nodes.front()].pool].where,
+           .place = names.front(),
+           .help = "join them with bootstrap.sh, or take them out of the spec; swarmplan drift lists all differences"}};
 }
 
 }  // namespace

@@ -58,8 +58,9 @@ text::Finding of_network(const live::DumpedNetwork& network, const std::string& 
                                      : "its tasks cannot reach the hosts in that subnet";
   const char* first = network.ingress ? "remove the services that publish ports" : "remove its services";
   return {.severity = text::Severity::warning,
-          .message = fmt::format("the overlay network {} has the subnet {}, which holds {}: {}", network.name, subnet,
-                                 address_words(held), harm),
+          .message = {fmt::format("the overlay network {} has the subnet {}, which holds {}", network.name, subnet,
+                                  address_words(held)),
+                      harm},
           .where = network.where,
           .help = fmt::format("{}, run docker network rm {} and docker network create --driver overlay{} --subnet "
                               "SUBNET {} with a subnet that no host uses, and deploy them again",
@@ -76,9 +77,8 @@ std::vector<text::Finding> of_pools(const live::Dump& dump, const std::vector<No
     if (const std::span<const NodeAddress> held = inside(addresses, docker::parse_cidr(pool)); !held.empty())
       return {
           {.severity = text::Severity::info,
-           .message = fmt::format("the address pool of this Swarm, {}, holds {}: a new overlay network may get "
-                                  "their subnet, and its tasks then cannot reach those hosts",
-                                  pool, address_words(held)),
+           .message = {fmt::format("the address pool of this Swarm, {}, holds {}", pool, address_words(held)),
+                       "a new overlay network may get their subnet, and its tasks then cannot reach those hosts"},
            .where = held.front().where,
            .help = "give each new overlay network a subnet that no host uses. Only a new Swarm can have another pool",
            .bearing = {text::Bearing::Kind::none}}};
@@ -90,9 +90,9 @@ std::vector<text::Finding> of_usual_ingress(const std::vector<NodeAddress>& addr
   const std::span<const NodeAddress> held = inside(addresses, docker::parse_cidr("10.0.0.0/24"));
   if (held.empty()) return {};
   return {{.severity = text::Severity::info,
-           .message = fmt::format("10.0.0.0/24 is the usual subnet of the network ingress, and holds {}: clients in "
-                                  "that subnet may get no answer from a published port",
-                                  address_words(held)),
+           .message = {fmt::format("10.0.0.0/24 is the usual subnet of the network ingress, and holds {}",
+                                   address_words(held)),
+                       "clients in that subnet may get no answer from a published port"},
            .where = held.front().where,
            .help = "check the subnet with docker network inspect ingress, or run swarmplan lint --live",
            .bearing = {text::Bearing::Kind::none}}};

@@ -26,15 +26,14 @@ void check_key(const live::Dump& dump, const std::string& key, std::vector<text:
     if (!live::label_of(node, key).empty() || node.source != live::NodeSource::inspect) continue;
     const std::string& name = live::name_of(node);
     if (const live::DumpedLabel* near = near_label(node, key)) {
-      findings.push_back({.severity = text::Severity::warning,
-                          .message = fmt::format(
-                              "{} has the label {}, and other nodes have {}: keys are case-sensitive, so Swarm treats "
-                              "it as a node without {}",
-                              name, near->key, key, key),
-                          .where = near->where,
-                          .place = name,
-                          .help = fmt::format("docker node update --label-rm {} --label-add {} NODE",
-                                              text::shell_word(near->key), text::shell_word(key + "=" + near->value))});
+      findings.push_back(
+          {.severity = text::Severity::warning,
+           .message = {fmt::format("{} has the label {}, and other nodes have {}", name, near->key, key),
+                       fmt::format("keys are case-sensitive, so Swarm treats it as a node without {}", key)},
+           .where = near->where,
+           .place = name,
+           .help = fmt::format("docker node update --label-rm {} --label-add {} NODE", text::shell_word(near->key),
+                               text::shell_word(key + "=" + near->value))});
       continue;
     }
     if (lacking.empty()) where = node.where;
@@ -43,10 +42,10 @@ void check_key(const live::Dump& dump, const std::string& key, std::vector<text:
   if (lacking.empty()) return;
   findings.push_back(
       {.severity = text::Severity::warning,
-       .message = fmt::format("{} of {} nodes {} no label {} ({}): Swarm spreads tasks as if they were one more place, "
-                              "and swarmplan cannot tell which losses take them",
-                              lacking.size(), dump.nodes.size(), lacking.size() == 1 ? "has" : "have", key,
-                              text::enumerate(lacking)),
+       .message =
+           {fmt::format("{} of {} nodes {} no label {} ({})", lacking.size(), dump.nodes.size(),
+                        lacking.size() == 1 ? "has" : "have", key, text::enumerate(lacking)),
+            "Swarm spreads tasks as if they were one more place, and swarmplan cannot tell which losses take them"},
        .where = where,
        .place = lacking.front(),
        .help = fmt::format("docker node update --label-add {} NODE, also for drained managers",
@@ -62,9 +61,9 @@ void check_values(const live::Dump& dump, const std::string& key, std::vector<te
       const std::string_view known = first.emplace(live::place_key(label.value), label.value).first->second;
       if (known == label.value) continue;
       findings.push_back({.severity = text::Severity::warning,
-                          .message = fmt::format("{}: {} is \"{}\" here and \"{}\" on other nodes: swarmplan takes them "
-                                                 "for one place, but a spread counts two places",
-                                                 live::name_of(node), key, label.value, known),
+                          .message = {fmt::format("{}: {} is \"{}\" here and \"{}\" on other nodes",
+                                                  live::name_of(node), key, label.value, known),
+                                      "swarmplan takes them for one place, but a spread counts two places"},
                           .where = label.where,
                           .place = live::name_of(node),
                           .help = fmt::format("docker node update --label-add {} NODE",
@@ -91,6 +90,7 @@ extern const Rule rule{
     .name = "place-label-missing",
     .severity = text::Severity::warning,
     .harm = model::Harm::none,
+    .fix_has_command = true,
     .page = page,
     .check = check,
 };

@@ -41,6 +41,7 @@ extern const Rule rule{
     .severity = text::Severity::warning,
     .harm = model::Harm::none,
     .in_story = true,
+    .fix_has_command = true,
     .page = page,
     .check = check,
 };

@@ -20,10 +20,10 @@ std::string managers_words(const live::NoLeader& lost) {
 std::vector<text::Finding> check(const live::Dump& dump) {
   if (!live::lacks_leader(dump)) return {};
   const live::NoLeader& lost = *dump.no_leader;
-  return {{.message = fmt::format("{}, so nothing is restarted, moved, scaled or deployed: {}",
-                                  lost.only_deadline ? "no leader has answered in time: the quorum is probably lost"
-                                                     : "the Swarm has no leader: its quorum is lost",
-                                  managers_words(lost)),
+  return {{.message = {fmt::format("{}, so nothing is restarted, moved, scaled or deployed",
+                                   lost.only_deadline ? "no leader has answered in time: the quorum is probably lost"
+                                                      : "the Swarm has no leader: its quorum is lost"),
+                       managers_words(lost)},
            .where = lost.where,
            .help =
                "start the managers that are down, or repair the network between them; swarmplan explain quorum-lost "

@@ -113,13 +113,14 @@ std::optional<text::Finding> judge(const live::DumpedService& service, const Nod
                                       ? "the other nodes have no room for them"
                                       : fmt::format("{} elsewhere could take some{}", taker,
                                                     service.placement_unknown ? " unless a constraint forbids it" : "");
-    return text::Finding{.severity = 2 * fullest.second > on.size() ? text::Severity::warning : text::Severity::info,
-                         .message = fmt::format("{}: {}its {} tasks run {}, and {}: one loss stops {}", service.name,
-                                                all ? "" : fmt::format("{} of ", fullest.second), on.size(), where,
-                                                elsewhere, all ? "them all" : "more than its share"),
-                         .where = service.where,
-                         .place = service.name,
-                         .help = way.fix};
+    return text::Finding{
+        .severity = 2 * fullest.second > on.size() ? text::Severity::warning : text::Severity::info,
+        .message = {fmt::format("{}: {}its {} tasks run {}, and {}", service.name,
+                                all ? "" : fmt::format("{} of ", fullest.second), on.size(), where, elsewhere),
+                    fmt::format("one loss stops {}", all ? "them all" : "more than its share")},
+        .where = service.where,
+        .place = service.name,
+        .help = way.fix};
   }
   return {};
 }
@@ -157,6 +158,7 @@ extern const Rule rule{
     .severity = text::Severity::warning,
     .harm = model::Harm::none,
     .in_advice = true,
+    .fix_has_command = true,
     .page = page,
     .check = check,
 };

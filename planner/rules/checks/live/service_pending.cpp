@@ -38,18 +38,19 @@ std::map<std::string_view, Tasks> tasks_by_service(const live::Dump& dump) {
 /// The allocator moves a task from New to Pending; only then does the scheduler see it.
 text::Finding new_finding(const live::DumpedService& service, const Tasks& tasks) {
   return {.severity = text::Severity::error,
-          .message = fmt::format("{}: {} {} no node and {} still New: the leader has not allocated addresses, so the "
-                                 "scheduler has not seen {}",
-                                 service.name, text::counted(tasks.unallocated, "task"),
-                                 tasks.unallocated == 1 ? "has" : "have", tasks.unallocated == 1 ? "is" : "are",
-                                 tasks.unallocated == 1 ? "it" : "them")};
+          .message = {
+              fmt::format("{}: {} {} no node and {} still New", service.name, text::counted(tasks.unallocated, "task"),
+                          tasks.unallocated == 1 ? "has" : "have", tasks.unallocated == 1 ? "is" : "are"),
+              fmt::format("the leader has not allocated addresses, so the scheduler has not seen {}",
+                          tasks.unallocated == 1 ? "it" : "them")}};
 }
 
 text::Finding waiting_finding(const live::DumpedService& service, const Tasks& tasks, const outage::ServiceNow& now) {
   const char* silent = service.listed ? "the table shows no reason" : "the engine gives no reason";
   return {.severity = text::Severity::error,
-          .message = fmt::format("{}: {} {} no node: {}", service.name, text::counted(tasks.waiting, "task"),
-                                 tasks.waiting == 1 ? "has" : "have", now.error.empty() ? silent : error_words(now))};
+          .message = {fmt::format("{}: {} {} no node", service.name, text::counted(tasks.waiting, "task"),
+                                  tasks.waiting == 1 ? "has" : "have"),
+                      now.error.empty() ? silent : error_words(now)}};
 }
 
 /// Swarm does not start a task again that ended well.
@@ -62,7 +63,7 @@ text::Finding short_finding(const outage::ServiceNow& now, const std::string& mi
   if (now.rejected)
     return {
         .severity = text::Severity::error,
-        .message = fmt::format("{} does not run, because the nodes reject every task: {}", now.name, error_words(now))};
+        .message = {fmt::format("{} does not run, because the nodes reject every task", now.name), error_words(now)}};
   return {.severity = text::Severity::warning,
           .message = now.error.empty() ? fmt::format("{}{}", missing, guess)
                                        : fmt::format("{}. Docker says {}", missing, error_words(now))};
@@ -148,6 +149,7 @@ extern const Rule rule{
     .severity = text::Severity::error,
     .harm = model::Harm::start,
     .only_if = "the application can do without the tasks of {} that do not run",
+    .fix_has_command = true,
     .page = page,
     .check = check,
 };

@@ -12,13 +12,13 @@ std::vector<text::Finding> check(const live::Dump& dump) {
   if (!dump.autolock) return {};
   const auto managers =
       std::ranges::count_if(dump.nodes, [](const live::DumpedNode& node) { return node.manager.has_value(); });
-  return {
-      {.severity = text::Severity::info,
-       .message = fmt::format("this Swarm is autolocked: a manager that restarts has no vote until somebody unlocks "
-                              "it, and after a power cut {}",
-                              managers > 1 ? fmt::format("all {} wait for the key", managers) : "it waits for the key"),
-       .help = "keep what docker swarm unlock-key prints where it survives the managers; without it the Swarm is "
-               "lost with them"}};
+  return {{.severity = text::Severity::info,
+           .message = {"this Swarm is autolocked",
+                       fmt::format(
+                           "a manager that restarts has no vote until somebody unlocks it, and after a power cut {}",
+                           managers > 1 ? fmt::format("all {} wait for the key", managers) : "it waits for the key")},
+           .help = "keep what docker swarm unlock-key prints where it survives the managers; without it the Swarm is "
+                   "lost with them"}};
 }
 
 }  // namespace

@@ -37,8 +37,9 @@ std::vector<text::Finding> check(const live::Dump& dump) {
     if (constraint.empty() || !reported.insert(task.service).second) continue;
     const std::string& name = live::name_of(*node->second);
     findings.push_back({.severity = text::Severity::warning,
-                        .message = fmt::format("{}: a task runs on {}, which its constraint {} excludes",
-                                               service->second->name, name, text::shortened(constraint)),
+                        .message = {fmt::format("{}", service->second->name),
+                                    fmt::format("a task runs on {}, which its constraint {} excludes", name,
+                                                text::shortened(constraint))},
                         .where = service->second->where,
                         .place = service->second->name,
                         .help = "docker service update --force SERVICE places its tasks again"});
@@ -54,6 +55,7 @@ extern const Rule rule{
     .name = "task-not-allowed",
     .severity = text::Severity::warning,
     .harm = model::Harm::none,
+    .fix_has_command = true,
     .page = page,
     .check = check,
 };

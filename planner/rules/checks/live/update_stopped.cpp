@@ -21,7 +21,7 @@ std::vector<text::Finding> check(const live::Dump& dump) {
     if (words.empty()) continue;
     findings.push_back(
         {.severity = text::Severity::warning,
-         .message = fmt::format("{}: {} ({})", service.name, words, text::shortened(service.update_message)),
+         .message = {service.name, fmt::format("{} ({})", words, text::shortened(service.update_message))},
          .where = service.where,
          .place = service.name,
          .help = "docker service ps --no-trunc SERVICE shows what failed; then update the service again"});
@@ -37,6 +37,7 @@ extern const Rule rule{
     .name = "update-stopped",
     .severity = text::Severity::warning,
     .harm = model::Harm::none,
+    .fix_has_command = true,
     .page = page,
     .check = check,
 };

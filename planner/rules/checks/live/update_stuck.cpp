@@ -90,9 +90,9 @@ text::Finding mixed_finding(const live::DumpedService& service, const Progress& 
   const std::vector<std::string> images(progress.images.begin(), progress.images.end());
   return {
       .severity = text::Severity::warning,
-      .message = fmt::format("{}: its tasks have different images ({}), and {}: an update is probably stuck or paused",
-                             service.name, text::enumerate(images),
-                             progress.waiting != nullptr ? "one has no node" : "none has changed for over 30 minutes"),
+      .message = {fmt::format("{}: its tasks have different images ({}), and {}", service.name, text::enumerate(images),
+                              progress.waiting != nullptr ? "one has no node" : "none has changed for over 30 minutes"),
+                  "an update is probably stuck or paused"},
       .where = service.where,
       .place = service.name,
       .help = "docker service inspect --pretty SERVICE shows the state of the update"};
@@ -120,6 +120,7 @@ extern const Rule rule{
     .name = "update-stuck",
     .severity = text::Severity::warning,
     .harm = model::Harm::none,
+    .fix_has_command = true,
     .page = page,
     .check = check,
 };

@@ -17,8 +17,8 @@ std::vector<text::Finding> managers_without_tasks(const live::Dump& dump) {
   for (const live::DumpedNode& node : dump.nodes)
     if (node.manager && !live::is_down(node) && node.state == "down")
       findings.push_back({.severity = text::Severity::warning,
-                          .message = fmt::format("{} is down, but reachable as manager: it votes and runs no tasks",
-                                                 live::name_of(node)),
+                          .message = {fmt::format("{} is down, but reachable as manager", live::name_of(node)),
+                                      "it votes and runs no tasks"},
                           .where = node.where,
                           .place = live::name_of(node),
                           .help = restart_voter_words(dump, node)});
@@ -45,8 +45,8 @@ std::vector<text::Finding> single_nodes(const live::Dump& dump) {
                                   "swarmplan explain all-nodes-down";
   findings.push_back(
       {.severity = text::Severity::warning,
-       .message = fmt::format("{} {} down: {} of {} run tasks", text::enumerate(names),
-                              names.size() == 1 ? "is" : "are", running, text::counted(workers, "worker")),
+       .message = {fmt::format("{} {} down", text::enumerate(names), names.size() == 1 ? "is" : "are"),
+                   fmt::format("{} of {} run tasks", running, text::counted(workers, "worker"))},
        .where = where,
        .place = names.front(),
        .help =
@@ -61,7 +61,7 @@ std::vector<text::Finding> check(const live::Dump& dump) {
   if (!together) return findings;
   // The finding on the workers is the last one.
   for (text::Finding& finding : std::span(findings).last(together->with_managers ? findings.size() : 1))
-    finding.help = kNodesFirst;
+    finding.help = std::string(kNodesFirst);
   return findings;
 }
 
@@ -73,6 +73,7 @@ extern const Rule rule{
     .name = "worker-down",
     .severity = text::Severity::warning,
     .harm = model::Harm::none,
+    .fix_has_command = true,
     .page = page,
     .check = check,
 };

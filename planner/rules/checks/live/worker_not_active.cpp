@@ -15,8 +15,8 @@ std::vector<text::Finding> check(const live::Dump& dump) {
     const std::string& name = live::name_of(node);
     const bool paused = node.availability == "pause";
     findings.push_back({.severity = text::Severity::info,
-                        .message = fmt::format("{} is a worker and {}: it takes no {}tasks", name,
-                                               paused ? "paused" : "drained", paused ? "new " : ""),
+                        .message = {fmt::format("{} is a worker and {}", name, paused ? "paused" : "drained"),
+                                    fmt::format("it takes no {}tasks", paused ? "new " : "")},
                         .where = node.where,
                         .place = name,
                         .help = "after its maintenance: docker node update --availability active NODE"});
@@ -32,6 +32,7 @@ extern const Rule rule{
     .name = "worker-not-active",
     .severity = text::Severity::info,
     .harm = model::Harm::none,
+    .fix_has_command = true,
     .page = page,
     .check = check,
 };

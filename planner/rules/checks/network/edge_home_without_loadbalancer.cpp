@@ -20,9 +20,9 @@ std::vector<text::Finding> check(const Facts& facts) {
         edges.push_back(topology.places[reach.edge].id);
     if (edges.empty()) continue;
     const model::Place& place = topology.places[home];
-    findings.push_back({.message = fmt::format("{} {} at home in {}, which has no load balancer: it never serves {}",
-                                               text::enumerate(edges), edges.size() == 1 ? "is" : "are", place.id,
-                                               edges.size() == 1 ? "it" : "them"),
+    findings.push_back({.message = {fmt::format("{} {} at home in {}, which has no load balancer",
+                                                text::enumerate(edges), edges.size() == 1 ? "is" : "are", place.id),
+                                    fmt::format("it never serves {}", edges.size() == 1 ? "it" : "them")},
                         .where = place.where,
                         .place = place.id,
                         .help = fmt::format("loadbalancer = 1 in a zone of {0}, endpoint = \"NAME\" on {0} where the "

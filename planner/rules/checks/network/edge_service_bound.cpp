@@ -29,10 +29,10 @@ std::vector<text::Finding> check(const Facts& facts) {
     if (!service.edge) continue;
     text::Finding finding{.where = service.where, .place = service.name};
     if (const stackfile::KeptData data = places.of(service); data.may_stay_behind() && !data.what.empty()) {
-      finding.message = fmt::format(
-          "services.{} runs at the edges and holds data: {}. What is written at an edge stays "
-          "there: no region and no other edge ever sees it",
-          service.name, data.what);
+      finding.message = {
+          fmt::format("services.{} runs at the edges and holds data: {}. What is written at an edge stays there",
+                      service.name, data.what),
+          "no region and no other edge ever sees it"};
       finding.help = "keep the data in a region, and let the service at the edge ask for it; tmpfs holds a cache";
     } else if (const std::string held = holding_constraint(service); !held.empty()) {
       finding.message = fmt::format("services.{} runs at the edges, but {} pins it to one place", service.name, held);

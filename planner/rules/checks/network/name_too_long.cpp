@@ -19,15 +19,16 @@ std::vector<text::Finding> check(const Facts& facts) {
       facts.endpoints, {}, [](const edges::Endpoint& endpoint) { return endpoint.certificate.size(); });
   const text::SourceRange where = facts.cluster.dns->where;
   if (longest.name.size() > kLongestName)
-    return {{.message = fmt::format("{} has {} characters, and DNS allows {}: no client can resolve it", longest.name,
-                                    longest.name.size(), kLongestName),
+    return {{.message = {fmt::format("{} has {} characters, and DNS allows {}", longest.name, longest.name.size(),
+                                     kLongestName),
+                         "no client can resolve it"},
              .where = where,
              .help = "use a shorter zone"}};
   if (widest.certificate.size() > kLongestCommonName)
     return {{.severity = text::Severity::warning,
-             .message = fmt::format("{} has {} characters, and the common name of a certificate allows {}: some "
-                                    "authorities refuse it",
-                                    widest.certificate, widest.certificate.size(), kLongestCommonName),
+             .message = {fmt::format("{} has {} characters, and the common name of a certificate allows {}",
+                                     widest.certificate, widest.certificate.size(), kLongestCommonName),
+                         "some authorities refuse it"},
              .where = where,
              .help = "use a shorter zone, or an authority that issues certificates without a common name"}};
   return {};

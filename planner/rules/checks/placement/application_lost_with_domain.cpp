@@ -49,7 +49,7 @@ bool is_named_for_capacity(const Facts& facts, const application::PartOutcome& h
 }
 
 /// Other rules report the managers, quorums whose members vote, and the parts that miss a goal.
-std::vector<text::Finding> findings_of(const Facts& facts, bool only_tasks) {
+std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
   if (model::count_roles(facts.cluster.topology).total() < 2) return findings;
   std::set<const application::Part*> missed;
@@ -58,7 +58,6 @@ std::vector<text::Finding> findings_of(const Facts& facts, bool only_tasks) {
   for (const application::Weakness& weak : facts.verdict.weaknesses) {
     const application::Part& part = *weak.hit.part;
     if (!weak.hit.outcome.stops() || part.votes() || missed.contains(&part)) continue;
-    if (only_tasks && part.kind != PartKind::service && part.kind != PartKind::quorum) continue;
     text::Finding& finding =
         findings.emplace_back(parts.of(weak.hit, weak.worst, application::any_of_names(weak.lost, " or ")));
     finding.severity = text::Severity::warning;
@@ -66,12 +65,6 @@ std::vector<text::Finding> findings_of(const Facts& facts, bool only_tasks) {
     if (is_named_for_capacity(facts, weak.hit)) finding.place.clear();
   }
   return findings;
-}
-
-std::vector<text::Finding> check(const Facts& facts) { return findings_of(facts, false); }
-
-std::vector<text::Finding> check_file(const FileAndLayout& in) {
-  return in.facts != nullptr ? findings_of(*in.facts, true) : std::vector<text::Finding>();
 }
 
 }  // namespace
@@ -85,9 +78,9 @@ extern const Rule rule{
     .judged = true,
     .in_story = true,
     .on_all_stacks = true,
+    .fix_has_command = true,
     .page = page,
     .check = check,
-    .also = check_file,
 };
 
 }  // namespace planner::rules::application_lost_with_domain

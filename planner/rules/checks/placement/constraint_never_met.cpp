@@ -13,10 +13,11 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   const model::Service& service = in.service;
   for (UnsatisfiableConstraint& never : unsatisfiable_constraints(service))
     findings.push_back(unless_set(
-        never.assumed, {.message = fmt::format("services.{}: no node meets {}: {}. Its tasks stay pending forever",
-                                               service.name, **never.entry, never.why),
-                        .where = never.entry->where,
-                        .help = std::move(never.help)}));
+        never.assumed,
+        {.message = text::in_service(service.name, {fmt::format("no node meets {}", **never.entry),
+                                                    fmt::format("{}. Its tasks stay pending forever", never.why)}),
+         .where = never.entry->where,
+         .help = std::move(never.help)}));
   return findings;
 }
 

@@ -21,8 +21,8 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   if (spec == nullptr || spec->value.entries.size() != 1) return {};
   if (std::ranges::any_of(in.service.constraints, may_stay_off_linux)) return {};
   return {{.severity = text::Severity::info,
-           .message = fmt::format("services.{} has a credential_spec: a Linux node rejects every one of its tasks",
-                                  in.service.name),
+           .message = {fmt::format("services.{} has a credential_spec", in.service.name),
+                       "a Linux node rejects every one of its tasks"},
            .where = spec->where,
            .help = "constraints: [node.platform.os == windows]; without Windows nodes remove credential_spec"}};
 }

@@ -45,9 +45,9 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   if (socket == service.volumes.end()) return findings;
   findings.push_back(
       {.severity = text::Severity::warning,
-       .message = fmt::format("services.{} mounts the Docker socket and may run on any {}: it sees only the containers "
-                              "of that node, and on a worker it cannot list the Swarm's services",
-                              service.name, in.stack.planned ? "worker" : "node"),
+       .message = {fmt::format("services.{} mounts the Docker socket and may run on any {}", service.name,
+                               in.stack.planned ? "worker" : "node"),
+                   "it sees only the containers of that node, and on a worker it cannot list the Swarm's services"},
        .where = socket->where,
        .help = fmt::format(
            "if it needs the Swarm API, add the constraint node.role == manager{}. If it monitors or manages the "

@@ -29,17 +29,17 @@ std::vector<text::Finding> check_hostname(const model::Service& service, const y
   if (has(".Task.Name") || has(".Task.ID") || has(".Service.Name")) return {};
   if (!stack_known && hostname->ends_with("_" + service.name)) return {};
   const std::string& name = service.declared_name();
-  return {{.severity = hostname.is_assumed() ? text::Severity::warning : text::Severity::error,
-           .message =
-               fmt::format("services.{} is Appwrite's executor, which looks for a container with its host name. "
-                           "{} part of the container's name, so it stops with \"Own container not found\" and "
-                           "no function runs",
-                           name, hostname->empty() ? "Without hostname, that is an ID and not" : *hostname + " is not"),
-           .where = service.where,
-           .place = name,
-           .help = fmt::format("write hostname: {0} in the compose or stack file, without a container_name, and set "
-                               "_APP_EXECUTOR_HOST=http://{0}/v1",
-                               name)}};
+  return {
+      {.severity = hostname.is_assumed() ? text::Severity::warning : text::Severity::error,
+       .message = text::service_that(
+           name, fmt::format("is Appwrite's executor, which looks for a container with its host name. {} part of the "
+                             "container's name, so it stops with \"Own container not found\" and no function runs",
+                             hostname->empty() ? "Without hostname, that is an ID and not" : *hostname + " is not")),
+       .where = service.where,
+       .place = name,
+       .help = fmt::format("write hostname: {0} in the compose or stack file, without a container_name, and set "
+                           "_APP_EXECUTOR_HOST=http://{0}/v1",
+                           name)}};
 }
 
 std::vector<text::Finding> check(const Facts& facts) {

@@ -14,16 +14,16 @@ namespace {
 
 text::Finding finding_of(const model::Service& service, const model::Text& entry) {
   const std::optional<docker::Constraint> constraint = docker::parse_constraint(*entry);
-  return {.severity = text::Severity::warning,
-          .message = fmt::format("services.{} runs only on {}: the service is lost with that node, and a machine that "
-                                 "replaces it needs the same {}",
-                                 service.name, constraint->value,
-                                 constraint->key == "node.id" ? "id, which no node gets twice" : "name"),
-          .where = entry.where,
-          .place = service.name,
-          .help =
-              "label the nodes that may run it (docker node update --label-add KEY=VALUE NODE), and constrain it to "
-              "node.labels.KEY == VALUE"};
+  return {
+      .severity = text::Severity::warning,
+      .message = {fmt::format("services.{} runs only on {}", service.name, constraint->value),
+                  fmt::format("the service is lost with that node, and a machine that replaces it needs the same {}",
+                              constraint->key == "node.id" ? "id, which no node gets twice" : "name")},
+      .where = entry.where,
+      .place = service.name,
+      .help =
+          "label the nodes that may run it (docker node update --label-add KEY=VALUE NODE), and constrain it to "
+          "node.labels.KEY == VALUE"};
 }
 
 /// It has data there, also data that it only reads, or it is a store that must not run twice on shared storage.

@@ -43,9 +43,8 @@ text::Finding finding_on(const stackfile::OwnRegistry& registry, const std::vect
   names.erase(std::unique(names.begin(), names.end()), names.end());
   const std::string source = source_words(registry);
   return {.severity = fragile ? text::Severity::warning : text::Severity::info,
-          .message = fmt::format("the image of {} comes from {}: while that registry is down, a task cannot start on a "
-                                 "node that does not have the image yet",
-                                 text::enumerate(names), source),
+          .message = {fmt::format("the image of {} comes from {}", text::enumerate(names), source),
+                      "while that registry is down, a task cannot start on a node that does not have the image yet"},
           .where = users.front()->image.where,
           .place = users.front()->name,
           .help =

@@ -69,14 +69,14 @@ void check_constraint(const model::Topology& topology, const model::Text& entry,
                                           : toml_text::Toml("add labels = {{ {} = {} }} to a place, pool or node, or ",
                                                             toml_text::toml_key(key), constraint.value)
                                                 .text();
-  findings.push_back(unless_set(
-      entry.is_assumed(),
-      {.message = fmt::format(
-           "services.{} asks for {} == {}, a label that no node of the Swarm has: its tasks stay pending forever",
-           service.name, constraint.key, constraint.value),
-       .where = where,
-       .place = service.name,
-       .help = cure + known_words(pools, key, constraint.value)}));
+  findings.push_back(
+      unless_set(entry.is_assumed(),
+                 {.message = {fmt::format("services.{} asks for {} == {}, a label that no node of the Swarm has",
+                                          service.name, constraint.key, constraint.value),
+                              "its tasks stay pending forever"},
+                  .where = where,
+                  .place = service.name,
+                  .help = cure + known_words(pools, key, constraint.value)}));
 }
 
 std::string spread_fix(const std::vector<LabelledPool>& pools, std::string_view key) {
@@ -123,11 +123,11 @@ void check_spread(const model::Topology& topology, const model::Text& entry, con
   if (lacking == 0) return;
   findings.push_back(unless_set(
       entry.is_assumed(),
-      {.message = fmt::format("services.{} spreads over node.labels.{}, which {} of {} nodes {} lack ({}{}): "
-                              "Swarm treats the nodes without the label as one more group, and runs as many tasks "
-                              "there as in each other group",
-                              service.name, key, lacking, all, is_constrained ? "that it may use" : "of the Swarm",
-                              text::enumerate(names), lacking > static_cast<int>(names.size()) ? ", …" : ""),
+      {.message = {fmt::format("services.{} spreads over node.labels.{}, which {} of {} nodes {} lack ({}{})",
+                               service.name, key, lacking, all, is_constrained ? "that it may use" : "of the Swarm",
+                               text::enumerate(names), lacking > static_cast<int>(names.size()) ? ", …" : ""),
+                   "Swarm treats the nodes without the label as one more group, and runs as many tasks there as in "
+                   "each other group"},
        .where = where,
        .place = service.name,
        .help = is_constrained ? "remove the spread. A constraint of the service uses the same label, so labelling more "
@@ -144,9 +144,9 @@ void check_role(const model::Topology& topology, const model::Service& service, 
   });
   if (found) return;
   findings.push_back(
-      {.message =
-           fmt::format("services.{} runs on nodes of role {}, but the Swarm has none: its tasks stay pending forever",
-                       service.name, model::name_of(role)),
+      {.message = {fmt::format("services.{} runs on nodes of role {}, but the Swarm has none", service.name,
+                               model::name_of(role)),
+                   "its tasks stay pending forever"},
        .where = service.where,
        .place = service.name,
        .help =
@@ -201,6 +201,7 @@ extern const Rule rule{
     .severity = text::Severity::error,
     .harm = model::Harm::start,
     .judged = true,
+    .fix_has_command = true,
     .page = page,
     .check = check_cluster,
     .also = check_file,

@@ -22,8 +22,8 @@ void check_constraint(const model::Service& service, const model::Text& entry, s
   const bool has_operator = entry->find("==") != std::string::npos || entry->find("!=") != std::string::npos;
   findings.push_back(unless_set(
       entry.is_assumed(),
-      {.message = fmt::format("services.{}: \"{}\" is not a constraint that Swarm can read: it refuses the service",
-                              service.name, *entry),
+      {.message = {fmt::format("services.{}: \"{}\" is not a constraint that Swarm can read", service.name, *entry),
+                   "it refuses the service"},
        .where = entry.where,
        .place = service.name,
        .help = has_operator ? fmt::format("{}; {}", kKeyWords, kValueWords)
@@ -37,21 +37,18 @@ void check_preference(const model::Service& service, const model::Text& entry, s
   if (const std::optional<docker::Constraint> constraint = docker::parse_constraint(*entry))
     return findings.push_back(unless_set(
         entry.is_assumed(),
-        {.message = fmt::format(
-             "services.{} spreads over \"{}\": spread takes a label without a value, so this spreads nothing",
-             service.name, *entry),
+        {.message = {fmt::format("services.{} spreads over \"{}\"", service.name, *entry),
+                     "spread takes a label without a value, so this spreads nothing"},
          .where = entry.where,
          .place = service.name,
          .help = fmt::format("write spread: {}; to run only on certain nodes, put the comparison under constraints",
                              constraint->key)}));
-  findings.push_back(unless_set(
-      entry.is_assumed(),
-      {.message = fmt::format(
-           "services.{} spreads over the label {}: its name has characters that Swarm does not accept in a constraint",
-           service.name, key),
-       .where = entry.where,
-       .place = service.name,
-       .help = std::string(kKeyWords)}));
+  findings.push_back(unless_set(entry.is_assumed(),
+                                {.message = {fmt::format("services.{} spreads over the label {}", service.name, key),
+                                             "its name has characters that Swarm does not accept in a constraint"},
+                                 .where = entry.where,
+                                 .place = service.name,
+                                 .help = std::string(kKeyWords)}));
 }
 
 void check_label(const live::DumpedNode& node, const live::DumpedLabel& label, std::vector<text::Finding>& findings) {
@@ -63,7 +60,7 @@ void check_label(const live::DumpedNode& node, const live::DumpedLabel& label, s
                                                  : fmt::format("the value \"{}\" of {} is", label.value, label.key);
   const std::string_view consequence =
       key && label.value.empty() ? "as a missing label" : "outside Swarm's grammar: no constraint can ask for it";
-  findings.push_back({.message = fmt::format("{}: {} {}", name, what, consequence),
+  findings.push_back({.message = {fmt::format("{}", name), fmt::format("{} {}", what, consequence)},
                       .where = label.where,
                       .place = name,
                       .help = fmt::format("docker node update --label-rm KEY --label-add NEW=VALUE NODE; {}",
@@ -92,6 +89,7 @@ extern const Rule rule{
     .name = "label-unusable",
     .severity = text::Severity::error,
     .harm = model::Harm::none,
+    .fix_has_command = true,
     .page = page,
     .check = check_service,
     .also = check_dump,

@@ -10,21 +10,22 @@ namespace {
 std::vector<text::Finding> check(const ServiceInFile& in) {
   std::vector<text::Finding> findings;
   const model::Service& service = in.service;
-  const auto add_finding = [&](bool assumed, text::SourceRange where, std::string message, std::string help) {
+  const auto add_finding = [&](bool assumed, text::SourceRange where, text::Statement message, std::string help) {
     findings.push_back(unless_set(assumed || service.mode.is_assumed(),
                                   {.message = std::move(message), .where = where, .help = std::move(help)}));
   };
   const bool job = service.is_job();
   if (service.is_global() && service.replicas.value_or(0) > 0)
-    add_finding(service.replicas.is_assumed(), service.replicas.where,
-                fmt::format("services.{} is {} and asks for {} replicas: docker stack deploy refuses it", service.name,
-                            *service.mode, *service.replicas),
-                "remove replicas: a global service has one task on each node that meets its constraints");
-  if (job && service.update)
     add_finding(
-        false, service.update->where,
-        fmt::format("services.{} is a {} and has an update_config: the engine refuses it", service.name, *service.mode),
-        "remove update_config: Swarm runs a job again, it does not update it");
+        service.replicas.is_assumed(), service.replicas.where,
+        {fmt::format("services.{} is {} and asks for {} replicas", service.name, *service.mode, *service.replicas),
+         "docker stack deploy refuses it"},
+        "remove replicas: a global service has one task on each node that meets its constraints");
+  if (job && service.update)
+    add_finding(false, service.update->where,
+                {fmt::format("services.{} is a {} and has an update_config", service.name, *service.mode),
+                 "the engine refuses it"},
+                "remove update_config: Swarm runs a job again, it does not update it");
   return findings;
 }
 

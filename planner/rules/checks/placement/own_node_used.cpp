@@ -44,7 +44,10 @@ bool is_about_clients(const std::string& key) {
 }
 
 void add_uses(const model::Text& setting, const std::set<std::string>& hosts, std::vector<Use>& uses) {
-  for (const std::string& word : systems::split_at(systems::plain_text(setting), " \n\t\"'/@=,;()[]?")) {
+  const std::string value = systems::plain_text(setting);
+  if (std::ranges::none_of(hosts, [&](const std::string& host) { return value.find(host) != std::string::npos; }))
+    return;
+  for (const std::string& word : systems::split_at(value, " \n\t\"'/@=,;()[]?")) {
     const std::size_t colon = std::min(word.find(':'), word.size());
     Use use{word.substr(0, colon), setting.where};
     if (!hosts.contains(use.host)) continue;
@@ -96,9 +99,8 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
     const std::string host = text::shortened(use->host);
     findings.push_back(
         {.severity = text::Severity::info,
-         .message = fmt::format("services.{} uses {}, which means the node that it runs on: if Swarm moves it, it "
-                                "reaches a different machine",
-                                service.name, host),
+         .message = {fmt::format("services.{} uses {}, which means the node that it runs on", service.name, host),
+                     "if Swarm moves it, it reaches a different machine"},
          .where = use->where,
          .place = service.name,
          .help = "name the server by an address that all nodes reach, or pin the service to the node of that server",

@@ -14,9 +14,9 @@ std::vector<text::Finding> check(const Facts& facts) {
     const model::Place& inner = facts.cluster.topology.places[place.children.front()];
     const std::string_view level = model::name_of(inner.level);
     findings.push_back({.severity = text::Severity::info,
-                        .message = fmt::format(
-                            "{} is taken for the name of a {}, and {} for a {}: the depth of a table tells its level",
-                            place.name, model::name_of(place.level), inner.name, level),
+                        .message = {fmt::format("{} is taken for the name of a {}, and {} for a {}", place.name,
+                                                model::name_of(place.level), inner.name, level),
+                                    "the depth of a table tells its level"},
                         .where = place.where,
                         .place = place.id,
                         .help = fmt::format("leave `{}` out, and write each zone as [REGION.ZONE]", place.name)});

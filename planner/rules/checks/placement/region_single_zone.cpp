@@ -31,9 +31,9 @@ std::vector<text::Finding> check(const Facts& facts) {
     const model::RoleCounts counts = roles_in(topology, *region);
     findings.push_back(
         {.severity = text::Severity::info,
-         .message = fmt::format("{} has only one zone, {}: losing that zone loses the whole region, with {} and {}",
-                                region->id, zone.name, text::counted(counts.manager, "manager"),
-                                text::counted(counts.worker, "worker")),
+         .message = {fmt::format("{} has only one zone, {}", region->id, zone.name),
+                     fmt::format("losing that zone loses the whole region, with {} and {}",
+                                 text::counted(counts.manager, "manager"), text::counted(counts.worker, "worker"))},
          .where = region->where,
          .place = region->id,
          .help = fmt::format("move some nodes of {} to a second zone, or ignore this rule if one zone is intended",

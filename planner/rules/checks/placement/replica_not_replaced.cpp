@@ -16,14 +16,14 @@ constexpr const char* kRestartAlways =
 std::optional<text::Finding> never_replaced(const model::Service& service) {
   if (service.mode != "replicated" || service.replicas.value_or(1) < 2) return {};
   if (service.restart_condition() != "none") return {};
-  return text::Finding{.message = fmt::format("services.{} has {} replicas and condition none: Swarm does not replace "
-                                              "a replica whose node is lost or drained, and its slot stays empty",
-                                              service.name, *service.replicas),
-                       .where = service.restart_condition().where,
-                       .help = kRestartAlways,
-                       .bearing = {.kind = text::Bearing::Kind::condition,
-                                   .clause = "you replace the lost tasks of {} yourself",
-                                   .amount = application::kAmountOfAttempts + 1}};
+  return text::Finding{
+      .message = {fmt::format("services.{} has {} replicas and condition none", service.name, *service.replicas),
+                  "Swarm does not replace a replica whose node is lost or drained, and its slot stays empty"},
+      .where = service.restart_condition().where,
+      .help = kRestartAlways,
+      .bearing = {.kind = text::Bearing::Kind::condition,
+                  .clause = "you replace the lost tasks of {} yourself",
+                  .amount = application::kAmountOfAttempts + 1}};
 }
 
 /// "db-init", "migrations": on-failure is how such a service runs once on engines without jobs.
@@ -40,9 +40,8 @@ std::optional<text::Finding> lost_at_reboot(const model::Service& service) {
   if ((service.mode != "replicated" && service.mode != "global")) return {};
   if (service.restart_condition() != "on-failure" || is_named_as_job(service.name)) return {};
   return text::Finding{
-      .message = fmt::format("services.{} restarts only on failure: most programs exit with code 0 when their node "
-                             "reboots, and Swarm then does not start them again",
-                             service.name),
+      .message = {fmt::format("services.{} restarts only on failure", service.name),
+                  "most programs exit with code 0 when their node reboots, and Swarm then does not start them again"},
       .where = service.restart_condition().where,
       .help = kRestartAlways};
 }
@@ -52,18 +51,17 @@ std::optional<text::Finding> given_up(const model::Service& service) {
   const model::Text& window = service.restart->window;
   if (window.is_given() && docker::parse_docker_duration(*window) != 0.0) return {};
   if (service.restart_condition() == "none") return {};
-  return text::Finding{
-      .message =
-          fmt::format("services.{} is restarted at most {}: a drained or lost node uses up an attempt too, and after "
-                      "the last one the replica stays down until you update the service",
-                      service.name,
-                      *service.restart->max_attempts == 1 ? std::string("once")
-                                                          : fmt::format("{} times", *service.restart->max_attempts)),
-      .where = service.restart->max_attempts.where,
-      .help = "remove max_attempts, or set it to 0 for no limit",
-      .bearing = {.kind = text::Bearing::Kind::condition,
-                  .clause = std::string(application::kAttemptsAreLeft),
-                  .amount = application::kAmountOfAttempts}};
+  return text::Finding{.message = {fmt::format("services.{} is restarted at most {}", service.name,
+                                               *service.restart->max_attempts == 1
+                                                   ? std::string("once")
+                                                   : fmt::format("{} times", *service.restart->max_attempts)),
+                                   "a drained or lost node uses up an attempt too, and after the last one the replica "
+                                   "stays down until you update the service"},
+                       .where = service.restart->max_attempts.where,
+                       .help = "remove max_attempts, or set it to 0 for no limit",
+                       .bearing = {.kind = text::Bearing::Kind::condition,
+                                   .clause = std::string(application::kAttemptsAreLeft),
+                                   .amount = application::kAmountOfAttempts}};
 }
 
 std::vector<text::Finding> check(const ServiceInFile& in) {

@@ -28,15 +28,17 @@ void check_service(const yaml::YamlField& service, std::vector<text::Finding>& f
   const auto fits = [&](const docker::FormCheck& check) { return check.fits(count); };
   if (number <= kMost || !std::ranges::all_of(docker::checks_of(docker::Form::replicas), fits))
     return;  // stack-value-refused reports what the engine refuses
-  findings.push_back(
-      unless_set(written.is_assumed(),
-                 {.message = fmt::format("services.{} asks for {} replicas: a manager keeps about {:.0f} kB for "
-                                         "each task, {:.0f} GB in all, and crashes when its memory is full",
-                                         text::shortened(service.key), text::shortened(count.text), kBytesOfTask / 1e3,
-                                         number * kBytesOfTask / 1e9),
-                  .where = replicas->value.where,
-                  .place = text::shortened(service.key),
-                  .help = "write a number that the nodes can hold"}));
+  findings.push_back(unless_set(
+      written.is_assumed(),
+      {.message = text::service_that(
+           text::shortened(service.key),
+           {fmt::format("asks for {} replicas", text::shortened(count.text)),
+            fmt::format(
+                "a manager keeps about {:.0f} kB for each task, {:.0f} GB in all, and crashes when its memory is full",
+                kBytesOfTask / 1e3, number * kBytesOfTask / 1e9)}),
+       .where = replicas->value.where,
+       .place = text::shortened(service.key),
+       .help = "write a number that the nodes can hold"}));
 }
 
 std::vector<text::Finding> check(const ServiceInFile& in) {

@@ -15,7 +15,8 @@ std::vector<text::Finding> check(const JudgedStack& judged) {
                         .where = where_of(judged.stack, name),
                         .place = name,
                         .help = capacity::capacity_cure(judged.layout, judged.capacity.now, &bottleneck),
-                        .bearing = {text::Bearing::Kind::condition}});
+                        .bearing = {text::Bearing::Kind::condition},
+                        .services = bottleneck.services});
   }
   return findings;
 }

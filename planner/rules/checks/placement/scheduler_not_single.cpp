@@ -14,9 +14,8 @@ namespace {
 
 text::Finding run_twice(const model::Service& service, const std::string& how, std::string help) {
   return {.severity = text::Severity::warning,
-          .message = fmt::format("services.{} is a scheduler of Appwrite and runs {}: it takes no lock, so each copy "
-                                 "starts the same scheduled work",
-                                 service.name, how),
+          .message = {fmt::format("services.{} is a scheduler of Appwrite and runs {}", service.name, how),
+                      "it takes no lock, so each copy starts the same scheduled work"},
           .where = service.where,
           .place = service.name,
           .help = std::move(help)};
@@ -45,15 +44,14 @@ void add_started_by_hand(const Facts& facts, std::vector<text::Finding>& finding
     profile = profiles->items.front().text;
   }
   if (names.empty()) return;
-  findings.push_back(
-      {.severity = text::Severity::info,
-       .message = fmt::format("Appwrite's schedulers ({}) run only on the host where you start them: "
-                              "when that host fails, scheduled work stops until you start them on another",
-                              text::folded(names, 2)),
-       .where = facts.cluster.compose.front().where,
-       .help = fmt::format("run services.sh --profile {} HOST for one host, and monitor it; a "
-                           "centralized plan moves them by itself",
-                           profile)});
+  findings.push_back({.severity = text::Severity::info,
+                      .message = {fmt::format("Appwrite's schedulers ({}) run only on the host where you start them",
+                                              text::folded(names, 2)),
+                                  "when that host fails, scheduled work stops until you start them on another"},
+                      .where = facts.cluster.compose.front().where,
+                      .help = fmt::format("run services.sh --profile {} HOST for one host, and monitor it; a "
+                                          "centralized plan moves them by itself",
+                                          profile)});
 }
 
 std::vector<text::Finding> check(const Facts& facts) {

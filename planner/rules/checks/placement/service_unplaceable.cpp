@@ -62,28 +62,31 @@ text::Finding finding_of(const std::string& name, const model::Service& service,
                          const capacity::StackRoom& on_managers, bool runs) {
   if (room.drained > 0 && runs)
     return {.severity = text::Severity::warning,
-            .message = fmt::format("services.{}: {}: what runs there goes on, and is not replaced if it ends", name,
-                                   capacity::only_idle_nodes(room))};
+            .message = {fmt::format("services.{}: {}", name, capacity::only_idle_nodes(room)),
+                        "what runs there goes on, and is not replaced if it ends"}};
   if (room.drained > 0)
-    return {.message =
-                fmt::format("services.{}: {}: its tasks stay pending forever", name, capacity::only_idle_nodes(room)),
+    return {.message = {fmt::format("services.{}: {}", name, capacity::only_idle_nodes(room)),
+                        "its tasks stay pending forever"},
             .help =
                 "change its constraints, or make these nodes active. A spec with workers drains its managers, unless "
                 "[defaults] has managers = { availability = \"active\" }"};
   if (room.unmet)
-    return {.message = fmt::format("services.{}: no node of the Swarm meets {}: its tasks stay pending forever", name,
-                                   *service.constraints[*room.unmet]),
-            .help = how_to_meet(*service.constraints[*room.unmet])};
-  if (on_managers.nodes + on_managers.drained > 0)
     return {
-        .message = fmt::format("services.{}: a manager meets its constraints and no worker does, but a service of a "
-                               "spec runs on workers unless `on` says otherwise: its tasks stay pending forever",
-                               name),
-        .help = "write on = \"manager\", and managers = { availability = \"active\" } under [defaults]. If it should "
+        .message = {fmt::format("services.{}: no node of the Swarm meets {}", name, *service.constraints[*room.unmet]),
+                    "its tasks stay pending forever"},
+        .help = how_to_meet(*service.constraints[*room.unmet])};
+  if (on_managers.nodes + on_managers.drained > 0)
+    return {.message = {fmt::format("services.{}: a manager meets its constraints and no worker does, but a service of "
+                                    "a spec runs on workers unless `on` says otherwise",
+                                    name),
+                        "its tasks stay pending forever"},
+            .help =
+                "write on = \"manager\", and managers = { availability = \"active\" } under [defaults]. If it should "
                 "run on workers, change `where` or the workers"};
-  return {.message = fmt::format("services.{}: no node of the Swarm meets all of its constraints, though each is met "
-                                 "by some: its tasks stay pending forever",
-                                 name),
+  return {.message = {fmt::format(
+                          "services.{}: no node of the Swarm meets all of its constraints, though each is met by some",
+                          name),
+                      "its tasks stay pending forever"},
           .help = "compare them with what swarmplan labels prints"};
 }
 
@@ -97,11 +100,10 @@ std::string fix_in_swarm(const std::string& name, const model::Service& service,
 }
 
 text::Finding above_nodes(const std::string& name, double limit, const capacity::StackRoom& room) {
-  return {
-      .message = fmt::format("services.{} has a limit of {} CPUs, and the nodes that may run it have {} at most: each "
-                             "rejects its tasks",
-                             name, limit, room.most_cpus),
-      .help = "a limit of at most the CPUs of a node"};
+  return {.message = {fmt::format("services.{} has a limit of {} CPUs, and the nodes that may run it have {} at most",
+                                  name, limit, room.most_cpus),
+                      "each rejects its tasks"},
+          .help = "a limit of at most the CPUs of a node"};
 }
 
 /// In a running Swarm: a paused node keeps its tasks.
@@ -146,6 +148,7 @@ extern const Rule rule{
     .severity = text::Severity::error,
     .harm = model::Harm::start,
     .judged = true,
+    .fix_has_command = true,
     .page = page,
     .check = check,
 };

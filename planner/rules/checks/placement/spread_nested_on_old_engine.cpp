@@ -29,9 +29,11 @@ std::vector<text::Finding> check_service(const ServiceInFile& in) {
   const auto levels = std::ranges::count_if(service.preferences, [](const auto& p) { return is_label(*p); });
   if (levels < 2 || service.is_global() || hangs == docker::Holds::no) return {};
   return {{.severity = severity_of(hangs),
-           .message = fmt::format("services.{} spreads over {} levels: on an engine before {} the loss and return of "
-                                  "nodes can hang the scheduler, and then Swarm schedules no task of any service",
-                                  service.name, levels, docker::over_since(kHang)),
+           .message = text::service_that(service.name,
+                                         {fmt::format("spreads over {} levels", levels),
+                                          fmt::format("on an engine before {} the loss and return of nodes can hang "
+                                                      "the scheduler, and then Swarm schedules no task of any service",
+                                                      docker::over_since(kHang))}),
            .where = service.preferences[1].where,
            .help = fmt::format("use one level, over a label whose values are unique across regions; or run {} or later "
                                "everywhere",
@@ -53,9 +55,12 @@ std::vector<text::Finding> check_cluster(const Facts& facts) {
     if (service.placeholder || service.preferences.size() < 2 || service.is_global()) continue;
     findings.push_back(
         {.severity = severity_of(hangs),
-         .message = fmt::format("services.{} spreads over {} levels, {}: on {} the loss and return of nodes can hang "
-                                "the scheduler, and then Swarm schedules no task of any service",
-                                service.name, service.preferences.size(), text::enumerate(service.spread()), version),
+         .message = text::service_that(
+             service.name,
+             {fmt::format("spreads over {} levels, {}", service.preferences.size(), text::enumerate(service.spread())),
+              fmt::format("on {} the loss and return of nodes can hang the scheduler, and then Swarm schedules no task "
+                          "of any service",
+                          version)}),
          .where = service.where,
          .place = service.name,
          .help =

@@ -25,9 +25,9 @@ void check_key(const std::string& key, const model::Service& service, const std:
   if (values.size() != 1 || values.begin()->empty()) return;
   findings.push_back(
       {.severity = text::Severity::warning,
-       .message = fmt::format("services.{} spreads over node.labels.{}, which is {} on every node that it may use: the "
-                              "spread has no effect",
-                              service.name, key, *values.begin()),
+       .message = {fmt::format("services.{} spreads over node.labels.{}, which is {} on every node that it may use",
+                               service.name, key, *values.begin()),
+                   "the spread has no effect"},
        .where = service.where,
        .place = service.name,
        .help = fix_for(key, service)});

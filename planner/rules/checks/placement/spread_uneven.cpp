@@ -9,6 +9,7 @@
 
 #include "planner/analysis/failure/forecast.hpp"
 #include "planner/analysis/failure/simulation.hpp"
+#include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/stackfile/placement_constraints.hpp"
@@ -90,7 +91,7 @@ std::string fix_words(const model::Cluster& cluster, const Branches& branches, c
   return fmt::format(
       "remove `spread`: the plan then adds labels for an even spread; or run docker service update --force {} after "
       "the deploy",
-      stackfile::deployed_name(cluster.joins_stacks ? "" : cluster.name, service.name));
+      model::name_in_swarm(cluster, service.name));
 }
 
 std::vector<text::Finding> check(const Facts& facts) {
@@ -109,10 +110,11 @@ std::vector<text::Finding> check(const Facts& facts) {
       continue;
     findings.push_back(
         {.severity = text::Severity::warning,
-         .message = fmt::format("services.{} may run under {} of the {} values of node.labels.{}, and Swarm gives each "
-                                "value a share: a deploy may spread its {} unevenly",
-                                service.name, each.usable, each.all, each.key,
-                                text::counted(each.service->count(), "replica")),
+         .message =
+             {fmt::format(
+                  "services.{} may run under {} of the {} values of node.labels.{}, and Swarm gives each value a share",
+                  service.name, each.usable, each.all, each.key),
+              fmt::format("a deploy may spread its {} unevenly", text::counted(each.service->count(), "replica"))},
          .where = service.where,
          .place = service.name,
          .help = fix_words(facts.cluster, each, service)});
@@ -128,6 +130,7 @@ extern const Rule rule{
     .name = "spread-uneven",
     .severity = text::Severity::warning,
     .harm = model::Harm::none,
+    .fix_has_command = true,
     .page = page,
     .check = check,
 };

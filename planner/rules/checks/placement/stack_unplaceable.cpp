@@ -30,22 +30,23 @@ bool is_reported(const model::Service& service, const capacity::StackRoom& room)
 text::Finding nowhere(const model::Service& service, const capacity::StackRoom& room) {
   text::Finding finding{.where = first_constraint(service)};
   if (room.drained > 0) {
-    finding.message =
-        fmt::format("services.{}: {}: its tasks stay pending forever", service.name, capacity::only_idle_nodes(room));
+    finding.message = {fmt::format("services.{}: {}", service.name, capacity::only_idle_nodes(room)),
+                       "its tasks stay pending forever"};
     finding.help =
         "let active nodes run it too, or make these active. A spec with workers drains its managers, unless "
         "[defaults] has managers = { availability = \"active\" }";
   } else if (room.unmet) {
     const model::Text& entry = service.constraints[*room.unmet];
     finding.where = entry.where;
-    finding.message = fmt::format("services.{}: no node of the layout meets {}: its tasks stay pending forever",
-                                  service.name, text::shortened(*entry));
+    finding.message = {
+        fmt::format("services.{}: no node of the layout meets {}", service.name, text::shortened(*entry)),
+        "its tasks stay pending forever"};
     finding.help = "ask for what a node of the layout has: its host name, address or architecture, or a label";
   } else {
-    finding.message = fmt::format(
-        "services.{}: no node of the layout meets all of its constraints, though each is met by some: its tasks stay "
-        "pending forever",
-        service.name);
+    finding.message = {
+        fmt::format("services.{}: no node of the layout meets all of its constraints, though each is met by some",
+                    service.name),
+        "its tasks stay pending forever"};
     finding.help = "compare the constraints with swarmplan labels SPEC";
   }
   return finding;
@@ -53,10 +54,10 @@ text::Finding nowhere(const model::Service& service, const capacity::StackRoom& 
 
 text::Finding on_dead_nodes(const model::Service& service, const capacity::StackRoom& room) {
   const bool one = room.nodes == 1;
-  return {.message = fmt::format("services.{}: {} down: its tasks stay pending until {} up", service.name,
-                                 one ? fmt::format("only {} may run it, and it is", room.sole)
-                                     : fmt::format("all {} nodes that may run it are", room.nodes),
-                                 one ? "it is" : "one is"),
+  return {.message = {fmt::format("services.{}: {} down", service.name,
+                                  one ? fmt::format("only {} may run it, and it is", room.sole)
+                                      : fmt::format("all {} nodes that may run it are", room.nodes)),
+                      fmt::format("its tasks stay pending until {} up", one ? "it is" : "one is")},
           .where = first_constraint(service),
           .help = "start a node that may run it, or let it run on others too"};
 }
@@ -73,14 +74,14 @@ std::optional<text::Finding> in_one_place(const model::Service& service, const c
     return std::nullopt;
   if (node && std::ranges::any_of(service.constraints, names_one_node)) return std::nullopt;  // hostname-pinned
   const int nodes = static_cast<int>(std::min<std::int64_t>(room.nodes, 1'000'000'000));
-  return text::Finding{
-      .severity = text::Severity::warning,
-      .message = fmt::format("services.{} may run on {}: losing {} leaves it no node", service.name,
-                             node ? room.sole + " alone"
-                                  : fmt::format("{} of the layout, all in {}", text::counted(nodes, "node"), room.sole),
-                             node ? "that node" : room.sole),
-      .where = first_constraint(service),
-      .help = "let it run in another place too: label nodes there, or widen the constraint"};
+  return text::Finding{.severity = text::Severity::warning,
+                       .message = {fmt::format("services.{} may run on {}", service.name,
+                                               node ? room.sole + " alone"
+                                                    : fmt::format("{} of the layout, all in {}",
+                                                                  text::counted(nodes, "node"), room.sole)),
+                                   fmt::format("losing {} leaves it no node", node ? "that node" : room.sole)},
+                       .where = first_constraint(service),
+                       .help = "let it run in another place too: label nodes there, or widen the constraint"};
 }
 
 std::optional<text::Finding> limited_above_nodes(const ServiceInFile& in) {
@@ -88,9 +89,9 @@ std::optional<text::Finding> limited_above_nodes(const ServiceInFile& in) {
   const model::Value<double>& limit = in.service.limit->cpus;
   if (!limit || in.room->nodes == 0 || *limit <= in.room->most_cpus) return std::nullopt;
   return text::Finding{
-      .message = fmt::format("services.{} has a limit of {} CPUs, and the nodes that may run it have {} "
-                             "at most: each rejects its tasks",
-                             in.service.name, *limit, in.room->most_cpus),
+      .message = {fmt::format("services.{} has a limit of {} CPUs, and the nodes that may run it have {} at most",
+                              in.service.name, *limit, in.room->most_cpus),
+                  "each rejects its tasks"},
       .where = limit.where,
       .help = "a limit of at most the CPUs of a node"};
 }

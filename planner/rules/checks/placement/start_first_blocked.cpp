@@ -28,23 +28,22 @@ bool has_room(const model::Service& service) {
   return service.mode == "replicated" && service.replicas.value_or(1) > 0 && service.replicas.value_or(1) % most != 0;
 }
 
-std::string message_of(const model::Service& service) {
+text::Statement message_of(const model::Service& service) {
   const model::PortMapping* port = node_port(service);
   if (port == nullptr)
-    return fmt::format(
-        "services.{} allows {} on a node and updates start-first: the old task counts until it has stopped, so the "
-        "update waits unless a node has room for one more",
-        service.name,
-        text::counted(static_cast<int>(std::min<std::int64_t>(*service.max_per_node, 1'000'000)), "replica"));
-  return fmt::format(
-      "services.{} publishes port {} in host mode and updates start-first: {}", service.name, *port->published,
+    return {fmt::format(
+                "services.{} allows {} on a node and updates start-first", service.name,
+                text::counted(static_cast<int>(std::min<std::int64_t>(*service.max_per_node, 1'000'000)), "replica")),
+            "the old task counts until it has stopped, so the update waits unless a node has room for one more"};
+  return {
+      fmt::format("services.{} publishes port {} in host mode and updates start-first", service.name, *port->published),
       service.mode == "global" ? "the new task needs the port that the old one still uses, and the update waits forever"
-                               : "a new task waits for a node where that port is free");
+                               : "a new task waits for a node where that port is free"};
 }
 
 std::vector<text::Finding> check(const FileAndLayout& in) {
   std::vector<text::Finding> findings;
-  const bool on_layout = in.judged != nullptr && in.judged->capacity;
+  const bool on_layout = in.judged != nullptr && in.swarm_judged;
   for (std::size_t i = 0; i < in.stack.services.size(); ++i) {
     const model::Service& service = in.stack.services[i];
     if (service.update_order() != "start-first" || most_on_a_node(service) <= 0) continue;

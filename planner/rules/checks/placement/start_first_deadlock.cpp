@@ -21,11 +21,12 @@ std::vector<text::Finding> check(const JudgedStack& judged) {
     const std::string when = stuck.lost.empty() ? "" : fmt::format("after the loss of {} ", stuck.lost);
     findings.push_back(
         {.severity = stuck.lost.empty() ? text::Severity::error : text::Severity::warning,
-         .message = fmt::format("{}an update of {} never ends: {}", when, service.name, reason(stuck.bottleneck)),
+         .message = {fmt::format("{}an update of {} never ends", when, service.name), reason(stuck.bottleneck)},
          .where = service.where,
          .place = service.name,
          .help = fmt::format(
-             "{}{}", judged.of_spec ? "set update.order = \"stop-first\"" : "set update_config.order to stop-first",
+             "{}{}",
+             !service.as_written ? "set update.order = \"stop-first\"" : "set update_config.order to stop-first",
              stuck.bottleneck.global ? "" : ", or make room for one more task")});
   }
   return findings;

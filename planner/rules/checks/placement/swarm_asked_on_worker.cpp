@@ -53,9 +53,10 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   return {unless_set(
       always && any_assumed(service.constraints),
       {.severity = always ? text::Severity::error : text::Severity::warning,
-       .message = fmt::format("services.{0} lists the Swarm's services through the Docker socket and {1}: a worker "
-                              "answers that it is not a manager, and {0} finds no service",
-                              service.name, runs),
+       .message = text::service_that(
+           service.name,
+           {fmt::format("lists the Swarm's services through the Docker socket and {}", runs),
+            fmt::format("a worker answers that it is not a manager, and {} finds no service", service.name)}),
        .where = worker != nullptr ? worker->where
                 : always          ? service.where
                                   : service.mode.where,

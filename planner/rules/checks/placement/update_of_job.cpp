@@ -10,16 +10,15 @@ std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
   for (const model::Service& service : facts.cluster.services) {
     if (!service.is_job() || (!service.update && !service.rollback)) continue;
-    findings.push_back(
-        {.severity = text::Severity::warning,
-         .message = fmt::format(
-             "{} is a job and has {}: no engine updates a job, so swarmplan leaves that out of the stack", service.name,
-             !service.rollback ? "`update`"
-             : !service.update ? "`rollback`"
-                               : "`update` and `rollback`"),
-         .where = service.where,
-         .place = service.name,
-         .help = "remove it: Swarm runs a new version of a job from the start"});
+    findings.push_back({.severity = text::Severity::warning,
+                        .message = {fmt::format("{} is a job and has {}", service.name,
+                                                !service.rollback ? "`update`"
+                                                : !service.update ? "`rollback`"
+                                                                  : "`update` and `rollback`"),
+                                    "no engine updates a job, so swarmplan leaves that out of the stack"},
+                        .where = service.where,
+                        .place = service.name,
+                        .help = "remove it: Swarm runs a new version of a job from the start"});
   }
   return findings;
 }

@@ -22,13 +22,13 @@ std::vector<text::Finding> check(const Facts& facts) {
   const bool may_grow = may_grow_without(facts, {domain->id});
   if (!may_grow && misses_a_goal(facts, *domain)) return {};
   const bool certain = domain->level == "zone" && !may_grow;
-  return {
-      {.severity = certain ? text::Severity::warning : text::Severity::info,
-       .message = fmt::format("{}: when it fails, Swarm has no worker on which to restart a task{}",
-                              all_workers_words(facts, *domain), may_grow ? ", until an autoscaled pool grows" : ""),
-       .where = domain->where,
-       .place = domain->id,
-       .help = workers_fix(facts, *domain)}};
+  return {{.severity = certain ? text::Severity::warning : text::Severity::info,
+           .message = {fmt::format("{}", all_workers_words(facts, *domain)),
+                       fmt::format("when it fails, Swarm has no worker on which to restart a task{}",
+                                   may_grow ? ", until an autoscaled pool grows" : "")},
+           .where = domain->where,
+           .place = domain->id,
+           .help = workers_fix(facts, *domain)}};
 }
 
 }  // namespace
@@ -40,6 +40,7 @@ extern const Rule rule{
     .severity = text::Severity::warning,
     .harm = model::Harm::none,
     .in_story = true,
+    .fix_has_command = true,
     .page = page,
     .check = check,
 };

@@ -16,14 +16,13 @@ std::vector<text::Finding> check(const Facts& facts) {
     const model::FailureDomain& domain = topology.domains[index];
     const int left = facts.workers.after[index].most;
     if (domain.level != "zone" || left == 0 || 3 * left >= total) continue;
-    return {
-        {.severity = text::Severity::info,
-         .message = fmt::format("{} holds {} of the {} nodes that run tasks: when it fails, the other {} must carry "
-                                "the whole load",
-                                domain.id, total - left, total, left == 1 ? "one" : std::to_string(left)),
-         .where = domain.where,
-         .place = domain.id,
-         .help = workers_fix(facts, domain)}};
+    return {{.severity = text::Severity::info,
+             .message = {fmt::format("{} holds {} of the {} nodes that run tasks", domain.id, total - left, total),
+                         fmt::format("when it fails, the other {} must carry the whole load",
+                                     left == 1 ? "one" : std::to_string(left))},
+             .where = domain.where,
+             .place = domain.id,
+             .help = workers_fix(facts, domain)}};
   }
   return {};
 }

@@ -24,9 +24,9 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   if (port == service.ports.end() || !is_database(service)) return {};
   return {
       {.severity = text::Severity::info,
-       .message = fmt::format("services.{} is a database, and every node answers on port {}: whoever reaches 1 node "
-                              "reaches it",
-                              service.name, *port->published),
+       .message = {fmt::format("services.{} is a database, and every node answers on port {}", service.name,
+                               *port->published),
+                   "whoever reaches 1 node reaches it"},
        .where = port->where,
        .help = fmt::format("leave the port out: services on one network reach {}:{}", service.name, *port->target)}};
 }

@@ -20,9 +20,9 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
     return {};
   return {
       {.severity = text::Severity::info,
-       .message = fmt::format("services.{} measures its own node, and port {} of each node leads to the task of any: "
-                              "every scrape shows another node",
-                              service.name, *port->published),
+       .message = {fmt::format("services.{} measures its own node, and port {} of each node leads to the task of any",
+                               service.name, *port->published),
+                   "every scrape shows another node"},
        .where = port->where,
        .help = fmt::format("mode: host for the port; or no port, and Prometheus asks tasks.{}", service.name)}};
 }

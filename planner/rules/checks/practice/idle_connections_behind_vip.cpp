@@ -89,10 +89,11 @@ text::Finding finding_on(const model::Service& database, const std::vector<std::
   // Swarm refuses dnsrr for a service with a port on the routing mesh.
   const bool on_mesh = !std::ranges::all_of(database.ports, &model::PortMapping::is_host);
   return {.severity = text::Severity::info,
-          .message = fmt::format(
-              "services.{} is a database that {} {} through a virtual IP, which forgets a connection "
-              "after {} idle seconds: such a connection in a pool hangs or fails at its next use",
-              database.name, text::enumerate(clients), clients.size() == 1 ? "reaches" : "reach", kForgottenAfter),
+          .message = {fmt::format("services.{} is a database that {} {} through a virtual IP, which forgets a "
+                                  "connection after {} idle seconds",
+                                  database.name, text::enumerate(clients), clients.size() == 1 ? "reaches" : "reach",
+                                  kForgottenAfter),
+                      "such a connection in a pool hangs or fails at its next use"},
           .where = database.where,
           .place = database.name,
           .help = fmt::format("{}connect to tasks.{}; or set a keepalive below {} s, such as the sysctl "

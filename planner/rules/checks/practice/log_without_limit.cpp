@@ -14,9 +14,8 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   const yaml::YamlField* options = logging->value.find("options");
   if (options != nullptr && options->value.find("max-size") != nullptr) return {};
   return {{.severity = text::Severity::info,
-           .message = fmt::format("services.{} writes its log to json-file without max-size: the file grows until the "
-                                  "disk of the node is full",
-                                  in.service.name),
+           .message = {fmt::format("services.{} writes its log to json-file without max-size", in.service.name),
+                       "the file grows until the disk of the node is full"},
            .where = driver->where,
            .help = "options: {max-size: 10m, max-file: \"3\"}; or the driver local, which has a limit"}};
 }

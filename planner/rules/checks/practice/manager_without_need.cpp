@@ -28,13 +28,13 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   });
   if (on_managers == in.service.constraints.end() || asks_docker(in)) return {};
   const std::optional<std::string> apart = pin_apart(in.service, in.layout);
-  return {{.severity = text::Severity::info,
-           .message = fmt::format("services.{} runs on managers only, and does not use the Swarm API: it takes memory "
-                                  "and disk from the nodes that keep the Swarm alive",
-                                  in.service.name),
-           .where = on_managers->where,
-           .help = "use node.role == worker; for data on " +
-                   (apart ? "its nodes, " + *apart : "one node, pin it with a label: node.labels.data == NAME")}};
+  return {
+      {.severity = text::Severity::info,
+       .message = {fmt::format("services.{} runs on managers only, and does not use the Swarm API", in.service.name),
+                   "it takes memory and disk from the nodes that keep the Swarm alive"},
+       .where = on_managers->where,
+       .help = "use node.role == worker; for data on " +
+               (apart ? "its nodes, " + *apart : "one node, pin it with a label: node.labels.data == NAME")}};
 }
 
 }  // namespace

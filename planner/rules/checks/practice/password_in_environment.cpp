@@ -18,9 +18,9 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
     if (docker::holds_password(name, value))
       findings.push_back(
           {.severity = text::Severity::info,
-           .message = fmt::format("services.{}: the value of {} is in this file, and docker service "
-                                  "inspect prints it",
-                                  in.service.name, text::shortened(name)),
+           .message = {"services." + in.service.name,
+                       fmt::format("the value of {} is in this file, and docker service inspect prints it",
+                                   text::shortened(name))},
            .where = where,
            .help = fmt::format("a secret, with {}_FILE: /run/secrets/NAME where the image reads that; or "
                                "a variable of the deploy",

@@ -10,13 +10,11 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   const model::Service& service = in.service;
   if (service.update_order() != "start-first") return {};
   if (service.healthcheck) return {};
-  return {
-      {.severity = text::Severity::info,
-       .message = fmt::format("services.{} updates start-first without a health check: the old task ends as soon as "
-                              "the new process exists, not when it answers",
-                              service.name),
-       .where = service.update_order().where,
-       .help = "add a healthcheck, unless the image has one"}};
+  return {{.severity = text::Severity::info,
+           .message = {fmt::format("services.{} updates start-first without a health check", service.name),
+                       "the old task ends as soon as the new process exists, not when it answers"},
+           .where = service.update_order().where,
+           .help = "add a healthcheck, unless the image has one"}};
 }
 
 }  // namespace

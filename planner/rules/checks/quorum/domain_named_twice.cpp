@@ -18,13 +18,14 @@ std::vector<text::Finding> check(const Facts& facts) {
     if (domain.place) continue;  // Places that differ only in case make the spec invalid.
     const auto [first, fresh] = known.emplace(text::lower_case(domain.id), &domain);
     if (fresh) continue;
-    findings.push_back({.severity = text::Severity::warning,
-                        .message = fmt::format("the domains {} and {} (line {}) differ only in case: they count as two "
-                                               "that fail independently, so the loss of both at once is not judged",
-                                               domain.id, first->second->id, first->second->where.line),
-                        .where = domain.where,
-                        .place = domain.id,
-                        .help = "if they are one domain, list all of its members under one name"});
+    findings.push_back(
+        {.severity = text::Severity::warning,
+         .message = {fmt::format("the domains {} and {} (line {}) differ only in case", domain.id, first->second->id,
+                                 first->second->where.line),
+                     "they count as two that fail independently, so the loss of both at once is not judged"},
+         .where = domain.where,
+         .place = domain.id,
+         .help = "if they are one domain, list all of its members under one name"});
   }
   return findings;
 }

@@ -18,10 +18,11 @@ std::vector<text::Finding> check(const Facts& facts) {
   const std::string domain = risk->domain ? cluster.topology.domains[*risk->domain].id : "";
   const std::optional<model::StatedTime>& stated = cluster.network.dispatcher_heartbeat;
   return {{.severity = risk->endangers_goal ? text::Severity::warning : text::Severity::info,
-           .message = fmt::format("{} takes {} managers at once: with {} heartbeat of {:g} s, healthy nodes may "
-                                  "find no other manager in time, and Swarm marks them Down and restarts their tasks",
-                                  domain.empty() ? "a loss that a goal names" : "losing " + domain, risk->managers,
-                                  stated ? "a" : "the default", docker::heartbeat_of(cluster)),
+           .message = {fmt::format("{} takes {} managers at once",
+                                   domain.empty() ? "a loss that a goal names" : "losing " + domain, risk->managers),
+                       fmt::format("with {} heartbeat of {:g} s, healthy nodes may find no other manager in time, and "
+                                   "Swarm marks them Down and restarts their tasks",
+                                   stated ? "a" : "the default", docker::heartbeat_of(cluster))},
            .where = stated && !cluster.live ? stated->where : risk->where,
            .place = domain,
            .help = fmt::format("{}; Swarm then notices a dead worker after up to {:.0f} s",

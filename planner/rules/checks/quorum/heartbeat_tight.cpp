@@ -20,11 +20,12 @@ std::vector<text::Finding> check(const Facts& facts) {
   const double enough = std::ceil(latency.longest_rtt_ms * network.heartbeat_rtts / 1000);
   const auto id = [&](model::PlaceIndex place) { return facts.cluster.topology.places[place].id; };
   return {{.severity = text::Severity::warning,
-           .message = fmt::format(
-               "the round trip between {} and {} takes {}{}, so fewer than {:g} round trips fit into a heartbeat of "
-               "{:g} s: Swarm may mark a live node down and start its tasks elsewhere",
-               id(latency.longest_from), id(latency.longest_to), text::milliseconds(latency.longest_rtt_ms),
-               latency.estimated ? " (estimated)" : "", network.heartbeat_rtts, heartbeat),
+           .message = {fmt::format("the round trip between {} and {} takes {}{}, so fewer than {:g} round trips fit "
+                                   "into a heartbeat of {:g} s",
+                                   id(latency.longest_from), id(latency.longest_to),
+                                   text::milliseconds(latency.longest_rtt_ms), latency.estimated ? " (estimated)" : "",
+                                   network.heartbeat_rtts, heartbeat),
+                       "Swarm may mark a live node down and start its tasks elsewhere"},
            .where = network.dispatcher_heartbeat ? network.dispatcher_heartbeat->where : facts.cluster.where,
            .place = id(latency.longest_to),
            .help = fmt::format("set network.dispatcher_heartbeat = \"{:.0f}s\" or more; Swarm then notices a dead node "

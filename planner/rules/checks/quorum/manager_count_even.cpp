@@ -17,13 +17,12 @@ std::vector<text::Finding> check(const Facts& facts) {
   const std::string fewer_words =
       fewer == 1 ? "one manager alone tolerates the same"
                  : fmt::format("{} managers need {} and tolerate the same", fewer, quorum::majority_of(fewer));
-  return {
-      {.severity = text::Severity::warning,
-       .message = fmt::format("{} managers need a majority of {} and tolerate {} down; {}: the last manager only adds "
-                              "one more that can fail",
-                              quorum.managers, quorum.majority, quorum.tolerated, fewer_words),
-       .where = facts.cluster.where,
-       .help = managers_fix(facts)}};
+  return {{.severity = text::Severity::warning,
+           .message = {fmt::format("{} managers need a majority of {} and tolerate {} down; {}", quorum.managers,
+                                   quorum.majority, quorum.tolerated, fewer_words),
+                       "the last manager only adds one more that can fail"},
+           .where = facts.cluster.where,
+           .help = managers_fix(facts)}};
 }
 
 }  // namespace

@@ -23,10 +23,10 @@ std::vector<text::Finding> check(const Facts& facts) {
              .help = managers_fix(facts)}};
   if (stated || managers <= kMostRecommended) return {};
   return {{.severity = text::Severity::warning,
-           .message = fmt::format(
-               "{} managers, but Docker recommends at most {}: every change waits until {} of them have written it "
-               "(max_managers in [goals] allows more)",
-               managers, kMostRecommended, facts.quorum->majority),
+           .message = {fmt::format("{} managers, but Docker recommends at most {}", managers, kMostRecommended),
+                       fmt::format(
+                           "every change waits until {} of them have written it (max_managers in [goals] allows more)",
+                           facts.quorum->majority)},
            .where = facts.cluster.where,
            .help = managers_fix(facts)}};
 }

@@ -14,9 +14,8 @@ std::vector<text::Finding> check(const Facts& facts) {
   if (!facts.quorum || facts.quorum->managers >= kFewestThatTolerateALoss) return {};
   const quorum::Quorum& quorum = *facts.quorum;
   return {{.severity = text::Severity::warning,
-           .message = fmt::format(
-               "{}, and {} needed: while one is down, even for a restart, nothing can be deployed, scaled or restarted",
-               text::counted(quorum.managers, "manager"), quorum.majority),
+           .message = {fmt::format("{}, and {} needed", text::counted(quorum.managers, "manager"), quorum.majority),
+                       "while one is down, even for a restart, nothing can be deployed, scaled or restarted"},
            .where = facts.cluster.where,
            .help = managers_fix(facts)}};
 }

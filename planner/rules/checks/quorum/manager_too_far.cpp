@@ -15,9 +15,9 @@ std::optional<text::Finding> far_after_loss(const Facts& facts) {
   const model::Place& place = facts.cluster.topology.places[slow->place];
   return text::Finding{
       .severity = text::Severity::warning,
-      .message = fmt::format("without {} the round trip from {} to a majority of the managers takes {}: the quorum "
-                             "is kept, but changes in a row pile up until they time out",
-                             slow->lost, place.id, text::milliseconds(slow->commit_ms)),
+      .message = {fmt::format("without {} the round trip from {} to a majority of the managers takes {}", slow->lost,
+                              place.id, text::milliseconds(slow->commit_ms)),
+                  "the quorum is kept, but changes in a row pile up until they time out"},
       .where = place.where,
       .place = place.id,
       .help = fmt::format("keep all managers within {} of each other", text::milliseconds(docker::kHarmlessRttMs))};
@@ -30,9 +30,9 @@ std::vector<text::Finding> check(const Facts& facts) {
     if (leader.commit_ms < docker::kFullQueueRttMs) continue;
     const model::Place& place = facts.cluster.topology.places[leader.place];
     findings.push_back({.severity = text::Severity::warning,
-                        .message = fmt::format("the round trip from {} to a majority of the managers takes {}: with "
-                                               "the leader there, changes in a row pile up until they time out",
-                                               place.id, text::milliseconds(leader.commit_ms)),
+                        .message = {fmt::format("the round trip from {} to a majority of the managers takes {}",
+                                                place.id, text::milliseconds(leader.commit_ms)),
+                                    "with the leader there, changes in a row pile up until they time out"},
                         .where = place.where,
                         .place = place.id,
                         .help = fmt::format("keep managers within {} of each other, and run only workers in {}",

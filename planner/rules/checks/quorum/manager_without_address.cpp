@@ -27,15 +27,16 @@ std::vector<text::Finding> check(const Facts& facts) {
   }
   if (missing.empty() || known <= missing.size()) return {};
   const bool one = missing.size() == 1;
-  return {{.severity = text::Severity::info,
-           .message =
-               fmt::format("{} {} no address, though other managers do: the commands of the runbook name {} host {}, "
-                           "which ssh must know, and bootstrap.sh needs a file with {}",
-                           text::folded(missing, kNamedAtMost), one ? "has" : "have", one ? "its" : "their",
-                           one ? "name" : "names", one ? "the address" : "the addresses"),
-           .where = where,
-           .place = missing.front(),
-           .help = "give each manager its `address`"}};
+  return {
+      {.severity = text::Severity::info,
+       .message = {fmt::format("{} {} no address, though other managers do", text::folded(missing, kNamedAtMost),
+                               one ? "has" : "have"),
+                   fmt::format("the commands of the runbook name {} host {}, which ssh must know, and bootstrap.sh "
+                               "needs a file with {}",
+                               one ? "its" : "their", one ? "name" : "names", one ? "the address" : "the addresses")},
+       .where = where,
+       .place = missing.front(),
+       .help = "give each manager its `address`"}};
 }
 
 }  // namespace

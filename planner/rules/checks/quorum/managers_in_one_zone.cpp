@@ -23,9 +23,9 @@ std::vector<text::Finding> check(const Facts& facts) {
   if (all_in == facts.quorum->domains.end()) return {};
   const model::FailureDomain& zone = topology.domains[all_in->domain];
   std::erase(zones, zone.id);
-  return {{.message = fmt::format(
-               "all {} managers are in {}, one of {} zones: when it fails, no manager is left to run the other zones",
-               facts.quorum->managers, zone.id, zones.size() + 1),
+  return {{.message = {fmt::format("all {} managers are in {}, one of {} zones", facts.quorum->managers, zone.id,
+                                   zones.size() + 1),
+                       "when it fails, no manager is left to run the other zones"},
            .where = zone.where,
            .place = zone.id,
            .help = managers_fix(facts)}};

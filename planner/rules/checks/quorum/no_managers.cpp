@@ -13,8 +13,8 @@ std::vector<text::Finding> check(const Facts& facts) {
   if (facts.cluster.control != model::Control::centralized || facts.dump) return {};
   const model::RoleCounts counts = model::count_roles(facts.cluster.topology);
   if (counts.manager > 0) return {};
-  return {{.message =
-               fmt::format("none of {} is a manager: there is no Swarm to join", text::counted(counts.total(), "node")),
+  return {{.message = {fmt::format("none of {} is a manager", text::counted(counts.total(), "node")),
+                       "there is no Swarm to join"},
            .where = facts.cluster.where,
            .help = managers_fix(facts)}};
 }

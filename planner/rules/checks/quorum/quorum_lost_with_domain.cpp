@@ -35,10 +35,10 @@ text::Finding finding_of(const Facts& facts, std::string_view level, std::string
   const quorum::Quorum& quorum = *facts.quorum;
   const int left = quorum.managers - managers;
   return {.severity = severity_of(facts, level),
-          .message = fmt::format("losing {} leaves {} of {} managers, {} are needed: nothing can be deployed, scaled "
-                                 "or restarted until {} {} back",
-                                 id, left, quorum.managers, quorum.majority, quorum.majority - left,
-                                 quorum.majority - left == 1 ? "is" : "are"),
+          .message = {fmt::format("losing {} leaves {} of {} managers, {} are needed", id, left, quorum.managers,
+                                  quorum.majority),
+                      fmt::format("nothing can be deployed, scaled or restarted until {} {} back",
+                                  quorum.majority - left, quorum.majority - left == 1 ? "is" : "are")},
           .where = where,
           .place = std::string(id),
           .help = managers_fix(facts)};
@@ -48,10 +48,11 @@ text::Finding finding_of(const Facts& facts, std::string_view level, std::string
 text::Finding tell_parting(const Facts& facts, const model::FailureDomain& domain, const quorum::DomainQuorum& result) {
   const quorum::Quorum& quorum = *facts.quorum;
   return {.severity = severity_of(facts, domain.level),
-          .message = fmt::format(
-              "losing {} leaves {} of {} managers and cuts them off from each other: {} {} on the largest side, {} are "
-              "needed, so nothing can be deployed, scaled or restarted until it is back",
-              domain.id, result.left, quorum.managers, result.side, result.side == 1 ? "is" : "are", quorum.majority),
+          .message = {fmt::format("losing {} leaves {} of {} managers and cuts them off from each other", domain.id,
+                                  result.left, quorum.managers),
+                      fmt::format("{} {} on the largest side, {} are needed, so nothing can be deployed, scaled or "
+                                  "restarted until it is back",
+                                  result.side, result.side == 1 ? "is" : "are", quorum.majority)},
           .where = domain.where,
           .place = domain.id,
           .help = fmt::format("add a link between two of the sides that does not pass through {}", domain.id)};

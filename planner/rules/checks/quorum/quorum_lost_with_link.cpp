@@ -18,10 +18,10 @@ std::vector<text::Finding> check(const Facts& facts) {
     const auto& [from, to] = facts.partitions->links[link];
     findings.push_back(
         {.severity = text::Severity::warning,
-         .message = fmt::format(
-             "cutting the link between {} and {} leaves no side with the {} of {} managers that are needed: all of "
-             "them stay up, but nothing can be deployed, scaled or restarted until the link is back",
-             from, to, facts.quorum->majority, facts.quorum->managers),
+         .message = {fmt::format(
+                         "cutting the link between {} and {} leaves no side with the {} of {} managers that are needed",
+                         from, to, facts.quorum->majority, facts.quorum->managers),
+                     "all of them stay up, but nothing can be deployed, scaled or restarted until the link is back"},
          .where = facts.partitions->link_where[link],
          .place = from,
          .help = "add a second path between the two sides, or move managers so that one side has a majority of an odd "

@@ -33,10 +33,10 @@ std::vector<text::Finding> check(const Facts& facts) {
   // With two groups, managers in a region without a group are a third site.
   if (first == 0 || second == 0 || first + second != facts.quorum->managers) return {};
   return {{.severity = text::Severity::info,
-           .message = fmt::format("{} and {} are the only {}s, with {} and {} of {} managers: one of them always has "
-                                  "half of the managers or more, and losing that one loses the quorum",
-                                  place_at(topology, sites[0]).id, place_at(topology, sites[1]).id,
-                                  model::name_of(*level), first, second, facts.quorum->managers),
+           .message = {fmt::format("{} and {} are the only {}s, with {} and {} of {} managers",
+                                   place_at(topology, sites[0]).id, place_at(topology, sites[1]).id,
+                                   model::name_of(*level), first, second, facts.quorum->managers),
+                       "one of them always has half of the managers or more, and losing that one loses the quorum"},
            .where = facts.cluster.where,
            .help = managers_fix(facts)}};
 }

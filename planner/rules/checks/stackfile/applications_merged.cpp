@@ -46,7 +46,7 @@ std::string section_for(const std::string& file) {
 
 std::vector<text::Finding> check(const Facts& facts) {
   const model::Cluster& cluster = facts.cluster;
-  if (cluster.joins_stacks || cluster.compose.size() < 2 || cluster.services_unread ||
+  if (cluster.stacks.size() != 1 || cluster.compose.size() < 2 || cluster.services_unread ||
       cluster.control != model::Control::centralized)
     return {};
   std::optional<stackfile::StackFile> first;
@@ -61,9 +61,9 @@ std::vector<text::Finding> check(const Facts& facts) {
     const bool are_siblings = !folder.starts_with(other) && !other.starts_with(folder);
     if (replaced.empty() && !are_siblings) continue;
     return {{.severity = are_siblings && !replaced.empty() ? text::Severity::warning : text::Severity::info,
-             .message = fmt::format("{} and {} look like two applications, but compose merges them into one stack: {}",
-                                    first->file, file->file,
-                                    replaced.empty() ? "the paths of both begin in " + folder : replaced),
+             .message = {fmt::format("{} and {} look like two applications, but compose merges them into one stack",
+                                     first->file, file->file),
+                         replaced.empty() ? "the paths of both begin in " + folder : replaced},
              .where = cluster.compose[i].where,
              .help = "give each a stack of its own, under the name that docker stack ls shows:" +
                      section_for(first->file) + section_for(file->file),

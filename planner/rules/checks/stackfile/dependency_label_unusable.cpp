@@ -16,7 +16,7 @@ bool has_such_label(const systems::NamedService& named) {
 
 /// Returns the name of the stack that the file belongs to. It is empty for the files of the stack that is checked.
 std::string_view other_stack_of(const stackfile::StackFile& file) {
-  return file.services.empty() ? std::string_view() : file.services.front().stack();
+  return file.services.empty() ? std::string_view() : std::string_view(file.services.front().stack);
 }
 
 /// A label may also name the services of the layout and of the `others`.

@@ -25,34 +25,35 @@ std::string cure_for(const std::string& written) {
 
 text::Finding word(const stackfile::StackFile&, const stackfile::StackTrouble& trouble) {
   if (trouble.kind == stackfile::StackTrouble::Kind::malformed_dollar)
-    return {.message = fmt::format("{}: \"{}\" begins no variable, and docker stack deploy refuses the file",
-                                   trouble.path, trouble.detail),
-            .help = cure_for(trouble.detail)};
+    return {.message = {trouble.path, fmt::format("\"{}\" begins no variable, and docker stack deploy refuses the file",
+                                                  trouble.detail)},
+            .help = cure_for(trouble.detail),
+            .for_compose_too = trouble.detail.starts_with("${")};
   if (trouble.kind == stackfile::StackTrouble::Kind::unseen_dollar)
-    return {
-        .message = fmt::format("{}: \"{}\" is not a variable; because a variable follows, docker stack deploy silently "
-                               "removes this dollar sign",
-                               trouble.path, trouble.detail.substr(0, trouble.detail.find('\n'))),
-        .help = cure_for(trouble.detail)};
+    return {.message = {trouble.path, fmt::format("\"{}\" is not a variable; because a variable follows, docker stack "
+                                                  "deploy silently removes this dollar sign",
+                                                  trouble.detail.substr(0, trouble.detail.find('\n')))},
+            .help = cure_for(trouble.detail),
+            .for_compose_too = trouble.detail.starts_with("${")};
   if (trouble.kind == stackfile::StackTrouble::Kind::kept_dollar)
-    return {
-        .severity = text::Severity::warning,
-        .message = fmt::format("{}: the program gets the text {}, not the value: no shell runs that would replace it",
-                               trouble.path, trouble.detail),
-        .help = std::string(trouble.instead)};
+    return {.severity = text::Severity::warning,
+            .message = {fmt::format("{}: the program gets the text {}, not the value", trouble.path, trouble.detail),
+                        "no shell runs that would replace it"},
+            .help = std::string(trouble.instead)};
   if (trouble.kind == stackfile::StackTrouble::Kind::unasked_variable)
-    return {
-        .severity = text::Severity::warning,
-        .message = fmt::format("{}: {} is marked as required, but another variable follows in the same value: docker "
-                               "stack deploy then skips the check, and uses an empty string if it is not set",
-                               trouble.path, trouble.detail),
-        .help = "make it the last variable in the value, or check that it is set before you deploy"};
-  return {.severity = text::Severity::warning,
-          .message = fmt::format(
-              "{}: {} is replaced where the stack is deployed, mostly by nothing, and does not reach the container",
-              trouble.path, trouble.detail),
-          .help = trouble.instead.empty() ? "write $$ for a dollar sign that the container must see"
-                                          : std::string(trouble.instead)};
+    return {.severity = text::Severity::warning,
+            .message = {fmt::format("{}: {} is marked as required, but another variable follows in the same value",
+                                    trouble.path, trouble.detail),
+                        "docker stack deploy then skips the check, and uses an empty string if it is not set"},
+            .help = "make it the last variable in the value, or check that it is set before you deploy"};
+  return {
+      .severity = text::Severity::warning,
+      .message = {trouble.path,
+                  fmt::format(
+                      "{} is replaced where the stack is deployed, mostly by nothing, and does not reach the container",
+                      trouble.detail)},
+      .help = trouble.instead.empty() ? "write $$ for a dollar sign that the container must see"
+                                      : std::string(trouble.instead)};
 }
 
 /// Whether it is "${A:-${B}}" or "${A-${B}}". Without braces the inner one may be the hash of a password.
@@ -102,17 +103,16 @@ struct NestedVariables {
                           .where = value.where,
                           .place = of_service ? text::shortened(path[1]) : ""};
     if (!swallows_dollar(value.text, use)) {
-      finding.message = fmt::format(
-          "{}: the default in \"{}\" contains a variable, and docker stack deploy does not replace it: it stays as it "
-          "is written",
-          key, written);
+      finding.message = {
+          fmt::format("{}: the default in \"{}\" contains a variable, and docker stack deploy does not replace it", key,
+                      written),
+          "it stays as it is written"};
       finding.help = "write the default without a variable, or set the outer variable where you deploy";
     } else {
       const std::string name = text::shortened(use.name);
-      finding.message = fmt::format(
-          "{0}: in \"{1}\", docker stack deploy reads the text after ${2} as part of that variable, and drops it if "
-          "{2} is set",
-          key, written.substr(0, written.find('\n')), name);
+      finding.message = {key, fmt::format("in \"{0}\", docker stack deploy reads the text after ${1} as part of that "
+                                          "variable, and drops it if {1} is set",
+                                          written.substr(0, written.find('\n')), name)};
       finding.help = fmt::format("write ${{{0}}}, or $${0} if the container's shell must see it", name);
     }
     findings.push_back(std::move(finding));

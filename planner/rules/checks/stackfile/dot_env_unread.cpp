@@ -11,10 +11,10 @@ std::vector<text::Finding> check(const Facts& facts) {
   const model::DotEnv& env = facts.cluster.dot_env;
   if (env.names.empty() || facts.cluster.control == model::Control::decentralized) return {};  // NEXT.md copies it
   return {{.severity = text::Severity::warning,
-           .message = fmt::format("{} {} no value when the stack is deployed: Compose takes {} from {}, but docker "
-                                  "stack deploy does not read that file",
-                                  fmt::join(env.names, ", "), env.names.size() == 1 ? "gets" : "get",
-                                  env.names.size() == 1 ? "it" : "them", env.file),
+           .message = {fmt::format("{} {} no value when the stack is deployed", fmt::join(env.names, ", "),
+                                   env.names.size() == 1 ? "gets" : "get"),
+                       fmt::format("Compose takes {} from {}, but docker stack deploy does not read that file",
+                                   env.names.size() == 1 ? "it" : "them", env.file)},
            .where = facts.cluster.compose.front().where,
            .help = fmt::format("give --env-file {} to swarmplan lint, report and plan, so that the plan has the values",
                                env.file)}};

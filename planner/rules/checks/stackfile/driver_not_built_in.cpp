@@ -29,7 +29,7 @@ text::Finding finding(const std::string& path, const std::string& driver, const 
                                       "(\"missing plugin\")";
   return {
       .severity = meant.empty() ? text::Severity::info : text::Severity::warning,
-      .message = fmt::format("{}: Docker Engine itself has no driver {}: {}", path, text::shortened(driver), otherwise),
+      .message = {fmt::format("{}: Docker Engine itself has no driver {}", path, text::shortened(driver)), otherwise},
       .where = where,
       .help = meant.empty() ? "docker plugin ls on each node that may run them shows whether it is there and enabled"
                             : fmt::format("did you mean {}?", meant),

@@ -21,14 +21,15 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   std::vector<text::Finding> findings;
   for (const stackfile::StackEnvFile& file : stack.env_files)
     if (file.literals > 0)
-      findings.push_back({.severity = text::Severity::warning,
-                          .message = fmt::format("services.{} reads {} from {}: unlike Compose, docker stack deploy "
-                                                 "keeps quotes, $NAME and # comments as part of the value",
-                                                 file.service, names_of(file), text::shortened(file.path)),
-                          .where = file.where,
-                          .place = file.service,
-                          .help = "write the values without quotes, variables and comments; or deploy the stack of "
-                                  "swarmplan plan, which reads the file as Compose does"});
+      findings.push_back(
+          {.severity = text::Severity::warning,
+           .message = {fmt::format("services.{} reads {} from {}", file.service, names_of(file),
+                                   text::shortened(file.path)),
+                       "unlike Compose, docker stack deploy keeps quotes, $NAME and # comments as part of the value"},
+           .where = file.where,
+           .place = file.service,
+           .help = "write the values without quotes, variables and comments; or deploy the stack of "
+                   "swarmplan plan, which reads the file as Compose does"});
   return findings;
 }
 

@@ -12,16 +12,16 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   std::vector<text::Finding> findings;
   for (const stackfile::StackEnvFile& file : stack.env_files)
     if (file.refused_line > 0)
-      findings.push_back(
-          unless_set(file.assumed,
-                     {.message = fmt::format("services.{}.env_file: line {} of {} {}, and docker stack deploy "
-                                             "stops there: nothing is deployed",
-                                             file.service, file.refused_line, text::shortened(file.path), file.refused),
-                      .where = file.where,
-                      .place = file.service,
-                      .help = file.refused.ends_with("UTF-8")
-                                  ? "save it as UTF-8"
-                                  : "NAME=value on a line, without blanks before the = and without export"}));
+      findings.push_back(unless_set(
+          file.assumed,
+          {.message = {fmt::format("services.{}.env_file: line {} of {} {}, and docker stack deploy stops there",
+                                   file.service, file.refused_line, text::shortened(file.path), file.refused),
+                       "nothing is deployed"},
+           .where = file.where,
+           .place = file.service,
+           .help = file.refused.ends_with("UTF-8")
+                       ? "save it as UTF-8"
+                       : "NAME=value on a line, without blanks before the = and without export"}));
   return findings;
 }
 

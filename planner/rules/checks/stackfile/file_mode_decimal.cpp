@@ -54,13 +54,14 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
       const std::string& written = *digits;
       if (std::ranges::find(kUsual, written) == kUsual.end()) continue;
       const unsigned meant = number(written, 8), given = number(written, 10);
-      findings.push_back({.severity = text::Severity::warning,
-                          .message = fmt::format("services.{}: the {} {} gets the permissions {:04o} and not {:04o}, "
-                                                 "because {} without a leading 0 is decimal: {}",
-                                                 in.service.name, kind, text::shortened(source->value.text), given,
-                                                 meant, written, consequence(meant, given)),
-                          .where = mode->value.where,
-                          .help = fmt::format("write mode: 0{}", written)});
+      findings.push_back(
+          {.severity = text::Severity::warning,
+           .message = {fmt::format("services.{}: the {} {} gets the permissions {:04o} and not {:04o}, because {} "
+                                   "without a leading 0 is decimal",
+                                   in.service.name, kind, text::shortened(source->value.text), given, meant, written),
+                       consequence(meant, given)},
+           .where = mode->value.where,
+           .help = fmt::format("write mode: 0{}", written)});
     }
   }
   return findings;

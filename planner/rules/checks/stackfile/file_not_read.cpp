@@ -9,8 +9,8 @@ namespace {
 
 text::Finding not_read(std::string_view key, const model::Text& path, const std::string& why) {
   return {.severity = text::Severity::info,
-          .message = fmt::format("{}: {} was not read, so docker stack deploy may miss or refuse it", key,
-                                 text::shortened(*path)),
+          .message = {std::string(key), fmt::format("{} was not read, so docker stack deploy may miss or refuse it",
+                                                    text::shortened(*path))},
           .where = path.where,
           .help = why};
 }

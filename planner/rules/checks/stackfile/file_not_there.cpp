@@ -12,8 +12,9 @@ void check_objects(std::string_view section, const std::vector<stackfile::StackO
   for (const stackfile::StackObject& object : objects)
     if (object.absent)
       findings.push_back({.severity = text::Severity::info,
-                          .message = fmt::format("{}.{} needs the file {}: it is missing, so docker stack deploy fails",
-                                                 section, text::shortened(object.key), text::shortened(*object.file)),
+                          .message = {fmt::format("{}.{} needs the file {}", section, text::shortened(object.key),
+                                                  text::shortened(*object.file)),
+                                      "it is missing, so docker stack deploy fails"},
                           .where = object.file.where,
                           .help = "create the file before you deploy; or create the secret or config in the Swarm "
                                   "yourself, and set external: true",
@@ -26,8 +27,8 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
     if (file.absent)
       findings.push_back(
           {.severity = text::Severity::info,
-           .message = fmt::format("services.{} needs the env file {}: it is missing, so docker stack deploy fails",
-                                  file.service, text::shortened(file.path)),
+           .message = {fmt::format("services.{} needs the env file {}", file.service, text::shortened(file.path)),
+                       "it is missing, so docker stack deploy fails"},
            .where = file.where,
            .place = file.service,
            .help = "create the file before you deploy. Its path is relative to the stack file, or with -c - to the "

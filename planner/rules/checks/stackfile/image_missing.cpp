@@ -19,9 +19,8 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   };
   if (service.image.is_given() || std::ranges::any_of(in.files, names_image)) return findings;
   findings.push_back(
-      {.message = fmt::format("services.{} has no image, and Swarm builds none: docker stack deploy refuses the "
-                              "service unless another file of the same deployment names one",
-                              service.name),
+      {.message = {fmt::format("services.{} has no image, and Swarm builds none", service.name),
+                   "docker stack deploy refuses the service unless another file of the same deployment names one"},
        .where = service.where,
        .help = "push the image to a registry that every node reaches, and set image to its name and tag"});
   return findings;

@@ -17,7 +17,7 @@ constexpr std::size_t kLongest = docker::kLongestServiceName;
 constexpr std::size_t kShortStackName = 8;
 
 void check_service(const model::Service& service, std::vector<text::Finding>& findings) {
-  const auto add_finding = [&](text::Severity severity, std::string message, std::string help) {
+  const auto add_finding = [&](text::Severity severity, text::Statement message, std::string help) {
     findings.push_back({.severity = severity,
                         .message = std::move(message),
                         .where = service.where,
@@ -31,14 +31,15 @@ void check_service(const model::Service& service, std::vector<text::Finding>& fi
                     service.name.size(), kLongest),
         "shorten it");
   if (!docker::is_service_name("s_" + service.name))
-    return add_finding(
-        text::Severity::error,
-        fmt::format("{} is not a name for a service: it becomes a DNS name, and the engine refuses it", service.name),
-        "letters and digits, with - and _ between them; no dots");
+    return add_finding(text::Severity::error,
+                       {fmt::format("{} is not a name for a service", service.name),
+                        "it becomes a DNS name, and the engine refuses it"},
+                       "letters and digits, with - and _ between them; no dots");
   if (service.name.size() + 1 + kShortStackName > kLongest)
     add_finding(text::Severity::warning,
-                fmt::format("{} has {} characters and leaves {} for the name of the stack: {} are taken together",
-                            service.name, service.name.size(), kLongest - 1 - service.name.size(), kLongest),
+                {fmt::format("{} has {} characters and leaves {} for the name of the stack", service.name,
+                             service.name.size(), kLongest - 1 - service.name.size()),
+                 fmt::format("{} are taken together", kLongest)},
                 "shorten it");
 }
 
@@ -48,16 +49,16 @@ void check_network(const stackfile::StackObject& network, std::vector<text::Find
   if (network.external || network.assumed_own) return;
   if (name == "host" || name == "bridge" || name == "none" || name == "ingress")
     findings.push_back(
-        {.message = fmt::format(
-             "networks.{} would be made with the name {}, which a network of Docker has already: the engine refuses it",
-             network.key, name),
+        {.message = {fmt::format("networks.{} would be made with the name {}, which a network of Docker has already",
+                                 network.key, name),
+                     "the engine refuses it"},
          .where = network.name.where,
          .help = name == "ingress" ? "choose another name" : "add external: true to use that network"});
   if (docker::is_service_name(docker::with_variables_as(name, "x"))) return;
   findings.push_back(
-      {.message = fmt::format("{} is not a valid name for a network, which has a DNS name: the engine refuses "
-                              "it",
-                              network.name.is_given() ? name : network.key),
+      {.message = {fmt::format("{} is not a valid name for a network, which has a DNS name",
+                               network.name.is_given() ? name : network.key),
+                   "the engine refuses it"},
        .where = network.name.is_given() ? network.name.where : network.where,
        .help = "letters and digits, with - and _ between them, at most 63 with the stack's name; no dots"});
 }
@@ -69,10 +70,10 @@ void check_volume(const stackfile::StackObject& volume, std::vector<text::Findin
     return;
   const std::string& name = *volume.name;
   if (name.find("{{") != std::string::npos || docker::is_volume_name(name)) return;
-  findings.push_back(
-      {.message = fmt::format("{} is not a valid name for a volume: every node rejects the tasks that mount it", name),
-       .where = volume.name.where,
-       .help = "2 or more letters, digits, _ . and -, the first a letter or digit"});
+  findings.push_back({.message = {fmt::format("{} is not a valid name for a volume", name),
+                                  "every node rejects the tasks that mount it"},
+                      .where = volume.name.where,
+                      .help = "2 or more letters, digits, _ . and -, the first a letter or digit"});
 }
 
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {
@@ -91,7 +92,7 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
       if (object.external || object.assumed_own || object.name.how() != model::Given::fixed) continue;
       if (docker::is_object_name(*object.name)) continue;
       findings.push_back(
-          {.message = fmt::format("{} is not a name for a secret or config: the engine refuses it", *object.name),
+          {.message = {fmt::format("{} is not a name for a secret or config", *object.name), "the engine refuses it"},
            .where = object.name.where,
            .help = "1 to 64 letters, digits, - _ and ., the first and last a letter or digit"});
     }

@@ -110,18 +110,18 @@ std::vector<text::Finding> check(const Facts& facts) {
     const std::size_t star = need.find('*');
     const std::size_t end =
         star == std::string_view::npos ? change.path.size() - need.size() - 1 : change.path.rfind(".networks.");
-    findings.push_back(
-        {.severity = text::Severity::warning,
-         .message = fmt::format("{} is left out of the stack{}: {}", change.path,
-                                need == "ports.host_ip" ? "" : ", and the service runs without it", change.explanation),
-         .file = change.file,
-         .where = change.where,
-         .place = change.path.substr(name, end - name),
-         .help = cure_of(need),
-         .bearing = {
-             need == "deploy.placement.preferences" ? text::Bearing::Kind::none : text::Bearing::Kind::condition,
-             "the application works without {}",
-             {change.path}}});
+    findings.push_back({.severity = text::Severity::warning,
+                        .message = {fmt::format("{} is left out of the stack{}", change.path,
+                                                need == "ports.host_ip" ? "" : ", and the service runs without it"),
+                                    change.explanation},
+                        .file = change.file,
+                        .where = change.where,
+                        .place = change.path.substr(name, end - name),
+                        .help = cure_of(need),
+                        .bearing = {need == "deploy.placement.preferences" ? text::Bearing::Kind::none
+                                                                           : text::Bearing::Kind::condition,
+                                    "the application works without {}",
+                                    {change.path}}});
   }
   return findings;
 }

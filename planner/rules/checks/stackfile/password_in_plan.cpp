@@ -26,10 +26,9 @@ std::vector<text::Finding> check(const Facts& facts) {
     const bool asked_for = env_file.empty();  // with --env-file or --interpolate, as dot-env-unread advises
     findings.push_back(
         {.severity = asked_for ? text::Severity::info : text::Severity::warning,
-         .message = fmt::format(
-             "{} gets {}{}: the stack.yml of the plan and docker service inspect show passwords in plain text",
-             service.empty() ? "the stack" : "services." + service, text::enumerate(names),
-             asked_for ? "" : " from " + env_file),
+         .message = {fmt::format("{} gets {}{}", service.empty() ? "the stack" : "services." + service,
+                                 text::enumerate(names), asked_for ? "" : " from " + env_file),
+                     "the stack.yml of the plan and docker service inspect show passwords in plain text"},
          .file = passwords.front()->file,
          .where = passwords.front()->where,
          .place = service,

@@ -12,9 +12,9 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   const std::optional<stackfile::RecipeCopy> copy = stackfile::recipe_copy_of(in.service);
   if (!copy || copy->revision >= copy->recipe->revision) return {};
   return {{.severity = text::Severity::info,
-           .message = fmt::format("services.{} is revision {} of the recipe for {}, which now has revision {}: {}",
-                                  in.service.name, copy->revision, copy->recipe->product, copy->recipe->revision,
-                                  text::join(stackfile::missing_repairs(*copy), ", and ")),
+           .message = {fmt::format("services.{} is revision {} of the recipe for {}, which now has revision {}",
+                                   in.service.name, copy->revision, copy->recipe->product, copy->recipe->revision),
+                       text::join(stackfile::missing_repairs(*copy), ", and ")},
            .where = in.service.where,
            .help = fmt::format("run `swarmplan init --recipe {} NEW_FOLDER`, and copy the differences and the label {} "
                                "into your files. `swarmplan explain recipe-outdated` lists them",

@@ -11,22 +11,22 @@ namespace planner::rules::registry_login_missing {
 namespace {
 
 text::Finding login_expires(const std::string& registry, const model::Service& service) {
-  return {.message = fmt::format("the login for {} that Swarm stores at each deploy expires after 12 hours: after "
-                                 "that, {} cannot start on a node that does not have its image yet",
-                                 registry, service.name),
-          .help =
-              "deploy with --with-registry-auth. Every few hours, log in again on a manager and run docker service "
-              "update --with-registry-auth for each service. Or pull the images on every node after each deploy",
-          .bearing = {.kind = text::Bearing::Kind::condition,
-                      .clause = "every node has the image of {}, or Swarm's registry login is under 12 hours old",
-                      .services = {service.name}}};
+  return {
+      .message = {fmt::format("the login for {} that Swarm stores at each deploy expires after 12 hours", registry),
+                  fmt::format("after that, {} cannot start on a node that does not have its image yet", service.name)},
+      .help =
+          "deploy with --with-registry-auth. Every few hours, log in again on a manager and run docker service "
+          "update --with-registry-auth for each service. Or pull the images on every node after each deploy",
+      .bearing = {.kind = text::Bearing::Kind::condition,
+                  .clause = "every node has the image of {}, or Swarm's registry login is under 12 hours old",
+                  .services = {service.name}}};
 }
 
 text::Finding login_is_missing(const std::string& registry, const model::Service& service) {
   return {
-      .message = fmt::format("{} asks for a login, and the nodes have none: without --with-registry-auth only nodes "
-                             "that have the image already start tasks of {}",
-                             registry, service.name),
+      .message = {fmt::format("{} asks for a login, and the nodes have none", registry),
+                  fmt::format("without --with-registry-auth only nodes that have the image already start tasks of {}",
+                              service.name)},
       .help = "log in, then docker stack deploy --with-registry-auth, with a login that does not expire",
       .bearing = {.things = {registry}, .services = {service.name}}};
 }

@@ -29,9 +29,9 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
     if (release.empty() || !named.insert(product).second) continue;
     findings.push_back(
         {.severity = text::Severity::info,
-         .message = fmt::format("services.{0} runs {1} {2}, but swarmplan's facts on {1} end at {3}: it may miss what "
-                                "a later release needs on several nodes",
-                                service.name, product->name, release, product->known_until),
+         .message = {fmt::format("services.{0} runs {1} {2}, but swarmplan's facts on {1} end at {3}", service.name,
+                                 product->name, release, product->known_until),
+                     "it may miss what a later release needs on several nodes"},
          .where = service.image.where,
          .place = service.name,
          .help =

@@ -10,16 +10,14 @@
 namespace planner::rules::restart_not_obeyed {
 namespace {
 
-std::string message_of(const LostRestart& lost, const std::string& service) {
+text::Statement message_of(const LostRestart& lost, const std::string& service) {
   if (lost.beside_policy)
-    return fmt::format(
-        "services.{}.restart: \"{}\" is not obeyed: deploy.restart_policy is taken in its place and has no condition, "
-        "which is condition any, so a task that has ended is started again, also one that ended well",
-        service, text::shortened(lost.written));
-  return fmt::format(
-      "services.{}.restart: \"no\" is not obeyed: docker stack deploy sends nothing of it, and Swarm's default is "
-      "condition any, so a task that has ended, well or not, is started again 5 s later, over and over",
-      service);
+    return {fmt::format("services.{}.restart: \"{}\" is not obeyed", service, text::shortened(lost.written)),
+            "deploy.restart_policy is taken in its place and has no condition, which is condition any, so a task that "
+            "has ended is started again, also one that ended well"};
+  return {fmt::format("services.{}.restart: \"no\" is not obeyed", service),
+          "docker stack deploy sends nothing of it, and Swarm's default is condition any, so a task that has ended, "
+          "well or not, is started again 5 s later, over and over"};
 }
 
 std::string cure_of(const LostRestart& lost, const std::string& mode) {
@@ -37,7 +35,7 @@ std::string cure_of(const LostRestart& lost, const std::string& mode) {
 std::vector<text::Finding> check(const ServiceInFile& in) {
   const std::optional<LostRestart> lost = lost_restart(in.service, in.written);
   if (!lost || in.service.replicas.value_or(1) == 0) return {};
-  std::string message = message_of(*lost, in.service.name);
+  text::Statement message = message_of(*lost, in.service.name);
   if (lost->unquoted_no)
     message += fmt::format("; clients before {} refuse the file, for no without quotes is a boolean to them",
                            docker::over_since(docker::engine_fact("words-are-booleans")));

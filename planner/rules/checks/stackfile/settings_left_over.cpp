@@ -26,8 +26,9 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   const std::vector<std::string> names = names_in(*mark->value);
   if (names.empty()) return {};
   return {{.severity = text::Severity::info,
-           .message = fmt::format("services.{} is a recipe that left over settings of the service that it replaced: {}",
-                                  in.service.name, text::enumerate(names)),
+           .message = {fmt::format("services.{} is a recipe that left over settings of the service that it replaced",
+                                   in.service.name),
+                       text::enumerate(names)},
            .where = mark->name.where,
            .help = fmt::format("add what you need from the comment at the end of the recipe, then remove the label {}",
                                stackfile::kLeftOverLabel),

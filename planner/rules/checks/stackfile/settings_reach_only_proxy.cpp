@@ -58,9 +58,9 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   if (names.empty()) return {};
   return {
       {.severity = text::Severity::warning,
-       .message =
-           fmt::format("services.{} is the proxy of a recipe for {}, so its members never get these settings: {}",
-                       service.name, copy->recipe->product, text::enumerate(names)),
+       .message = {fmt::format("services.{} is the proxy of a recipe for {}, so its members never get these settings",
+                               service.name, copy->recipe->product),
+                   text::enumerate(names)},
        .where = where,
        .help =
            "give them to the members. To use one recipe for several environments, write variables under x-settings"}};

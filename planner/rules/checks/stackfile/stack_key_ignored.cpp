@@ -66,19 +66,19 @@ text::Finding word(const stackfile::StackFile& stack, const stackfile::StackTrou
             .help = std::string(trouble.instead)};
   if (is_order(trouble) || needs_no_word(stack, trouble)) return {};
   if (trouble.pattern == "services.*.restart" && !is_restart_left_out(stack, trouble.service))
-    return {
-        .severity = text::Severity::info,
-        .message = fmt::format(
-            "{}: docker stack deploy says that it ignores this key, but uses it if there is no deploy.restart_policy",
-            trouble.path),
-        .help = instead_of(trouble)};
+    return {.severity = text::Severity::info,
+            .message =
+                {trouble.path,
+                 "docker stack deploy says that it ignores this key, but uses it if there is no deploy.restart_policy"},
+            .help = instead_of(trouble)};
   if (trouble.pattern == "services.*.build")
     for (const model::Service& service : stack.services)
       if (text::shortened(service.name) == trouble.service && service.image && !is_pinned(service))
         if (const auto finding = built_without_registry(trouble.path, service.image)) return *finding;
   return {.severity = is_harmless(stack, trouble) ? text::Severity::info : text::Severity::warning,
-          .message = fmt::format("{} has no effect: docker stack deploy {}", trouble.path,
-                                 trouble.kind == Kind::ignored ? "silently ignores it" : "ignores it with a warning"),
+          .message = {fmt::format("{} has no effect", trouble.path),
+                      fmt::format("docker stack deploy {}",
+                                  trouble.kind == Kind::ignored ? "silently ignores it" : "ignores it with a warning")},
           .help = instead_of(trouble),
           .bearing = {may_be_needed(stack, trouble) ? text::Bearing::Kind::condition : text::Bearing::Kind::none}};
 }
@@ -97,8 +97,8 @@ void tell_order(const stackfile::StackFile& stack, std::vector<text::Finding>& f
   }
   if (first == nullptr) return;
   findings.push_back({.severity = text::Severity::info,
-                      .message = fmt::format("depends_on of {} has no effect: Swarm starts all services at once",
-                                             text::enumerate(services)),
+                      .message = {fmt::format("depends_on of {} has no effect", text::enumerate(services)),
+                                  "Swarm starts all services at once"},
                       .where = first->where,
                       .help = "let each service retry until what it needs is up, or exit so that Swarm restarts it"});
 }

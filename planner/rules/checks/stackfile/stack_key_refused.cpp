@@ -29,8 +29,7 @@ std::string cure_of_platform(const stackfile::StackFile& stack, const stackfile:
 }
 
 text::Finding word(const stackfile::StackFile& stack, const stackfile::StackTrouble& trouble) {
-  return {.message =
-              fmt::format("{}: docker compose knows this key, but docker stack deploy refuses the file", trouble.path),
+  return {.message = {trouble.path, "docker compose knows this key, but docker stack deploy refuses the file"},
           .help = trouble.pattern == "services.*.platform" ? cure_of_platform(stack, trouble) : instead_of(trouble)};
 }
 

@@ -9,9 +9,9 @@ namespace planner::rules::stack_key_too_new {
 namespace {
 
 text::Finding word(const stackfile::StackFile& stack, const stackfile::StackTrouble& trouble) {
-  return {.message = fmt::format(
-              "{} came with version 3.{} of the format, and this file says 3.{}: docker stack deploy refuses it",
-              trouble.path, trouble.since, stack.version),
+  return {.message = {fmt::format("{} came with version 3.{} of the format, and this file says 3.{}", trouble.path,
+                                  trouble.since, stack.version),
+                      "docker stack deploy refuses it"},
           .help = fmt::format("version: \"3.{}\"", trouble.since)};
 }
 

@@ -11,12 +11,12 @@ namespace {
 text::Finding word(const stackfile::StackFile&, const stackfile::StackTrouble& trouble) {
   const std::size_t dot = trouble.path.rfind('.');
   const bool extension = trouble.path.substr(dot == std::string::npos ? 0 : dot + 1).starts_with("x-");
-  return {
-      .message = fmt::format("{}: there is no such key here, and docker stack deploy refuses the file", trouble.path),
-      .help = !trouble.detail.empty() ? trouble.detail
-              : extension ? "x- keys are allowed at the top, in a service, a network, a volume, a secret and a config, "
-                            "and nowhere else"
-                          : "remove the key, or check its indentation"};
+  return {.message = {trouble.path, "there is no such key here, and docker stack deploy refuses the file"},
+          .help = !trouble.detail.empty() ? trouble.detail
+                  : extension
+                      ? "x- keys are allowed at the top, in a service, a network, a volume, a secret and a config, "
+                        "and nowhere else"
+                      : "remove the key, or check its indentation"};
 }
 
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {

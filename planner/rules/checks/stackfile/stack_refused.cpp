@@ -18,8 +18,9 @@ text::Finding word(const stackfile::StackFile& stack, const stackfile::StackTrou
   if (trouble.pattern == "services.*.depends_on")
     cure = "leave it out, and let the service wait for what it needs: Swarm starts all services at once";
   if (trouble.path == "version") cure = "version: \"3.8\"; lint then names the keys that this format lacks";
-  return {.message = fmt::format("{} has to be {}: docker stack deploy refuses the file", trouble.path, trouble.detail),
-          .help = cure.empty() ? "correct the value, and check the file with docker stack config -c FILE" : cure};
+  return {
+      .message = {fmt::format("{} has to be {}", trouble.path, trouble.detail), "docker stack deploy refuses the file"},
+      .help = cure.empty() ? "correct the value, and check the file with docker stack config -c FILE" : cure};
 }
 
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {

@@ -9,12 +9,12 @@ namespace planner::rules::stack_value_refused {
 namespace {
 
 text::Finding word(const stackfile::StackFile&, const stackfile::StackTrouble& trouble) {
-  return {.message = fmt::format("{} has to be {}: docker stack deploy refuses the service, after it has created the "
-                                 "networks, secrets and configs",
-                                 trouble.path, trouble.detail),
-          .help = trouble.detail.find("templates") == std::string::npos
-                      ? "correct the value; docker stack config does not find this mistake"
-                      : R"(correct the name; for braces that the program is to get, write {{"{{"}})"};
+  return {
+      .message = {fmt::format("{} has to be {}", trouble.path, trouble.detail),
+                  "docker stack deploy refuses the service, after it has created the networks, secrets and configs"},
+      .help = trouble.detail.find("templates") == std::string::npos
+                  ? "correct the value; docker stack config does not find this mistake"
+                  : R"(correct the name; for braces that the program is to get, write {{"{{"}})"};
 }
 
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {

@@ -21,15 +21,15 @@ std::vector<std::string> users_of_object(const stackfile::StackFile& stack, cons
 text::Finding word(const stackfile::StackFile& stack, const stackfile::StackTrouble& trouble) {
   if (trouble.may_be_default)
     return {.severity = text::Severity::warning,
-            .message = fmt::format("{}: {}: no task starts on a node unless its daemon.json sets it", trouble.path,
-                                   trouble.detail),
+            .message = {fmt::format("{}: {}", trouble.path, trouble.detail),
+                        "no task starts on a node unless its daemon.json sets it"},
             .help = std::string(trouble.instead)};
   const std::string_view result = !trouble.service.empty()
                                       ? "Swarm creates the service, but none of its tasks ever starts"
                                   : trouble.path.starts_with("networks.") ? "no task on it ever starts"
                                                                           : "no task that mounts it ever starts";
   return {
-      .message = fmt::format("{}: {}: {}", trouble.path, trouble.detail, result),
+      .message = {fmt::format("{}: {}", trouble.path, trouble.detail), result},
       .help = std::string(trouble.instead),
       .bearing = {.services = trouble.service.empty() ? users_of_object(stack, trouble) : std::vector<std::string>()}};
 }

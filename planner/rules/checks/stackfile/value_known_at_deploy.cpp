@@ -19,10 +19,11 @@ std::vector<text::Finding> check(const Facts& facts) {
     for (const stackfile::DeployTimeValue& value : stackfile::deploy_time_values(service))
       findings.push_back(
           {.severity = value.assumed.empty() ? text::Severity::warning : text::Severity::info,
-           .message = fmt::format("{}: {} is {} ({}:{}), which is known only when you deploy: {}", service.name,
-                                  value.key, value.written,
-                                  facts.cluster.compose_source.files.at(static_cast<std::size_t>(value.where.file)),
-                                  value.where.line, taken_for(value)),
+           .message = {fmt::format("{}: {} is {} ({}:{}), which is known only when you deploy", service.name, value.key,
+                                   value.written,
+                                   facts.cluster.compose_source.files.at(static_cast<std::size_t>(value.where.file)),
+                                   value.where.line),
+                       taken_for(value)},
            .where = service.where,
            .place = service.name,
            .help = "give swarmplan the value with --env-file FILE or --interpolate, or write the number in this file "

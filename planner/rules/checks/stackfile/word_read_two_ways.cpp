@@ -14,12 +14,14 @@ namespace planner::rules::word_read_two_ways {
 namespace {
 
 text::Finding word(const stackfile::StackFile&, const stackfile::StackTrouble& trouble) {
-  return {.severity = text::Severity::warning,
-          .message =
-              fmt::format("{}: {} without quotes is a boolean to clients before {}, which refuse the file, and a text "
-                          "to later ones",
-                          trouble.path, trouble.detail, docker::over_since(docker::engine_fact("words-are-booleans"))),
-          .help = fmt::format("write \"{}\" with quotes", trouble.detail)};
+  return {
+      .severity = text::Severity::warning,
+      .message =
+          {trouble.path,
+           fmt::format(
+               "{} without quotes is a boolean to clients before {}, which refuse the file, and a text to later ones",
+               trouble.detail, docker::over_since(docker::engine_fact("words-are-booleans")))},
+      .help = fmt::format("write \"{}\" with quotes", trouble.detail)};
 }
 
 /// What the container gets, where that differs from what is written: "18" for 022. Empty where it does not.
@@ -47,8 +49,8 @@ std::vector<text::Finding> check_numbers(const ServiceInFile& in) {
     const std::string written = text::shortened(variable.value.text);
     findings.push_back(
         {.severity = is_zero_lost(variable.value.text, read) ? text::Severity::info : text::Severity::warning,
-         .message = fmt::format("services.{}.environment.{}: {} without quotes reaches the container as {}",
-                                in.service.name, text::shortened(variable.key), written, text::shortened(read)),
+         .message = {fmt::format("services.{}.environment.{}", in.service.name, text::shortened(variable.key)),
+                     fmt::format("{} without quotes reaches the container as {}", written, text::shortened(read))},
          .where = variable.value.where,
          .help = fmt::format("write \"{}\" with quotes", written)});
   }

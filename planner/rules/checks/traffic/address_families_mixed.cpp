@@ -34,10 +34,10 @@ std::vector<text::Finding> check(const Facts& facts) {
   const Family& few = v6.nodes.size() <= v4.nodes.size() ? v6 : v4;
   const Family& many = &few == &v6 ? v4 : v6;
   if (few.nodes.empty()) return {};
-  return {{.message = fmt::format("{} {} an {} address and {} an {} one: overlay networks connect nodes of one family "
-                                  "only, so tasks on the others cannot be reached",
-                                  text::folded(few.nodes, kNamedAtMost), few.nodes.size() == 1 ? "has" : "have",
-                                  few.name, text::counted(static_cast<int>(many.nodes.size()), "node"), many.name),
+  return {{.message = {fmt::format("{} {} an {} address and {} an {} one", text::folded(few.nodes, kNamedAtMost),
+                                   few.nodes.size() == 1 ? "has" : "have", few.name,
+                                   text::counted(static_cast<int>(many.nodes.size()), "node"), many.name),
+                       "overlay networks connect nodes of one family only, so tasks on the others cannot be reached"},
            .where = few.where,
            .place = few.nodes.front(),
            .help = fmt::format("give every node an IPv4 address, or every node an IPv6 one (engine {} or later)",

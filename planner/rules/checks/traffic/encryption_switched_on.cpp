@@ -15,9 +15,8 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
         continue;
       findings.push_back(
           {.severity = text::Severity::warning,
-           .message = fmt::format("networks.{} says encrypted: \"{}\" and is encrypted: the driver checks only that "
-                                  "the option exists, not its value",
-                                  network.key, *option.value),
+           .message = {fmt::format("networks.{} says encrypted: \"{}\" and is encrypted", network.key, *option.value),
+                       "the driver checks only that the option exists, not its value"},
            .where = option.value.where,
            .help = "remove the option"});
     }

@@ -19,8 +19,8 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   for (const model::Service& service : stack.services)
     if (std::ranges::any_of(service.networks, is_host) && !std::ranges::all_of(service.networks, is_host))
       findings.push_back(
-          {.message = fmt::format("services.{} is on the network host and on another one, so Docker rejects its tasks",
-                                  service.name),
+          {.message = text::service_that(service.name,
+                                         "is on the network host and on another one, so Docker rejects its tasks"),
            .where = service.where,
            .place = service.name,
            .help = "keep only one of them; without the network host, publish its ports with mode: host"});

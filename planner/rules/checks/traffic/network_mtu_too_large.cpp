@@ -35,20 +35,21 @@ std::string beneath(const model::Cluster& layout, int carried) {
 }
 
 text::Finding finding_of(std::string_view network, int mtu, int carried, const model::Cluster& layout) {
-  return {.severity = text::Severity::warning,
-          .message = fmt::format("networks.{} needs an MTU of {} bytes, but {}: large packets are lost on the way "
-                                 "while small ones pass",
-                                 network, mtu, beneath(layout, carried)),
-          .help = fmt::format("driver_opts: {{ {}: \"{}\" }} on the network; recreate a network that already exists",
-                              kOption, carried)};
+  return {
+      .severity = text::Severity::warning,
+      .message = {fmt::format("networks.{} needs an MTU of {} bytes, but {}", network, mtu, beneath(layout, carried)),
+                  "large packets are lost on the way while small ones pass"},
+      .help = fmt::format("driver_opts: {{ {}: \"{}\" }} on the network; recreate a network that already exists",
+                          kOption, carried)};
 }
 
 /// Made by somebody else, and with an MTU of 1500 unless they thought of it.
 text::Finding external_finding(std::string_view key, std::string_view name, int carried, const model::Cluster& layout) {
   return {.severity = text::Severity::warning,
-          .message = fmt::format("networks.{} is external and has an MTU of {} bytes unless it was made with another, "
-                                 "but {}: large packets are lost on the way while small ones pass",
-                                 key, kUsual, beneath(layout, carried)),
+          .message = {fmt::format(
+                          "networks.{} is external and has an MTU of {} bytes unless it was made with another, but {}",
+                          key, kUsual, beneath(layout, carried)),
+                      "large packets are lost on the way while small ones pass"},
           .help = fmt::format("docker network inspect {0} shows the option {1}; where it lacks, make the network anew: "
                               "docker network create -d overlay --opt {1}={2} {0}",
                               text::shell_word(name), kOption, carried)};

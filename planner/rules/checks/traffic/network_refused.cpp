@@ -51,12 +51,13 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
     const Refused* why = refused(network);
     const model::Service* user = why == nullptr ? nullptr : user_of(stack, network);
     if (user == nullptr) continue;
-    findings.push_back(unless_set(
-        (network.external ? network.name : network.driver).is_assumed() || network.assumed_own,
-        {.message = fmt::format("networks.{} {} {}, {}: services.{}, which is on it, is refused", network.key,
-                                network.external ? "is" : "has the driver", why->name, why->why, user->name),
-         .where = network.where,
-         .help = std::string(why->help)}));
+    findings.push_back(
+        unless_set((network.external ? network.name : network.driver).is_assumed() || network.assumed_own,
+                   {.message = {fmt::format("networks.{} {} {}, {}", network.key,
+                                            network.external ? "is" : "has the driver", why->name, why->why),
+                                fmt::format("services.{}, which is on it, is refused", user->name)},
+                    .where = network.where,
+                    .help = std::string(why->help)}));
   }
   return findings;
 }

@@ -32,7 +32,7 @@ void check_least(const std::vector<capacity::OverlayNetwork>& networks, bool ext
 
 std::vector<text::Finding> check_file(const FileAndLayout& in) {
   std::vector<text::Finding> findings;
-  if (in.judged != nullptr) return findings;  // then the nodes are known too
+  if (in.swarm_judged) return findings;
   const yaml::YamlValue* networks = in.stack.root.get("networks");
   const auto definitions = networks == nullptr ? std::span<const yaml::YamlField>() : networks->entries;
   check_least(capacity::overlay_networks(in.stack.services, definitions, {}), false, true, findings);
@@ -52,13 +52,20 @@ void check_after(const capacity::CapacityAfter& after, const stackfile::Stack& s
                                                      after.lost.front(), words),
                         .where = where_of(stack, name),
                         .place = name,
-                        .help = capacity::addresses_cure(bottleneck.held, bottleneck.addresses)});
+                        .help = capacity::addresses_cure(bottleneck.held, bottleneck.addresses),
+                        .services = bottleneck.services});
     if (!after.lost.empty()) findings.back().severity = text::Severity::warning;
   }
 }
 
-std::vector<text::Finding> check_judged(const JudgedStack& judged) {
+std::vector<text::Finding> check_swarm(const Facts& facts) {
   std::vector<text::Finding> findings;
+  if (!facts.cluster.has_layout()) {
+    check_least(capacity::overlay_networks(facts.stack, facts.cluster.network), false, false, findings);
+    return findings;
+  }
+  if (!facts.capacity) return findings;
+  const JudgedStack judged{facts.stack, *facts.capacity, facts.cluster};
   check_after(judged.capacity.now, judged.stack, findings);
   check_least(capacity::overlay_networks(judged.stack, judged.layout.network), true, false, findings);
   const std::vector<model::CapacityGoal>& stated = judged.layout.goals.capacity;
@@ -79,9 +86,10 @@ extern const Rule rule{
     .severity = text::Severity::error,
     .harm = model::Harm::start,
     .judged = true,
+    .on_all_stacks = true,
     .page = page,
     .check = check_file,
-    .also = check_judged,
+    .also = check_swarm,
 };
 
 }  // namespace planner::rules::network_too_small

@@ -33,7 +33,7 @@ text::Finding finding_of(const systems::UnreachedHost& found, const model::Servi
                                       text::shortened(found.setting), text::shortened(found.host), user.name);
   const bool certain = found.certain && !may_be_spared(used);
   text::Finding finding{.severity = certain ? text::Severity::error : text::Severity::info,
-                        .message = fmt::format("services.{} cannot reach {}: {}", user.name, used.name, why),
+                        .message = text::service_that(user.name, {fmt::format("cannot reach {}", used.name), why}),
                         .where = user.where,
                         .place = user.name,
                         .help = fmt::format("add the network {} to {}{}", text::shortened(found.network), user.name,

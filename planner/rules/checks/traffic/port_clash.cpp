@@ -50,13 +50,17 @@ void check_clashes(const stackfile::StackFile& stack, std::vector<text::Finding>
     const Published& other = first ? b : a;
     findings.push_back(unless_set(
         a.port->is_assumed() || b.port->is_assumed(),
-        {.message = fmt::format(
-             "services.{} publishes port {}/{}, which services.{} publishes too: the engine refuses the one created "
-             "second",
-             at.service->name, *b.port->published, *b.port->protocol, other.service->name),
+        {.message = {fmt::format("services.{} publishes port {}/{}, which services.{} publishes too", at.service->name,
+                                 *b.port->published, *b.port->protocol, other.service->name),
+                     "the engine refuses the one created second"},
          .where = at.port->where,
          .place = at.service->name,
-         .help = "publish one of them on another port, or put a proxy in front of both"}));
+         .help = "publish one of them on another port, or put a proxy in front of both",
+         .bearing = {.kind = text::Bearing::Kind::certain,
+                     .clause = fmt::format("port {}/{} is published twice, and the engine refuses the service that it "
+                                           "creates second",
+                                           *b.port->published, *b.port->protocol),
+                     .services = {at.service->name, other.service->name}}}));
   }
 }
 
@@ -67,9 +71,9 @@ void check_dnsrr(const stackfile::StackFile& stack, std::vector<text::Finding>& 
       if (port.is_host() || port.mode.how() == model::Given::at_deploy) continue;
       findings.push_back(unless_set(
           service.endpoint_mode.is_assumed() || port.mode.is_assumed(),
-          {.message = fmt::format("services.{} has endpoint_mode dnsrr and publishes a port through the routing "
-                                  "mesh: the engine refuses it",
-                                  service.name),
+          {.message = {fmt::format("services.{} has endpoint_mode dnsrr and publishes a port through the routing mesh",
+                                   service.name),
+                       "the engine refuses it"},
            .where = port.where,
            .place = service.name,
            .help = "mode: host for the port, or endpoint_mode: vip"}));
@@ -102,7 +106,8 @@ stackfile::StackFile running_ports(const FileAndLayout& in) {
   for (const model::Service& service : in.layout.services) {
     const auto replaces = [&](const model::Service& own) { return service.name.ends_with("_" + own.name); };
     // In a report, the services of the files have taken the place of those that run.
-    if (service.placeholder || in.layout.as_written || std::ranges::any_of(in.stack.services, replaces)) continue;
+    if (service.placeholder || in.layout.has_given_stacks() || std::ranges::any_of(in.stack.services, replaces))
+      continue;
     running.services.push_back({.name = service.name, .image = service.image, .ports = service.ports});
   }
   return running;
@@ -116,7 +121,7 @@ std::vector<text::Finding> check_files(const FileAndLayout& in) {
   if (in.layout.live) findings = ports_taken(in.stack, running_ports(in), is_same);
   for (const stackfile::StackFile& other : in.files) {
     if (&other == &in.stack || in.stack.found) break;
-    std::ranges::move(ports_taken(in.stack, other, is_same), std::back_inserter(findings));
+    std::ranges::move(ports_taken(in.stack, other, is_same, in.one_swarm), std::back_inserter(findings));
   }
   return findings;
 }
@@ -148,7 +153,7 @@ extern const Rule rule{
 namespace planner::rules {
 
 std::vector<text::Finding> ports_taken(const stackfile::StackFile& stack, const stackfile::StackFile& other,
-                                       SameService same) {
+                                       SameService same, bool one_swarm) {
   std::vector<text::Finding> findings;
   const std::vector<port_clash::Published> here = port_clash::first_ports(stack);
   if (here.empty()) return findings;
@@ -157,14 +162,15 @@ std::vector<text::Finding> ports_taken(const stackfile::StackFile& stack, const 
       if (port_clash::overlap(*ours.port, *theirs.port) && !same(*ours.service, *theirs.service))
         findings.push_back(unless_set(
             ours.port->is_assumed() || theirs.port->is_assumed(),
-            {.severity = text::Severity::warning,
-             .message = fmt::format("services.{} publishes port {}/{}, which services.{} of {} publishes too: in one "
-                                    "Swarm the engine refuses the one created second",
-                                    ours.service->name, *ours.port->published, *ours.port->protocol,
-                                    theirs.service->name, other.file),
+            {.severity = one_swarm ? text::Severity::error : text::Severity::warning,
+             .message = {fmt::format("services.{} publishes port {}/{}, which services.{} of {} publishes too",
+                                     ours.service->name, *ours.port->published, *ours.port->protocol,
+                                     theirs.service->name, other.file),
+                         "in one Swarm the engine refuses the one created second"},
              .where = ours.port->where,
              .place = ours.service->name,
-             .help = "publish one of them on another port, or put a proxy in front of both"}));
+             .help = "publish one of them on another port, or put a proxy in front of both",
+             .among_stacks = true}));
   return findings;
 }
 

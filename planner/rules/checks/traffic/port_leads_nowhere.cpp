@@ -74,8 +74,9 @@ void check_service(const yaml::YamlField& service, std::vector<text::Finding>& f
     if (!found) continue;
     const bool others_answer = found->end == kUnheard && ports->value.items.size() > 1;
     findings.push_back(unless_set(
-        assumed, {.message = fmt::format("services.{}: {}: docker stack deploy accepts it, and {}",
-                                         text::shortened(service.key), found->words, found->end),
+        assumed, {.message = text::in_service(text::shortened(service.key),
+                                              {fmt::format("{}", found->words),
+                                               fmt::format("docker stack deploy accepts it, and {}", found->end)}),
                   .where = found->where,
                   .place = text::shortened(service.key),
                   .help = std::move(found->help),

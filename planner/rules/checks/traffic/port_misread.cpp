@@ -66,8 +66,8 @@ void check_service(const yaml::YamlField& service, std::vector<text::Finding>& f
   for (const yaml::YamlValue& port : ports->value.items)
     for (Misread& misread : misread_in(port))
       findings.push_back({.severity = text::Severity::warning,
-                          .message = fmt::format("services.{}: the port {} {}", text::shortened(service.key),
-                                                 name_of_port(port), misread.words),
+                          .message = {fmt::format("services.{}", text::shortened(service.key)),
+                                      fmt::format("the port {} {}", name_of_port(port), misread.words)},
                           .where = misread.where,
                           .place = text::shortened(service.key),
                           .help = std::move(misread.help)});

@@ -12,9 +12,10 @@ std::vector<text::Finding> check(const Facts& facts) {
   for (const stackfile::UnpublishedPorts& each : facts.stack.unpublished)
     findings.push_back(
         {.severity = text::Severity::warning,
-         .message = fmt::format(
-             "{} {} not published: {} is one service a zone, and Swarm gives an ingress port to one service only",
-             fmt::join(each.ports, ", "), each.ports.size() == 1 ? "is" : "are", each.service),
+         .message = {fmt::format("{} {} not published", fmt::join(each.ports, ", "),
+                                 each.ports.size() == 1 ? "is" : "are"),
+                     fmt::format("{} is one service a zone, and Swarm gives an ingress port to one service only",
+                                 each.service)},
          .where = each.where,
          .place = each.service,
          .help = fmt::format(

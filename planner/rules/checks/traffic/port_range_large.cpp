@@ -19,8 +19,8 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
       mesh > host ? fmt::format("every node sets up {} firewall rules and {} open sockets for them", 3 * mesh, mesh)
                   : fmt::format("each node that runs a task starts up to {} proxy processes for them", host);
   return {{.severity = text::Severity::warning,
-           .message = fmt::format("services.{} publishes {} ports: {}, and tasks may time out before they start",
-                                  in.service.name, mesh + host, cost),
+           .message = {fmt::format("services.{} publishes {} ports", in.service.name, mesh + host),
+                       fmt::format("{}, and tasks may time out before they start", cost)},
            .where = largest->where,
            .help = "leave ports out and put the service on the node's own network: networks: [node], and at the top "
                    "networks: { node: { external: true, name: host } }; or publish fewer ports"}};

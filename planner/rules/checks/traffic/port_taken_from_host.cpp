@@ -68,8 +68,9 @@ text::Finding finding_of(const model::Service& service, const model::PortMapping
   const bool other_nodes_publish = !port.is_host() && !taken.everywhere && mesh_gives_way(layout);
   return {
       .severity = taken.severity,
-      .message = fmt::format("services.{} publishes port {}/{}, which belongs to {}: {}", service.name, taken.port,
-                             taken.protocol, taken.owner, consequence),
+      .message = text::service_that(service.name, {fmt::format("publishes port {}/{}, which belongs to {}", taken.port,
+                                                               taken.protocol, taken.owner),
+                                                   consequence}),
       .where = port.where,
       .place = service.name,
       .help = !taken.cure.empty() ? std::string(taken.cure)

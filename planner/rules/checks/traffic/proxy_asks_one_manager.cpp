@@ -22,12 +22,11 @@ bool is_address_of_other_machine(const std::string& host) {
 /// The evaluator finds this node by itself, so the finding has no bearing on the verdict.
 text::Finding on_node(const model::Service& proxy, const traefik::Endpoint& endpoint, const std::string& node) {
   text::Finding finding = unless_set(
-      endpoint.assumed,
-      {.severity = text::Severity::warning,
-       .message = fmt::format("services.{0} reads its routes only from {1}: while that node is down, {0} {2}",
-                              proxy.name, node, kConsequence),
-       .where = endpoint.where,
-       .help = std::string(application::kAskEveryManager)});
+      endpoint.assumed, {.severity = text::Severity::warning,
+                         .message = {fmt::format("services.{} reads its routes only from {}", proxy.name, node),
+                                     fmt::format("while that node is down, {} {}", proxy.name, kConsequence)},
+                         .where = endpoint.where,
+                         .help = std::string(application::kAskEveryManager)});
   finding.bearing = {text::Bearing::Kind::none};
   return finding;
 }
@@ -35,14 +34,13 @@ text::Finding on_node(const model::Service& proxy, const traefik::Endpoint& endp
 /// The address may also be that of a load balancer in front of all managers.
 text::Finding on_address(const model::Service& proxy, const traefik::Endpoint& endpoint) {
   const std::string address = text::shortened(endpoint.host);
-  return {
-      .severity = text::Severity::info,
-      .message = fmt::format("services.{0} reads its routes only from {1}: if that is one node and it fails, {0} {2}",
-                             proxy.name, address, kConsequence),
-      .where = endpoint.where,
-      .help = std::string(application::kAskEveryManager),
-      .bearing = {text::Bearing::Kind::condition,
-                  fmt::format("{}, from which {{}} reads its routes, leads to more than one manager", address)}};
+  return {.severity = text::Severity::info,
+          .message = {fmt::format("services.{} reads its routes only from {}", proxy.name, address),
+                      fmt::format("if that is one node and it fails, {} {}", proxy.name, kConsequence)},
+          .where = endpoint.where,
+          .help = std::string(application::kAskEveryManager),
+          .bearing = {text::Bearing::Kind::condition,
+                      fmt::format("{}, from which {{}} reads its routes, leads to more than one manager", address)}};
 }
 
 std::vector<text::Finding> check(const ServiceInFile& in) {

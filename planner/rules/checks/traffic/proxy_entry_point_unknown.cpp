@@ -66,8 +66,8 @@ std::optional<text::Finding> behind_unpublished(const RoutedService& routed, con
   }
   return text::Finding{
       .severity = text::Severity::info,
-      .message = fmt::format("services.{}: its route is on the entry point {}, whose port Traefik does not publish",
-                             service.name, entry_point),
+      .message = {"services." + service.name,
+                  fmt::format("its route is on the entry point {}, whose port Traefik does not publish", entry_point)},
       .where = service.where,
       .place = service.name,
       .help = "add that port to the ports of Traefik, unless all clients are inside the Swarm",

@@ -80,14 +80,14 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
     if (traefik::route_label(model::split_defaults(service.labels)) == nullptr ||
         has_label(service, is_not_reached_by_task))
       continue;
-    findings.push_back(
-        {.severity = text::Severity::warning,
-         .message = fmt::format("services.{} updates start-first, but {} goes on sending requests to a stopped task "
-                                "until it reads the tasks again, by default every 15 s: an update drops requests",
-                                service.name, proxy->name),
-         .where = service.update_order().where,
-         .place = service.name,
-         .help = help_for(service, *proxy)});
+    findings.push_back({.severity = text::Severity::warning,
+                        .message = {fmt::format("services.{} updates start-first, but {} goes on sending requests to a "
+                                                "stopped task until it reads the tasks again, by default every 15 s",
+                                                service.name, proxy->name),
+                                    "an update drops requests"},
+                        .where = service.update_order().where,
+                        .place = service.name,
+                        .help = help_for(service, *proxy)});
   }
   return findings;
 }

@@ -44,30 +44,31 @@ std::optional<text::Finding> on_service(const model::Service& service, const tra
   text::Bearing bearing = bearing_of(service, is_certain && has_rule(labels) ? setup.reads : traefik::Providers(),
                                      "Traefik ignores its route, because " + unread->why,
                                      is_certain ? "no client has to reach {} through Traefik" : unread->unless);
-  return unless_set(unread->assumed && bearing.kind != text::Bearing::Kind::none,
-                    {.severity = is_certain ? text::Severity::warning : text::Severity::info,
-                     .message = fmt::format("services.{}: Traefik {} this route, because {}", service.name,
-                                            is_certain ? "ignores" : "may ignore", unread->why),
-                     .where = unread->where,
-                     .place = service.name,
-                     .help = unread->help,
-                     .bearing = std::move(bearing)});
+  return unless_set(
+      unread->assumed && bearing.kind != text::Bearing::Kind::none,
+      {.severity = is_certain ? text::Severity::warning : text::Severity::info,
+       .message = text::in_service(service.name, fmt::format("Traefik {} this route, because {}",
+                                                             is_certain ? "ignores" : "may ignore", unread->why)),
+       .where = unread->where,
+       .place = service.name,
+       .help = unread->help,
+       .bearing = std::move(bearing)});
 }
 
 text::Finding on_containers(const model::Service& service, const model::Pair& label,
                             const traefik::Providers& traefik) {
-  return {
-      .severity = text::Severity::warning,
-      .message = fmt::format("services.{}: these Traefik labels are on the containers, but in a Swarm Traefik reads "
-                             "the labels of the service: every request gets 404",
-                             service.name),
-      .where = traefik::where_of_label(label),
-      .place = service.name,
-      .help = "move the Traefik labels to deploy.labels",
-      .bearing = bearing_of(service, traefik,
-                            "its Traefik labels are on the containers, and Traefik reads those of the service, so "
-                            "every request gets 404",
-                            "the Traefik that serves {} has the provider docker, and runs on the same node")};
+  return {.severity = text::Severity::warning,
+          .message = text::in_service(
+              service.name,
+              {"these Traefik labels are on the containers, but in a Swarm Traefik reads the labels of the service",
+               "every request gets 404"}),
+          .where = traefik::where_of_label(label),
+          .place = service.name,
+          .help = "move the Traefik labels to deploy.labels",
+          .bearing = bearing_of(service, traefik,
+                                "its Traefik labels are on the containers, and Traefik reads those of the service, so "
+                                "every request gets 404",
+                                "the Traefik that serves {} has the provider docker, and runs on the same node")};
 }
 
 std::optional<text::Finding> finding_on(const model::Service& service, const yaml::YamlField& written,

@@ -31,7 +31,7 @@ text::Finding never_reached(const model::Service& service, const model::Service&
       fmt::format("{} sends its requests to the network {}, which {} is not on, so they get 502 or 504", proxy.name,
                   text::shortened(network), proxy.name);
   text::Finding finding{.severity = text::Severity::warning,
-                        .message = fmt::format("services.{}: {}", service.name, why),
+                        .message = text::in_service(service.name, fmt::format("{}", why)),
                         .where = service.where,
                         .place = service.name,
                         .help = fmt::format("add the network {} to {}", text::shortened(network), proxy.name),
@@ -44,8 +44,9 @@ text::Finding never_reached(const model::Service& service, const model::Service&
 text::Finding reached_by_chance(const model::Service& service, const model::Service& proxy, const std::string& apart,
                                 const std::string& common) {
   return {.severity = text::Severity::info,
-          .message = fmt::format("services.{}: {} may send its requests to the network {}, which {} is not on",
-                                 service.name, proxy.name, text::shortened(apart), proxy.name),
+          .message = text::in_service(
+              service.name, fmt::format("{} may send its requests to the network {}, which {} is not on", proxy.name,
+                                        text::shortened(apart), proxy.name)),
           .where = service.where,
           .place = service.name,
           .help = fmt::format("name the network {} in the label traefik.swarm.network, as docker network ls shows it. "

@@ -29,9 +29,10 @@ void check_label(const stackfile::StackFile& stack, const model::Service& servic
   if (own == stack.networks.end() && label.value->ends_with("_default")) return;
   findings.push_back(
       {.severity = text::Severity::warning,
-       .message = fmt::format(
-           "services.{}: {} is {}, but no network of this file gets that name{}", service.name, *label.name,
-           *label.value, own != stack.networks.end() ? ": docker stack deploy names it STACK_" + *label.value : ""),
+       .message = {"services." + service.name,
+                   fmt::format(
+                       "{} is {}, but no network of this file gets that name{}", *label.name, *label.value,
+                       own != stack.networks.end() ? ": docker stack deploy names it STACK_" + *label.value : "")},
        .where = label.value.where,
        .place = service.name,
        .help = own != stack.networks.end()

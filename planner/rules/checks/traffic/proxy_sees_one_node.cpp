@@ -89,9 +89,11 @@ std::vector<text::Finding> behind_traefik(const FileAndLayout& in) {
     if (bearing.kind == text::Bearing::Kind::none) continue;
     findings.push_back(
         {.severity = text::Severity::warning,
-         .message = fmt::format("services.{} has a route in {}, whose Docker provider sees only the containers on its "
-                                "own node: requests get 404 unless both run on the same node",
-                                services[i].name, proxy->name),
+         .message = text::service_that(
+             services[i].name,
+             {fmt::format("has a route in {}, whose Docker provider sees only the containers on its own node",
+                          proxy->name),
+              "requests get 404 unless both run on the same node"}),
          .where = services[i].where,
          .place = services[i].name,
          .help = fmt::format(
@@ -117,11 +119,11 @@ std::optional<text::Finding> finding_behind(const ContainerProxy& kind,
                                             const std::vector<const model::Service*>& proxies,
                                             const model::Service& service) {
   text::Finding finding{.severity = text::Severity::info, .where = service.where, .place = service.name};
-  finding.help = kind.help;
+  finding.help = std::string(kind.help);
   if (proxies.empty()) {
-    finding.message =
-        fmt::format("services.{} asks for a route with {}, but {} sees only the containers on its own node",
-                    service.name, kind.sign, kind.program);
+    finding.message = text::service_that(
+        service.name, fmt::format("asks for a route with {}, but {} sees only the containers on its own node",
+                                  kind.sign, kind.program));
     finding.bearing = {text::Bearing::Kind::condition,
                        fmt::format("the proxy that reads {} sees the containers of {{}} on every node", kind.sign)};
     return service.is_global() ? std::nullopt : std::optional(finding);
@@ -129,10 +131,9 @@ std::optional<text::Finding> finding_behind(const ContainerProxy& kind,
   const model::Service* proxy =
       std::ranges::min(proxies, {}, [&](const model::Service* each) { return bearing_behind(*each, service).kind; });
   finding.severity = text::Severity::warning;
-  finding.message = fmt::format(
-      "services.{} has a route in {}, which sees only the containers on its own node: "
-      "requests fail unless both run on the same node",
-      service.name, proxy->name);
+  finding.message = text::service_that(
+      service.name, {fmt::format("has a route in {}, which sees only the containers on its own node", proxy->name),
+                     "requests fail unless both run on the same node"});
   finding.bearing = bearing_behind(*proxy, service);
   return finding.bearing.kind == text::Bearing::Kind::none ? std::nullopt : std::optional(finding);
 }

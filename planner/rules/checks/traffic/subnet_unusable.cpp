@@ -63,22 +63,21 @@ void read_network(const yaml::YamlField& network, docker::Holds strict, std::vec
     only_v6 = only_v6 && !unknown && !cidr && is_subnet(text);
     if (cidr) known.push_back({name, text, subnet->value.where, *cidr});
     if (!unknown && !is_subnet(text))
-      findings.push_back({.message = fmt::format("networks.{} has the subnet {}, which is none: the engine refuses to "
-                                                 "make the network, and the services are not deployed",
-                                                 name, text::shortened(text)),
-                          .where = subnet->value.where,
-                          .help = "an address and the length of its prefix, such as 10.200.0.0/24"});
+      findings.push_back(
+          {.message = {fmt::format("networks.{} has the subnet {}, which is none", name, text::shortened(text)),
+                       "the engine refuses to make the network, and the services are not deployed"},
+           .where = subnet->value.where,
+           .help = "an address and the length of its prefix, such as 10.200.0.0/24"});
     if (const std::string right = without_host_bits(text); !right.empty() && strict != docker::Holds::no)
       findings.push_back(
           {.severity = strict == docker::Holds::yes ? text::Severity::error : text::Severity::warning,
-           .message = fmt::format("networks.{} has the subnet {}, which is an address in {}: engines since 25.0 refuse "
-                                  "to make the network, and the services are not deployed",
-                                  name, text, right),
+           .message = {fmt::format("networks.{} has the subnet {}, which is an address in {}", name, text, right),
+                       "engines since 25.0 refuse to make the network, and the services are not deployed"},
            .where = subnet->value.where,
            .help = fmt::format("subnet: {}", right)});
   }
   if (only_v6)
-    findings.push_back({.message = fmt::format("networks.{} has IPv6 subnets only: no task on it starts", name),
+    findings.push_back({.message = {fmt::format("networks.{} has IPv6 subnets only", name), "no task on it starts"},
                         .where = network.where,
                         .help = "add an IPv4 subnet, or leave ipam out"});
 }
@@ -91,13 +90,14 @@ void check_ingress(const Subnet& subnet, const FileAndLayout& in, std::vector<te
   if (!first) return;
   first->bits = std::max(first->bits, network.mask.value_or(docker::kDefaultNetworkMask));
   if (!docker::overlap(*first, subnet.cidr)) return;
-  findings.push_back({.severity = known ? text::Severity::error : text::Severity::warning,
-                      .message = fmt::format("networks.{} has the subnet {}, where the ingress network of {} has its "
-                                             "addresses: tasks on it stay in the state New forever",
-                                             subnet.network, subnet.text,
-                                             known ? "this Swarm" : "a Swarm with the usual address pool"),
-                      .where = subnet.where,
-                      .help = "another range that no host uses, or leave ipam out"});
+  findings.push_back(
+      {.severity = known ? text::Severity::error : text::Severity::warning,
+       .message = {fmt::format("networks.{} has the subnet {}, where the ingress network of {} has its addresses",
+                               subnet.network, subnet.text,
+                               known ? "this Swarm" : "a Swarm with the usual address pool"),
+                   "tasks on it stay in the state New forever"},
+       .where = subnet.where,
+       .help = "another range that no host uses, or leave ipam out"});
 }
 
 std::vector<text::Finding> check(const FileAndLayout& in) {
@@ -119,11 +119,11 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
     check_ingress(known[i], in, findings);
     for (std::size_t j = 0; j < i; ++j) {
       if (!docker::overlap(known[i].cidr, known[j].cidr)) continue;
-      findings.push_back(
-          {.message = fmt::format("the subnets {} of networks.{} and {} of networks.{} overlap: {}", known[j].text,
-                                  known[j].network, known[i].text, known[i].network, kStayNew),
-           .where = known[i].where,
-           .help = "ranges that do not overlap, or leave ipam out: Swarm then chooses free ones"});
+      findings.push_back({.message = {fmt::format("the subnets {} of networks.{} and {} of networks.{} overlap",
+                                                  known[j].text, known[j].network, known[i].text, known[i].network),
+                                      kStayNew},
+                          .where = known[i].where,
+                          .help = "ranges that do not overlap, or leave ipam out: Swarm then chooses free ones"});
       break;
     }
     blame(known[i].network);

@@ -15,9 +15,9 @@ std::vector<text::Finding> check(const Facts& facts) {
   if (!facts.cluster.network.wireguard_port || facts.stack.mtu.value_or(kLeastOfIpv6) >= kLeastOfIpv6) return {};
   for (const model::Node& node : topology.nodes)
     if (docker::is_ipv6(node.address))
-      return {{.message = fmt::format("the tunnels carry packets of {} bytes, and IPv6 needs {}: Linux refuses {}, the "
-                                      "address of {}, on such a tunnel",
-                                      *facts.stack.mtu, kLeastOfIpv6, node.address, node.id),
+      return {{.message = {fmt::format("the tunnels carry packets of {} bytes, and IPv6 needs {}", *facts.stack.mtu,
+                                       kLeastOfIpv6),
+                           fmt::format("Linux refuses {}, the address of {}, on such a tunnel", node.address, node.id)},
                .where = topology.pools[node.pool].where,
                .place = node.id,
                .help = fmt::format("use IPv4 addresses inside the tunnels, or links with an mtu of at least {}",

@@ -28,9 +28,9 @@ std::vector<text::Finding> check(const Facts& facts) {
   if (pairs.empty()) return {};
   return {
       {.severity = text::Severity::warning,
-       .message = fmt::format("the only tunnel between {} passes a third region, where one node forwards the packets: "
-                              "if this node or a link on the way fails, the regions do not reach each other",
-                              text::folded(pairs, kPairsNamed)),
+       .message = {fmt::format("the only tunnel between {} passes a third region, where one node forwards the packets",
+                               text::folded(pairs, kPairsNamed)),
+                   "if this node or a link on the way fails, the regions do not reach each other"},
        .where = cluster.links.front().where,
        .help = "link every two regions of the Swarm: between = [\"…\", \"…\", \"…\"]"}};
 }

@@ -33,27 +33,25 @@ std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
   if (!without_address.ids.empty())
     findings.push_back(
-        {.message = fmt::format(
-             "{} {} no address inside the tunnels: wireguard.sh leaves {} out, and no other node "
-             "reaches {}",
-             text::folded(without_address.ids, kNamedAtMost), without_address.ids.size() == 1 ? "has" : "have",
-             without_address.ids.size() == 1 ? "it" : "them", without_address.ids.size() == 1 ? "it" : "them"),
+        {.message = {fmt::format("{} {} no address inside the tunnels", text::folded(without_address.ids, kNamedAtMost),
+                                 without_address.ids.size() == 1 ? "has" : "have"),
+                     fmt::format("wireguard.sh leaves {} out, and no other node reaches {}",
+                                 without_address.ids.size() == 1 ? "it" : "them",
+                                 without_address.ids.size() == 1 ? "it" : "them")},
          .where = without_address.where,
          .place = without_address.ids.front(),
          .help = "give each an `address` of a private network that nothing else uses, such as 10.99.0.0/16"});
   if (hidden.ids.size() > 1)
-    findings.push_back(
-        {.message = fmt::format("{} have no public address: a tunnel starts from one end, so none joins them to each "
-                                "other",
-                                text::folded(hidden.ids, kNamedAtMost)),
-         .where = hidden.where,
-         .place = hidden.ids.front(),
-         .help = "give all of them but one a `public` address at which the others reach them"});
+    findings.push_back({.message = {fmt::format("{} have no public address", text::folded(hidden.ids, kNamedAtMost)),
+                                    "a tunnel starts from one end, so none joins them to each other"},
+                        .where = hidden.where,
+                        .place = hidden.ids.front(),
+                        .help = "give all of them but one a `public` address at which the others reach them"});
   if (!ipv4.ids.empty() && !ipv6.ids.empty())
     findings.push_back(
-        {.message =
-             fmt::format("the tunnels of {} end at IPv6 addresses, those of {} at IPv4 addresses: none joins the two",
-                         text::folded(ipv6.ids, kNamedAtMost), text::folded(ipv4.ids, kNamedAtMost)),
+        {.message = {fmt::format("the tunnels of {} end at IPv6 addresses, those of {} at IPv4 addresses",
+                                 text::folded(ipv6.ids, kNamedAtMost), text::folded(ipv4.ids, kNamedAtMost)),
+                     "none joins the two"},
          .where = ipv6.where,
          .place = ipv6.ids.front(),
          .help = "give all nodes a `public` address of the same family; a node with both lists that one first"});

@@ -52,14 +52,14 @@ std::vector<text::Finding> check(const Facts& facts) {
     for (const model::PlaceIndex index : region->children) {
       const model::Place& zone = place_at(topology, index);
       if (is_witness(topology, zone)) continue;  // nobody to send traffic to
-      findings.push_back({.severity = text::Severity::warning,
-                          .message = fmt::format("no zone of {} has a load balancer, but {} has: traffic for {} "
-                                                 "comes through another region and stops when that one does",
-                                                 region->id, with, zone.id),
-                          .where = zone.where,
-                          .place = zone.id,
-                          .help = facts.cluster.live
-                                      ? fmt::format("join a node in {}, and run docker node update --label-add "
+      findings.push_back(
+          {.severity = text::Severity::warning,
+           .message = {fmt::format("no zone of {} has a load balancer, but {} has", region->id, with),
+                       fmt::format("traffic for {} comes through another region and stops when that one does",
+                                   zone.id)},
+           .where = zone.where,
+           .place = zone.id,
+           .help = facts.cluster.live ? fmt::format("join a node in {}, and run docker node update --label-add "
                                                     "role=loadbalancer NODE",
                                                     zone.id)
                                       : fmt::format("set loadbalancer = 1 in {}; if your provider runs the load "

@@ -1,6 +1,4 @@
 // Whatever `docker stack deploy` would refuse in the stack is reported before printing.
-#include "planner/commands/pipeline/judge_stack.hpp"
-
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -8,6 +6,7 @@
 #include <string>
 
 #include "planner/commands/pipeline/assess.hpp"
+#include "planner/commands/pipeline/check_stacks.hpp"
 
 namespace planner::test::judge_stack_test {
 namespace {
@@ -144,7 +143,7 @@ TEST_CASE("a service with the Docker socket is reported when the plan holds it t
 TEST_CASE("placeholder services and plans without a Swarm are not judged") {
   CHECK(pipeline::assess(layout, "cluster.toml").compose.empty());
   pipeline::Assessed assessed = pipeline::assess(layout, "cluster.toml");
-  CHECK(pipeline::judge_stack(*assessed.report, {}).refused.empty());
+  CHECK(pipeline::check_stacks(assessed.report->facts, {}, {}, {}).refused.empty());
 }
 
 }  // namespace

@@ -48,10 +48,10 @@ TEST_CASE("a long fix that several rules share is printed once") {
 }
 
 TEST_CASE("fixes that differ only in their place are printed once, unless they are commands") {
-  const auto printed = [](const std::string& fix) {
+  const auto printed = [](const std::string& fix, const char* rule = "a-rule") {
     std::vector<text::Finding> all;
     for (const std::string place : {"ams", "lon"})
-      all.push_back({"a-rule",
+      all.push_back({rule,
                      text::Severity::warning,
                      place + " is alone",
                      "a.toml",
@@ -64,7 +64,7 @@ TEST_CASE("fixes that differ only in their place are printed once, unless they a
         "a.toml:1:1: warning: ams is alone; the same for lon [a-rule]\n"
         "  also a.toml:2:1\n"
         "  fix: add a zone in ams; the same for lon\n");
-  CHECK(printed("docker node rm ").ends_with("  fix: docker node rm lon\n"));
+  CHECK(printed("docker node rm ", "worker-down").ends_with("  fix: docker node rm lon\n"));
 }
 
 TEST_CASE("an unknown file, a missing line and an empty help print no lines") {

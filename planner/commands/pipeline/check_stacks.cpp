@@ -1,0 +1,246 @@
+// The tree of a planned stack is read like a user's own file. Each value has its position in the compose file or spec
+// that it comes from, so the findings point to what the user wrote.
+#include "planner/commands/pipeline/check_stacks.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <set>
+
+#include "planner/base/model/derived_cluster.hpp"
+#include "planner/base/model/service_origin.hpp"
+#include "planner/base/text/path.hpp"
+#include "planner/commands/pipeline/merge_stacks.hpp"
+#include "planner/commands/pipeline/side_by_side.hpp"
+#include "planner/rules/services/traefik_services.hpp"
+
+namespace planner::pipeline {
+namespace {
+
+bool holds_after_deploy(const rules::Rule& rule) { return rule.running; }
+
+bool finds_refused(const rules::Rule& rule) { return rule.refused && rules::needs_only_files(rule); }
+
+bool needs_only_names_of_nodes(const rules::Rule& rule) {
+  return rule.name == "stack-unplaceable" || rule.name == "proxy-asks-one-manager";
+}
+
+template <class T>
+void move_all(std::vector<T> from, std::vector<T>& to) {
+  std::ranges::move(from, std::back_inserter(to));
+}
+
+/// All parts of a service have the same mistakes at the same place: keeps those of the first part. `findings` are
+/// sorted by file, position and rule.
+void keep_one_part(std::vector<text::Finding>& findings) {
+  std::vector<text::Finding> kept;
+  std::size_t first = 0;  // of those at the same place
+  for (text::Finding& finding : findings) {
+    const auto is_here = [&](const text::Finding& other) {
+      return other.rule == finding.rule && other.file == finding.file && other.where == finding.where;
+    };
+    if (first == kept.size() || !is_here(kept[first])) first = kept.size();
+    const bool other_part = first < kept.size() && kept[first].place != finding.place;
+    const bool known = std::any_of(kept.begin() + static_cast<std::ptrdiff_t>(first), kept.end(),
+                                   [&](const text::Finding& other) { return other.message == finding.message; });
+    if (!other_part && !known) kept.push_back(std::move(finding));
+  }
+  findings = std::move(kept);
+}
+
+/// `in.judged` is set if there are nodes, and `findings` has those that are known already.
+rules::Checked run_on_written_file(const rules::FileAndLayout& in, const Ask& ask,
+                                   std::vector<text::Finding> findings) {
+  const rules::Inputs inputs{.files = {&in, 1}, .today = ask.today};
+  move_all(rules::run_rules(inputs), findings);
+  rules::Checked checked = rules::apply_allowances(std::move(findings), in.stack, ask.today);
+  if (!ask.practice) return checked;
+  // Advice follows the other findings at the same position.
+  rules::Checked advice =
+      rules::apply_allowances(rules::run_rules(inputs, rules::is_practice), in.stack, ask.today, rules::is_practice);
+  move_all(std::move(advice.findings), checked.findings);
+  move_all(std::move(advice.allowed), checked.allowed);
+  return checked;
+}
+
+StackFindings check_written_stack(const rules::Facts& facts, const SingleStack& stack, const rules::FileAndLayout& in,
+                                  const Ask& ask) {
+  rules::Checked checked = check_written_file(in, ask);
+  move_all(stack.findings, checked.findings);
+  name_origins(checked.findings, model::files_of(facts.cluster, *stack.source));
+  StackFindings found{.allowed = std::move(checked.allowed)};
+  for (text::Finding& finding : checked.findings) {
+    const bool explains_failure = stack.source->error && finding.severity == text::Severity::error;
+    (explains_failure ? found.refused : found.kept).push_back(std::move(finding));
+  }
+  return found;
+}
+
+/// `files` has the stack's compose files, as StackSource::files does.
+StackFindings check_planned_stack(const rules::Facts& facts, std::span<const std::size_t> files,
+                                  rules::FileAndLayout in, const Ask& ask) {
+  const model::Cluster& cluster = facts.cluster;
+  const model::ComposeSource& source = cluster.compose_source;
+  capacity::StackOnLayout on_nodes;
+  if (cluster.live || ask.findings) {  // What Docker refuses does not depend on the nodes.
+    on_nodes.rooms = capacity::rooms_of(cluster.topology, in.stack.services);
+    in.judged = &on_nodes;
+  }
+  const rules::RuleFilter filter = cluster.live   ? holds_after_deploy
+                                   : ask.findings ? rules::needs_only_files
+                                                  : finds_refused;
+  std::vector<text::Finding> findings = rules::run_rules({.files = {&in, 1}}, filter);
+  for (text::Finding& finding : findings)
+    if (finding.file == in.stack.file)
+      finding.file = finding.where.file <= 0 ? facts.file : source.files[at(finding.where.file)];
+  for (const std::size_t file : files) {
+    const stackfile::StackFile comments{.file = source.files[file + 1], .allowances = source.allowances[file + 1]};
+    const rules::FileAndLayout alone{comments, nullptr, in.layout, {&comments, 1}};
+    move_all(rules::run_rules({.files = {&alone, 1}}, filter), findings);
+  }
+  std::ranges::stable_sort(findings, std::ranges::greater{}, &text::Finding::severity);
+  std::ranges::stable_sort(findings, {},
+                           [](const text::Finding& each) { return std::tie(each.file, each.where, each.rule); });
+  keep_one_part(findings);
+
+  StackFindings found;
+  apply_comments(facts, findings, found.allowed);
+  for (text::Finding& finding : findings) {
+    const bool is_refused =
+        finding.severity == text::Severity::error && rules::find_rule(finding.rule)->refused && !finding.among_stacks;
+    (is_refused ? found.refused : found.kept).push_back(std::move(finding));
+  }
+  return found;
+}
+
+/// Where no name changes, the tree of all services is the stack that is deployed.
+StackFindings check_whole_tree(rules::Facts& facts, const model::InputFiles& inputs, const Ask& ask) {
+  const model::Cluster& cluster = facts.cluster;
+  if (cluster.control != model::Control::centralized ||
+      std::ranges::all_of(cluster.services, &model::Service::placeholder))
+    return {};
+  stackfile::StackFile file = take_planned_file(facts, inputs.size);
+  const std::vector<const model::Service*> traefiks = rules::traefiks_in({&file, 1});
+  const std::span<const std::size_t> files =
+      cluster.stacks.empty() ? std::span<const std::size_t>() : cluster.stacks.front().files;
+  StackFindings found =
+      check_planned_stack(facts, files, {file, nullptr, cluster, {&file, 1}, is_swarm_judged(facts), &traefiks}, ask);
+  facts.stack.tree = std::move(file.root);
+  return found;
+}
+
+/// Returns the declared quorums, with the services of `stack` under their keys.
+std::vector<model::DataQuorum> quorums_seen_by(const model::StackSource& stack, const model::Cluster& cluster) {
+  std::vector<model::DataQuorum> quorums;
+  for (const model::DataQuorum& quorum : cluster.quorums) {
+    if (quorum.assumed) continue;
+    for (std::string& name : quorums.emplace_back(quorum).services)
+      if (!stack.prefix.empty() && name.starts_with(stack.prefix + "_")) name.erase(0, stack.prefix.size() + 1);
+  }
+  return quorums;
+}
+
+SideBySide side_by_side_of(const rules::Facts& facts, const std::vector<SingleStack>& stacks) {
+  if (stacks.size() == 1) return SideBySide(std::vector<stackfile::StackFile>(1));  // No other stack looks at it.
+  std::vector<stackfile::StackFile> outside;
+  for (const SingleStack& stack : stacks) {
+    const std::vector<std::string> files = model::files_of(facts.cluster, *stack.source);
+    outside.push_back(seen_from_outside(stack.file, stack.source->prefix, files.empty() ? facts.file : files.front()));
+  }
+  return SideBySide(std::move(outside));
+}
+
+model::Cluster nodes_for_files(const rules::Facts& facts) {
+  const NodesShown shown = nodes_shown(facts);
+  model::Cluster layout = shown == NodesShown::none ? model::Cluster() : model::infrastructure_of(facts.cluster);
+  layout.topology.labels_unknown = shown == NodesShown::names;
+  layout.control = facts.cluster.control;
+  layout.shared = facts.cluster.shared;
+  layout.dns = facts.cluster.dns;
+  return layout;
+}
+
+StackFindings check_single_stacks(const rules::Facts& facts, std::vector<SingleStack>& stacks, const Ask& ask) {
+  model::Cluster layout = ask.layout != nullptr ? *ask.layout : nodes_for_files(facts);
+  SideBySide side_by_side = side_by_side_of(facts, stacks);
+  StackFindings all;
+  for (std::size_t i = 0; i < stacks.size(); ++i) {
+    const SingleStack& stack = stacks[i];
+    const model::StackSource& source = *stack.source;
+    if (source.as_written && !ask.findings) continue;
+    if (ask.layout == nullptr || !source.prefix.empty()) layout.quorums = quorums_seen_by(source, facts.cluster);
+    StackFindings one;
+    side_by_side.with(i, stacks[i].file, [&](const stackfile::StackFile& file, const Neighbours& neighbours) {
+      const rules::FileAndLayout in{.stack = file,
+                                    .layout = layout,
+                                    .files = neighbours.files,
+                                    .swarm_judged = is_swarm_judged(facts) && !source.error,
+                                    .traefiks = &neighbours.traefiks,
+                                    .one_swarm = !source.guessed};
+      one = source.as_written ? check_written_stack(facts, stack, in, ask)
+                              : check_planned_stack(facts, source.files, in, ask);
+    });
+    use_names_in_swarm(stack, one.kept);
+    for (rules::Allowed& each : one.allowed) use_names_in_swarm(stack, {&each.finding, 1});
+    move_all(std::move(one.kept), all.kept);
+    move_all(std::move(one.refused), all.refused);
+    move_all(std::move(one.allowed), all.allowed);
+  }
+  return all;
+}
+
+}  // namespace
+
+NodesShown nodes_shown(const rules::Facts& facts) {
+  if (!facts.cluster.has_layout()) return NodesShown::none;
+  const live::NodeSource source = facts.dump ? facts.dump->nodes.back().source : live::NodeSource::inspect;
+  if (source == live::NodeSource::inspect) return NodesShown::all;
+  return source == live::NodeSource::node_ls ? NodesShown::names : NodesShown::none;
+}
+
+bool is_swarm_judged(const rules::Facts& facts) {
+  if (!facts.cluster.has_layout()) return facts.cluster.stacks.size() > 1;
+  return facts.capacity && nodes_shown(facts) != NodesShown::none;
+}
+
+model::Cluster layout_for_files(const rules::Facts& facts) {
+  return nodes_shown(facts) == NodesShown::all ? facts.cluster : nodes_for_files(facts);
+}
+
+rules::Checked check_written_file(rules::FileAndLayout in, const Ask& ask) {
+  const model::Cluster& layout = in.layout;
+  if (layout.control != model::Control::centralized || layout.topology.nodes.empty())
+    return run_on_written_file(in, ask, {});
+  capacity::StackOnLayout on_nodes{capacity::rooms_of(layout.topology, in.stack.services), {}, {}};
+  on_nodes.stack.mtu = stackfile::underlay_mtu(layout);
+  in.judged = &on_nodes;
+  if (!layout.topology.labels_unknown) return run_on_written_file(in, ask, {});
+
+  // A table shows the engines, and that no node has a name or a role. Milder findings do not rest on that.
+  std::vector<text::Finding> findings = rules::run_rules({.files = {&in, 1}}, needs_only_names_of_nodes);
+  std::erase_if(findings,
+                [](const text::Finding& each) { return each.severity != rules::find_rule(each.rule)->severity; });
+  const model::Cluster engines = model::without_nodes(layout);
+  return run_on_written_file({in.stack, nullptr, engines, in.files, in.swarm_judged, in.traefiks, in.one_swarm}, ask,
+                             std::move(findings));
+}
+
+StackFindings check_stacks(rules::Facts& facts, std::vector<SingleStack> stacks, const model::InputFiles& inputs,
+                           const Ask& ask) {
+  StackFindings found = stacks.empty() ? check_whole_tree(facts, inputs, ask) : check_single_stacks(facts, stacks, ask);
+  // A rule explains a mistake better than the reader does, so the reader's error is added only where no rule has one.
+  std::set<std::string> explained;
+  for (const text::Finding& finding : found.refused) explained.insert(text::path_from("", finding.file));
+  for (const text::Finding& error : facts.compose_errors)
+    if (error.rule != "invalid-compose" || !explained.contains(error.file)) found.refused.push_back(error);
+  return found;
+}
+
+void apply_comments(const rules::Facts& facts, std::vector<text::Finding>& findings,
+                    std::vector<rules::Allowed>& allowed) {
+  const model::ComposeSource& source = facts.cluster.compose_source;
+  move_all(rules::silence(findings, facts.file, facts.cluster.allowances, facts.today), allowed);
+  for (std::size_t i = 1; i < source.files.size(); ++i)
+    move_all(rules::silence(findings, source.files[i], source.allowances[i], facts.today), allowed);
+}
+
+}  // namespace planner::pipeline

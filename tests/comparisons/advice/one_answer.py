@@ -1,0 +1,187 @@
+"""one_answer.py SWARMPLAN: checks the right answers for inputs that several commands or forms must agree on."""
+import json
+import os
+import sys
+import unittest
+
+import yaml
+
+from fix_cases import InOwnFolder, read, write
+from fix_runs import one_line, swarmplan
+from random_swarms import dumped_nodes, dumped_stacks, table_of
+from stack_cases import NODES, database, findings, listed, on, report, routed, rows, stack_file, traefik
+
+GOAL = "[goals]\napplication = { zone = 1 }\n"
+THREE = {host: ("manager", host[1]) for host in ("ma", "mb", "mc")}
+
+
+def words(*arguments, codes=(0,)):
+    done = swarmplan(*arguments, codes=codes)
+    return one_line(done.stderr + done.stdout)
+
+
+def rules(*inputs, code=0):
+    return {(rule, severity) for _, rule, severity in findings(*inputs, code=code)}
+
+
+def three_managers():
+    return dumped_nodes({"nodes": [{"hostname": host, "labels": {"role": "manager"}} for host in THREE]})
+
+
+def task(service, slot, state):
+    return {"ID": f"{service}{slot}", "ServiceID": service, "Slot": slot, "DesiredState": "running",
+            "Status": {"State": state}, **({"NodeID": "ma".ljust(25, "x")} if state == "running" else {})}
+
+
+class Fitting(InOwnFolder):
+    def test_a_network_that_stacks_share_is_full(self):
+        for name, network in {"a": {"name": "edge"}, "b": {"external": True}}.items():
+            web = {"image": "acme/web:1", "networks": ["edge"], "deploy": {"replicas": 130}}
+            write(f"{name}/stack.yml", yaml.safe_dump({"services": {"web": web}, "networks": {"edge": network}}))
+        write("nodes.txt", table_of(THREE))
+        self.assertIn(("network-too-small", "info"), rules("."))
+        write("cluster.toml", NODES + listed("a", "b"))
+        given = ["--stack=a=a/stack.yml", "--stack=b=b/stack.yml"]
+        for inputs in (["cluster.toml"], given, ["nodes.txt", *given]):
+            self.assertIn(("network-too-small", "error"), rules(*inputs, code=1))
+        self.assertIn("a network has too few addresses", words("report"))
+
+    def test_a_table_has_too_few_nodes_and_the_fix_is_one_step(self):
+        stack_file("s.yml", web={"image": "a:1", "deploy": {"replicas": 6, "placement": {"max_replicas_per_node": 1}}})
+        write("nodes.txt", table_of(THREE))
+        self.assertEqual(rules("nodes.txt", "s.yml", code=1), {("replicas-do-not-fit", "error")})
+        self.assertEqual(words("report", "nodes.txt", "s.yml").count("add 3 nodes"), 1)
+        write("known.txt", "replicas-do-not-fit\ts.yml\tservices.web.deploy.replicas\n")
+        self.assertEqual(rules("nodes.txt", "s.yml", "--baseline", "known.txt"), set())
+
+    def test_two_stacks_on_one_port_miss_the_goal_unless_they_are_guessed(self):
+        for name in "ab":
+            stack_file(f"{name}/stack.yml", web={"image": f"acme/{name}:1", "ports": ["443:443"]})
+        self.assertEqual(rules("."), {("port-clash", "warning")})
+        for key in ("files", "compose"):
+            write("cluster.toml", NODES + GOAL + listed("a", "b", key=key))
+            self.assertLessEqual({("port-clash", "error"), ("application-goal-missed", "error")}, rules(".", code=1))
+            swarmplan("plan", "--fail-on", "error", codes=(1,))
+
+
+class Parts(InOwnFolder):
+    def test_a_tool_behind_its_own_proxy_is_required(self):
+        graphs = {"image": "grafana/grafana:11.1.0", "volumes": ["data:/var/lib/grafana"], "networks": ["edge"],
+                  "deploy": on("fra-a-worker-1")}
+        stack_file("tools/stack.yml", proxy=traefik(), graphs=graphs)
+        write("cluster.toml", NODES + listed("tools"))
+        self.assertEqual(rows(), {"tools": "stops"})
+        stack_file("shop/stack.yml", web=routed("shop"))
+        write("cluster.toml", NODES + listed("tools", "shop"))
+        self.assertEqual(rows(), {"tools": "works", "shop": "works"})
+
+    def test_services_in_zones_are_one_only_if_any_of_them_will_do(self):
+        def verdict(last=None, **others):
+            services = {f"web-{zone}": {"image": "acme/web:1", "networks": {"default": {"aliases": ["web"]}},
+                                        "deploy": {"placement": {"constraints": [f"node.labels.zone == fra.{zone}"]}}}
+                        for zone in "abc"}
+            services["web-c"].update(last or {})
+            stack_file("s.yml", **services, **others)
+            return report("cluster.toml", "s.yml")["application"]["verdict"]["zone"]
+        write("cluster.toml", NODES)
+        self.assertEqual(verdict(), "works")
+        for other in ({"image": "acme/api:1"}, {"ports": ["80:80"]}, {"environment": {"SHARD": "3"}}):
+            self.assertEqual(verdict(other), "stops")
+        self.assertEqual(verdict(client={"image": "acme/client:1", "environment": {"URL": "http://web-a"}}), "stops")
+
+    def test_a_listed_stack_has_the_note_on_empty_restarts(self):
+        stack_file("a/stack.yml", db=database())
+        write("cluster.toml", NODES + listed("a", key="compose"))
+        swarmplan("plan")
+        self.assertIn("Swarm may start db without the data", read("plan/stacks/a.yml"))
+
+    def test_tasks_keep_running_without_the_only_manager(self):
+        write("cluster.toml", '[fra.a]\nmanagers = 1\nworkers = 2\n[services.web]\nimage = "a:1"\nglobal = true\n')
+        self.assertIn("any one node keeps running STOP", words("report"))
+
+
+class RunningSwarm(InOwnFolder):
+    def test_the_short_report_names_the_full_network(self):
+        web = {"image": "a:1", "networks": ["edge"], "deploy": {"replicas": 3}}
+        stack = {"services": {"web": web}, "networks": {"edge": {"ipam": {"config": [{"subnet": "10.9.0.0/29"}]}}}}
+        tasks = [task("shopweb", 1, "running"), task("shopweb", 2, "running"), task("shopweb", 3, "new")]
+        write("swarm.json", json.dumps(three_managers() + dumped_stacks({"shop": stack}) + tasks))
+        text = words("report", "swarm.json")
+        self.assertIn("networks.edge has 5 addresses and needs 7", text)
+        self.assertNotIn("journalctl", text)
+        self.assertNotIn(("network-nearly-full", "warning"), rules("swarm.json", code=1))
+
+    def test_the_short_report_names_the_constraint(self):
+        front = {"image": "a:1", "deploy": {"mode": "global", "placement": {"constraints": ["host.kind == edge"]}}}
+        stacks = dumped_stacks({"shop": {"services": {"front": front, "web": {"image": "b:1"}}}})
+        write("swarm.json", json.dumps(three_managers() + stacks + [task("shopweb", 1, "running")]))
+        self.assertIn("host.kind == edge", words("report", "swarm.json"))
+
+    def test_mixed_addresses_get_a_hint_whatever_the_roles(self):
+        hint = ("manager-address-private", "info")
+        spec = ('[fra.a]\nnodes = [{{ hostname = "m", role = "manager", address = "{}" }},\n'
+                '{{ hostname = "w", role = "worker", address = "{}" }}]\n')
+        for addresses, is_mixed in {("192.0.2.1", "172.20.0.1"): True, ("172.20.0.1", "192.0.2.1"): True,
+                                    ("172.20.0.1", "172.20.0.2"): False}.items():
+            write("cluster.toml", spec.format(*addresses))
+            self.assertEqual(hint in rules("cluster.toml"), is_mixed)
+        nodes = three_managers()
+        nodes[2]["ManagerStatus"]["Addr"] = "172.20.0.1:2377"
+        write("swarm.json", json.dumps(nodes))
+        self.assertIn(hint, rules("swarm.json"))
+
+
+class Folders(InOwnFolder):
+    def test_a_file_that_is_guessed_to_be_a_stack_gets_hints(self):
+        for name in ("blog", "docs"):
+            stack_file(f"{name}.yml", web=routed(name))
+        stack_file("mail.yml", smtp={"image": "acme/smtp:1", "mem_limit": "1g"})
+        write("swarmplan.toml", '[lint]\nseverity = { stack-key-refused = "error" }\n')
+        self.assertIn(("mail.yml", "stack-key-refused", "info"), findings(".", "--fail-on", "warning"))
+        self.assertEqual(swarmplan("lint", ".", "--diff", "--unsafe").stdout, b"")
+
+    def test_each_command_names_what_it_left_out(self):
+        for folder in ("a", "b", ".deploy"):
+            stack_file(f"{folder}/stack.yml", web=routed("a"))
+        os.symlink("a", "linked")
+        os.mkdir("vendor")
+        write(".gitmodules", '[submodule "vendor"]\n\tpath = vendor\n')
+        for command in (["lint", "."], ["report", "."], ["init"]):
+            text = words(*command)
+            for name in ("not checked", ".deploy/", "linked/", "vendor/"):
+                self.assertIn(name, text, command)
+
+    def test_other_specs_are_named(self):
+        labelled = {"placement": {"constraints": ["node.labels.ssd == true"]}}
+        stack_file("a/stack.yml", web={"image": "a:1", "deploy": labelled})
+        write("staging.toml", NODES + listed("a"))
+        write("production.toml", NODES + 'labels = { ssd = "true" }\n' + listed("a"))
+        self.assertTrue(words("report").startswith("This folder has the specs production.toml and staging.toml"))
+        self.assertIn("(with staging.toml) [label-missing]", words("lint", ".", codes=(1,)))
+
+
+class Specs(InOwnFolder):
+    def test_a_second_plan_names_its_new_findings(self):
+        write("cluster.toml", NODES)
+        swarmplan("plan")
+        write("cluster.toml", NODES + "[fra.d]\nmanagers = 1\n")
+        self.assertIn("New warning manager-count-even: 4 managers", words("plan"))
+        write("cluster.toml", NODES + "[fra.d]\nmanagers = 1\nworkers = 1\n")
+        self.assertNotIn("New warning", words("plan"))
+
+    def test_a_later_scale_replaces_that_of_the_base(self):
+        write("base.toml", NODES + '[services.web]\nimage = "a:1"\nreplicas = 3\nstrict_zone = true\n')
+        write("cluster.toml", 'extends = "base.toml"\nservices.web.global = true\n')
+        self.assertEqual(yaml.safe_load(swarmplan("stack").stdout)["services"]["web"]["deploy"]["mode"], "global")
+
+    def test_wrong_forms_lead_to_the_right_one(self):
+        for wrong in ("extend", "include", "[cluster]\nextends"):
+            write("cluster.toml", f'{wrong} = "base.toml"\n')
+            self.assertIn('write extends = "base.toml" as the first line', words("lint", codes=(2,)))
+        for wrong in ("[stack.shop]\nfiles", "[stacks]\nshop", "[[stacks]]\nfiles"):
+            write("cluster.toml", f'{NODES}{wrong} = "stack.yml"\n')
+            self.assertIn("write [stacks.", words("lint", codes=(2,)))
+
+
+if __name__ == "__main__":
+    unittest.main(argv=sys.argv[:1])
