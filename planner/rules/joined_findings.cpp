@@ -98,12 +98,12 @@ std::vector<JoinedFinding> parts_of(const JoinedFinding& joined) {
 
 std::string message_of_part(const JoinedFinding& joined) {
   const text::Finding& first = joined.first();
-  std::set<std::string_view> named{"", first.place};
+  std::set<std::string_view> named{"", name_in(first)};
   std::vector<std::string> others;
   std::set<FindingPosition> positions;
   for (const text::Finding* finding : joined.all) {
     if (!same_consequence(*finding, first)) continue;
-    if (named.insert(finding->place).second) others.push_back(finding->place);
+    if (named.insert(name_in(*finding)).second) others.emplace_back(name_in(*finding));
     positions.insert(position_of(*finding));
   }
   if (!others.empty()) return first.message + the_same_for(others);
@@ -116,7 +116,7 @@ std::string fix_of_part(const JoinedFinding& joined) {
   const std::string& first = joined.first().help;
   std::vector<std::string> others;
   for (const text::Finding* finding : joined.all)
-    if (finding->help != first) others.push_back(finding->place);
+    if (finding->help != first) others.emplace_back(name_in(*finding));
   return others.empty() ? first : first + the_same_for(others);
 }
 

@@ -75,7 +75,7 @@ using CheckOf = std::vector<text::Finding> (*)(const Input&);
 /// each input of that type:
 /// - Facts: the layout of a spec or dump, with all that is known of it. Never run on stack files.
 /// - StackFile, FileAndLayout: each stack file. ServiceInFile: each service of each stack file.
-/// - JudgedStack: the services of Facts, if their capacity is known.
+/// - JudgedStack: the services of Facts, or of a file that is judged by itself, if their capacity is known.
 /// - AllowanceInFile: each allow comment, of the spec and of stack files.
 /// - UnusedAllowance: each of these comments that silenced nothing, after the other rules ran.
 /// - Dump: the running Swarm, together with the rules on Facts.

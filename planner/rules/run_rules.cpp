@@ -71,9 +71,13 @@ struct RuleRun {
   void operator()(CheckOf<JudgedStack> check) const {
     if (const Facts* facts = inputs.facts; facts != nullptr && facts->capacity)
       add(check({facts->stack, *facts->capacity, facts->cluster}), facts->file);
-    for (const FileAndLayout& in : inputs.files)
-      if (in.judged != nullptr && in.judged->capacity)
-        add(check({in.judged->stack, *in.judged->capacity, in.layout}), in.stack.file);
+    for (const FileAndLayout& in : inputs.files) {
+      if (in.judged == nullptr || !in.judged->capacity) continue;
+      std::vector<text::Finding> found = check({in.judged->stack, *in.judged->capacity, in.layout});
+      for (text::Finding& finding : found)
+        if (!finding.services.empty()) finding.where = where_of(in.judged->stack, finding.services.front());
+      add(std::move(found), in.stack.file);
+    }
   }
   void operator()(CheckOf<AllowanceInFile> check) const {
     if (const Facts* facts = inputs.facts)

@@ -44,12 +44,16 @@ model::Condition condition_on(const model::AskedLabels& asked, bool has_layout) 
 }  // namespace
 
 void add_label_conditions(const model::Cluster& cluster, Application& application) {
-  std::map<std::string_view, const model::AskedLabels*> by_service;
+  if (cluster.asked_labels.empty()) return;
+  std::map<std::string_view, std::string_view> declared;
+  for (const model::Service& service : cluster.services) declared.emplace(service.name, service.declared_name());
+  std::map<std::string_view, std::vector<const model::AskedLabels*>> by_part;
   for (const model::AskedLabels& asked : cluster.asked_labels)
-    for (const std::string& service : asked.services) by_service.emplace(service, &asked);
+    for (const std::string& service : asked.services) by_part[declared[service]].push_back(&asked);
   for (Part& part : application.parts)
-    if (const auto asked = by_service.find(part.id); part.kind == PartKind::service && asked != by_service.end())
-      part.basis.conditions.push_back(condition_on(*asked->second, cluster.has_layout()));
+    if (part.kind == PartKind::service)
+      for (const model::AskedLabels* asked : by_part[part.id])
+        part.basis.conditions.push_back(condition_on(*asked, cluster.has_layout()));
 }
 
 std::set<std::size_t> required_quorums(const Application& application) {

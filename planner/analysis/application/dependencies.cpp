@@ -213,12 +213,11 @@ void PartLinker::mark_purposes_of_stacks(Optional kind) {
 }
 
 /// Makes the parts of the stacks that the verdict does not cover optional, and returns what the others are there for.
-/// A stack of tools beside an application counts only if the user asks for that stack.
+/// A stack of tools counts if the user gives its files or asks for it, and not if it merely runs beside an application.
 std::vector<int> PartLinker::needed_parts(Optional kind) {
   const std::string& only = cluster_.only_stack;
   std::set<std::string_view> optional, listed;
-  for (const model::StackSource& stack : cluster_.stacks)
-    if (stack.is_listed()) (stack.optional ? optional : listed).insert(stack.prefix);
+  for (const model::StackSource& stack : cluster_.stacks) (stack.optional ? optional : listed).insert(stack.prefix);
   std::set<int> needed;
   for (std::size_t i = 0; i < parts_.size(); ++i) {
     Part& part = parts_[i];

@@ -125,6 +125,7 @@ std::vector<std::pair<std::string, std::string>> names_of(const model::Service& 
 
 model::Service scheduled(model::Service service, const StackRoom& room) {
   service.per_place = room.answered_elsewhere;
+  service.as_written = true;
   service.where = service.replicas.where;
   return service;
 }

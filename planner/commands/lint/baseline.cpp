@@ -37,6 +37,17 @@ std::string_view file_of(std::string_view line) {
   return line.substr(0, line.find('\t'));
 }
 
+/// A finding on several services stands at one of them, and a line for any of the others covers it too.
+bool is_for_one_of_its_services(std::string_view line, const text::Finding& finding) {
+  constexpr std::string_view kBeforeKey = "\tservices.";
+  const std::size_t place = line.rfind(kBeforeKey);
+  if (!line.starts_with(finding.rule + "\t") || place == std::string_view::npos) return false;
+  line.remove_prefix(place + kBeforeKey.size());
+  const std::string key(line.substr(0, line.find('.')));
+  return std::ranges::any_of(finding.services,
+                             [&](const std::string& name) { return name == key || name.ends_with("_" + key); });
+}
+
 }  // namespace
 
 bool may_be_known(const text::Finding& finding) { return rules::find_form_error(finding.rule) == nullptr; }
@@ -75,6 +86,13 @@ Compared compare_with_baseline(std::span<const text::Finding> findings, const te
       compared.fresh.push_back(i);
     }
   }
+  compared.known += static_cast<int>(std::erase_if(compared.fresh, [&](std::size_t i) {
+    if (findings[i].services.size() < 2) return false;
+    const auto line = std::ranges::find_if(
+        left, [&](const auto& each) { return each.second > 0 && is_for_one_of_its_services(each.first, findings[i]); });
+    if (line != left.end()) --line->second;
+    return line != left.end();
+  }));
   std::set<std::string, std::less<>> judged;
   for (const auto& [name, text] : sources) judged.insert(text::visible_text(text::path_from("", name)));
   const auto is_judged = [&](std::string_view file) {

@@ -1,8 +1,13 @@
 #include "planner/commands/lint/guessed_stacks.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <set>
 #include <tuple>
+
+#include "planner/base/text/visible_text.hpp"
+#include "planner/base/text/wording.hpp"
 
 namespace planner::lint {
 
@@ -14,11 +19,13 @@ bool add_guessed_findings(const StackJudge& judge, const std::vector<StackFiles>
   if (!assessed.report) return false;
   std::set<std::tuple<std::string, std::string, int>> known;
   for (const text::Finding& finding : linted.findings) known.emplace(finding.rule, finding.file, finding.where.line);
+  // The ports of the stack files have been compared in another order, apart from those of equal images.
+  const bool has_all_clashes = std::ranges::count(linted.findings, true, &text::Finding::among_stacks) >=
+                               std::ranges::count(assessed.report->findings, true, &text::Finding::among_stacks);
   const std::size_t before = linted.findings.size();
   for (text::Finding& finding : assessed.report->findings) {
     const bool is_new = !known.contains({finding.rule, finding.file, finding.where.line});
-    // The ports of all stack files have been compared, in another order.
-    const bool is_compared = finding.among_stacks && linted.as_compose.empty();
+    const bool is_compared = finding.among_stacks && has_all_clashes;
     if (!is_new || is_compared || rules::find_rule(finding.rule) == nullptr) continue;
     finding.severity = text::Severity::info;
     finding.guessed = true;
@@ -35,18 +42,23 @@ void add_findings_of_folders(const StackJudge& judge, const LintInput& input, co
     const std::string& first = stack.files.front();
     return !found.contains(first) || judge.is_beside_list(first) || std::ranges::any_of(stack.files, is_taken);
   };
-  bool has_hints = false;
+  const std::size_t certain = linted.findings.size();
+  std::set<std::string> newly_stacks, with_hints;
   for (std::vector<StackFiles>& stacks : input.stacks_of_folders()) {
     std::erase_if(stacks, is_left_out);
-    for (const std::vector<StackFiles>& swarm : judge.by_swarm(stacks))
-      has_hints = add_guessed_findings(judge, swarm, linted) || has_hints;
+    for (const std::vector<StackFiles>& swarm : judge.by_swarm(stacks)) add_guessed_findings(judge, swarm, linted);
     for (const StackFiles& stack : stacks)
-      for (const std::string& file : stack.files) linted.as_compose.erase(file);
+      for (const std::string& file : stack.files)
+        if (linted.as_compose.erase(file) > 0) newly_stacks.insert(file);
   }
-  if (has_hints)
-    linted.looked_at.emplace_back(
-        "Some findings are only hints, because it is a guess which files are the stacks of one Swarm. To settle that, "
-        "list them in a spec with swarmplan init.");
+  for (FoundFile& file : linted.found)
+    if (newly_stacks.contains(file.file)) file.words = "probably a stack file, like others in this folder";
+  for (const text::Finding& finding : std::span(linted.findings).subspan(certain)) with_hints.insert(finding.file);
+  if (with_hints.empty()) return;
+  linted.looked_at.push_back(
+      fmt::format("Some findings in {} are only hints, because it is a guess which files are the stacks of one Swarm. "
+                  "To settle that, list them in a spec with swarmplan init.",
+                  text::visible_text(text::enumerate({with_hints.begin(), with_hints.end()}))));
 }
 
 }  // namespace planner::lint

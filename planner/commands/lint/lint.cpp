@@ -72,6 +72,34 @@ stackfile::StackReading read_files(const text::Sources& sources, const std::vect
   return pipeline::with_values(std::move(*reading.stack), *inputs.variables);
 }
 
+/// Docker may accept a stack that swarmplan cannot judge as a whole, so only the rules on files decide whether it
+/// fails.
+void excuse_unread(pipeline::Assessed& assessed, Linted& linted) {
+  const text::Finding& first = assessed.report->facts.compose_errors.front();
+  linted.looked_at.push_back(
+      text::visible_text(fmt::format("What the stack of {} survives was not checked, because of line {}: {}.",
+                                     first.file, first.where.line, first.message)));
+  std::vector<text::Finding>& findings = assessed.report->findings;
+  std::erase_if(findings, [](const text::Finding& finding) { return finding.rule == "invalid-compose"; });
+  for (text::Finding& finding : findings) {
+    const rules::Rule* rule = rules::find_rule(finding.rule);
+    linted.invalid = linted.invalid || rule == nullptr;
+    if (rule != nullptr && rules::group_of(*rule).name == "goals" && finding.services.empty()) {
+      finding.severity = text::Severity::info;
+      finding.guessed = true;
+    }
+  }
+}
+
+/// Files that each give one service an image are alternatives, or different stacks.
+bool may_be_merged(const std::vector<stackfile::StackFile>& files) {
+  std::set<std::string_view> keys;
+  for (const stackfile::StackFile& file : files)
+    for (const model::Service& service : file.services)
+      if (service.image.is_given() && !keys.insert(service.name).second) return false;
+  return true;
+}
+
 /// A merged stack has the name of its first file, so a finding in a later one needs the name of that file.
 void name_files(const std::vector<std::string>& files, std::vector<text::Finding>& findings) {
   for (text::Finding& finding : findings)
@@ -143,18 +171,16 @@ struct Reader {
     std::ranges::move(beside, std::back_inserter(stacks));
   }
   /// Checks the stacks of one Swarm together. Only the rules on files apply to one stack without nodes, and to files
-  /// that give no services.
+  /// that cannot be parsed.
   void check_swarm(const text::Sources& sources, const std::vector<StackFiles>& swarm) {
     const bool is_alone =
         swarm.size() == 1 && swarm.front().stack.empty() && layouts.layout_of(swarm.front().files.front()) == nullptr;
     pipeline::Assessed assessed = is_alone ? pipeline::Assessed() : layouts.assess(swarm);
-    const auto is_of_reader = [](const text::Finding& error) { return error.rule == "invalid-compose"; };
-    if (!assessed.report || (swarm.size() == 1 && std::ranges::any_of(assessed.compose, is_of_reader))) {
+    if (!assessed.report) {
       for (const StackFiles& stack : swarm) check_loose(sources, {stack});
       return;
     }
-    for (const text::Finding& error : assessed.compose)
-      linted.invalid = linted.invalid || (rules::find_rule(error.rule) == nullptr && !is_of_reader(error));
+    if (!assessed.compose.empty()) excuse_unread(assessed, linted);
     rules::Facts& facts = assessed.report->facts;
     if (facts.dump) swarm_now = std::move(facts.swarm_now);
     if (facts.dump && dump && !dump->tasks.empty() && pipeline::nodes_shown(facts) == pipeline::NodesShown::all)
@@ -174,7 +200,8 @@ struct Reader {
     else
       check_loose(sources, unnamed);
     for (const std::vector<StackFiles>& swarm : layouts.by_swarm(certain)) check_swarm(sources, swarm);
-    if (unnamed.size() < 2 || layouts.layout_of(names.front()) == nullptr || layouts.by_swarm(unnamed).size() > 1)
+    if (unnamed.size() < 2 || !may_be_merged(stacks) || layouts.layout_of(names.front()) == nullptr ||
+        layouts.by_swarm(unnamed).size() > 1)
       return;
     unnamed.insert(unnamed.end(), input.stacks.begin(), input.stacks.end());
     if (add_guessed_findings(layouts, unnamed, linted))

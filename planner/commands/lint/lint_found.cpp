@@ -331,7 +331,18 @@ void add_templates(const LintInput& input, Linted& linted) {
   }
 }
 
-/// Returns false for a file that has the same findings beside any other. `clashes` compares the ports.
+bool share_a_port(const std::vector<Found>& stacks) {
+  std::map<int, const Found*> publishers;
+  for (const Found& one : stacks)
+    for (const model::Service& service : one.stack.services)
+      for (const model::PortMapping& port : service.ports) {
+        const bool cannot_move = port.published && (!port.is_host() || service.is_global());
+        if (cannot_move && publishers.emplace(*port.published, &one).first->second != &one) return true;
+      }
+  return false;
+}
+
+/// Returns false for a file that has the same findings beside any other, apart from those on ports.
 bool may_depend_on_others(const Found& one) {
   const auto is_shared = [](const stackfile::StackObject& network) {
     return network.external || network.name.is_given();
@@ -452,7 +463,8 @@ std::vector<std::string> FoundFiles::judge_services(std::vector<stackfile::Stack
   const auto meets_others = [&](const Found& one) {
     return judge.layout_of(one.stack.file) != nullptr || may_depend_on_others(one);
   };
-  may_meet = !linted.as_compose.empty() || (services.size() > 1 && std::ranges::any_of(stacks, meets_others));
+  may_meet = !linted.as_compose.empty() || share_a_port(stacks) ||
+             (services.size() > 1 && std::ranges::any_of(stacks, meets_others));
   std::vector<std::string> names, unlisted;
   for (std::size_t i = judged; i < stacks.size(); ++i)
     std::ranges::copy(stacks[i].names,

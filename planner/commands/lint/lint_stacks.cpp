@@ -6,6 +6,7 @@
 #include <iterator>
 #include <mutex>
 
+#include "planner/analysis/capacity/unseen_nodes.hpp"
 #include "planner/base/text/path.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/commands/lint/found_files.hpp"
@@ -107,7 +108,9 @@ rules::Checked StackJudge::check_one(const LooseFile& file, const std::vector<co
   const model::Cluster* layout =
       file.stack.found && is_beside_list(file.stack.file) ? nullptr : layout_of(file.stack.file);
   rules::FileAndLayout in{file.stack, nullptr, layout == nullptr ? none_ : *layout, file.beside, false, traefiks};
-  if (layout == nullptr || file.names.empty()) return pipeline::check_written_file(in, ask_);
+  const bool has_more =
+      layout != nullptr || (layout_of(file.stack.file) == nullptr && capacity::may_fit_nowhere(file.stack.services));
+  if (!has_more || file.names.empty()) return pipeline::check_written_file(in, ask_);
 
   StackFiles deployed{"", file.names};
   const auto is_base = [&](const stackfile::StackFile& other) {

@@ -2,73 +2,16 @@
 
 #include <algorithm>
 #include <iterator>
-#include <map>
 #include <set>
 
+#include "planner/analysis/capacity/unseen_nodes.hpp"
 #include "planner/base/model/service_origin.hpp"
+#include "planner/commands/pipeline/finding_positions.hpp"
 #include "planner/commands/pipeline/unknown_placement.hpp"
 #include "planner/rules/wording/keep_in_place.hpp"
 
 namespace planner::pipeline {
 namespace {
-
-/// Gives the findings on the whole Swarm their positions in the user's files. Allow comments and baselines refer to
-/// these positions, so they must not change between releases.
-class Positions {
- public:
-  explicit Positions(const rules::Facts& facts) : facts_(facts), source_(facts.cluster.compose_source) {
-    for (const model::ComposeFile& file : facts.cluster.compose) keys_.insert(file.where);
-    for (const model::Service& service : facts.cluster.services)
-      services_.insert({{service.name, &service}, {service.declared_name(), &service}});
-  }
-
-  /// A service of a compose file has the position of the key that names the file. Its findings belong to its own line.
-  void move_from_key_of_files(text::Finding& finding) const {
-    if (finding.file == facts_.file && keys_.contains(finding.where) && services_.contains(finding.place))
-      move_to_service(finding);
-  }
-
-  /// Of the members of a quorum, the first one in the file gets the finding.
-  void move_to_service(text::Finding& finding) const {
-    std::set<text::SourceRange> positions;
-    const bool is_on_part = rules::find_rule(finding.rule)->in_story && !finding.services.empty();
-    for (const std::string& name : is_on_part ? finding.services : std::vector{name_of_subject(finding)})
-      if (const auto service = services_.find(name); service != services_.end())
-        if (const yaml::YamlField* written = source_.tree.service(service->second->name))
-          positions.insert(written->where);
-    if (!positions.empty()) move_to(*positions.begin(), finding);
-  }
-
-  /// A finding on a quorum or on the availability stays at the name of the service.
-  void move_to_replicas(text::Finding& finding) const {
-    const auto service = services_.find(name_of_subject(finding));
-    if (service == services_.end() || finding.rule == "availability-goal-missed") return;
-    const auto is_its_quorum = [&](const model::DataQuorum& quorum) {
-      return quorum.id == finding.place && quorum.services == finding.services && !quorum.suspected;
-    };
-    const bool is_on_part = rules::find_rule(finding.rule)->in_story;
-    if (finding.rule == "data-quorum-lost-with-domain" ||
-        (is_on_part && (finding.services.size() > 1 || std::ranges::any_of(facts_.cluster.quorums, is_its_quorum))))
-      return;
-    move_to(service->second->replicas.where, finding);
-  }
-
- private:
-  static std::string name_of_subject(const text::Finding& finding) {
-    return finding.services.empty() ? finding.place : finding.services.front();
-  }
-
-  void move_to(text::SourceRange where, text::Finding& finding) const {
-    if (where.file <= 0) return;
-    finding.where = where;
-    finding.file = source_.files[at(where.file)];
-  }
-
-  const rules::Facts& facts_;
-  const model::ComposeSource& source_;
-  std::set<text::SourceRange> keys_;
-  std::map<std::string_view, const model::Service*> services_;
-};
 
 /// Reports the allow comments of the spec that silenced nothing in `allowed`.
 std::vector<text::Finding> unused_comments(const rules::Facts& facts, std::span<const rules::Allowed> allowed) {
@@ -80,26 +23,52 @@ std::vector<text::Finding> unused_comments(const rules::Facts& facts, std::span<
 
 bool counts_addresses(const rules::Rule& rule) { return rule.name == "network-too-small"; }
 
-/// A table shows neither labels nor sizes. It can prove that tasks do not fit, and the rest is a hint.
-void keep_what_table_proves(std::vector<text::Finding>& findings) {
-  for (text::Finding& finding : findings)
-    if (finding.rule != "replicas-do-not-fit" && finding.rule != "network-too-small")
-      finding.severity = text::Severity::info;
+bool counts_tasks(const rules::Rule& rule) { return rule.name == "replicas-do-not-fit"; }
+
+/// Runs the rules on the whole Swarm as far as the input has their facts. What it cannot prove is a hint.
+std::vector<text::Finding> run_on_shown_nodes(const rules::Facts& facts) {
+  const NodesShown shown = nodes_shown(facts);
+  std::vector<text::Finding> findings;
+  if (shown != NodesShown::none) findings = rules::run_rules({.facts = &facts}, rules::needs_all_stacks);
+  if (!facts.cluster.has_layout() && capacity::may_fit_nowhere(facts.stack.services))
+    findings = rules::run_rules({.facts = &facts}, counts_tasks);
+  for (text::Finding& finding : findings) {
+    const rules::Rule& rule = *rules::find_rule(finding.rule);
+    const bool is_proved =
+        shown == NodesShown::all || (shown == NodesShown::names && (counts_tasks(rule) || counts_addresses(rule)));
+    if (!is_proved) finding.severity = text::Severity::info;
+    finding.guessed = !is_proved;
+  }
+  if (shown == NodesShown::none && is_swarm_judged(facts))
+    std::ranges::move(rules::run_rules({.facts = &facts}, counts_addresses), std::back_inserter(findings));
+  return findings;
+}
+
+/// A comment at the name or the replicas of any of its services allows a finding.
+void apply_comments_at_services(const rules::Facts& facts, const FindingPositions& positions,
+                                std::vector<text::Finding>& findings, std::vector<rules::Allowed>& allowed) {
+  std::set<std::string_view> commented;
+  for (const std::vector<text::Allowance>& of_file : facts.cluster.compose_source.allowances)
+    for (const text::Allowance& comment : of_file) commented.insert(comment.rule);
+  std::erase_if(findings, [&](const text::Finding& finding) {
+    if (!commented.contains(finding.rule)) return false;
+    for (const text::SourceRange where : positions.of_services(finding)) {
+      std::vector<text::Finding> moved{finding};
+      positions.move_to(where, moved.front());
+      apply_comments(facts, moved, allowed);
+      if (moved.empty()) return true;
+    }
+    return false;
+  });
 }
 
 /// The layout has been checked by itself, so these are the findings that the stacks add. They stand in the stack files.
 std::vector<text::Finding> findings_on_given_stacks(const rules::Facts& facts, std::vector<rules::Allowed>& allowed) {
-  const NodesShown shown = nodes_shown(facts);
-  if (shown == NodesShown::none && !is_swarm_judged(facts)) return {};
-  std::vector<text::Finding> findings =
-      rules::run_rules({.facts = &facts}, shown == NodesShown::none ? counts_addresses : rules::needs_all_stacks);
-  if (shown == NodesShown::names) keep_what_table_proves(findings);
-  const Positions positions(facts);
+  std::vector<text::Finding> findings = run_on_shown_nodes(facts);
+  const FindingPositions positions(facts);
   apply_comments(facts, findings, allowed);
-  for (text::Finding& finding : findings) positions.move_to_service(finding);
-  apply_comments(facts, findings, allowed);
-  for (text::Finding& finding : findings) positions.move_to_replicas(finding);
-  apply_comments(facts, findings, allowed);
+  apply_comments_at_services(facts, positions, findings, allowed);
+  for (text::Finding& finding : findings) positions.move_to_first_service(finding);
   std::erase_if(findings, [](const text::Finding& finding) {
     return finding.where.file <= 0 && rules::group_of(*rules::find_rule(finding.rule)).name != "goals";
   });
@@ -113,10 +82,11 @@ std::vector<text::Finding> findings_on_layout(const rules::Facts& facts, std::ve
   std::vector<text::Finding> findings = rules::run_rules({.facts = &facts});
   if (facts.cluster.lists_stacks()) leave_to_single_stacks(facts.cluster, findings);
   std::ranges::move(on_conversion, std::back_inserter(findings));
-  const Positions positions(facts);
+  const FindingPositions positions(facts);
   apply_comments(facts, findings, allowed);
   for (text::Finding& finding : findings) positions.move_from_key_of_files(finding);
   apply_comments(facts, findings, allowed);
+  apply_comments_at_services(facts, positions, findings, allowed);
   return findings;
 }
 

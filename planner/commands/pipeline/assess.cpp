@@ -7,6 +7,7 @@
 #include <set>
 
 #include "planner/analysis/application/find_parts.hpp"
+#include "planner/analysis/capacity/unseen_nodes.hpp"
 #include "planner/analysis/distribution/manager_advice.hpp"
 #include "planner/analysis/distribution/quorum_advice.hpp"
 #include "planner/analysis/failure/application_after.hpp"
@@ -238,6 +239,9 @@ void judge_fitting(rules::Facts& facts) {
   edges::follow_mesh(facts.endpoints, facts.mesh);
   facts.crossings = residency::judge_residency(facts.cluster, facts.stack);
   if (facts.quorum) facts.capacity = capacity::judge_capacity(facts.cluster, facts.stack);
+  // Without labels, every node counts as having each. That proves no shortage.
+  if (facts.cluster.topology.labels_unknown && facts.capacity && facts.capacity->now.fits == capacity::Fits::no)
+    facts.capacity = capacity::judge_capacity(facts.cluster, capacity::with_fewest_tasks(facts.stack));
   add_hazards_of_tasks(facts);
   facts.application = failure::find_application(facts.cluster, facts.stack);
   facts.verdict = application::find_verdict(facts.cluster, facts.application);
@@ -345,7 +349,8 @@ Assessed assess(Opened opened, std::string_view file, const model::InputFiles& i
   if (ask.stack) facts.stack = stackfile::make_stack(facts.cluster);
   if (ask.stack) note_empty_restarts(facts);
   std::vector<SingleStack> singles = ask.stack ? single_stacks(facts.cluster, inputs) : std::vector<SingleStack>();
-  const bool judges = ask.findings && (ask.verdict || facts.cluster.has_layout());
+  const bool judges =
+      ask.findings && (ask.verdict || facts.cluster.has_layout() || capacity::may_fit_nowhere(facts.stack.services));
   if (judges) find_hazards(facts.cluster, facts.stack, singles);
   if (judges) judge_fitting(facts);
   if (!facts.cluster.has_layout()) facts.quorum.reset();  // its managers are made up

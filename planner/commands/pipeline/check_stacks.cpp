@@ -212,6 +212,8 @@ rules::Checked check_written_file(rules::FileAndLayout in, const Ask& ask) {
     return run_on_written_file(in, ask, {});
   capacity::StackOnLayout on_nodes{capacity::rooms_of(layout.topology, in.stack.services), {}, {}};
   on_nodes.stack.mtu = stackfile::underlay_mtu(layout);
+  // The tasks of a stack that could not be joined with the others must at least fit by themselves.
+  if (!in.swarm_judged && !layout.topology.labels_unknown) on_nodes = capacity::judge_stack(layout, in.stack);
   in.judged = &on_nodes;
   if (!layout.topology.labels_unknown) return run_on_written_file(in, ask, {});
 

@@ -10,9 +10,11 @@
 #include "planner/analysis/capacity/stack_room.hpp"
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/input/stackfile/kept_data.hpp"
 #include "planner/input/stackfile/stack.hpp"
 #include "planner/input/stackfile/zone_parts.hpp"
 #include "planner/input/stackfile/zone_siblings.hpp"
+#include "planner/input/systems/known_systems.hpp"
 #include "planner/input/systems/outside_stores.hpp"
 #include "planner/input/systems/recognise_quorums.hpp"
 #include "planner/input/systems/service_roles.hpp"
@@ -57,7 +59,8 @@ std::string name_in_cluster(const model::Cluster& cluster, const std::string& na
   return std::ranges::binary_search(cluster.services, own, {}, &model::Service::name) ? own : name;
 }
 
-/// Marks the services that are one service in several zones. The members of a store each have their own data or vote.
+/// Marks the services that are one service in several zones. None with data or a vote of its own can stand in for
+/// another.
 void mark_zone_parts(model::Cluster& cluster, live::Dump* dump) {
   std::vector<const model::Service*> services;
   for (std::size_t i = 0; i < cluster.services.size(); ++i) {
@@ -68,9 +71,13 @@ void mark_zone_parts(model::Cluster& cluster, live::Dump* dump) {
   for (const model::DataQuorum& quorum : cluster.quorums)
     members.insert(quorum.services.begin(), quorum.services.end());
   const std::vector<std::string> wholes = stackfile::wholes_of(services);
+  const stackfile::DataPlaces places(cluster.objects.volumes, cluster.shared);
   for (std::size_t i = 0; i < wholes.size(); ++i) {
     model::Service& service = cluster.services[i];
     if (wholes[i].empty() || members.contains(service.name) || stackfile::is_split(service)) continue;
+    const bool has_own_data = places.of(service).reach > stackfile::DataReach::all || systems::is_store(service) ||
+                              systems::must_write_alone(service);
+    if (has_own_data && stackfile::stated_reach(service) != stackfile::DataReach::none) continue;
     service.part_of = wholes[i];
     service.per_place = true;
     if (dump != nullptr) dump->services[i].part_of = wholes[i];

@@ -28,6 +28,8 @@ std::string alias_everywhere(const model::Service& service) {
 std::set<std::vector<std::string>> settings_to_compare(const model::Service& service) {
   std::set<std::vector<std::string>> settings{model::values_of(service.command), model::values_of(service.entrypoint)};
   settings.insert({"image", service.image->substr(0, service.image->find('@')), *service.mode});
+  if (const yaml::YamlValue* hostname = service.other_keys.get("hostname"))
+    settings.insert({"hostname", hostname->text});
   for (const auto& [name, value] : service.env) settings.insert({"variable", *name, *value});
   for (const auto& [name, value] : service.labels) settings.insert({"label", *name, *value});
   for (const model::Mount& mount : service.volumes) settings.insert({"mount", *mount.source, *mount.target});
@@ -65,7 +67,8 @@ std::set<std::string> names_in_settings(std::span<const model::Service* const> s
     for (const model::Pair& variable : service->env) add_host_names(*variable.value, names);
     for (const model::Text& word : service->entrypoint) add_host_names(*word, names);
     for (const model::Text& word : service->command) add_host_names(*word, names);
-    add_host_names(service->label(model::kUsesLabel), names);
+    for (const model::Pair& label : service->labels) add_host_names(*label.value, names);
+    names.insert(service->depends_on.begin(), service->depends_on.end());
   }
   return names;
 }

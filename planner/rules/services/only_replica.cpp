@@ -75,7 +75,6 @@ std::map<std::string, StartFirstTrial> try_start_first(const FileAndLayout& in, 
   std::optional<capacity::StackOnLayout> scheduled;
   if (in.layout.control == model::Control::centralized && !in.layout.topology.nodes.empty())
     trial.judged = &scheduled.emplace(capacity::judge_stack(in.layout, changed));
-  trial.swarm_judged = scheduled && scheduled->capacity;
   for (const text::Finding& finding : run_rules({.files = {&trial, 1}}, checks_start_first)) {
     if (finding.rule == kSlowProxyRule)
       trials[finding.place].proxy_fix = finding.help;

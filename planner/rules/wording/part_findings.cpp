@@ -26,7 +26,9 @@ text::Finding PartFindings::of(const application::PartOutcome& hit, const applic
       .where = cluster.where, .help = hit_fix_words(facts_, hit), .services = services_in(cluster, part)};
   if (!hit.outcome.stops())
     finding.message = {
-        fmt::format("it is not known whether {} survives{}{}", name, lost.empty() ? "" : " the loss of ", lost), why};
+        fmt::format("it is not known whether {} {}{}{}", name, part.stands_for_all ? "survive" : "survives",
+                    lost.empty() ? "" : " the loss of ", lost),
+        why};
   else if (lost.empty())
     finding.message = {fmt::format("{} does not work even before a loss", name), why};
   else

@@ -72,7 +72,7 @@ class Swarm:
                 self.listed[name]["services"] = {"web": {"per_zone": 1}}
         self.report = run_json("report", self.spec("listed.toml", stacks=self.listed))
         run("plan", "listed.toml")
-        # Only a spec can say that its goals cover a stack of tools beside an application.
+        # In a running Swarm, a stack of tools beside an application has its row and is optional.
         self.has_tools_apart = len({"web" in content["services"] for content in self.stacks.values()}) > 1
 
     def spec(self, name, **tables):
@@ -112,9 +112,8 @@ def forms_of_stacks_agree(swarm):
     written = run_json("report", swarm.spec("all.toml", stacks={key: {"files": f"{key}.yml"} for key in swarm.stacks}))
     if len(swarm.stacks) > 1:
         same("rows under files and --stack", rows(written), rows(given))
-    if not swarm.has_tools_apart:
-        same("verdict under files and --stack", verdict(written), verdict(given))
-        same("findings under files and --stack", rules(written), rules(given))
+    same("verdict under files and --stack", verdict(written), verdict(given))
+    same("findings under files and --stack", rules(written), rules(given))
 
 
 def deploy_agrees(swarm):

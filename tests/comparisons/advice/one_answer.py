@@ -54,6 +54,33 @@ class Fitting(InOwnFolder):
         write("known.txt", "replicas-do-not-fit\ts.yml\tservices.web.deploy.replicas\n")
         self.assertEqual(rules("nodes.txt", "s.yml", "--baseline", "known.txt"), set())
 
+    def test_global_services_on_one_host_port(self):
+        def write_proxies(constraints):
+            for name in "ab":
+                deploy = {"mode": "global", "placement": {"constraints": [each + name for each in constraints]}}
+                port = {"target": 443, "published": 443, "mode": "host"}
+                stack_file(f"{name}/stack.yml", web={"image": "acme/web:1", "ports": [port], "deploy": deploy})
+        write_proxies([])
+        self.assertEqual(rules("."), {("replicas-do-not-fit", "info")})
+        write("nodes.txt", table_of(THREE))
+        inputs = ["nodes.txt", "--stack=a=a/stack.yml", "--stack=b=b/stack.yml"]
+        self.assertIn(("replicas-do-not-fit", "error"), rules(*inputs, code=1))
+        self.assertIn("port 443", words("report", *inputs))
+        write("known.txt", "replicas-do-not-fit\tb/stack.yml\tservices.web\n")
+        findings(*inputs, "--baseline", "known.txt")
+        write_proxies(["node.labels.edge == "])
+        findings(*inputs, "--fail-on", "warning")
+        self.assertNotIn("do not fit", words("report", *inputs))
+
+    def test_a_stack_that_cannot_be_judged_is_named_and_must_still_fit(self):
+        open_mode = {"image": "a:1", "deploy": {"mode": "${MODE}"}}
+        write("cluster.toml", NODES + GOAL)
+        stack_file("s.yml", agent=open_mode)
+        self.assertIn("What the stack of s.yml survives was not checked", words("lint", "cluster.toml", "s.yml"))
+        many = {"replicas": 30, "placement": {"max_replicas_per_node": 1}}
+        stack_file("s.yml", agent=open_mode, web={"image": "a:1", "deploy": many})
+        self.assertIn(("replicas-do-not-fit", "error"), rules("cluster.toml", "s.yml", code=1))
+
     def test_two_stacks_on_one_port_miss_the_goal_unless_they_are_guessed(self):
         for name in "ab":
             stack_file(f"{name}/stack.yml", web={"image": f"acme/{name}:1", "ports": ["443:443"]})
@@ -61,7 +88,7 @@ class Fitting(InOwnFolder):
         for key in ("files", "compose"):
             write("cluster.toml", NODES + GOAL + listed("a", "b", key=key))
             self.assertLessEqual({("port-clash", "error"), ("application-goal-missed", "error")}, rules(".", code=1))
-            swarmplan("plan", "--fail-on", "error", codes=(1,))
+            self.assertIn("port 443/tcp", words("plan", "--fail-on", "error", codes=(1,)))
 
 
 class Parts(InOwnFolder):
@@ -76,16 +103,21 @@ class Parts(InOwnFolder):
         self.assertEqual(rows(), {"tools": "works", "shop": "works"})
 
     def test_services_in_zones_are_one_only_if_any_of_them_will_do(self):
-        def verdict(last=None, **others):
+        def verdict(last=None, every=None, **others):
             services = {f"web-{zone}": {"image": "acme/web:1", "networks": {"default": {"aliases": ["web"]}},
                                         "deploy": {"placement": {"constraints": [f"node.labels.zone == fra.{zone}"]}}}
                         for zone in "abc"}
             services["web-c"].update(last or {})
+            for service in services.values():
+                service.update(every or {})
             stack_file("s.yml", **services, **others)
             return report("cluster.toml", "s.yml")["application"]["verdict"]["zone"]
         write("cluster.toml", NODES)
         self.assertEqual(verdict(), "works")
-        for other in ({"image": "acme/api:1"}, {"ports": ["80:80"]}, {"environment": {"SHARD": "3"}}):
+        self.assertIn("zone=fra.c", str(report("s.yml")["application"]["only_if"]))
+        for with_data in ({"volumes": ["data:/data"]}, {"image": "redis:7"}):
+            self.assertEqual(verdict(every=with_data), "stops")
+        for other in ({"image": "acme/api:1"}, {"ports": ["80:80"]}, {"hostname": "c"}, {"environment": {"SHARD": "3"}}):
             self.assertEqual(verdict(other), "stops")
         self.assertEqual(verdict(client={"image": "acme/client:1", "environment": {"URL": "http://web-a"}}), "stops")
 
@@ -139,6 +171,11 @@ class Folders(InOwnFolder):
         write("swarmplan.toml", '[lint]\nseverity = { stack-key-refused = "error" }\n')
         self.assertIn(("mail.yml", "stack-key-refused", "info"), findings(".", "--fail-on", "warning"))
         self.assertEqual(swarmplan("lint", ".", "--diff", "--unsafe").stdout, b"")
+
+    def test_one_image_on_one_port_in_two_stacks_is_a_hint(self):
+        for name in "ab":
+            stack_file(f"{name}/stack.yml", web={"image": "acme/web:1", "ports": ["443:443"]})
+        self.assertEqual(rules("."), {("port-clash", "info")})
 
     def test_each_command_names_what_it_left_out(self):
         for folder in ("a", "b", ".deploy"):

@@ -7,7 +7,8 @@ add_script_test(one_drill PART engines COMMAND engines/swarm/one_drill ${SWARMPL
 foreach(name fix_on_engines folders_and_names_on_engine live_on_engine local_data_on_engines outage_on_engines)
   add_script_test(${name} PART engines COMMAND engines/swarm/${name} ${SWARMPLAN})
 endforeach()
-foreach(name conversion_on_engine cut_off_on_engines restart_attempts_on_engine snapshot_on_engines trouble_on_engines)
+foreach(name conversion_on_engine cut_off_on_engines restart_attempts_on_engine snapshot_on_engines trouble_on_engines
+    zones_on_engines)
   add_test_on_both_engines(${name} PART engines MINUTES 3 COMMAND engines/swarm/${name} ${SWARMPLAN})
 endforeach()
 add_test_on_both_engines(updates_on_engine PART engines COMMAND engines/swarm/updates_on_engine)

@@ -391,14 +391,15 @@ void add_errors(const ReportContext& context, const std::vector<text::Finding>& 
                 std::vector<AdviceStep>& advice) {
   std::vector<text::Finding> errors;
   std::ranges::copy_if(findings, std::back_inserter(errors), OpenErrors(context.facts));
+  const std::optional<capacity::Capacity>& room = context.facts.capacity;
+  const bool fails_now = !context.verdict.stopped.empty() || (room && room->now.fits == capacity::Fits::no);
   std::ptrdiff_t in_front = 0;
   std::set<std::pair<std::string, std::string>> shown;
   for (const rules::JoinedFinding& error : rules::join_findings(errors)) {
     const text::Finding& finding = error.first();
     const rules::Rule* rule = rules::find_rule(finding.rule);
     // An error that keeps a service from starting comes before the advice that would make it survive.
-    const bool first =
-        rule != nullptr && rule->harm == model::Harm::start && !context.verdict.stopped.empty() && !context.facts.now;
+    const bool first = rule != nullptr && rule->harm == model::Harm::start && fails_now && !context.facts.now;
     if (shown.size() < kErrorsAtMost &&
         shown.emplace(finding.rule, runs_nowhere(finding) ? finding.message : "").second)
       advice.insert(first ? advice.begin() + in_front++ : advice.end(), error_step(context.facts, error));

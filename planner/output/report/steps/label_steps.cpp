@@ -84,6 +84,8 @@ std::vector<std::string> label_commands(const rules::Facts& facts, const std::se
   for (const application::Part& part : facts.application.parts)
     if (part.kind == application::PartKind::service && application::counts_for_verdict(part, quorums))
       needed.emplace(part.id, &part);
+  for (const model::Service& service : cluster.services)
+    if (needed.contains(service.part_of)) needed.emplace(service.name, needed.at(service.part_of));
   LabelSetter setter(cluster);
   for (const model::AskedLabels& asked : cluster.asked_labels) {
     const auto name = std::ranges::find_if(asked.services, [&](const auto& each) { return needed.contains(each); });

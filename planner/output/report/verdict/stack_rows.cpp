@@ -119,8 +119,6 @@ std::string reason_of_row(const ReportContext& context, const StackVerdict& stac
     return (part.stands_for_all ? "it may use " : "it uses ") + part.stack;
   if (part.stands_for_all) return why_unread(*model::find_stack(context.facts.cluster, stack.name)->error);
   if (hit.outcome.promised()) return part.fails_over() ? name + " fails over" : "Swarm restarts " + name;
-  if (part.hindered() && context.is_short())
-    return name + (part.basis.hazard->harm == model::Harm::reach ? " cannot be reached" : " cannot work");
 
   const application::Cause cause = hit.outcome.cause;
   const bool is_service = part.kind == application::PartKind::service && !part.is_member();

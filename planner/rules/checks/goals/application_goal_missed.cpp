@@ -64,7 +64,6 @@ extern const Rule rule{
     .severity = text::Severity::error,
     .harm = model::Harm::none,
     .in_story = true,
-    .fix_has_command = true,
     .page = page,
     .check = check,
 };

@@ -54,8 +54,8 @@ std::vector<text::Finding> check(const JudgedStack& judged) {
       continue;
     }
     finding.where = judged.layout.goals.capacity[i].where;
-    finding.services = {goal.met ? judged.stack.services.front().name
-                                 : goal.worst->bottlenecks.front().services.front()};
+    finding.services = {judged.stack.services.front().name};
+    if (!goal.met) finding.services = goal.worst->bottlenecks.front().services;
     if (goal.worst && goal.worst->lost.size() == 1) finding.place = goal.worst->lost.front();
     findings.push_back(std::move(finding));
   }

@@ -11,12 +11,11 @@ namespace {
 /// "a and b have private addresses"
 std::string nodes_with(const model::Topology& topology, const std::vector<model::NodeIndex>& nodes,
                        std::string_view kind) {
-  constexpr std::size_t kNamedAtMost = 3;
   std::vector<std::string> names;
   names.reserve(nodes.size());
   for (const model::NodeIndex node : nodes) names.push_back(topology.nodes[node].id);
   if (names.size() == 1) return fmt::format("{} has a {} address", names.front(), kind);
-  return fmt::format("{} have {} addresses", text::folded(names, kNamedAtMost), kind);
+  return fmt::format("{} have {} addresses", text::enumerate(names), kind);
 }
 
 std::vector<text::Finding> check(const Facts& facts) {

@@ -78,7 +78,6 @@ extern const Rule rule{
     .judged = true,
     .in_story = true,
     .on_all_stacks = true,
-    .fix_has_command = true,
     .page = page,
     .check = check,
 };

@@ -21,7 +21,8 @@ text::Finding finding_of(const capacity::LevelCapacity& zones, const capacity::B
           .message = fmt::format("after the loss of {}, {}", lost, capacity::bottleneck_words(bottleneck)),
           .where = where_of(judged.stack, name),
           .place = name,
-          .help = capacity::capacity_cure(judged.layout, *zones.most_crowded)};
+          .help = capacity::capacity_cure(judged.layout, *zones.most_crowded),
+          .services = bottleneck.services};
 }
 
 std::vector<text::Finding> check(const JudgedStack& judged) {

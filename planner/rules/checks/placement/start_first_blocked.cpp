@@ -43,7 +43,7 @@ text::Statement message_of(const model::Service& service) {
 
 std::vector<text::Finding> check(const FileAndLayout& in) {
   std::vector<text::Finding> findings;
-  const bool on_layout = in.judged != nullptr && in.swarm_judged;
+  const bool on_layout = in.judged != nullptr && (in.swarm_judged || in.judged->capacity);
   for (std::size_t i = 0; i < in.stack.services.size(); ++i) {
     const model::Service& service = in.stack.services[i];
     if (service.update_order() != "start-first" || most_on_a_node(service) <= 0) continue;

@@ -17,7 +17,7 @@ namespace planner::rules::port_misread {
 namespace {
 
 struct Misread {
-  std::string words, help;
+  text::Statement words, help;
   text::SourceRange where;
 };
 
@@ -33,9 +33,8 @@ std::vector<Misread> misread_in(const yaml::YamlValue& port) {
     const std::optional<docker::ShortPort> read =
         text && !docker::has_bare_ipv6(*text) ? docker::parse_port(*text) : std::nullopt;  // deploy refuses a bare one
     if (read && !is_one_of(read->address, {"0.0.0.0", "::"}))
-      result.push_back({fmt::format("is meant for the address {}: docker stack deploy ignores it, and every node "
-                                    "answers on all its addresses",
-                                    read->address),
+      result.push_back({{fmt::format("is meant for the address {}", read->address),
+                         "docker stack deploy ignores it, and every node answers on all its addresses"},
                         "remove the port if only other services use it. Otherwise publish it without the address, and "
                         "restrict access with a firewall",
                         port.where});
@@ -43,9 +42,10 @@ std::vector<Misread> misread_in(const yaml::YamlValue& port) {
   const auto word = [&](std::string_view key, std::initializer_list<std::string_view> words, std::string_view becomes) {
     const yaml::YamlField* field = port.find(key);
     if (field == nullptr || is_one_of(docker::read_text(&field->value).value_or(""), words)) return;
-    result.push_back({fmt::format("has the {} {}: docker stack deploy does not know it and uses {}", key,
-                                  text::shortened(field->value.text), becomes),
-                      fmt::format("one of {}", fmt::join(words.begin(), words.end(), ", ")), field->value.where});
+    result.push_back({{fmt::format("has the {} {}", key, text::shortened(field->value.text)),
+                       fmt::format("docker stack deploy does not know it and uses {}", becomes)},
+                      fmt::format("one of {}", fmt::join(words.begin(), words.end(), ", ")),
+                      field->value.where});
   };
   word("protocol", {"tcp", "udp", "sctp"}, "tcp");
   word("mode", {"ingress", "host"}, "ingress");
@@ -66,8 +66,8 @@ void check_service(const yaml::YamlField& service, std::vector<text::Finding>& f
   for (const yaml::YamlValue& port : ports->value.items)
     for (Misread& misread : misread_in(port))
       findings.push_back({.severity = text::Severity::warning,
-                          .message = {fmt::format("services.{}", text::shortened(service.key)),
-                                      fmt::format("the port {} {}", name_of_port(port), misread.words)},
+                          .message = misread.words.after(fmt::format("services.{}: the port {} ",
+                                                                     text::shortened(service.key), name_of_port(port))),
                           .where = misread.where,
                           .place = text::shortened(service.key),
                           .help = std::move(misread.help)});
