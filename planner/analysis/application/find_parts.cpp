@@ -274,7 +274,8 @@ Uncertainty uncertainty_of(const model::DataQuorum& suspected) {
 void PartFinder::add_quorum(std::size_t index) {
   const model::DataQuorum& quorum = cluster_.quorums[index];
   if (quorum.suspected && quorum.services.size() == 1) {  // The service itself is the part.
-    suspected_.emplace(quorum.services.front(), index);
+    const std::string& service = quorum.services.front();
+    suspected_.emplace(deployed_.contains(service) ? service : quorum.id, index);  // A part in a zone has another name.
     return;
   }
   Part part = new_part(quorum.id, PartKind::quorum);
@@ -342,7 +343,7 @@ void PartFinder::add_service(const model::Service& declared) {
   if (const auto found = quorum_of_.find(declared.name); found != quorum_of_.end()) part.quorum = found->second;
   const bool votes = part.is_member() && cluster_.quorums[*part.quorum].counts_members();
   for (const std::size_t number : deployed) add_tasks(stack_.services[number], tasks_.of(number, votes), false, part);
-  if (const auto found = suspected_.find(declared.name); found != suspected_.end() && part.members.total > 1) {
+  if (const auto found = suspected_.find(name); found != suspected_.end() && part.members.total > 1) {
     part.uncertainties.suspected = found->second;
     part.uncertainties.if_lost = uncertainty_of(cluster_.quorums[found->second]);
   }

@@ -177,7 +177,7 @@ ApprovedService StateFinder::approve(const model::Service& service, const Part& 
     approved.pinning = pinning_of(service);
   approved.interchangeable = approved.mounts && !votes && !approved.global &&
                              approved.requirement != ServiceRequirement::job && !suspected_.contains(part.id) &&
-                             !sealed_.contains(part.id);
+                             !suspected_.contains(service.name) && !sealed_.contains(part.id);
   approved.updatable = approved.interchangeable && finds_other_node(service, part);
   if (approved.global || approved.requirement == ServiceRequirement::job) return approved;
   add_update_policy(service, part, approved);

@@ -14,7 +14,6 @@
 #include "planner/input/stackfile/stack.hpp"
 #include "planner/input/stackfile/zone_parts.hpp"
 #include "planner/input/stackfile/zone_siblings.hpp"
-#include "planner/input/systems/known_systems.hpp"
 #include "planner/input/systems/outside_stores.hpp"
 #include "planner/input/systems/recognise_quorums.hpp"
 #include "planner/input/systems/service_roles.hpp"
@@ -59,8 +58,8 @@ std::string name_in_cluster(const model::Cluster& cluster, const std::string& na
   return std::ranges::binary_search(cluster.services, own, {}, &model::Service::name) ? own : name;
 }
 
-/// Marks the services that are one service in several zones. None with data or a vote of its own can stand in for
-/// another.
+/// Marks the services that are one service in several zones. Those with a vote or with local data stay apart, so that
+/// advice and scripts protect each of them.
 void mark_zone_parts(model::Cluster& cluster, live::Dump* dump) {
   std::vector<const model::Service*> services;
   for (std::size_t i = 0; i < cluster.services.size(); ++i) {
@@ -75,9 +74,7 @@ void mark_zone_parts(model::Cluster& cluster, live::Dump* dump) {
   for (std::size_t i = 0; i < wholes.size(); ++i) {
     model::Service& service = cluster.services[i];
     if (wholes[i].empty() || members.contains(service.name) || stackfile::is_split(service)) continue;
-    const bool has_own_data = places.of(service).reach > stackfile::DataReach::all || systems::is_store(service) ||
-                              systems::must_write_alone(service);
-    if (has_own_data && stackfile::stated_reach(service) != stackfile::DataReach::none) continue;
+    if (places.of(service).reach > stackfile::DataReach::all) continue;
     service.part_of = wholes[i];
     service.per_place = true;
     if (dump != nullptr) dump->services[i].part_of = wholes[i];
@@ -126,6 +123,7 @@ std::vector<text::Finding> add_quorums_and_roles(model::Cluster& cluster, std::s
   cluster.quorums = systems::recognise_quorums(services, std::move(cluster.quorums));
   const bool on_hosts = cluster.control == model::Control::decentralized;
   if (on_hosts) std::erase_if(cluster.quorums, [](const model::DataQuorum& quorum) { return quorum.assumed; });
+  if (!on_hosts) mark_zone_parts(cluster, dump);
   // Appwrite's variables say which of its volumes a bucket replaces.
   std::vector<model::Service> with_bucket = cluster.storage ? cluster.services : std::vector<model::Service>();
   for (std::size_t i = 0; i < with_bucket.size(); ++i) {
@@ -135,7 +133,6 @@ std::vector<text::Finding> add_quorums_and_roles(model::Cluster& cluster, std::s
   systems::suspect_clusters(services, {cluster.objects.volumes, cluster.shared}, on_hosts, cluster.quorums);
   for (std::size_t i = declared; i < cluster.quorums.size(); ++i)
     move_to_compose_file(cluster.quorums[i], cluster.compose_source);
-  if (!on_hosts) mark_zone_parts(cluster, dump);
   systems::Roles roles = systems::find_roles(services, cluster.quorums);
   cluster.roles = std::move(roles.of);
   for (std::size_t i = 0; i < cluster.roles.size(); ++i)

@@ -74,7 +74,7 @@ void Conversion::error(const yaml::YamlValue& at, std::string_view path, std::st
   if (errors.size() < kMostTold && has_room(at.where, path.size() + message.size()))
     errors.push_back(
         {.rule = "invalid-compose",
-         .message = fmt::format("{}: {}", path, message),
+         .message = {std::string(path), message},
          .file = file_of(at.where),
          .where = at.where,
          .help = help.empty() ? "`swarmplan schema compose` lists every key and its form" : std::move(help)});

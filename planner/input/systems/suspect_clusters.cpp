@@ -173,12 +173,12 @@ class Suspects {
     const bool named_peers = tasks_name_each_other(named);
     if (!keeps_own_data(service, data_)) {
       if (named_peers)
-        add(service, service.name, {service.name}, "the tasks name each other");
+        add(service, service.declared_name(), {service.name}, "the tasks name each other");
       else if (publishes_port_for_peers(service))
-        add(service, service.name, {service.name}, "the tasks listen on a well-known port for peers");
+        add(service, service.declared_name(), {service.name}, "the tasks listen on a well-known port for peers");
       return;
     }
-    add(service, service.name, {service.name}, "each task keeps data");
+    add(service, service.declared_name(), {service.name}, "each task keeps data");
     quorums_.back().by_data = !named_peers && rests_on_mounts(service);
     quorums_.back().separate = !named_peers && !has_mount_of_slot(service, data_) && works_alone(named) &&
                                (data_.of(service).reach == stackfile::DataReach::node || is_lone_database(service));
@@ -229,7 +229,7 @@ void suspect_clusters(std::span<const NamedService> services, const stackfile::D
   Suspects suspects(services, data, quorums);
   std::map<std::string, Siblings> numbered;
   for (const NamedService& named : services)
-    if (suspects.is_free(*named.service) && !on_each_host)
+    if (suspects.is_free(*named.service) && !on_each_host && named.service->part_of.empty())
       numbered[fmt::format("{} {} {}", named.stack, program_name(*named.service), stem_of(short_name(named)))]
           .push_back(&named);
   const bool may_fail_over = std::ranges::any_of(services, promotes_standbys);
@@ -240,7 +240,8 @@ void suspect_clusters(std::span<const NamedService> services, const stackfile::D
   }
   for (const NamedService& named : services) {
     const model::Service& service = *named.service;
-    const bool several = on_each_host || service.is_global() || service.per_zone || service.count() > 1;
+    const bool several =
+        on_each_host || service.is_global() || service.per_zone || !service.part_of.empty() || service.count() > 1;
     if (several && suspects.is_free(service)) suspects.look_at(named);
   }
 }

@@ -69,7 +69,8 @@ class Swarm:
             self.options += ["--stack", f"{name}={file}"]
             self.listed[name] = {chance.choice(["files", "compose", "compose"]): file}
             if "compose" in self.listed[name] and "web" in content["services"] and chance.random() < 0.4:
-                self.listed[name]["services"] = {"web": {"per_zone": 1}}
+                self.listed[name]["services"] = {key: {"per_zone": 1} for key in content["services"]
+                                                 if key in ("web", "cache")}
         self.report = run_json("report", self.spec("listed.toml", stacks=self.listed))
         run("plan", "listed.toml")
         # In a running Swarm, a stack of tools beside an application has its row and is optional.

@@ -88,7 +88,7 @@ class Fitting(InOwnFolder):
         for key in ("files", "compose"):
             write("cluster.toml", NODES + GOAL + listed("a", "b", key=key))
             self.assertLessEqual({("port-clash", "error"), ("application-goal-missed", "error")}, rules(".", code=1))
-            self.assertIn("port 443/tcp", words("plan", "--fail-on", "error", codes=(1,)))
+            self.assertIn("port 443/tcp", words("plan", "-o", key, "--fail-on", "error", codes=(1,)))
 
 
 class Parts(InOwnFolder):
@@ -115,8 +115,9 @@ class Parts(InOwnFolder):
         write("cluster.toml", NODES)
         self.assertEqual(verdict(), "works")
         self.assertIn("zone=fra.c", str(report("s.yml")["application"]["only_if"]))
-        for with_data in ({"volumes": ["data:/data"]}, {"image": "redis:7"}):
-            self.assertEqual(verdict(every=with_data), "stops")
+        self.assertEqual(verdict(every={"volumes": ["data:/data"]}), "unknown")
+        self.assertEqual(verdict(every={"image": "postgres:16", "volumes": ["data:/var/lib/postgresql/data"]}), "stops")
+        self.assertEqual(verdict(every={"image": "redis:7"}), "unknown")  # So it is in a spec with per_zone.
         for other in ({"image": "acme/api:1"}, {"ports": ["80:80"]}, {"hostname": "c"}, {"environment": {"SHARD": "3"}}):
             self.assertEqual(verdict(other), "stops")
         self.assertEqual(verdict(client={"image": "acme/client:1", "environment": {"URL": "http://web-a"}}), "stops")

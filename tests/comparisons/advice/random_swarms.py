@@ -65,6 +65,8 @@ def draw_services(chance, name, has_proxy):
         services["web"]["environment"]["DB_HOST"] = "db"
         database = {"image": "postgres:16", "environment": {"POSTGRES_HOST_AUTH_METHOD": "trust"}}
         services["db"] = with_data(chance, database, "db", "/var/lib/postgresql/data")
+    if services and chance.random() < 0.15:
+        services["cache"] = {"image": "redis:7"}
     if not services or chance.random() < 0.2:
         services["graphs"] = with_data(chance, {"image": "grafana/grafana:11.1.0"}, "graphs", "/var/lib/grafana")
     if chance.random() < 0.3:

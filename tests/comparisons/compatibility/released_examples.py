@@ -43,6 +43,8 @@ def check_comparison(program, folder, example):
 
 def examples_that_passed(folder):
     for spec in sorted(folder.glob("examples/**/*.toml")):
+        if spec.name == "base.toml":  # It is checked with the specs that extend it.
+            continue
         found = golden_file(folder, spec.relative_to(folder), "lint.txt").read_text(encoding="utf-8")
         if not re.search(r": (warning|error): ", found):
             yield str(spec.relative_to(folder))

@@ -392,7 +392,9 @@ void add_errors(const ReportContext& context, const std::vector<text::Finding>& 
   std::vector<text::Finding> errors;
   std::ranges::copy_if(findings, std::back_inserter(errors), OpenErrors(context.facts));
   const std::optional<capacity::Capacity>& room = context.facts.capacity;
-  const bool fails_now = !context.verdict.stopped.empty() || (room && room->now.fits == capacity::Fits::no);
+  // The headline of one stack has the figures of a shortage already.
+  const bool lacks_room = room && room->now.fits == capacity::Fits::no && context.facts.stacks.size() > 1;
+  const bool fails_now = !context.verdict.stopped.empty() || lacks_room;
   std::ptrdiff_t in_front = 0;
   std::set<std::pair<std::string, std::string>> shown;
   for (const rules::JoinedFinding& error : rules::join_findings(errors)) {

@@ -120,6 +120,10 @@ std::string reason_of_row(const ReportContext& context, const StackVerdict& stac
   if (part.stands_for_all) return why_unread(*model::find_stack(context.facts.cluster, stack.name)->error);
   if (hit.outcome.promised()) return part.fails_over() ? name + " fails over" : "Swarm restarts " + name;
 
+  if (part.hindered())
+    return fmt::format("{} cannot {}: {}", name, part.basis.hazard->harm == model::Harm::reach ? "be reached" : "work",
+                       part.basis.hazard->why);
+
   const application::Cause cause = hit.outcome.cause;
   const bool is_service = part.kind == application::PartKind::service && !part.is_member();
   const bool has_data = part.service.data.may_stay_behind();

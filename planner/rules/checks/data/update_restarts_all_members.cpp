@@ -86,10 +86,11 @@ text::Finding hint_on_tasks(const UpdatedStack& stack, const Members& members, c
   if (!each.waits()) causes.emplace_back("without a health check or a delay");
   settings.push_back(each.setting("delay", "more than a member needs to start and catch up, such as 60s"));
   const std::string service = members.quorum.services.size() == 1 ? "its tasks" : each.service.declared_name();
-  return stack.hint(each, each.policy_position(),
-                    fmt::format("{} updates {} {}: {}", cluster_words(members.quorum), service,
-                                fmt::join(causes, " and "), consequence(members, {&each})),
-                    fmt::format("set {}", fmt::join(settings, ", and ")));
+  return stack.hint(
+      each, each.policy_position(),
+      {fmt::format("{} updates {} {}", cluster_words(members.quorum), service, fmt::join(causes, " and ")),
+       consequence(members, {&each})},
+      fmt::format("set {}", fmt::join(settings, ", and ")));
 }
 
 /// The hint points to the image, so that anyone who changes the image reads the allow comment above it.
@@ -98,9 +99,10 @@ text::Finding hint_on_services(const UpdatedStack& stack, const Members& members
   const yaml::YamlField* image = first.written.value.find("image");
   return stack.hint(
       first, image == nullptr ? first.written.where : image->where,
-      fmt::format("{} is {} services, and a deploy that changes them updates them at the same time, whatever their "
-                  "update_config says: {}",
-                  cluster_words(members.quorum), members.services.size(), consequence(members, members.services)),
+      {fmt::format("{} is {} services, and a deploy that changes them updates them at the same time, whatever their "
+                   "update_config says",
+                   cluster_words(members.quorum), members.services.size()),
+       consequence(members, members.services)},
       "change one service in each deploy, or with `docker service update`, and wait until it has joined the others. "
       "Then write this comment above the image: # swarmplan: allow update-restarts-all-members because we update one "
       "at a time");

@@ -209,7 +209,8 @@ TEST_CASE("lint FOLDER: two stacks publish one port") {
   folder.write("b/stack.yml", "services:\n  proxy: {image: 'traefik:3.6.1', ports: ['80:80']}\n");
   CHECK(contains(lint(folder).out, "port-clash"));
   folder.write("b/stack.yml", kWeb);  // the same service again: one of two similar examples
-  CHECK_FALSE(contains(lint(folder).out, "port-clash"));
+  CHECK_FALSE(contains(lint(folder).out, "warning"));
+  CHECK(contains(lint(folder).out, "info: services.web publishes port 80"));  // `report` takes both for stacks.
 }
 
 TEST_CASE("lint FOLDER: compose files of a spec are judged with it, and its plan is not judged again") {
