@@ -35,7 +35,8 @@ ExitCode exit_code_of(std::span<const planner::text::Finding> findings, FailOn f
   const planner::text::Severity limit = fail_on == FailOn::error     ? planner::text::Severity::error
                                         : fail_on == FailOn::warning ? planner::text::Severity::warning
                                                                      : planner::text::Severity::info;
-  return exit_code_of_check(std::ranges::none_of(findings, [&](const auto& f) { return f.severity >= limit; }));
+  const auto fails = [&](const planner::text::Finding& each) { return each.severity >= limit && !each.guessed; };
+  return exit_code_of_check(std::ranges::none_of(findings, fails));
 }
 
 std::string shown_name(const std::string& spec) { return spec == "-" ? "<stdin>" : spec; }

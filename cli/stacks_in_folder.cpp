@@ -9,6 +9,7 @@
 #include "planner/base/text/wording.hpp"
 #include "planner/commands/lint/found_files.hpp"
 #include "planner/commands/lint/spec_family.hpp"
+#include "planner/commands/pipeline/assess.hpp"
 #include "planner/commands/pipeline/start_project.hpp"
 
 namespace cli {
@@ -20,6 +21,24 @@ bool may_hide_stack(const SkippedPath& skipped) {
   const std::size_t name = path.rfind('/') + 1;
   return name == path.size() || path.find(".yml", name) != std::string::npos ||
          path.find(".yaml", name) != std::string::npos;
+}
+
+/// Names the stack files beside a spec that lists none.
+void tell_of_unlisted_stacks(const std::filesystem::path& folder, const std::string& spec, const std::string& root,
+                             Streams& streams) {
+  planner::text::Sources bases;
+  const planner::pipeline::Opened opened =
+      planner::pipeline::read_layout(text_if_readable(spec), spec, input_files(bases, {}, {}, bounds_of(root)));
+  if (!opened.cluster || !opened.cluster->compose.empty()) return;
+  std::vector<std::string> files;
+  for (const planner::lint::StackFiles& stack : stacks_in_folder(folder).stacks)
+    files.insert(files.end(), stack.files.begin(), stack.files.end());
+  if (files.empty()) return;
+  tell(streams,
+       "{} lists no stack files, so this report leaves out {}.\nTo judge them on its nodes, run: swarmplan report {} "
+       "{}\n",
+       spec, planner::text::folded(files, 3), planner::text::shell_word(spec),
+       planner::text::shell_word(folder.string()));
 }
 
 }  // namespace
@@ -101,6 +120,9 @@ std::string replace_folder_by_stacks(ReportArguments& arguments, Streams& stream
   const std::filesystem::path folder = last;
   if (parts.empty() && !arguments.swarm.asked() && is_file_at(folder / kDefaultSpec)) {
     last = (folder / kDefaultSpec).lexically_normal().string();
+    refuse_link_out(last, arguments.root);
+    if (!arguments.quiet && arguments.swarm.stacks.empty())
+      tell_of_unlisted_stacks(folder, last, arguments.root, streams);
     return "";
   }
 

@@ -1,6 +1,6 @@
 #pragma once
-// Tells the lint rules where the services of a stack file keep their data. A
-// FileAndLayout pairs the stack file with a layout: the nodes and zones of the cluster, if the user has given them.
+// Tells the lint rules where the services of a stack file keep their data. A FileAndLayout pairs the stack file with a
+// layout: the nodes and zones of the cluster, if the user has given them.
 #include <optional>
 
 #include "planner/input/stackfile/kept_data.hpp"

@@ -25,6 +25,7 @@ struct ServiceInFile {
   const capacity::StackRoom* room = nullptr;    // where it may run on `layout`; null without a spec
   const model::Cluster& layout;                 // of the spec given with the file; otherwise empty
   std::span<const stackfile::StackFile> files;  // all that are judged together, as docker stack deploy -c A -c B
+  std::string_view stack_name = {};             // as in FileAndLayout
 };
 
 /// A stack file, and its analysis on the layout of a spec.
@@ -37,6 +38,7 @@ struct FileAndLayout {
   /// traefiks_in(files), so that each of many files need not search all others. Null: a rule searches them itself.
   const std::vector<const model::Service*>* traefiks = nullptr;
   bool one_swarm = false;  // the stacks of `files` certainly run together
+  std::string_view stack_name = {};  // empty unless the user has named the stack
 };
 
 /// The services of all stacks, and whether their tasks fit.

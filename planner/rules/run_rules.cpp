@@ -61,7 +61,8 @@ struct RuleRun {
       for (std::size_t i = 0; i < in.stack.services.size(); ++i) {
         const model::Service& service = in.stack.services[i];
         const capacity::StackRoom* eligible = in.judged == nullptr ? nullptr : &in.judged->rooms[i];
-        std::vector<text::Finding> found = check({in.stack, service, written[i], eligible, in.layout, in.files});
+        std::vector<text::Finding> found =
+            check({in.stack, service, written[i], eligible, in.layout, in.files, in.stack_name});
         for (text::Finding& finding : found)
           if (finding.place.empty()) finding.place = service.name;
         add(std::move(found), in.stack.file);

@@ -48,6 +48,16 @@ bool is_for_one_of_its_services(std::string_view line, const text::Finding& find
                              [&](const std::string& name) { return name == key || name.ends_with("_" + key); });
 }
 
+/// Returns the rules whose findings may be left out because one of `findings` says more. Their lines are not outdated.
+std::set<std::string_view> superseded_rules(std::span<const text::Finding> findings) {
+  std::set<std::string_view> rules;
+  for (const text::Finding& finding : findings) {
+    if (finding.rule == "network-too-small") rules.insert("network-nearly-full");
+    if (finding.rule == "start-first-deadlock") rules.insert("start-first-blocked");
+  }
+  return rules;
+}
+
 }  // namespace
 
 bool may_be_known(const text::Finding& finding) { return rules::find_form_error(finding.rule) == nullptr; }
@@ -99,8 +109,10 @@ Compared compare_with_baseline(std::span<const text::Finding> findings, const te
     return judged.contains(file) ||
            std::ranges::any_of(folders, [&](const std::string& folder) { return file.starts_with(folder); });
   };
+  const std::set<std::string_view> superseded = superseded_rules(findings);
   for (const auto& [line, count] : left)
-    if (is_judged(file_of(line))) compared.mended.insert(compared.mended.end(), static_cast<std::size_t>(count), line);
+    if (is_judged(file_of(line)) && !superseded.contains(line.substr(0, line.find('\t'))))
+      compared.mended.insert(compared.mended.end(), static_cast<std::size_t>(count), line);
   return compared;
 }
 

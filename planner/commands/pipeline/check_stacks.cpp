@@ -175,7 +175,8 @@ StackFindings check_single_stacks(const rules::Facts& facts, std::vector<SingleS
                                     .files = neighbours.files,
                                     .swarm_judged = is_swarm_judged(facts) && !source.error,
                                     .traefiks = &neighbours.traefiks,
-                                    .one_swarm = !source.guessed};
+                                    .one_swarm = !source.guessed,
+                                    .stack_name = source.guessed ? std::string_view() : source.prefix};
       one = source.as_written ? check_written_stack(facts, stack, in, ask)
                               : check_planned_stack(facts, source.files, in, ask);
     });
@@ -222,8 +223,9 @@ rules::Checked check_written_file(rules::FileAndLayout in, const Ask& ask) {
   std::erase_if(findings,
                 [](const text::Finding& each) { return each.severity != rules::find_rule(each.rule)->severity; });
   const model::Cluster engines = model::without_nodes(layout);
-  return run_on_written_file({in.stack, nullptr, engines, in.files, in.swarm_judged, in.traefiks, in.one_swarm}, ask,
-                             std::move(findings));
+  return run_on_written_file(
+      {in.stack, nullptr, engines, in.files, in.swarm_judged, in.traefiks, in.one_swarm, in.stack_name}, ask,
+      std::move(findings));
 }
 
 StackFindings check_stacks(rules::Facts& facts, std::vector<SingleStack> stacks, const model::InputFiles& inputs,

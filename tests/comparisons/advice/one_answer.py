@@ -34,6 +34,18 @@ def task(service, slot, state):
 
 
 class Fitting(InOwnFolder):
+    def test_a_strict_baseline_keeps_a_line_that_another_finding_supersedes(self):
+        web = {"image": "a:1", "ports": [{"target": 80, "published": 80, "mode": "host"}]}
+        stack_file("a/stack.yml", web={**web, "deploy": {"mode": "global", "update_config": {"order": "start-first"}}})
+        write("cluster.toml", NODES + listed("a"))
+        swarmplan("lint", "--write-baseline", "known.txt")
+        line = "start-first-blocked\ta/stack.yml\tservices.web.deploy.update_config.order\n"
+        write("known.txt", read("known.txt") + line)
+        findings("--baseline", "known.txt", "--strict-baseline")
+        stack_file("a/stack.yml", web=web)
+        self.assertIn("fixed: start-first-blocked",
+                      words("lint", "--baseline", "known.txt", "--strict-baseline", codes=(1,)))
+
     def test_a_network_that_stacks_share_is_full(self):
         for name, network in {"a": {"name": "edge"}, "b": {"external": True}}.items():
             web = {"image": "acme/web:1", "networks": ["edge"], "deploy": {"replicas": 130}}
@@ -92,6 +104,13 @@ class Fitting(InOwnFolder):
 
 
 class Parts(InOwnFolder):
+    def test_a_label_for_the_network_of_another_stack_name(self):
+        web = {"image": "a:1", "networks": ["edge"], "deploy": {"labels": {"traefik.swarm.network": "shop_edge"}}}
+        write("s.yml", yaml.safe_dump({"services": {"web": web}, "networks": {"edge": {}}}))
+        self.assertIn("set the label to store_edge", words("lint", "--stack=store=s.yml"))
+        for given in ("s.yml", "--stack=shop=s.yml"):
+            self.assertNotIn("proxy-network-unknown", words("lint", given))
+
     def test_a_tool_behind_its_own_proxy_is_required(self):
         graphs = {"image": "grafana/grafana:11.1.0", "volumes": ["data:/var/lib/grafana"], "networks": ["edge"],
                   "deploy": on("fra-a-worker-1")}
@@ -118,7 +137,8 @@ class Parts(InOwnFolder):
         self.assertEqual(verdict(every={"volumes": ["data:/data"]}), "unknown")
         self.assertEqual(verdict(every={"image": "postgres:16", "volumes": ["data:/var/lib/postgresql/data"]}), "stops")
         self.assertEqual(verdict(every={"image": "redis:7"}), "unknown")  # So it is in a spec with per_zone.
-        for other in ({"image": "acme/api:1"}, {"ports": ["80:80"]}, {"hostname": "c"}, {"environment": {"SHARD": "3"}}):
+        for other in ({"image": "acme/api:1"}, {"ports": ["80:80"]}, {"hostname": "c"},
+                      {"environment": {"SHARD": "3"}}):
             self.assertEqual(verdict(other), "stops")
         self.assertEqual(verdict(client={"image": "acme/client:1", "environment": {"URL": "http://web-a"}}), "stops")
 
@@ -158,6 +178,7 @@ class RunningSwarm(InOwnFolder):
                                     ("172.20.0.1", "172.20.0.2"): False}.items():
             write("cluster.toml", spec.format(*addresses))
             self.assertEqual(hint in rules("cluster.toml"), is_mixed)
+            findings("cluster.toml", "--ignore", "manager-count-low", "--fail-on", "info")
         nodes = three_managers()
         nodes[2]["ManagerStatus"]["Addr"] = "172.20.0.1:2377"
         write("swarm.json", json.dumps(nodes))
@@ -165,12 +186,21 @@ class RunningSwarm(InOwnFolder):
 
 
 class Folders(InOwnFolder):
+    def test_stacks_beside_a_spec_without_any_are_named(self):
+        write("cluster.toml", NODES)
+        stack_file("blog/stack.yml", web=routed("blog"))
+        self.assertIn("leaves out blog/stack.yml. To judge them on its nodes, run: swarmplan report cluster.toml .",
+                      words("report", "."))
+        self.assertIn("blog_web", words("report", "cluster.toml", ".", "--format", "json"))
+        write("cluster.toml", NODES + listed("blog"))
+        self.assertNotIn("leaves out", words("report", "."))
+
     def test_a_file_that_is_guessed_to_be_a_stack_gets_hints(self):
         for name in ("blog", "docs"):
             stack_file(f"{name}.yml", web=routed(name))
         stack_file("mail.yml", smtp={"image": "acme/smtp:1", "mem_limit": "1g"})
         write("swarmplan.toml", '[lint]\nseverity = { stack-key-refused = "error" }\n')
-        self.assertIn(("mail.yml", "stack-key-refused", "info"), findings(".", "--fail-on", "warning"))
+        self.assertIn(("mail.yml", "stack-key-refused", "info"), findings(".", "--fail-on", "info"))
         self.assertEqual(swarmplan("lint", ".", "--diff", "--unsafe").stdout, b"")
 
     def test_one_image_on_one_port_in_two_stacks_is_a_hint(self):

@@ -17,8 +17,8 @@ std::vector<text::Finding> check(const AllowanceInFile& in) {
   if (!allowance.rule.empty()) return {};
   return {
       {.severity = text::Severity::warning,
-       .message = {fmt::format("\"{}\" silences nothing: it is not of the form # swarmplan", allowance.text),
-                   "allow RULE because REASON"},
+       .message = {fmt::format("\"{}\" silences nothing", allowance.text),
+                   "it is not of the form # swarmplan: allow RULE because REASON"},
        .help =
            "write # swarmplan: allow RULE because REASON, all on one line, or start the comment with another word"}};
 }

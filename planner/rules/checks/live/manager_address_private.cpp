@@ -36,7 +36,8 @@ std::vector<text::Finding> check(const Facts& facts) {
            .place = manager ? live::name_of(*manager->node) : first.id,
            .help = fmt::format("check that every node reaches every other at its address. If not, add routes, use "
                                "public addresses, or connect the nodes by {}",
-                               facts.dump ? "a VPN" : "WireGuard, with `wireguard` under [network]")}};
+                               facts.dump ? "a VPN" : "WireGuard, with `wireguard` under [network]"),
+           .guessed = !manager}};
 }
 
 }  // namespace

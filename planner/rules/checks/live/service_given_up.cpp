@@ -31,13 +31,12 @@ std::vector<text::Finding> check(const Facts& facts) {
     const outage::ServiceNow* service = facts.swarm_now.find(given_up.service->name);
     if (service == nullptr || !service->given_up) continue;  // The service is meant to run once.
     const std::string error = service->error.empty() ? "" : ". Docker says " + error_words(*service);
-    findings.push_back(
-        {.severity = service->rejected ? text::Severity::error : text::Severity::warning,
-         .message = {fmt::format("{}", what_is_missing(given_up)), fmt::format("{}{}", service->given_up->why, error)},
-         .where = given_up.service->where,
-         .place = service->name,
-         .help = help_for(*service),
-         .bearing = {.kind = text::Bearing::Kind::condition}});
+    findings.push_back({.severity = service->rejected ? text::Severity::error : text::Severity::warning,
+                        .message = {what_is_missing(given_up), fmt::format("{}{}", service->given_up->why, error)},
+                        .where = given_up.service->where,
+                        .place = service->name,
+                        .help = help_for(*service),
+                        .bearing = {.kind = text::Bearing::Kind::condition}});
   }
   return findings;
 }

@@ -36,13 +36,13 @@ std::vector<text::Finding> check(const live::Dump& dump) {
     const std::string constraint = excluded_by(*node->second, *service->second);
     if (constraint.empty() || !reported.insert(task.service).second) continue;
     const std::string& name = live::name_of(*node->second);
-    findings.push_back({.severity = text::Severity::warning,
-                        .message = {fmt::format("{}", service->second->name),
-                                    fmt::format("a task runs on {}, which its constraint {} excludes", name,
-                                                text::shortened(constraint))},
-                        .where = service->second->where,
-                        .place = service->second->name,
-                        .help = "docker service update --force SERVICE places its tasks again"});
+    findings.push_back(
+        {.severity = text::Severity::warning,
+         .message = {service->second->name, fmt::format("a task runs on {}, which its constraint {} excludes", name,
+                                                        text::shortened(constraint))},
+         .where = service->second->where,
+         .place = service->second->name,
+         .help = "docker service update --force SERVICE places its tasks again"});
   }
   return findings;
 }

@@ -60,7 +60,7 @@ void check_label(const live::DumpedNode& node, const live::DumpedLabel& label, s
                                                  : fmt::format("the value \"{}\" of {} is", label.value, label.key);
   const std::string_view consequence =
       key && label.value.empty() ? "as a missing label" : "outside Swarm's grammar: no constraint can ask for it";
-  findings.push_back({.message = {fmt::format("{}", name), fmt::format("{} {}", what, consequence)},
+  findings.push_back({.message = {std::string(name), fmt::format("{} {}", what, consequence)},
                       .where = label.where,
                       .place = name,
                       .help = fmt::format("docker node update --label-rm KEY --label-add NEW=VALUE NODE; {}",

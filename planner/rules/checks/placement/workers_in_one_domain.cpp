@@ -23,7 +23,7 @@ std::vector<text::Finding> check(const Facts& facts) {
   if (!may_grow && misses_a_goal(facts, *domain)) return {};
   const bool certain = domain->level == "zone" && !may_grow;
   return {{.severity = certain ? text::Severity::warning : text::Severity::info,
-           .message = {fmt::format("{}", all_workers_words(facts, *domain)),
+           .message = {all_workers_words(facts, *domain),
                        fmt::format("when it fails, Swarm has no worker on which to restart a task{}",
                                    may_grow ? ", until an autoscaled pool grows" : "")},
            .where = domain->where,

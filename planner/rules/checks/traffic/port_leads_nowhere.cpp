@@ -74,13 +74,13 @@ void check_service(const yaml::YamlField& service, std::vector<text::Finding>& f
     if (!found) continue;
     const bool others_answer = found->end == kUnheard && ports->value.items.size() > 1;
     findings.push_back(unless_set(
-        assumed, {.message = text::in_service(text::shortened(service.key),
-                                              {fmt::format("{}", found->words),
-                                               fmt::format("docker stack deploy accepts it, and {}", found->end)}),
-                  .where = found->where,
-                  .place = text::shortened(service.key),
-                  .help = std::move(found->help),
-                  .bearing = {others_answer ? text::Bearing::Kind::condition : text::Bearing::Kind::certain}}));
+        assumed,
+        {.message = text::in_service(text::shortened(service.key),
+                                     {found->words, fmt::format("docker stack deploy accepts it, and {}", found->end)}),
+         .where = found->where,
+         .place = text::shortened(service.key),
+         .help = std::move(found->help),
+         .bearing = {others_answer ? text::Bearing::Kind::condition : text::Bearing::Kind::certain}}));
   }
 }
 

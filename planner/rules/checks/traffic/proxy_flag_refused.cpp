@@ -21,7 +21,7 @@ text::Finding finding_on(const model::Service& proxy, const traefik::Flag& flag,
                                       text::shortened(text::lower_case(flag.name)), row.major);
   const std::string still_old = fmt::format("every node has Traefik {} as the image of {{}}", row.major);
   return {.severity = text::Severity::warning,
-          .message = text::in_service(proxy.name, fmt::format("{}", why)),
+          .message = text::in_service(proxy.name, why),
           .where = flag.written->where,
           .help = major ? std::string(row.help) : fmt::format("give the image a tag of Traefik {}", row.major),
           .bearing = major ? text::Bearing{text::Bearing::Kind::certain, why}

@@ -76,7 +76,7 @@ void check_entry_points(const model::Service& proxy, TraefikDefinitions& definit
     findings.push_back(
         unless_set(is_certain && flag.how == model::Given::by_default,
                    {.severity = is_certain ? text::Severity::warning : text::Severity::info,
-                    .message = text::in_service(proxy.name, fmt::format("{}", why)),
+                    .message = text::in_service(proxy.name, why),
                     .where = flag.written->where,
                     .place = proxy.name,
                     .help = broken->help,

@@ -31,7 +31,7 @@ text::Finding never_reached(const model::Service& service, const model::Service&
       fmt::format("{} sends its requests to the network {}, which {} is not on, so they get 502 or 504", proxy.name,
                   text::shortened(network), proxy.name);
   text::Finding finding{.severity = text::Severity::warning,
-                        .message = text::in_service(service.name, fmt::format("{}", why)),
+                        .message = text::in_service(service.name, why),
                         .where = service.where,
                         .place = service.name,
                         .help = fmt::format("add the network {} to {}", text::shortened(network), proxy.name),
