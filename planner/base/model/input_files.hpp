@@ -84,6 +84,7 @@ struct InputFiles {
   std::string only_stack = {};  // the NAME of --stack NAME
   bool hides_secrets = false;   // variables get no value in the keys that may hold a secret
   bool stacks_guessed = false;  // as StackSource::guessed
+  bool part_of_stack = false;   // another file may define the volumes, networks, secrets and configs of `stacks`
 };
 
 }  // namespace planner::model

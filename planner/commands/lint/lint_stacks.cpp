@@ -138,7 +138,8 @@ std::vector<rules::Checked> StackJudge::check(const std::vector<LooseFile>& file
   for (const LooseFile& file : files)
     if (!traefiks.contains(file.beside.data())) traefiks.emplace(file.beside.data(), rules::traefiks_in(file.beside));
   std::mutex mutex;
-  const model::InputFiles inputs = for_threads(inputs_, mutex);
+  model::InputFiles inputs = for_threads(inputs_, mutex);
+  inputs.part_of_stack = true;
   std::vector<rules::Checked> checked(files.size());
   on_all_cores(files.size(),
                [&](std::size_t i) { checked[i] = check_one(files[i], &traefiks.at(files[i].beside.data()), inputs); });

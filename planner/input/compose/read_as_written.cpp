@@ -59,7 +59,8 @@ void sort_services(yaml::YamlValue& services) {
 std::optional<yaml::YamlValue> read_as_written(Conversion& conversion, const model::Cluster& cluster,
                                                const model::StackSource& stack) {
   yaml::YamlValue root = merge_written_files(conversion, cluster, stack);
-  if (conversion.errors.empty()) check_defined(conversion, root);
+  const bool is_whole = !stack.given || !conversion.inputs.part_of_stack;
+  if (conversion.errors.empty() && is_whole) check_defined(conversion, root);
   if (!conversion.errors.empty()) return std::nullopt;
   sort_services(yaml::mapping_in(root, "services"));
   return root;

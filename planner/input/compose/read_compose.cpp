@@ -60,6 +60,7 @@ class StackReader {
   model::StackContent read(model::StackSource& stack) {
     model::InputFiles inputs{inputs_.read, {}, inputs_.spec_from_plan, inputs_.size};
     inputs.hides_secrets = inputs_.hides_secrets;
+    inputs.part_of_stack = inputs_.part_of_stack;
     Conversion conversion = conversion_for(stack, inputs);
     inputs.variables = read_variables(conversion, stack, inputs_.variables);
     const bool lacks_env_file = !conversion.conditions.empty();

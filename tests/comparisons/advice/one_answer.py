@@ -104,6 +104,15 @@ class Fitting(InOwnFolder):
 
 
 class Parts(InOwnFolder):
+    def test_a_file_whose_objects_another_file_defines_is_judged(self):
+        queue = {"image": "a:1", "volumes": ["data:/data"], "networks": ["back"], "secrets": ["key"]}
+        write("queue.yml", yaml.safe_dump({"services": {"queue": queue}}))
+        write("base.yml", yaml.safe_dump({"services": {"web": {"image": "a:1"}}, "volumes": {"data": {}},
+                                          "networks": {"back": {}}, "secrets": {"key": {"external": True}}}))
+        write("cluster.toml", NODES)
+        self.assertIn(("queue.yml", "application-lost-with-domain", "warning"),
+                      findings("cluster.toml", "base.yml", "queue.yml"))
+
     def test_a_label_for_the_network_of_another_stack_name(self):
         web = {"image": "a:1", "networks": ["edge"], "deploy": {"labels": {"traefik.swarm.network": "shop_edge"}}}
         write("s.yml", yaml.safe_dump({"services": {"web": web}, "networks": {"edge": {}}}))
