@@ -7,6 +7,7 @@
 
 #include "planner/base/text/nearest.hpp"
 #include "planner/base/text/size_limits.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/base/toml_text/typed_number.hpp"
 #include "planner/input/layout/compose_key_advice.hpp"
 #include "planner/input/layout/records.hpp"
