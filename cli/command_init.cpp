@@ -119,13 +119,11 @@ ExitCode init_spec(const std::string& path, Streams& streams) {
     return ExitCode::done;
   }
   write_file(path, spec, false, false);
-  const std::string values =
-      found.has_dot_env ? " --env-file " + planner::text::shell_word((folder / ".env").string()) : "";
   if (found.compose_files.empty())
     tell(streams, "wrote {} with three example zones. Edit it, then: swarmplan plan {}\n", path, path);
   else
-    tell(streams, "wrote {}, which runs {} in three example zones. Enter your own zones, then: swarmplan report {}{}\n",
-         path, planner::text::enumerate(found.compose_files), planner::text::shell_word(path), values);
+    tell(streams, "wrote {}, which runs {} in three example zones. Enter your own zones, then: swarmplan report {}\n",
+         path, planner::text::enumerate(found.compose_files), planner::text::shell_word(path));
   if (found.compose_files.empty())
     tell_of_sample(folder, compose_files, streams);
   else

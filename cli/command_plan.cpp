@@ -10,8 +10,11 @@
 #include "cli/judged_input.hpp"
 #include "cli/output_files.hpp"
 #include "cli/stacks_in_folder.hpp"
+#include "planner/base/text/path.hpp"
 #include "planner/base/text/visible_text.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/commands/pipeline/plan.hpp"
+#include "planner/commands/replan/committed_plan.hpp"
 #include "planner/commands/replan/plan_difference.hpp"
 #include "planner/output/report/story/story.hpp"
 
@@ -85,16 +88,17 @@ void tell_of_undoing(const std::string& directory, Streams& streams) {
 /// What an interrupted run left behind is in no manifest yet, and looks like the user's until it is undone.
 std::vector<std::string> files_to_leave_out(const PlanArguments& arguments, const planner::pipeline::Planned& planned,
                                             Streams& streams) {
-  std::vector<std::string> names = names_taken_by_user(arguments.directory, planned.artifacts);
+  std::vector<std::string> names = names_taken_by_user(arguments.directory, planned.artifacts, arguments.force);
   if (names.empty() || arguments.check || !undo_interrupted_run(arguments.directory)) return names;
   tell_of_undoing(arguments.directory, streams);
-  return names_taken_by_user(arguments.directory, planned.artifacts);
+  return names_taken_by_user(arguments.directory, planned.artifacts, arguments.force);
 }
 
 Message left_out_words(const std::vector<std::string>& left_out, const std::string& directory) {
   Message words;
   for (const std::string& name : left_out)
-    words += Message("kept {}/{}: it is your own file; move it away if you want the plan's\n", directory, name);
+    if (name != ".gitattributes")
+      words += Message("kept {}/{}: it is your own file; move it away if you want the plan's\n", directory, name);
   return words;
 }
 
@@ -112,14 +116,71 @@ void print_outcome(const PlanArguments& arguments, const planner::pipeline::Plan
     tell(streams, written_words(written, arguments.directory, has_swarm && !difference.text.empty()));
 }
 
+/// Git does not keep the mode of a file with passwords, so the record says which have some.
+Written differences_in(const std::string& directory, const planner::pipeline::Planned& planned) {
+  Written differences = compare_artifacts(directory, planned.artifacts);
+  if (differences.changed.empty()) return differences;
+  const std::optional<planner::replan::SavedRecord> last = planner::replan::record_in(read_plan(directory));
+  std::erase_if(differences.changed, [&](Difference& each) {
+    const std::string& now = std::ranges::find(planned.artifacts, each.path, &planner::model::Artifact::path)->content;
+    each.was_secret = each.was_secret || planner::replan::may_have_had_passwords(last, each.path, now);
+    return each.before && each.path.starts_with("report.") && planner::replan::differ_only_in_lines(*each.before, now);
+  });
+  return differences;
+}
+
+/// A clone may lack the private files, without which the plan cannot be made again. Then this compares its other
+/// sources with the record, and returns whether the plan is up to date.
+std::optional<bool> check_by_record(const PlanArguments& arguments, const std::string& spec,
+                                    const planner::model::FileLookup& read, Streams& streams) {
+  const std::string folder = planner::text::folder_of(spec);
+  const std::optional<planner::replan::SavedRecord> record = planner::replan::record_in(read_plan(arguments.directory));
+  if (!record || !record->variables_at_deploy || folder + record->spec != spec) return std::nullopt;
+  const planner::replan::SourcesNow sources = planner::replan::compare_sources(
+      *record, [&](const std::string& path) { return read(planner::text::path_from(folder, path)); });
+  const std::optional<std::vector<std::string>> edited = edited_files_of_plan(arguments.directory);
+  if (sources.absent.empty() || !edited) return std::nullopt;
+  tell(streams, "note: {} {} not there, so the values of variables were not compared.\n",
+       planner::text::enumerate(sources.absent), sources.absent.size() == 1 ? "is" : "are");
+  for (const std::string& path : sources.changed)
+    tell(streams, "{}: has changed since the plan\n", planner::text::path_from(folder, path));
+  for (const std::string& name : *edited) tell(streams, "{}/{}: was edited or removed\n", arguments.directory, name);
+  if (sources.changed.empty() && edited->empty()) return true;
+  tell(streams, "{}: not up to date; run swarmplan plan where all of its files are\n", arguments.directory);
+  return false;
+}
+
+/// Returns the notes on what the plan does not know.
+Message unknown_words(const planner::pipeline::Planned& planned, const PlanDifference& difference) {
+  Message words;
+  for (const planner::text::Finding& finding : planned.findings)
+    if (finding.rule == "env-variable-unset") words += Message("note: {}.\n", std::string(finding.message));
+  if (!difference.not_compared.empty())
+    words += Message("Not compared with the last plan, whose folder lacks the files for that: {}.\n",
+                     planner::text::enumerate(difference.not_compared));
+  return words;
+}
+
+/// Gives each file of --env-file the path by which deploy.sh finds it.
+void locate_env_files(const std::string& spec, planner::model::InputFiles& inputs) {
+  const fs::path folder = absolute_path(spec == "-" ? fs::path() : fs::path(spec).parent_path());
+  for (planner::model::GivenEnvFile& file : inputs.env_files) {
+    std::error_code failed;
+    if (is_stream(file.name) || !fs::is_regular_file(file.name, failed)) continue;
+    const fs::path way = absolute_path(file.name).lexically_relative(folder);
+    file.from_spec = file.name.starts_with('/') && *way.begin() == ".." ? file.name : way.string();
+  }
+}
+
 /// Compares and writes nothing.
 ExitCode check(const PlanArguments& arguments, const planner::pipeline::Planned& planned,
                const PlanDifference& difference, Streams& streams) {
-  const Written differences = compare_artifacts(arguments.directory, planned.artifacts);
+  const Written differences = differences_in(arguments.directory, planned);
   if (arguments.diff) print(streams, diff_of(differences, planned.artifacts, arguments.directory), Look::diff);
   Message outdated = outdated_words(differences, planned.artifacts, arguments.directory);
   if (outdated.empty()) return exit_code_of(planned.findings, arguments.fail_on);
   print_difference(arguments, difference, streams);
+  outdated += unknown_words(planned, difference);
   outdated += other_release_words(arguments.directory);
   const std::string variables = typed_options({}, arguments.variables);
   outdated += Message("{}: not up to date; swarmplan plan {}{} -o {} writes it, with --force also over edited files\n",
@@ -140,10 +201,15 @@ ExitCode command(const PlanArguments& arguments, Streams& streams) {
   planner::model::InputFiles inputs = input_files(read, arguments.variables, {}, bounds_of(arguments.root));
   inputs.typed.variables = typed_options({}, arguments.variables);
   inputs.spec_from_plan = spec_folder_from(arguments.directory, arguments.spec);
+  locate_env_files(arguments.spec, inputs);
   const int columns = streams.columns_out.value_or(planner::text::kPageWidth);
   const std::string details = (fs::path(arguments.directory) / "report.txt").string();
   planner::pipeline::Planned planned = planner::pipeline::plan(text, file, inputs, {columns, details});
   read[file] = text;
+  if (const auto is_current = arguments.check ? check_by_record(arguments, file, inputs.read, streams) : std::nullopt) {
+    if (!*is_current) return ExitCode::check_failed;
+    return planned.valid ? exit_code_of(planned.findings, arguments.fail_on) : ExitCode::done;
+  }
   if (!planned.valid) return report_invalid(planned.findings, read, streams);
   const std::vector<std::string> left_out = files_to_leave_out(arguments, planned, streams);
   if (!left_out.empty()) planned = planner::pipeline::plan(text, file, inputs, {columns, details}, left_out);
@@ -151,8 +217,7 @@ ExitCode command(const PlanArguments& arguments, Streams& streams) {
   const PlanDifference difference = difference_of(arguments, planned, columns);
   if (arguments.check) return check(arguments, planned, difference, streams);
   if (arguments.diff)  // first, for it shows the edit for which a file is refused
-    print(streams,
-          diff_of(compare_artifacts(arguments.directory, planned.artifacts), planned.artifacts, arguments.directory),
+    print(streams, diff_of(differences_in(arguments.directory, planned), planned.artifacts, arguments.directory),
           Look::diff);
   Written written = write_artifacts(arguments.directory, planned.artifacts, arguments.force,
                                     spec_from(inputs.spec_from_plan, arguments.spec));
@@ -160,6 +225,8 @@ ExitCode command(const PlanArguments& arguments, Streams& streams) {
   if (written.recovered) tell_of_undoing(arguments.directory, streams);
   Message notes = left_out_words(left_out, arguments.directory);
   notes += dropped_words(written, arguments.directory);
+  notes += unknown_words(planned, difference);
+  notes += password_words(written, planned.artifacts, arguments.directory);
   if (!difference.text.empty() &&
       std::ranges::count(planned.findings, planner::text::Severity::error, &planner::text::Finding::severity) > 0)
     notes += Message("Fix the errors of this plan before you deploy: swarmplan lint {}\n", file);

@@ -159,17 +159,19 @@ planner::model::InputFiles input_files(planner::text::Sources& read, const Varia
   result.places.read = result.read;
   result.size = [bounds](const std::string& path) { return size_of(path, bounds); };
   if (arguments.env_files.empty() && !arguments.from_environment) return result;
-  planner::model::Variables& variables = result.variables.emplace();
   const planner::model::Variables own = arguments.from_environment ? environment() : planner::model::Variables();
+  planner::model::EnvValues values{own};
   std::istringstream nothing;
   for (const std::string& file : arguments.env_files) {
     const std::string text = open_input(file, nothing).text;
-    const std::string wrong = planner::compose::add_variables(text, variables, own);
+    const std::string wrong = planner::compose::add_variables(text, values, own);
+    result.env_files.push_back({file, text});
     if (wrong.empty()) continue;
     require_kind(file, text, planner::intake::Wanted::variables, "--env-file");
     throw Error(ExitCode::bad_input, file + ": " + wrong + (wrong.ends_with("UTF-8") ? "; save it as UTF-8" : ""));
   }
-  for (const auto& [name, value] : own) variables[name] = value;
+  result.variables = std::move(values.known);
+  result.lacks_values = !values.unresolved.empty();
   return result;
 }
 

@@ -23,8 +23,15 @@ namespace {
 
 namespace fs = std::filesystem;
 
+/// A checkout may have CRLF line ends, which no file of a plan has.
+std::optional<std::string> text_of_plan_file(const fs::path& path) {
+  std::optional<std::string> content = content_of(path);
+  if (content) std::erase(*content, '\r');
+  return content;
+}
+
 Manifest manifest_in(const fs::path& directory) {
-  return read_manifest(content_of(directory / kManifestFile).value_or(""));
+  return read_manifest(text_of_plan_file(directory / kManifestFile).value_or(""));
 }
 
 /// Anybody can compute a hash, so the file must say so too.
@@ -32,13 +39,17 @@ bool is_from_plan(const std::string& name, const std::string& content, const std
   return planner::text::sha1_of(content) == hash && planner::pipeline::has_plan_head(name, content);
 }
 
-/// Whether the file in the artifact's place is the artifact, or an earlier one, edited or not.
-bool began_as_artifact(const fs::path& directory, const planner::model::Artifact& artifact) {
-  const std::optional<std::string> content = content_of(directory / artifact.path);
+/// Whether the file in the artifact's place is the artifact, or an earlier one, edited or not. Beside the plan of an
+/// early release, the user may have saved the output of `machines`, which only `force` replaces.
+bool began_as_artifact(const fs::path& directory, const planner::model::Artifact& artifact, bool force) {
+  const std::optional<std::string> content = text_of_plan_file(directory / artifact.path);
   if (!content) return false;
   if (*content == artifact.content) return true;
-  return manifest_in(directory).files.contains(artifact.path) &&
-         planner::pipeline::has_plan_head(artifact.path, *content);
+  const Manifest manifest = manifest_in(directory);
+  const bool is_beside_plan = look_at(directory / "NEXT.md").has_value();
+  return planner::pipeline::has_plan_head(artifact.path, *content) &&
+         (force || artifact.executable || manifest.files.contains(artifact.path) ||
+          (manifest.files.empty() && is_beside_plan));
 }
 
 /// `--force` replaces files, but never folders.
@@ -65,11 +76,18 @@ void refuse_strangers(const fs::path& directory, std::span<const planner::model:
   for (const planner::model::Artifact& artifact : artifacts) {
     const fs::path path = directory / artifact.path;
     if (!look_at(path)) continue;
-    const std::optional<std::string> content = content_of(path);
+    const std::optional<std::string> content = text_of_plan_file(path);
     if (content && *content == artifact.content) continue;
     const auto known = manifest.files.find(artifact.path);
     const bool listed = content && known != manifest.files.end() && known->second == planner::text::sha1_of(*content);
-    if (listed && planner::pipeline::has_plan_head(artifact.path, *content)) continue;
+    const bool is_ours = content && planner::pipeline::has_plan_head(artifact.path, *content);
+    if (listed && is_ours) continue;
+    if (is_ours && known == manifest.files.end())
+      throw Error(
+          ExitCode::machine,
+          fmt::format("{}: is from an earlier plan, but {} {}, so it may have been edited; replace it with "
+                      "--force. Nothing was written",
+                      path.string(), kManifestFile, manifest.files.empty() ? "is missing" : "does not list it"));
     throw Error(ExitCode::machine,
                 fmt::format("{}: {}; move it away, choose another folder with -o, or use --force. Nothing was written",
                             path.string(),
@@ -85,7 +103,7 @@ void compare_leftovers(const fs::path& directory, std::span<const planner::model
   for (const auto& [name, hash] : manifest.files) {
     if (!planner::pipeline::is_plan_file(name)) continue;
     if (std::ranges::find(artifacts, name, &planner::model::Artifact::path) != artifacts.end()) continue;
-    const std::optional<std::string> content = content_of(directory / name);
+    const std::optional<std::string> content = text_of_plan_file(directory / name);
     if (content && is_from_plan(name, *content, hash))
       written.removed.push_back(name);
     else if (content)
@@ -125,19 +143,33 @@ std::vector<std::string> files_of_plan(const std::string& directory) {
   std::vector<std::string> names;
   for (const auto& [name, hash] : manifest_in(directory).files)
     if (const auto content =
-            planner::pipeline::is_plan_file(name) ? content_of(fs::path(directory) / name) : std::nullopt;
+            planner::pipeline::is_plan_file(name) ? text_of_plan_file(fs::path(directory) / name) : std::nullopt;
         content && is_from_plan(name, *content, hash))
       names.push_back(name);
   return names;
 }
 
+std::optional<std::vector<std::string>> edited_files_of_plan(const std::string& directory) {
+  Manifest manifest = manifest_in(directory);
+  if (manifest.release != SWARMPLAN_VERSION) return std::nullopt;
+  for (const std::string& name : files_of_plan(directory)) manifest.files.erase(name);
+  std::vector<std::string> names;
+  for (const auto& [name, hash] : manifest.files) names.push_back(name);
+  return names;
+}
+
 std::map<std::string, std::string> read_plan(const std::string& directory) {
   std::map<std::string, std::string> files;
-  for (const auto& [name, hash] : manifest_in(directory).files)
-    if (auto content = planner::pipeline::is_plan_file(name) ? content_of(fs::path(directory) / name) : std::nullopt) {
-      std::erase(*content, '\r');
-      if (planner::pipeline::has_plan_head(name, *content)) files.emplace(name, std::move(*content));
+  for (const std::string folder : {"", "stacks/"}) {
+    std::error_code failed;
+    for (fs::directory_iterator entry(fs::path(directory) / folder, failed), end; !failed && entry != end;
+         entry.increment(failed)) {
+      const std::string name = folder + entry->path().filename().string();
+      auto content = planner::pipeline::is_plan_file(name) ? text_of_plan_file(entry->path()) : std::nullopt;
+      if (content && planner::pipeline::has_plan_head(name, *content)) files.emplace(name, std::move(*content));
     }
+  }
+  if (!files.contains("NEXT.md") && manifest_in(directory).files.empty()) return {};  // Other commands printed them.
   return files;
 }
 
@@ -150,13 +182,13 @@ Message other_release_words(const std::string& directory) {
 }
 
 std::vector<std::string> names_taken_by_user(const std::string& directory,
-                                             std::span<const planner::model::Artifact> artifacts) {
+                                             std::span<const planner::model::Artifact> artifacts, bool force) {
   std::vector<std::string> names;
   for (const planner::model::Artifact& artifact : artifacts) {
     if (!planner::pipeline::is_later_plan_file(artifact.path)) continue;
     const std::optional<struct stat> info = look_at(fs::path(directory) / artifact.path);
     if (!info) continue;
-    if (S_ISDIR(info->st_mode) || !began_as_artifact(directory, artifact)) names.push_back(artifact.path);
+    if (S_ISDIR(info->st_mode) || !began_as_artifact(directory, artifact, force)) names.push_back(artifact.path);
   }
   return names;
 }
@@ -164,7 +196,14 @@ std::vector<std::string> names_taken_by_user(const std::string& directory,
 bool undo_interrupted_run(const std::string& directory) { return Transaction(directory).recovered(); }
 
 Written compare_artifacts(const std::string& directory, std::span<const planner::model::Artifact> artifacts) {
-  return compare(directory, artifacts, manifest_in(directory));
+  Written differences = compare(directory, artifacts, manifest_in(directory));
+  std::erase_if(differences.changed, [&](Difference& each) {
+    const auto artifact = std::ranges::find(artifacts, each.path, &planner::model::Artifact::path);
+    if (!each.before) return false;
+    each.has_crlf = std::erase(*each.before, '\r') > 0;
+    return !artifact->executable && each.before == artifact->content;
+  });
+  return differences;
 }
 
 Written write_artifacts(const std::string& directory, std::span<const planner::model::Artifact> artifacts, bool force,

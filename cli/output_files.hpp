@@ -18,6 +18,7 @@ struct Difference {
   std::string path;                   // relative to the folder
   std::optional<std::string> before;  // none: there was no readable file
   bool was_secret = false;            // its owner alone could read it, though others may read the manifest
+  bool has_crlf = false;              // `compare_artifacts` has taken that out of `before`
 };
 
 struct Written {
@@ -31,12 +32,13 @@ struct Written {
 /// The artifacts that a plan must leave out: later releases added them, and the folder has something else of that name,
 /// which swarmplan did not write. Writes nothing.
 std::vector<std::string> names_taken_by_user(const std::string& directory,
-                                             std::span<const planner::model::Artifact> artifacts);
+                                             std::span<const planner::model::Artifact> artifacts, bool force = false);
 
 /// Undoes the changes of a run that was interrupted. Returns whether there was one.
 bool undo_interrupted_run(const std::string& directory);
 
-/// Returns what `write_artifacts` would do. Writes nothing and refuses nothing.
+/// Returns what `write_artifacts` would do, apart from line ends and permissions that harm nothing in a clone. Writes
+/// nothing and refuses nothing.
 Written compare_artifacts(const std::string& directory, std::span<const planner::model::Artifact> artifacts);
 
 /// Writes every artifact into `directory` and creates it if necessary. Overwrites files that were edited, or that
@@ -49,6 +51,9 @@ Written write_artifacts(const std::string& directory, std::span<const planner::m
 /// The files in the folder that `write_artifacts` wrote and nobody has edited since, relative to it.
 std::vector<std::string> files_of_plan(const std::string& directory);
 
+/// The other files that it wrote, which are edited or gone. Returns nullopt without a manifest of this release.
+std::optional<std::vector<std::string>> edited_files_of_plan(const std::string& directory);
+
 /// The texts of the plan in the folder by their paths in it, whether they were edited or not.
 std::map<std::string, std::string> read_plan(const std::string& directory);
 
@@ -57,6 +62,10 @@ Message other_release_words(const std::string& directory);
 
 /// One line: what was written, and which file to read next. `is_change`: it differs from an earlier plan of a Swarm.
 Message written_words(const Written& written, const std::string& directory, bool is_change = false);
+
+/// A note for each written file that has passwords.
+Message password_words(const Written& written, std::span<const planner::model::Artifact> artifacts,
+                       const std::string& directory);
 
 /// A line for each file that the plan no longer has.
 Message dropped_words(const Written& written, const std::string& directory);

@@ -2,9 +2,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 
 #include "cli/output_files.hpp"
 #include "planner/base/text/line_changes.hpp"
+#include "planner/base/text/terminal_text.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/base/text/wording.hpp"
 
@@ -34,6 +36,26 @@ Message dropped_words(const Written& written, const std::string& directory) {
   return text;
 }
 
+Message password_words(const Written& written, Artifacts artifacts, const std::string& directory) {
+  constexpr std::size_t kNamed = 2;
+  std::vector<std::string> files;
+  std::set<std::string> names;
+  for (const planner::model::Artifact& each : artifacts) {
+    if (each.passwords.empty() || std::ranges::count(written.changed, each.path, &Difference::path) == 0) continue;
+    files.push_back(directory + "/" + each.path);
+    names.insert(each.passwords.begin(), each.passwords.end());
+  }
+  if (files.empty()) return {};
+  Message text;
+  for (const std::string& line :
+       planner::text::wrap(fmt::format("note: do not commit {}: {} the password in {}.",
+                                       planner::text::folded(files, kNamed), files.size() == 1 ? "it has" : "they have",
+                                       planner::text::folded({names.begin(), names.end()}, kNamed)),
+                           planner::text::kPageWidth))
+    text += Message("{}\n", line);
+  return text;
+}
+
 Message written_words(const Written& written, const std::string& directory, bool is_change) {
   constexpr std::size_t kFilesNamed = 3;
   const std::size_t all = written.changed.size() + written.unchanged.size();
@@ -56,7 +78,7 @@ Message outdated_words(const Written& differences, Artifacts artifacts, const st
     const std::string lines = each.before ? lines_of(each, new_content(artifacts, each)) : "";
     text += Message("{}/{}: {}\n", directory, each.path,
                     !each.before    ? "missing"
-                    : lines.empty() ? "other permissions"
+                    : lines.empty() ? (each.has_crlf ? "has CRLF line ends, so it does not run" : "other permissions")
                                     : lines + (lines == "1 line" ? " differs" : " differ"));
   }
   for (const std::string& name : differences.removed)

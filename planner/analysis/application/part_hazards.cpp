@@ -27,7 +27,7 @@ std::set<std::string_view> used_inside(const model::Cluster& cluster) {
 /// containers.
 bool has_public_route(const model::Service& service) {
   const auto is_route = [](const model::Pair& pair) {
-    return (catalogue::label_names_hosts(*pair.name) || pair.name == "VIRTUAL_HOST") &&
+    return (catalogue::label_names_hosts(*pair.name) || (pair.name == "VIRTUAL_HOST" && pair.has_value())) &&
            pair.value->find("localhost") == std::string::npos;
   };
   return std::ranges::any_of(service.labels, is_route) || std::ranges::any_of(service.env, is_route) ||

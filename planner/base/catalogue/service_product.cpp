@@ -77,7 +77,8 @@ bool is_named_after(const Product& database, const NameWords& image) {
 /// Returns true if the service is given the address of a server, or has a web port or an HTTP route.
 bool looks_like_application(const model::Service& service) {
   const auto names_server = [](const model::Pair& variable) {
-    return any_among(words_in_name(*variable.name), " host hostname addr url uri dsn server ") &&
+    return variable.has_value() &&
+           any_among(words_in_name(*variable.name), " host hostname addr url uri dsn server ") &&
            variable.name != "POSTGRES_HOST_AUTH_METHOD" && variable.name != "MYSQL_ROOT_HOST";
   };
   const auto is_web = [](const model::PortMapping& port) {

@@ -150,6 +150,7 @@ bool EnvReader::bare_value(EnvLine line, std::string_view written) {
   const std::string_view rest = rest_of_line();
   at_ += rest.size();
   const std::string_view value = trimmed_right(rest.substr(0, rest.find(" #")));
+  line.written = value;
   line.value = as_template(value);
   if (written.ends_with('\r')) written.remove_suffix(1);
   line.reads_otherwise = line.reads_otherwise || value != written || value.find('$') != std::string_view::npos;
@@ -172,7 +173,8 @@ bool EnvReader::quoted_value(EnvLine line, char quote) {
   ++at_;
   skip(kBlanks);
   if (!ended() && text_[at_] != '\n' && text_[at_] != '#') return trouble(line_, "has text after the closing quote");
-  line.value = quote == '"' ? as_template(unescaped(value)) : escape_dollars(value);
+  if (quote == '"') line.written = unescaped(value);
+  line.value = quote == '"' ? as_template(line.written) : escape_dollars(value);
   line.reads_otherwise = true;
   return keep(std::move(line));
 }

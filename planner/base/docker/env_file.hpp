@@ -18,6 +18,7 @@ struct EnvLine {
   std::string name;
   std::optional<std::string> value;  // a template in Compose's grammar; nullopt if there is only a name
   bool reads_otherwise = false;      // deploy would give the container a different text
+  std::string written = {};          // `value` before its lone dollars are doubled; empty if it is literal
 };
 
 struct EnvTrouble {

@@ -5,8 +5,10 @@
 #include <array>
 #include <optional>
 
+#include "planner/base/docker/template.hpp"
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/text/ascii.hpp"
+#include "planner/base/text/word_list.hpp"
 
 namespace planner::docker {
 namespace {
@@ -87,11 +89,21 @@ std::vector<std::size_t> hash_at(std::string_view text, std::size_t at) {
 
 }  // namespace
 
-bool holds_password(std::string_view name, std::string_view value) {
-  if (has_url_with_password(value)) return true;
+bool is_password_name(std::string_view name) {
   const std::string low = text::lower_case(name);
   return std::ranges::any_of(kEnds, [&](std::string_view end) { return low.ends_with(end); }) &&
-         !low.ends_with("proxy_pass") && is_known_now(value) && !value.starts_with('/') &&
+         !low.ends_with("proxy_pass");
+}
+
+bool may_hold_secret(std::string_view path) {
+  return std::ranges::any_of(split_template(path, '.'), [](const std::string& key) {
+    return text::is_listed(key, " command driver_opts entrypoint environment healthcheck labels logging ");
+  });
+}
+
+bool holds_password(std::string_view name, std::string_view value) {
+  if (has_url_with_password(value)) return true;
+  return is_password_name(name) && is_known_now(value) && !value.starts_with('/') &&
          std::ranges::find(kSwitches, text::lower_case(value)) == kSwitches.end();
 }
 

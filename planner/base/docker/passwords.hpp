@@ -10,6 +10,12 @@ namespace planner::docker {
 /// A URL with a password counts under any name.
 bool holds_password(std::string_view name, std::string_view value);
 
+/// Whether `name` ends like a password, token or key.
+bool is_password_name(std::string_view name);
+
+/// Whether a key on the path, such as "services.web.command", is one in which people write secrets.
+bool may_hold_secret(std::string_view path);
+
 // Hashes of passwords as htpasswd, mkpasswd and their kin print them: $apr1$SALT$HASH. Their dollar signs look like
 // variables of a stack file.
 

@@ -16,6 +16,7 @@ constexpr int kDeepest = 20;
 
 struct TemplateReader {
   std::string_view text;
+  WordEnd end;
   std::size_t at = 0;
   bool too_deep = false;
   std::set<std::size_t> literal_words = {};  // where they begin; reading them again doubles the work each time
@@ -92,8 +93,11 @@ std::optional<Template> TemplateReader::parts(int depth) {
   const auto flush = [&] {
     if (!literal.empty()) result.push_back({std::exchange(literal, {}), {}, {}, {}});
   };
-  while (at < text.size() && (depth == 0 || text[at] != '}')) {
+  int open_braces = 0;
+  while (at < text.size() && (depth == 0 || text[at] != '}' || open_braces > 0)) {
     if (text[at] != '$') {
+      if (end == WordEnd::matching_brace && is_at('{')) ++open_braces;
+      if (is_at('}')) --open_braces;
       literal += text[at++];
       continue;
     }
@@ -221,9 +225,27 @@ void evaluate_into(const Template& parts, const model::Variables& variables, Eva
 
 }  // namespace
 
-std::optional<Template> parse_template(std::string_view text) {
-  TemplateReader reader{text};
-  return reader.parts(0);
+std::optional<Template> parse_template(std::string_view text, WordEnd end) {
+  TemplateReader reader{text, end};
+  std::optional<Template> parts = reader.parts(0);
+  return parts || end == WordEnd::first_brace ? std::move(parts) : parse_template(text);
+}
+
+std::string print_template(const Template& parts) {
+  std::string text;
+  for (const TemplatePart& part : parts)
+    text += part.name.empty() ? escape_dollars(part.text)
+                              : "${" + part.name + part.operation + print_template(part.word) + "}";
+  return text;
+}
+
+model::VariableNames names_in(const Template& parts) {
+  model::VariableNames names;
+  for (const TemplatePart& part : parts) {
+    if (!part.name.empty()) names.insert(part.name);
+    names.merge(names_in(part.word));
+  }
+  return names;
 }
 
 bool holds_variable(const Template& parts) {

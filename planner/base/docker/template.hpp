@@ -25,9 +25,18 @@ struct TemplatePart {
 };
 using Template = std::vector<TemplatePart>;
 
+/// Says where a word ends. Compose counts the braces in it, as in ${NAME:-{"a": 1}}.
+enum class WordEnd { first_brace, matching_brace };
+
 /// Returns nullopt if malformed: a $ without a name, a ${ without }, or words nested more than 20 deep. A word that is
 /// no template is literal up to the first }.
-std::optional<Template> parse_template(std::string_view text);
+std::optional<Template> parse_template(std::string_view text, WordEnd end = WordEnd::first_brace);
+
+/// Returns the text in the grammar of Compose, with each variable in braces.
+std::string print_template(const Template& parts);
+
+/// Returns the names of all variables, also of those in words.
+model::VariableNames names_in(const Template& parts);
 
 bool holds_variable(const Template& parts);
 
@@ -71,6 +80,8 @@ struct Evaluated {
   std::string missing;             // a required variable that is not set
   std::string message;             // the file's error message for it
   std::vector<std::string> unset;  // variables without value or default, which become empty
+
+  bool is_complete() const { return missing.empty() && unset.empty(); }
 };
 Evaluated evaluate(const Template& parts, const model::Variables& variables);
 

@@ -1,5 +1,6 @@
 #pragma once
 // Variables in a stack file (`$NAME`, `${NAME}`, `${NAME:-word}`) as docker stack deploy reads them.
+#include <algorithm>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -11,6 +12,10 @@ namespace planner::docker {
 
 constexpr bool in_variable(char c) { return text::is_ascii_alnum(c) || c == '_'; }
 constexpr bool begins_variable(char c) { return in_variable(c) && !text::is_digit(c); }
+
+inline bool is_variable_name(std::string_view name) {
+  return !name.empty() && begins_variable(name.front()) && std::ranges::all_of(name, in_variable);
+}
 
 struct VariableUse {
   std::size_t at = 0;  // position of the dollar sign

@@ -3,15 +3,31 @@
 
 #include <boost/graph/adjacency_list.hpp>
 #include <boost/graph/depth_first_search.hpp>
+#include <boost/graph/strong_components.hpp>
 #include <cstddef>
 
 namespace planner::graph {
 
-std::vector<int> forward_order(const Graph& graph) {
-  const auto count = static_cast<std::size_t>(graph.vertices);
-  boost::adjacency_list<boost::vecS, boost::vecS, boost::directedS> directed(count);
+namespace {
+
+auto directed_graph_of(const Graph& graph) {
+  boost::adjacency_list<boost::vecS, boost::vecS, boost::directedS> directed(static_cast<std::size_t>(graph.vertices));
   for (const auto& [from, to] : graph.edges)
     boost::add_edge(static_cast<std::size_t>(from), static_cast<std::size_t>(to), directed);
+  return directed;
+}
+
+}  // namespace
+
+std::vector<int> strong_components(const Graph& graph) {
+  std::vector<int> component(static_cast<std::size_t>(graph.vertices));
+  boost::strong_components(directed_graph_of(graph), component.data());
+  return component;
+}
+
+std::vector<int> forward_order(const Graph& graph) {
+  const auto count = static_cast<std::size_t>(graph.vertices);
+  const auto directed = directed_graph_of(graph);
   std::vector<std::size_t> finished(count);
   std::vector<boost::default_color_type> colours(count);
   std::size_t time = 0;

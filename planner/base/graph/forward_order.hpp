@@ -12,4 +12,7 @@ namespace planner::graph {
 /// the edges 0->2, 2->1 and 1->2 give 0, 2, 1. The search takes linear time and does not recurse.
 std::vector<int> forward_order(const Graph& graph);
 
+/// Returns a number for each vertex. Two vertices have the same one if each can reach the other.
+std::vector<int> strong_components(const Graph& graph);
+
 }  // namespace planner::graph

@@ -30,7 +30,10 @@ Cluster with_one_stack(const Cluster& cluster, const StackSource& stack) {
   derived.shared = cluster.shared;
   derived.allowances = cluster.allowances;
   derived.compose_source = cluster.compose_source;
-  derived.stacks.push_back({.name = stack.name, .of_cluster = stack.of_cluster, .input = stack.input});
+  derived.stacks.push_back({.name = stack.name,
+                            .of_cluster = stack.of_cluster,
+                            .variables_at_deploy = stack.variables_at_deploy,
+                            .input = stack.input});
   for (const std::size_t file : stack.files) {
     derived.stacks.front().files.push_back(derived.compose.size());
     derived.compose.push_back({cluster.compose[file].name, cluster.compose[file].where});

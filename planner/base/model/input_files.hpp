@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "planner/base/model/stack_variables.hpp"
 #include "planner/base/text/finding.hpp"
 
 namespace planner::model {
@@ -49,7 +50,12 @@ struct FileFound {
 /// Looks for a file, and does not open it.
 using FileSize = std::function<FileFound(const std::string& path)>;
 
-using Variables = std::map<std::string, std::string, std::less<>>;
+/// A file of --env-file.
+struct GivenEnvFile {
+  std::string name;  // for messages
+  std::string text;
+  std::string from_spec = {};  // Its path, for the plan. It is empty for a pipe, which cannot be read again.
+};
 
 /// A stack file that the user names on the command line.
 struct GivenStack {
@@ -85,6 +91,9 @@ struct InputFiles {
   bool hides_secrets = false;   // variables get no value in the keys that may hold a secret
   bool stacks_guessed = false;  // as StackSource::guessed
   bool part_of_stack = false;   // another file may define the volumes, networks, secrets and configs of `stacks`
+  std::vector<GivenEnvFile> env_files = {};  // `variables` has their values, and those of --interpolate
+  bool lacks_values = false;                 // a line of those files uses a variable without a value
+  bool for_deploy = false;                   // the stacks are to be written, which needs StackInput::fixed and ::open
 };
 
 }  // namespace planner::model

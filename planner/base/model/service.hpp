@@ -16,6 +16,9 @@ namespace planner::model {
 /// An environment variable, a label or an option. The value is missing if only the name is given.
 struct Pair {
   Text name{}, value{};
+
+  /// A variable that is only named, or is empty, shows nothing about its service.
+  bool has_value() const { return !value->empty() || value.withheld; }
 };
 
 struct PortMapping {

@@ -34,6 +34,14 @@ struct StackInput {
   bool others_stay_open = false;
   /// One of StackSource::env_files is not there.
   bool lacks_env_file = false;
+  std::vector<EnvSource> env_files = {};
+  /// These variables have their values from --interpolate or a pipe.
+  VariableNames from_shell = {};
+  /// The stack uses these variables of env files, whose values are not known.
+  UnresolvedLines unresolved = {};
+  FixedInput fixed = {};
+  /// With `variables = "deploy"`, the plan writes this content. Its variables have the grammar of Compose.
+  std::optional<StackContent> open = {};
 };
 
 /// This name stands for that of a stack which the input does not show.
@@ -51,6 +59,7 @@ struct StackSource {
   bool given = false;       // The command line names its files, which take the place of the layout's own services.
   bool guessed = false;     // Its files were found in a folder, so it may not run beside the other stacks.
   bool optional = false;
+  bool variables_at_deploy = false;  // The spec says `variables = "deploy"`.
   std::vector<std::string> after = {};
   std::vector<std::size_t> files = {};  // The indices refer to Cluster::compose.
   std::vector<ComposeFile> env_files = {};

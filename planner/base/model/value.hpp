@@ -52,6 +52,7 @@ class Value {
 
   std::string written;  // The text has the syntax of a stack file. It may be empty for a fixed value.
   text::SourceRange where;
+  bool withheld = false;  // A snapshot has left the value out, so it only seems empty.
 
  private:
   T value_{};

@@ -66,10 +66,11 @@ std::string judged_as(const model::Cluster& cluster) {
 
 stackfile::StackReading read_files(const text::Sources& sources, const std::vector<std::string>& files,
                                    const model::InputFiles& inputs) {
-  if (files.size() > 1) return pipeline::merge_stacks(sources, files, inputs.variables);
+  if (files.size() > 1)
+    return pipeline::merge_stacks(sources, files, inputs.variables, pipeline::MergedBy::deploy, inputs.lacks_values);
   stackfile::StackReading reading = stackfile::read_stack_file(sources.at(files.front()), files.front());
   if (!reading.stack || !inputs.variables) return reading;
-  return pipeline::with_values(std::move(*reading.stack), *inputs.variables);
+  return pipeline::with_values(std::move(*reading.stack), *inputs.variables, inputs.lacks_values);
 }
 
 /// Docker may accept a stack that swarmplan cannot judge as a whole, so only the rules on files decide whether it

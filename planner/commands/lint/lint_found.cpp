@@ -105,7 +105,8 @@ struct FolderReader {
     }
     words[name].words = (compose ? "a compose file: " : "a stack file: ") + recognized.why;
     if (compose) linted.as_compose.insert(name);
-    if (!compose && inputs.variables) reading = pipeline::with_values(std::move(*reading.stack), *inputs.variables);
+    if (!compose && inputs.variables)
+      reading = pipeline::with_values(std::move(*reading.stack), *inputs.variables, inputs.lacks_values);
     linted.invalid = linted.invalid || !reading.stack;
     if (!reading.stack) return add_to(linted.findings, std::move(reading.findings));
     folders[folder_of(name)].push_back({{name}, std::move(*reading.stack), compose});
@@ -127,7 +128,8 @@ struct FolderReader {
     const bool of_spec = std::ranges::find(used, name) != used.end();
     words[name].words = fmt::format("{}, whose comments name {}", of_spec ? "a compose file of the spec" : "a stack file",
                                     text::enumerate({names.begin() + 1, names.end()}));
-    stackfile::StackReading reading = pipeline::merge_stacks(sources, names, inputs.variables);
+    stackfile::StackReading reading =
+        pipeline::merge_stacks(sources, names, inputs.variables, pipeline::MergedBy::deploy, inputs.lacks_values);
     if (reading.stack && of_spec) {
       reading.stack->file = name;
       of_specs.push_back({names, std::move(*reading.stack), false, true});
@@ -212,8 +214,9 @@ struct FolderReader {
     const std::vector<std::string> both =
         with_needed_recipes({found[base].names.front(), found[more].names.front()}, recipes);
     stackfile::StackReading merged =
-        found[more].compose ? pipeline::merge_stacks(sources, both, std::nullopt, pipeline::MergedBy::compose)
-                            : pipeline::merge_stacks(sources, both, inputs.variables);
+        found[more].compose
+            ? pipeline::merge_stacks(sources, both, std::nullopt, pipeline::MergedBy::compose)
+            : pipeline::merge_stacks(sources, both, inputs.variables, pipeline::MergedBy::deploy, inputs.lacks_values);
     if (!merged.stack) return;
     words.at(both[1]).words += "; merged into " + both[0];
     for (const std::string& recipe : recipes)

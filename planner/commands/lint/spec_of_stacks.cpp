@@ -4,6 +4,8 @@
 
 #include <array>
 
+#include "planner/base/docker/env_file.hpp"
+#include "planner/base/text/path.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/base/text/word_list.hpp"
 #include "planner/commands/pipeline/open_stacks.hpp"
@@ -29,8 +31,9 @@ survive = {{ zone = 1 }}  # the managers keep their quorum if any one zone fails
 [defaults.managers]
 availability = "active"  # the managers run tasks too
 
+[stack]
+variables = "deploy"  # deploy.sh fills in the variables, from the shell or else from a stack's env_file
 # If all nodes mount network storage, name its folder:
-# [stack]
 # shared = "/mnt/shared"
 
 # Each name must be the one that `docker stack ls` shows. Under another name, a stack starts with empty volumes.
@@ -90,10 +93,16 @@ std::string example_zones(const FoundStacks& found, const model::FileLookup& rea
 
 std::string spec_of_stacks(const FoundStacks& found, const model::FileLookup& read) {
   std::string spec = fmt::format(kHeadOfStacks, reference::kStarterSchemaFile);
-  for (const StackFiles& stack : found.stacks)
+  for (const StackFiles& stack : found.stacks) {
     spec += fmt::format(
-        "[stacks.{}]\nfiles = {}\n\n", stack.stack,
+        "[stacks.{}]\nfiles = {}\n", stack.stack,
         stack.files.size() == 1 ? file_edits::toml_texts(stack.files).front() : file_edits::toml_list(stack.files));
+    const std::string env_file = text::folder_of(stack.files.front()) + ".env";
+    if (const std::optional<std::string> values = read(env_file).text;
+        values && !docker::read_env_file(*values).trouble)
+      spec += fmt::format("env_file = {}\n", file_edits::toml_texts({env_file}).front());
+    spec += '\n';
+  }
   for (const auto& [why, files] : found.skipped) {
     spec += fmt::format("# Skipped ({}):\n", why);
     for (const std::string& file : files) spec += fmt::format("#   {}\n", text::visible_text(file));

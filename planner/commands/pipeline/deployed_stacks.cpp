@@ -1,36 +1,135 @@
 #include "planner/commands/pipeline/deployed_stacks.hpp"
 
+#include <algorithm>
+#include <map>
+#include <set>
+
 #include "planner/base/docker/passwords.hpp"
 #include "planner/base/docker/read_value.hpp"
-#include "planner/base/docker/variables.hpp"
-#include "planner/base/model/service_origin.hpp"
+#include "planner/base/docker/template.hpp"
+#include "planner/base/graph/forward_order.hpp"
 #include "planner/base/model/stack_order.hpp"
+#include "planner/base/text/checksums.hpp"
 #include "planner/commands/pipeline/merge_stacks.hpp"
-#include "planner/input/stackfile/read_stack.hpp"
+#include "planner/commands/pipeline/record_services.hpp"
+#include "planner/commands/pipeline/record_settings.hpp"
 #include "planner/output/deployment/listed_stacks.hpp"
 #include "planner/output/deployment/service_files.hpp"
 
 namespace planner::pipeline {
 namespace {
 
-/// The file has the values of the env files already, unless one was absent or the spec itself has variables.
-scripts::DeployedStack planned_stack(const report::Report& report, const model::StackSource& source,
-                                     std::vector<model::Artifact>& artifacts) {
-  const std::string file = deployment::planned_file_of(source);
-  artifacts.push_back({file, deployment::emit_stack_yaml(report), false, has_passwords(report.facts.cluster)});
-  scripts::DeployedStack stack{
-      source.name, false, {file}, {artifacts.back().content}, {}, stackfile::read_stack(report.facts.stack.tree, file)};
-  if ((source.input && source.input->lacks_env_file) || docker::holds_variable(stack.texts.front()))
-    for (const model::ComposeFile& each : source.env_files) stack.env_files.push_back(each.name);
-  if (source.input && source.input->variables)
-    for (const std::string& text : source.input->texts)
-      for (const docker::VariableUse& use : docker::variables_of(text).found)
-        if (source.input->variables->contains(use.name)) stack.fixed_variables.emplace(use.name);
-  return stack;
+using deployment::RecordedStack;
+
+/// Returns the variables whose values the deploy needs.
+model::VariableNames names_at_deploy(const RecordedStack& stack, bool variables_at_deploy) {
+  model::VariableNames names = stack.variables.read;
+  for (const auto& [name, text] : stack.variables.computed) {
+    names.erase(name);
+    names.merge(docker::names_in(docker::parse_template(text).value_or(docker::Template())));
+  }
+  if (variables_at_deploy)
+    for (const model::ServiceEnvFiles& files : stack.fixed.env_files)
+      names.insert(files.used.begin(), files.used.end());
+  return names;
 }
 
-/// A service may crash until what it uses is there. So its stack comes later, unless that makes a cycle.
-std::vector<model::StackSource> after_used_stacks(const model::Cluster& cluster) {
+void record_origins(const model::StackSource& source, RecordedStack& stack) {
+  const model::VariableNames used = names_at_deploy(stack, source.variables_at_deploy);
+  if (used.empty() && stack.fixed.values.empty() && stack.fixed.env_files.empty() && !stack.as_written) return;
+  if (!source.input) {
+    for (const model::ComposeFile& file : source.env_files) stack.env_files.push_back({file.name, false, used});
+    return;
+  }
+  for (const model::EnvSource& file : source.input->env_files) {
+    stack.env_files.push_back({file.path, file.is_option});
+    for (const std::string& name : used)
+      if (!file.names || file.names->contains(name)) stack.env_files.back().gives.insert(name);
+  }
+  // The script cannot read these values again, and a default must not take their place.
+  for (const std::string& name : used)
+    if (source.input->from_shell.contains(name)) stack.variables.required.insert(name);
+}
+
+std::set<std::string> present_env_files(const model::StackInput& input) {
+  std::set<std::string> paths;
+  for (const model::EnvSource& file : input.env_files)
+    if (file.names) paths.insert(file.path);
+  for (const model::ServiceEnvFiles& of_service : input.fixed.env_files)
+    for (const model::ServiceEnvFiles::File& file : of_service.files)
+      if (file.present) paths.insert(file.path);
+  return paths;
+}
+
+/// Returns the bytes of a file, as deploy.sh sees them.
+std::optional<std::string> bytes_of(const model::FileLookup& read, const std::string& path) {
+  model::FileReading reading = read ? read(path) : model::FileReading();
+  return reading.saved ? std::move(reading.saved) : std::move(reading.text);
+}
+
+class StackRecorder {
+ public:
+  StackRecorder(const report::Report& report, const model::FileLookup& read, std::vector<model::Artifact>& artifacts)
+      : services(report.facts), report_(report), read_(read), artifacts_(artifacts) {}
+
+  void add_source(const std::string& path, std::vector<deployment::RecordedSource>& sources) const {
+    if (const std::optional<std::string> bytes = bytes_of(read_, path))
+      sources.push_back({path, text::source_checksum(*bytes)});
+  }
+
+  RecordedStack record(const model::StackSource& source) {
+    RecordedStack stack{source.name, source.as_written};
+    for (const std::size_t file : source.files) add_source(report_.facts.cluster.compose[file].name, stack.sources);
+    if (source.as_written)
+      record_own_files(source, stack);
+    else if (source.content)
+      record_planned_file(deployment::report_on_stack(report_, source), source, stack);
+    else
+      record_planned_file(report_, source, stack);
+    record_origins(source, stack);
+    if (source.input) stack.read_env_files = present_env_files(*source.input);
+    return stack;
+  }
+
+  ServiceRecorder services;
+
+ private:
+  void record_planned_file(const report::Report& report, const model::StackSource& source, RecordedStack& stack) {
+    const std::string file = deployment::planned_file_of(source);
+    artifacts_.push_back(file_of_services(report.facts.cluster, file, deployment::emit_stack_yaml(report)));
+    deployment::WrittenStack written = deployment::written_stack(report.facts);
+    stack.files = {file};
+    stack.checksum = text::source_checksum(artifacts_.back().content, text::ImageLines::ignored);
+    stack.variables = std::move(written.variables);
+    stack.fixed = deployment::input_of(report.facts).fixed;
+    services.add(stackfile::read_stack(std::move(written.tree), file), {}, stack);
+  }
+
+  void record_own_files(const model::StackSource& source, RecordedStack& stack) {
+    text::Sources texts;
+    for (const std::size_t file : source.files) {
+      const std::string &name = report_.facts.cluster.compose[file].name,
+                        &text = source.input->texts[stack.files.size()];
+      texts[name] = text;
+      stack.files.push_back(name);
+      stack.checksum += text::source_checksum(bytes_of(read_, name).value_or(text), text::ImageLines::ignored);
+    }
+    const stackfile::StackFile written = merge_stacks(texts, stack.files, std::nullopt).stack.value();
+    const model::Variables none, &values = source.input->variables ? *source.input->variables : none;
+    stack.variables = deployment::variables_in_stack(written.root);
+    services.add(written, values, stack);
+    for (std::size_t i = 0; i < stack.services.size(); ++i)
+      stack.services[i].settings = settings_to_compare(stackfile::written_services(written)[i].value,
+                                                       source.variables_at_deploy ? none : values);
+  }
+
+  const report::Report& report_;
+  const model::FileLookup& read_;
+  std::vector<model::Artifact>& artifacts_;
+};
+
+/// Maps each stack to the other stacks whose services it uses.
+std::map<std::string, std::set<std::string>> used_stacks(const model::Cluster& cluster) {
   std::map<std::string, std::string> stack_of;
   for (std::size_t i = 0; i < cluster.roles.size(); ++i)
     stack_of[cluster.services[i].declared_name()] = cluster.roles[i].stack;
@@ -39,48 +138,62 @@ std::vector<model::StackSource> after_used_stacks(const model::Cluster& cluster)
     for (const std::string& name : role.uses)
       if (stack_of.contains(name) && stack_of.at(name) != role.stack && !role.proxy)
         used[role.stack].insert(stack_of.at(name));
-  std::vector<model::StackSource> stacks = cluster.stacks;
-  for (model::StackSource& stack : stacks)
-    stack.after.insert(stack.after.end(), used[stack.name].begin(), used[stack.name].end());
-  return model::deploy_order(stacks).cycle ? cluster.stacks : stacks;
-}
-
-scripts::DeployedStack own_stack(const model::Cluster& cluster, const model::StackSource& source) {
-  scripts::DeployedStack stack{source.name, true, {}, source.input->texts, {}, {}};
-  text::Sources sources;
-  for (const std::size_t file : source.files) {
-    sources[cluster.compose[file].name] = stack.texts[stack.files.size()];
-    stack.files.push_back(cluster.compose[file].name);
-  }
-  for (const model::ComposeFile& each : source.env_files) stack.env_files.push_back(each.name);
-  stack.content = merge_stacks(sources, stack.files, std::nullopt).stack.value();
-  return stack;
+  return used;
 }
 
 }  // namespace
 
-bool has_passwords(const model::Cluster& cluster) {
-  for (const model::Service& service : cluster.services)
-    for (const auto& [name, value] : service.env)
-      if (docker::holds_password(*name, docker::written_text(value))) return true;
-  return cluster.has_env_values || !cluster.env_passwords.empty();
+model::Artifact file_of_services(const model::Cluster& cluster, std::string path, std::string content) {
+  model::Artifact file{std::move(path), std::move(content)};
+  const auto add_passwords = [&](const std::vector<model::Service>& services) {
+    for (const model::Service& service : services)
+      for (const auto& [name, value] : service.env)
+        if (docker::holds_password(*name, docker::written_text(value))) file.passwords.insert(*name);
+  };
+  if (std::ranges::none_of(cluster.stacks, &model::StackSource::variables_at_deploy)) add_passwords(cluster.services);
+  for (const model::StackSource& stack : cluster.stacks)
+    if (stack.input && stack.input->open) add_passwords(stack.input->open->services);
+  for (const model::EnvPassword& each : cluster.env_passwords) file.passwords.insert(each.name);
+  file.secret = cluster.has_env_values || !file.passwords.empty();
+  return file;
 }
 
-std::vector<scripts::DeployedStack> deployed_stacks(const report::Report& report,
-                                                    std::vector<model::Artifact>& artifacts) {
+// A service may crash until what it uses is there. So its stack comes later, unless the two lie on one cycle.
+std::vector<model::StackSource> stacks_in_order(const model::Cluster& cluster) {
+  std::vector<model::StackSource> stacks = cluster.stacks, ordered;
+  std::map<std::string, std::set<std::string>> used = used_stacks(cluster);
+  std::map<std::string, std::size_t> index;
+  for (std::size_t i = 0; i < stacks.size(); ++i) index[stacks[i].name] = i;
+  graph::Graph waits{static_cast<int>(stacks.size()), {}};
+  for (const model::StackSource& stack : stacks) {
+    std::set<std::string> earlier = used[stack.name];
+    earlier.insert(stack.after.begin(), stack.after.end());
+    earlier.insert(stack.networks_from.begin(), stack.networks_from.end());
+    for (const std::string& name : earlier)
+      if (index.contains(name)) waits.edges.emplace_back(index.at(stack.name), index.at(name));
+  }
+  const std::vector<int> cycle_of = graph::strong_components(waits);
+  for (model::StackSource& stack : stacks)
+    for (const std::string& name : used[stack.name])
+      if (index.contains(name) && cycle_of[index.at(name)] != cycle_of[index.at(stack.name)])
+        stack.after.push_back(name);
+  for (const model::StackSource* stack : model::deploy_order(stacks).stacks) ordered.push_back(*stack);
+  return ordered;
+}
+
+deployment::DeployRecord record_deploy(const report::Report& report, const model::FileLookup& read,
+                                       std::vector<model::Artifact>& artifacts) {
   const model::Cluster& cluster = report.facts.cluster;
-  std::vector<scripts::DeployedStack> stacks;
-  if (cluster.stacks.empty())
-    stacks.push_back(planned_stack(report, {.name = cluster.name, .of_cluster = true}, artifacts));
-  const std::vector<model::StackSource> sources = after_used_stacks(cluster);
-  for (const model::StackSource* source : model::deploy_order(sources).stacks)
-    if (source->as_written)
-      stacks.push_back(own_stack(cluster, *source));
-    else if (source->content)
-      stacks.push_back(planned_stack(deployment::report_on_stack(report, *source), *source, artifacts));
-    else
-      stacks.push_back(planned_stack(report, *source, artifacts));
-  return stacks;
+  deployment::DeployRecord record{std::ranges::any_of(cluster.stacks, &model::StackSource::variables_at_deploy)};
+  StackRecorder recorder(report, read, artifacts);
+  recorder.add_source(report.facts.file, record.specs);
+  for (const std::string& base : cluster.bases) recorder.add_source(base, record.specs);
+  if (cluster.stacks.empty()) record.stacks.push_back(recorder.record({.name = cluster.name, .of_cluster = true}));
+  for (const model::StackSource& source : stacks_in_order(cluster)) record.stacks.push_back(recorder.record(source));
+  record.labels = recorder.services.labels_in_use();
+  for (const model::Artifact& artifact : artifacts)
+    if (artifact.secret) record.private_files.push_back(artifact.path);
+  return record;
 }
 
 }  // namespace planner::pipeline

@@ -1,17 +1,23 @@
+// Builds the record of what a plan deploys, from the judged stacks.
 #pragma once
-// Collects what `docker stack deploy` gets for each stack of a spec.
+
+#include <string>
 #include <vector>
 
 #include "planner/base/model/artifact.hpp"
-#include "planner/output/scripts/deploy_script.hpp"
+#include "planner/output/deployment/deploy_record.hpp"
+#include "planner/output/report/story/report.hpp"
 
 namespace planner::pipeline {
 
-/// Returns true if the services have values of env files, or passwords that are written in the spec or a compose file.
-bool has_passwords(const model::Cluster& cluster);
+/// Returns a file that has the services of the cluster. It is private if they have passwords or values of env files.
+model::Artifact file_of_services(const model::Cluster& cluster, std::string path, std::string content);
 
-/// Returns the stacks in the order of their deploys, and adds the stack files that the plan writes to `artifacts`.
-std::vector<scripts::DeployedStack> deployed_stacks(const report::Report& report,
-                                                    std::vector<model::Artifact>& artifacts);
+/// Returns the stacks in the order of their deploys.
+std::vector<model::StackSource> stacks_in_order(const model::Cluster& cluster);
+
+/// Also adds the stack files that the plan writes to `artifacts`. The paths for `read` begin at the spec.
+deployment::DeployRecord record_deploy(const report::Report& report, const model::FileLookup& read,
+                                       std::vector<model::Artifact>& artifacts);
 
 }  // namespace planner::pipeline

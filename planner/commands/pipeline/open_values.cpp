@@ -98,6 +98,17 @@ void record_unknown_replicas(model::Cluster& cluster) {
                     text::enumerate(names), names.size() == 1 ? "has" : "have"));
 }
 
+void record_unresolved_lines(model::Cluster& cluster) {
+  std::set<std::string> lines;
+  for (const model::StackSource& stack : cluster.stacks)
+    if (stack.input)
+      for (const auto& [name, at] : stack.input->unresolved)
+        lines.insert(fmt::format("{} (line {} of {})", name, at.line, at.file));
+  if (!lines.empty())
+    cluster.assumed.push_back(fmt::format("The shell that deploys sets the unknown variables in {}.",
+                                          text::enumerate({lines.begin(), lines.end()})));
+}
+
 void record_empty_variables(model::Cluster& cluster) {
   const std::vector<std::string>& names = cluster.compose_source.empty_variables;
   if (!names.empty())
@@ -115,6 +126,7 @@ void record_variable_assumptions(model::Cluster& cluster) {
   record_unknown_images(cluster);
   if (cluster.stacks.size() > 1) record_hidden_ties(cluster);
   record_empty_variables(cluster);
+  record_unresolved_lines(cluster);
 }
 
 }  // namespace planner::pipeline

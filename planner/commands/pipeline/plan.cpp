@@ -22,6 +22,7 @@
 #include "planner/output/emit/emitter.hpp"
 #include "planner/output/report/report_formats.hpp"
 #include "planner/output/runbook/no_leader.hpp"
+#include "planner/output/scripts/deploy_script.hpp"
 
 namespace planner::pipeline {
 namespace {
@@ -76,10 +77,46 @@ std::vector<text::Finding> errors_of_plan(std::string_view text, std::string_vie
   return find(false).empty() ? std::vector<text::Finding>() : find(true);
 }
 
-void add_stack_files(const report::Report& report, std::vector<model::Artifact>& artifacts) {
-  const std::vector<scripts::DeployedStack> stacks = deployed_stacks(report, artifacts);
-  if (std::ranges::count(report.left_out, scripts::kDeployScript) == 0)
-    artifacts.push_back({std::string(scripts::kDeployScript), scripts::emit_deploy_script(report, stacks), true});
+constexpr std::string_view kGitAttributes = ".gitattributes";
+
+bool is_left_out(const report::Report& report, std::string_view file) {
+  return std::ranges::count(report.left_out, file) > 0;
+}
+
+void add_stack_files(const report::Report& report, const model::FileLookup& read,
+                     std::vector<model::Artifact>& artifacts) {
+  const deployment::DeployRecord record = record_deploy(report, read, artifacts);
+  if (!is_left_out(report, scripts::kDeployScript))
+    artifacts.push_back({std::string(scripts::kDeployScript), scripts::emit_deploy_script(report, record), true});
+  if (!is_left_out(report, deployment::kRecordFile))
+    artifacts.push_back(
+        {std::string(deployment::kRecordFile), scripts::emit_record_json(report.facts.cluster, record)});
+}
+
+/// The folder may have the user's own files too, so each script is named.
+model::Artifact git_attributes(const std::vector<model::Artifact>& artifacts) {
+  std::string text = "# Printed by swarmplan. A script with CRLF line ends does not run.\n";
+  for (const model::Artifact& artifact : artifacts)
+    if (artifact.executable) text += fmt::format("/{} text eol=lf\n", artifact.path);
+  return {std::string(kGitAttributes), std::move(text)};
+}
+
+std::vector<model::Artifact> artifacts_of(const report::Report& report, const model::FileLookup& read) {
+  const model::Cluster& cluster = report.facts.cluster;
+  std::vector<model::Artifact> artifacts;
+  for (const emit::Emitter& emitter : emit::all_emitters()) {
+    if (emitter.file.empty() || is_left_out(report, emitter.file) || !fits(emitter, cluster.control)) continue;
+    if (emitter.missing != nullptr && !emitter.missing(cluster).empty()) continue;
+    if (emitter.name == "stack-yaml")
+      add_stack_files(report, read, artifacts);
+    else if (emitter.needs == emit::Needs::stack && emitter.file.ends_with(".yml"))
+      artifacts.push_back(file_of_services(cluster, std::string(emitter.file), emitter.emit(report)));
+    else
+      artifacts.push_back({std::string(emitter.file), emitter.emit(report), emitter.executable});
+    artifacts.back().content.shrink_to_fit();  // The memory limit also counts unused capacity.
+  }
+  if (!is_left_out(report, kGitAttributes)) artifacts.push_back(git_attributes(artifacts));
+  return artifacts;
 }
 
 /// Narrows the report to the stack that `stack` is to print. Returns why there is none, or an empty string.
@@ -102,9 +139,14 @@ std::string choose_stack(report::Report& report) {
   return "";
 }
 
+model::InputFiles for_deploy(model::InputFiles inputs) {
+  inputs.for_deploy = true;
+  return inputs;
+}
+
 /// The same files, by their paths from `folder`.
 model::InputFiles from_folder(const std::string& folder, const model::InputFiles& inputs) {
-  model::InputFiles inner = inputs;
+  model::InputFiles inner = for_deploy(inputs);
   if (inputs.read) inner.read = [&](const std::string& path) { return inputs.read(text::path_from(folder, path)); };
   if (inputs.size) inner.size = [&](const std::string& path) { return inputs.size(text::path_from(folder, path)); };
   return inner;
@@ -128,30 +170,19 @@ Planned plan(std::string_view text, std::string_view file, const model::InputFil
   // The files of a plan name the spec and its compose files as they are called in the spec's folder.
   const std::string folder(file.substr(0, file.rfind('/') + 1));
   const Ask ask{.services = true, .within = {}};
-  Assessed assessed = assess(text, file.substr(folder.size()), from_folder(folder, inputs), ask);
+  const model::InputFiles beside_spec = from_folder(folder, inputs);
+  Assessed assessed = assess(text, file.substr(folder.size()), beside_spec, ask);
   const auto errors = [&] {
     return assessed.report ? errors_for_deploy(assessed.report->facts.cluster, assessed.compose) : assessed.errors;
   };
-  if (!folder.empty() && !errors().empty()) assessed = assess(text, file, inputs, ask);
+  if (!folder.empty() && !errors().empty()) assessed = assess(text, file, for_deploy(inputs), ask);
   if (!assessed.report || !errors().empty()) return {false, {}, errors(), {}};
   report::Report& report = *assessed.report;
   Planned planned{true, {}, {}, {}, relabel_words(report.facts)};
   report.columns = text::kPageWidth;
   report.facts.typed = {};  // the files do not depend on the command line
   report.left_out = left_out;
-  for (const emit::Emitter& emitter : emit::all_emitters()) {
-    if (std::ranges::count(left_out, emitter.file) > 0) continue;
-    if (emitter.file.empty() || !fits(emitter, report.facts.cluster.control)) continue;
-    if (emitter.missing != nullptr && !emitter.missing(report.facts.cluster).empty()) continue;
-    if (emitter.name == "stack-yaml") {
-      add_stack_files(report, planned.artifacts);
-      continue;
-    }
-    const bool lists_services = emitter.needs == emit::Needs::stack && emitter.file.ends_with(".yml");
-    planned.artifacts.push_back({std::string(emitter.file), emitter.emit(report), emitter.executable,
-                                 lists_services && has_passwords(report.facts.cluster)});
-    planned.artifacts.back().content.shrink_to_fit();  // The memory limit also counts unused capacity.
-  }
+  planned.artifacts = artifacts_of(report, beside_spec.read);
   name_from_outside(folder, report);
   report.columns = look.columns;
   report.details_file = look.details_file;
@@ -163,6 +194,7 @@ Planned plan(std::string_view text, std::string_view file, const model::InputFil
 
 bool is_plan_file(std::string_view name) {
   if (deployment::is_file_of_listed_stack(name) || name == scripts::kDeployScript) return true;
+  if (name == deployment::kRecordFile || name == kGitAttributes) return true;
   return !name.empty() &&
          std::ranges::find(emit::all_emitters(), name, &emit::Emitter::file) != emit::all_emitters().end();
 }
@@ -185,7 +217,7 @@ Printed print(std::string_view text, std::string_view file, std::string_view nam
   const intake::Wanted wanted = command == "report" ? intake::Wanted::layout : intake::Wanted::spec;
   if (std::optional<text::Finding> refused = intake::refuse_kind(text, file, wanted, command))
     return {false, {}, {}, {std::move(*refused)}};
-  Opened opened = open_layout(text, file, inputs);
+  Opened opened = open_layout(text, file, command == "stack" ? for_deploy(inputs) : inputs);
   if (opened.dump && live::lacks_leader(*opened.dump))
     if (std::string steps = runbook::no_leader_report(*opened.dump, opened.errors, name, columns); !steps.empty())
       return {true, std::move(steps), {}, std::move(opened.errors)};

@@ -19,6 +19,8 @@ constexpr auto kHeads = std::to_array<Head>({
     {".yaml", 1, "# Printed by swarmplan"},
     {"cloud-init.yaml", 2, "#cloud-config\n* Printed by swarmplan"},
     {"machines.auto.tfvars.json", 2, "{\n  \"machines\": {\n"},
+    {"deploy.json", 2, "{\n  \"swarmplan_record\": "},
+    {".gitattributes", 1, "# Printed by swarmplan"},
     {".conf", 1, "# Printed by swarmplan"},
     {"powerdns.zone", 1, "; Printed by swarmplan"},
     {"gdnsd.zone", 1, "; *, printed by swarmplan: "},

@@ -17,6 +17,7 @@
 #include "planner/commands/drills/probe.hpp"
 #include "planner/commands/drills/saved_images.hpp"
 #include "planner/commands/pipeline/assess.hpp"
+#include "planner/commands/pipeline/deployed_stacks.hpp"
 #include "planner/input/compose/conversion.hpp"
 #include "planner/input/stackfile/kept_data.hpp"
 #include "planner/input/stackfile/read_service.hpp"
@@ -43,7 +44,8 @@ std::vector<drills::Deployment> deployments_of(const report::Report& report, con
                                                const std::string& unnamed_stack) {
   const model::Cluster& cluster = report.facts.cluster;
   std::vector<drills::Deployment> deployments;
-  for (const model::StackSource* stack : model::deploy_order(cluster.stacks).stacks) {
+  for (const model::StackSource& source : stacks_in_order(cluster)) {
+    const model::StackSource* stack = &source;
     drills::Deployment& own = deployments.emplace_back();
     own.stack = stack->name == model::kUnknownStack ? unnamed_stack : stack->name;
     own.folder = text::folder_of(stack->as_written ? model::files_of(cluster, *stack).front() : report.facts.file);

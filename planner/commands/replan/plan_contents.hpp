@@ -1,25 +1,27 @@
+// Finds the machines and services that two plans have in a form that can be compared. Up to release 0.7.0, a plan has
+// no record, and only its stack files and its list of machines are read.
 #pragma once
-// Reads the machines and services back from the files of a plan, of this release or an earlier one. So a plan needs no
-// record of the spec from which it was made.
-#include <map>
+
 #include <string>
+#include <vector>
+
+#include "planner/commands/replan/saved_record.hpp"
 
 namespace planner::replan {
 
-/// Maps the path of a file in the folder of a plan to its text.
-using PlanFiles = std::map<std::string, std::string>;
+/// The values of the settings may be secrets.
+struct PlanContents {
+  /// Holds the machines and the pools that scale.
+  SettingsByName machines;
+  /// Holds "service NAME" for each service, and "stack NAME" for all else in a stack.
+  SettingsByName services;
+};
 
-/// Maps the name of a setting to its value, which may be a secret.
-using Settings = std::map<std::string, std::string>;
-using SettingsByName = std::map<std::string, Settings>;
+struct ComparedContents {
+  PlanContents before, after;
+  std::vector<std::string> not_compared;  // "the stack shop"
+};
 
-/// The name of a setting begins with this text if it is a node label.
-inline constexpr std::string_view kLabelSetting = "label ";
-
-/// Returns the machines and the pools that scale. Only files that `other` has too are read.
-SettingsByName machines_in(const PlanFiles& plan, const PlanFiles& other);
-
-/// Returns "service NAME" for each service, and "stack NAME" for all else in a stack.
-SettingsByName services_in(const PlanFiles& plan, const PlanFiles& other);
+ComparedContents contents_of(const PlanFiles& before, const PlanFiles& after);
 
 }  // namespace planner::replan

@@ -19,7 +19,7 @@ namespace {
 using comparison::Aspect;
 using comparison::ReportChange;
 
-constexpr int kLinesOfScreen = 20;  // The result and the written files follow.
+constexpr int kLinesOfScreen = 19;  // Notes, the result and the written files follow.
 constexpr std::size_t kNamesInRow = 3, kWidestName = 28;
 
 /// Returns nullopt if a report is missing or too old.
@@ -177,8 +177,9 @@ class Screen {
 
 PlanDifference plan_difference(const PlanFiles& before, const PlanFiles& after, const DifferenceLook& look) {
   if (before.empty() || before == after) return {};
-  const SettingsByName old_machines = machines_in(before, after), machines = machines_in(after, before);
-  const SettingsByName old_services = services_in(before, after), services = services_in(after, before);
+  const ComparedContents contents = contents_of(before, after);
+  const auto& [old_machines, old_services] = contents.before;
+  const auto& [machines, services] = contents.after;
   const std::optional<std::vector<ReportChange>> changes = changes_of_reports(before, after, old_services);
 
   Screen screen(look);
@@ -190,7 +191,9 @@ PlanDifference plan_difference(const PlanFiles& before, const PlanFiles& after, 
     screen.add_advice("Only deploy.sh --prune removes a service, and only docker stack rm a stack.");
   for (const std::string& sentence : new_findings(before, after)) screen.add_finding(sentence);
   screen.add_advice(verdict_words(changes));
-  return screen.finish();
+  PlanDifference difference = screen.finish();
+  difference.not_compared = contents.not_compared;
+  return difference;
 }
 
 }  // namespace planner::replan

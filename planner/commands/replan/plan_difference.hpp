@@ -17,6 +17,8 @@ struct PlanDifference {
   std::string text;
   /// These are the first lines of `text` if data is at risk.
   std::string warning;
+  /// The folder lacks the files to compare these, such as "the stack shop".
+  std::vector<std::string> not_compared = {};
 };
 
 PlanDifference plan_difference(const PlanFiles& before, const PlanFiles& after, const DifferenceLook& look);

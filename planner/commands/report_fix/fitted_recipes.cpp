@@ -66,10 +66,10 @@ std::string why_not_fitting(const pipeline::PreparedRecipe& ordered) {
 }
 
 /// Returns a variable that the recipe requires, and that the user neither sets nor uses, or an empty string.
-std::string new_variable(const model::InputFiles& files, const file_edits::WrittenInput& input,
-                         const model::Service& old, std::string_view recipe) {
+std::string new_variable(const file_edits::WrittenInput& input, const model::Service& old, std::string_view recipe) {
+  const std::optional<model::Variables>& variables = model::find_stack(input.cluster, old.stack)->input->variables;
   for (const docker::TemplatePart& part : docker::parse_template(recipe).value_or(docker::Template())) {
-    if (!part.operation.ends_with('?') || (files.variables && files.variables->contains(part.name))) continue;
+    if (!part.operation.ends_with('?') || (variables && variables->contains(part.name))) continue;
     const auto names_it = [&](const std::string& text) {
       return text.find("${" + part.name) != std::string::npos || text.find("$" + part.name) != std::string::npos;
     };
@@ -119,10 +119,9 @@ FittedRecipes fit_recipes(const Project& project, const file_edits::WrittenInput
                                         text::enumerate({keys->second.begin(), keys->second.end()}));
       if (!auto_fix.obstacle.empty()) continue;
       const model::Service& old = input.cluster.services[auto_fix.change.recipes.front().replacement.service];
-      if (const std::string name = new_variable(files, input, old, ordered[i].written.files.front().second);
-          !name.empty()) {
+      if (const std::string name = new_variable(input, old, ordered[i].written.files.front().second); !name.empty()) {
         auto_fix.obstacle =
-            fmt::format("it needs the variable {}. Set that in the file of --env-file, and for the deploy", name);
+            fmt::format("it needs the variable {}. Set it in an env file that the spec or --env-file names", name);
         continue;
       }
       std::vector<std::string> doubts = ordered[i].written.doubts;

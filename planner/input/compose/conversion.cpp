@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "planner/base/docker/template.hpp"
+#include "planner/input/compose/steps.hpp"
 
 namespace planner::compose {
 namespace {
@@ -51,14 +52,19 @@ void Conversion::change(model::ComposeChange::Kind kind, text::SourceRange where
 
 void Conversion::use_default(yaml::YamlValue& value, const std::string& path, docker::Form form) {
   if (!value.is_scalar() || !docker::holds_variable(value.text)) return;
-  const std::optional<std::string> text = docker::default_of(value.text);
-  if (!text) return;
+  const std::optional<docker::Template> parts = docker::parse_template(value.text);
+  if (!parts) return;
+  const docker::Evaluated evaluated =
+      keeps_variables() ? docker::evaluate(*parts, values()) : docker::evaluate(*parts, {});
+  if (!evaluated.is_complete()) return;
+  const std::string& text = evaluated.text;
   for (const docker::FormCheck& check : docker::checks_of(form))
-    if (!check.fits({.kind = yaml::YamlValue::Kind::scalar, .text = *text, .is_text = true})) return;
+    if (!check.fits({.kind = yaml::YamlValue::Kind::scalar, .text = text, .is_text = true})) return;
   rewritten(value, path,
             fmt::format("{} counts as its default, {}; --env-file FILE or --interpolate sets another", value.text,
-                        text->empty() ? "an empty text" : *text));
-  value.text = docker::escape_dollars(*text);
+                        text.empty() ? "an empty text" : text));
+  fix_variables(*this, value, value.text, path);
+  value.text = docker::escape_dollars(text);
 }
 
 void Conversion::too_large(const yaml::YamlValue& at, std::string_view path, std::string_view message,

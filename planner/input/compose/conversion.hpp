@@ -18,6 +18,21 @@ namespace planner::compose {
 
 using text::folder_of;
 
+/// Says what becomes of the variables of a compose file.
+enum class VariableMode {
+  planned,  // Known values are judged, and written into the stack.
+  judged,   // They are only judged. A second conversion gives the stack, in one of the next modes.
+  open,     // Variables stay, unless their values decide the conversion.
+  open_with_fixed_ports,
+};
+
+/// A value that counts as fixed if its setting reaches the stack.
+struct FixedSetting {
+  model::FixedValue value;
+  std::string path;
+  text::SourceRange where;
+};
+
 struct Conversion {
   const model::InputFiles& inputs;
   std::string stack;              // name of the stack
@@ -38,6 +53,21 @@ struct Conversion {
   std::set<std::string, std::less<>> variables{};  // variables that the files use
   std::set<std::string> empty_variables{};         // see model::ComposeSource
   std::size_t bytes = 0;                           // of values and messages so far, as yaml::size_of counts
+  VariableMode mode = VariableMode::planned;
+  model::VariableNames from_shell{};        // as in model::StackInput
+  model::UnresolvedLines unresolved{};      // of the env files of the stack and of its services
+  model::VariableNames generated_names{};   // of the variables in the env files of services
+  model::VariableNames divided_services{};  // the plan divides their replicas among zones
+  std::vector<FixedSetting> fixed_settings{};
+  model::FixedInput fixed{};
+
+  bool keeps_variables() const { return mode >= VariableMode::open; }
+  /// True if the plan writes the result of this conversion.
+  bool is_written() const { return inputs.for_deploy && !as_written && !on_hosts && mode != VariableMode::judged; }
+  const model::Variables& values() const {
+    static const model::Variables none;
+    return inputs.variables ? *inputs.variables : none;
+  }
 
   /// Counts what the conversion makes. Returns false from the first time that the sum exceeds the limit, and reports
   /// too-large once.

@@ -12,19 +12,9 @@
 namespace planner::compose {
 namespace {
 
-/// Adds the environment entries that have no value.
-void add_bare_names(const yaml::YamlValue& root, std::set<std::string, std::less<>>& names) {
-  const yaml::YamlField* services = root.find("services");
-  if (services == nullptr) return;
-  for (const yaml::YamlField& service : services->value.entries)
-    if (const yaml::YamlField* environment = service.value.find("environment"))
-      for (const yaml::YamlField& entry : environment->value.entries)
-        if (entry.value.is_null()) names.insert(entry.key);
-}
-
 constexpr std::string_view kProfilesVariable = "COMPOSE_PROFILES";
 
-std::vector<std::string> names_in(std::string_view text) {
+std::vector<std::string> profiles_in(std::string_view text) {
   std::vector<std::string> names = docker::split_options(text);
   for (std::string& name : names) {
     name.erase(0, std::min(name.find_first_not_of(' '), name.size()));
@@ -35,15 +25,14 @@ std::vector<std::string> names_in(std::string_view text) {
 
 }  // namespace
 
-model::DotEnv find_dot_env(Conversion& conversion, const yaml::YamlValue& root) {
+model::DotEnv find_dot_env(Conversion& conversion) {
   model::DotEnv result{conversion.dot_env(), {}};
   std::set<std::string, std::less<>> used = conversion.variables;
-  add_bare_names(root, used);
   const model::FileReading reading = used.empty() ? model::FileReading{} : conversion.read_env(result.file);
   if (!reading.text) return {};
-  const auto& given = conversion.inputs.variables;
   for (const docker::EnvLine& line : docker::read_env_file(*reading.text).lines)
-    if (line.value && used.erase(line.name) > 0 && !(given && given->contains(line.name)))
+    if (line.value && used.erase(line.name) > 0 && !conversion.values().contains(line.name) &&
+        !conversion.unresolved.contains(line.name))
       result.names.push_back(line.name);
   if (result.names.empty()) return {};
   std::ranges::sort(result.names);
@@ -52,21 +41,22 @@ model::DotEnv find_dot_env(Conversion& conversion, const yaml::YamlValue& root) 
        result.file,
        {},
        ".env",
-       fmt::format("Compose takes {} from it, docker stack deploy does not: plan with --env-file {}, or export its "
-                   "variables before each deploy",
-                   fmt::join(result.names, ", "), result.file)});
+       fmt::format("Compose takes {} from it, docker stack deploy does not: name it as env_file in the spec, "
+                   "or export its variables before each deploy",
+                   fmt::join(result.names, ", "))});
   return result;
 }
 
 Profiles find_profiles(Conversion& conversion) {
+  fix_variables(conversion, {}, fmt::format("${{{}:-}}", kProfilesVariable), "services.profiles");
   if (const auto& given = conversion.inputs.variables)
     if (const auto found = given->find(kProfilesVariable); found != given->end())
-      return {.names = names_in(found->second), .given = true};
+      return {.names = profiles_in(found->second), .given = true};
   Profiles profiles{.file = conversion.dot_env()};
   const model::FileReading reading = conversion.read_env(profiles.file);
   if (!reading.text) return profiles;
   for (const docker::EnvLine& line : docker::read_env_file(*reading.text).lines)
-    if (line.name == kProfilesVariable && line.value) profiles.names = names_in(*line.value);
+    if (line.name == kProfilesVariable && line.value) profiles.names = profiles_in(*line.value);
   return profiles;
 }
 

@@ -7,8 +7,9 @@
 
 namespace planner::compose {
 
-/// Adds the variables of an env file. A value may use variables from `environment`, then from earlier lines, as in
+/// Adds the variables of `winning`, and the other variables of an env file. A value may use those before it, as in
 /// Compose. Returns the error in the file, or an empty string.
-std::string add_variables(std::string_view text, model::Variables& variables, const model::Variables& environment = {});
+std::string add_variables(std::string_view text, model::EnvValues& values, const model::Variables& winning = {},
+                          const std::string& name_of_file = {});
 
 }  // namespace planner::compose

@@ -11,6 +11,7 @@
 
 #include "planner/base/docker/docker_values.hpp"
 #include "planner/base/docker/template.hpp"
+#include "planner/base/text/checksums.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/input/compose/steps.hpp"
 
@@ -97,11 +98,12 @@ void label_content(const Conversion& conversion, yaml::YamlValue& service, const
   for (const std::string& path : paths) {
     if (!hashes.contains(path)) {
       const model::FileReading reading = conversion.read(text::path_from(conversion.spec_folder, path));
-      hashes[path] = reading.text ? hash_of(*reading.text) : "";
+      hashes[path] = reading.text ? text::hash_of(*reading.text) : "";
     }
     all += hashes[path];
   }
-  if (!all.empty()) yaml::set(yaml::mapping_in(service, "labels"), "swarmplan.files", yaml::new_text(hash_of(all)));
+  if (!all.empty())
+    yaml::set(yaml::mapping_in(service, "labels"), "swarmplan.files", yaml::new_text(text::hash_of(all)));
 }
 
 }  // namespace

@@ -20,22 +20,13 @@ namespace {
 
 constexpr const char* kFormsOfDeploy = "write ${NAME}, ${NAME:-default} or ${NAME:?message}, and $$ for a dollar";
 
-void add_names(const docker::Template& parts, std::set<std::string, std::less<>>& names) {
-  for (const docker::TemplatePart& part : parts) {
-    if (!part.name.empty()) names.insert(part.name);
-    add_names(part.word, names);
-  }
-}
-
 /// A given value is a password by the name of its variable, or by the name that it gets: "DB_PASSWORD: ${P}".
 void note_passwords(Conversion& conversion, const yaml::YamlValue& value, const docker::Template& parts,
                     const std::string& path) {
   constexpr std::string_view services = "services.";
-  std::set<std::string, std::less<>> names;
-  add_names(parts, names);
   const std::string service =
       path.starts_with(services) ? path.substr(services.size(), path.find('.', services.size()) - services.size()) : "";
-  for (const std::string& name : names) {
+  for (const std::string& name : docker::names_in(parts)) {
     const auto given = conversion.inputs.variables->find(name);
     if (given == conversion.inputs.variables->end()) continue;
     conversion.has_env_values = true;
@@ -48,8 +39,61 @@ void note_passwords(Conversion& conversion, const yaml::YamlValue& value, const 
   }
 }
 
-void resolve(Conversion& conversion, yaml::YamlValue& value, const docker::Evaluated& evaluated,
-             const std::string& path) {
+/// An empty variable would leave no valid image, as in postgres:${TAG}. It stays, so that the rest of the name counts.
+bool keep_empty_in_image(Conversion& conversion, yaml::YamlValue& image) {
+  const model::Variables& variables = conversion.values();
+  if ((!conversion.inputs.variables || conversion.others_stay_open) && !docker::default_of(image.text)) return false;
+  const std::optional<docker::Substituted> deployed = docker::substitute(image.text, variables);
+  if (!deployed || !deployed->missing.empty() || deployed->text.size() > docker::kLongestValue ||
+      docker::parse_image_name(deployed->text))
+    return false;
+  conversion.empty_variables.insert(deployed->unset.begin(), deployed->unset.end());
+  image.text = docker::substitute(image.text, variables, docker::EmptyVariable::stays)->text;
+  image.is_text = true;
+  conversion.has_room(image.where, image.text.size());
+  return true;
+}
+
+void resolve_as_deploy(Conversion& conversion, yaml::YamlValue& value, const std::string& path) {
+  const std::optional<docker::Substituted> deployed = docker::substitute(value.text, *conversion.inputs.variables);
+  if (!deployed) return conversion.error(value, path, "docker stack deploy cannot read this variable", kFormsOfDeploy);
+  conversion.empty_variables.insert(deployed->unset.begin(), deployed->unset.end());
+  set_evaluated(conversion, value,
+                {docker::literal_of(deployed->text), deployed->missing, deployed->message, deployed->unset}, path);
+}
+
+/// Returns false, and changes nothing, if every variable of the text has a value.
+bool resolve_some_as_deploy(Conversion& conversion, yaml::YamlValue& value, const std::string& path) {
+  const std::optional<docker::Substituted> some =
+      docker::substitute(value.text, *conversion.inputs.variables, docker::EmptyVariable::open);
+  const std::optional<docker::Template> rest = some ? docker::parse_template(some->text) : std::nullopt;
+  if (!rest || !docker::holds_variable(*rest)) return false;
+  value.text = some->text;
+  set_for_deploy(conversion, value, *rest, path);
+  return true;
+}
+
+/// Docker drops a dollar sign that starts no variable, if a variable follows. A rule reports that.
+void drop_overlooked_dollars(std::string& text) {
+  constexpr int kMostDropped = 100;
+  for (int dropped = 0; dropped < kMostDropped; ++dropped) {
+    const std::optional<std::size_t> dollar = docker::variables_of(text).malformed;
+    if (!dollar || !docker::is_overlooked(text, *dollar)) return;
+    text.erase(*dollar, 1);
+  }
+}
+
+void walk(Conversion& conversion, yaml::YamlValue& value, const std::string& path) {
+  for (yaml::YamlField& entry : value.entries)
+    walk(conversion, entry.value, path.empty() ? entry.key : path + "." + entry.key);
+  for (yaml::YamlValue& item : value.items) walk(conversion, item, path);
+  if (value.is_scalar()) interpolate_text(conversion, value, path);
+}
+
+}  // namespace
+
+void set_evaluated(Conversion& conversion, yaml::YamlValue& value, const docker::Evaluated& evaluated,
+                   const std::string& path) {
   if (!evaluated.missing.empty())
     return conversion.error(
         value, path,
@@ -67,121 +111,58 @@ void resolve(Conversion& conversion, yaml::YamlValue& value, const docker::Evalu
   value.is_text = true;
 }
 
-void keep(Conversion& conversion, yaml::YamlValue& value, const docker::Template& parts, const std::string& path) {
+void set_for_deploy(Conversion& conversion, yaml::YamlValue& value, const docker::Template& parts,
+                    const std::string& path) {
   docker::DeployTemplate deploy = docker::for_deploy(parts);
   // If Docker accepts it, a rule warns of what Docker makes of it, and gives the verdict a condition.
   if (!deploy.why.empty() && conversion.as_written && docker::substitute(value.text, {})) return;
   if (!deploy.why.empty())
-    return conversion.error(value, path, deploy.why,
-                            conversion.as_written ? kFormsOfDeploy
-                                                  : "set the values now with --env-file FILE or --interpolate, or "
-                                                    "write it without variables");
+    return conversion.error(
+        value, path, deploy.why,
+        conversion.as_written ? kFormsOfDeploy
+        : conversion.on_hosts
+            ? "set the values now with --env-file FILE or --interpolate"
+            : "write variables = \"deploy\" under [stack], or set the values now with --env-file FILE");
   if (value.text.find(":?") != std::string::npos && value.text.find('-') != std::string::npos &&
       deploy.text.size() == value.text.size() && deploy.text != value.text)
     conversion.rewritten(value, path, "written without -, after which docker stack deploy would read a default");
   if (conversion.has_room(value.where, deploy.text.size())) value.text = std::move(deploy.text);
 }
 
-/// Replaces the variables that have a value, and keeps the others for the deploy.
-void resolve_given(Conversion& conversion, yaml::YamlValue& value, const docker::Template& parts,
-                   const std::string& path) {
-  std::map<std::string_view, docker::Template> values;
-  const std::optional<docker::Template> bound = docker::bind_names(parts, [&](std::string_view name) {
-    const auto given = conversion.inputs.variables->find(name);
-    if (given == conversion.inputs.variables->end()) return static_cast<docker::Template*>(nullptr);
-    return &(values[given->first] = {{given->second, {}, {}, {}}});
-  });
-  if (!bound) return resolve(conversion, value, docker::evaluate(parts, *conversion.inputs.variables), path);
-  keep(conversion, value, *bound, path);
-  value.is_text = true;
-}
-
-}  // namespace
-
-void settle_template(Conversion& conversion, yaml::YamlValue& value, const docker::Template& parts,
-                     const std::string& path) {
-  add_names(parts, conversion.variables);
-  if (conversion.others_stay_open)
-    resolve_given(conversion, value, parts, path);
-  else if (conversion.inputs.variables)
-    resolve(conversion, value, docker::evaluate(parts, *conversion.inputs.variables), path);
-  else
-    keep(conversion, value, parts, path);
-}
-
-namespace {
-
-/// An empty variable would leave no valid image, as in postgres:${TAG}. It stays, so that the rest of the name counts.
-bool keep_empty_in_image(Conversion& conversion, yaml::YamlValue& image) {
-  static const model::Variables none;
-  const model::Variables& variables = conversion.inputs.variables ? *conversion.inputs.variables : none;
-  if ((!conversion.inputs.variables || conversion.others_stay_open) && !docker::default_of(image.text)) return false;
-  const std::optional<docker::Substituted> deployed = docker::substitute(image.text, variables);
-  if (!deployed || !deployed->missing.empty() || deployed->text.size() > docker::kLongestValue ||
-      docker::parse_image_name(deployed->text))
-    return false;
-  conversion.empty_variables.insert(deployed->unset.begin(), deployed->unset.end());
-  image.text = docker::substitute(image.text, variables, docker::EmptyVariable::stays)->text;
-  image.is_text = true;
-  conversion.has_room(image.where, image.text.size());
-  return true;
-}
-
-void resolve_as_deploy(Conversion& conversion, yaml::YamlValue& value, const std::string& path) {
-  const std::optional<docker::Substituted> deployed = docker::substitute(value.text, *conversion.inputs.variables);
-  if (!deployed) return conversion.error(value, path, "docker stack deploy cannot read this variable", kFormsOfDeploy);
-  conversion.empty_variables.insert(deployed->unset.begin(), deployed->unset.end());
-  resolve(conversion, value,
-          {docker::literal_of(deployed->text), deployed->missing, deployed->message, deployed->unset}, path);
-}
-
-/// Returns false, and changes nothing, if every variable of the text has a value.
-bool resolve_some_as_deploy(Conversion& conversion, yaml::YamlValue& value, const std::string& path) {
-  const std::optional<docker::Substituted> some =
-      docker::substitute(value.text, *conversion.inputs.variables, docker::EmptyVariable::open);
-  const std::optional<docker::Template> rest = some ? docker::parse_template(some->text) : std::nullopt;
-  if (!rest || !docker::holds_variable(*rest)) return false;
-  value.text = some->text;
-  keep(conversion, value, *rest, path);
-  return true;
-}
-
-/// Docker drops a dollar sign that starts no variable, if a variable follows. A rule reports that.
-void drop_overlooked_dollars(std::string& text) {
-  constexpr int kMostDropped = 100;
-  for (int dropped = 0; dropped < kMostDropped; ++dropped) {
-    const std::optional<std::size_t> dollar = docker::variables_of(text).malformed;
-    if (!dollar || !docker::is_overlooked(text, *dollar)) return;
-    text.erase(*dollar, 1);
-  }
-}
-
-bool may_hold_secret(const std::string& path) {
-  return std::ranges::any_of(docker::split_template(path, '.'), [](const std::string& key) {
-    return text::is_listed(key, " command driver_opts entrypoint environment healthcheck labels logging ");
-  });
-}
-
-void walk(Conversion& conversion, yaml::YamlValue& value, const std::string& path) {
-  for (yaml::YamlField& entry : value.entries)
-    walk(conversion, entry.value, path.empty() ? entry.key : path + "." + entry.key);
-  for (yaml::YamlValue& item : value.items) walk(conversion, item, path);
-  if (!value.is_scalar() || value.text.find('$') == std::string::npos) return;
+void interpolate_text(Conversion& conversion, yaml::YamlValue& value, const std::string& path) {
+  if (value.text.find('$') == std::string::npos) return;
   if (conversion.as_written) drop_overlooked_dollars(value.text);
-  const std::optional<docker::Template> parts = docker::parse_template(value.text);
+  const bool has_values = conversion.inputs.variables.has_value();
+  const std::optional<docker::Template> parts =
+      docker::parse_template(value.text, has_values && !conversion.as_written ? docker::WordEnd::matching_brace
+                                                                              : docker::WordEnd::first_brace);
   if (!parts) return conversion.error(value, path, "a $ that starts no variable", "write $$ for a dollar");
   if (!docker::holds_variable(*parts)) return;
-  if (conversion.inputs.hides_secrets && conversion.inputs.variables && may_hold_secret(path)) return;
+  conversion.variables.merge(docker::names_in(*parts));
+  if (conversion.inputs.hides_secrets && has_values && docker::may_hold_secret(path)) return;
   const bool is_image = path.starts_with("services.") && path.ends_with(".image") && std::ranges::count(path, '.') == 2;
   if (conversion.as_written && is_image && keep_empty_in_image(conversion, value)) return;
   if (conversion.as_written && conversion.others_stay_open && resolve_some_as_deploy(conversion, value, path)) return;
-  if (conversion.as_written && conversion.inputs.variables) return resolve_as_deploy(conversion, value, path);
-  if (conversion.inputs.variables) note_passwords(conversion, value, *parts, path);
-  if (conversion.on_hosts && !conversion.inputs.variables) return add_names(*parts, conversion.variables);
-  settle_template(conversion, value, *parts, path);
+  if (conversion.as_written && has_values) return resolve_as_deploy(conversion, value, path);
+  if (has_values) note_passwords(conversion, value, *parts, path);
+  if (has_values || !conversion.on_hosts) settle_template(conversion, value, *parts, path);
 }
 
-}  // namespace
+void fill_bare_names(Conversion& conversion, yaml::YamlValue& root) {
+  for (yaml::YamlField& service : yaml::mapping_in(root, "services").entries) {
+    yaml::YamlValue* environment = yaml::value_in(service.value, "environment");
+    if (environment == nullptr) continue;
+    for (yaml::YamlField& entry : environment->entries) {
+      if (!entry.value.is_null()) continue;
+      conversion.variables.insert(entry.key);
+      if (conversion.keeps_variables() || !conversion.values().contains(entry.key) ||
+          !docker::is_variable_name(entry.key))
+        continue;
+      entry.value = yaml::new_text("${" + entry.key + "}", entry.value);
+      interpolate_text(conversion, entry.value, fmt::format("services.{}.environment.{}", service.key, entry.key));
+    }
+  }
+}
 
 void interpolate(Conversion& conversion, yaml::YamlValue& root) { walk(conversion, root, ""); }
 

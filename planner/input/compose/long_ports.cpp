@@ -44,6 +44,7 @@ bool is_every_address(std::string_view address) { return address.empty() || addr
 /// variable counts as its default: ${BIND:-127.0.0.1} is private.
 void judge_address(Conversion& conversion, const yaml::YamlValue& at, const std::string& written,
                    std::optional<docker::PortRange>& published, const std::string& path) {
+  fix_variables(conversion, at, written, path);
   const std::string address = docker::default_of(written).value_or(written);
   if (is_every_address(address) || conversion.as_written) return;  // deploy ignores the address
   if (!docker::is_loopback(address)) {

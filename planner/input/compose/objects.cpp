@@ -13,6 +13,7 @@
 #include "planner/base/docker/docker_values.hpp"
 #include "planner/base/docker/names.hpp"
 #include "planner/base/docker/template.hpp"
+#include "planner/base/text/checksums.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/input/compose/steps.hpp"
 #include "planner/input/stackfile/read_service.hpp"
@@ -21,7 +22,7 @@ namespace planner::compose {
 namespace {
 
 std::string hashed_name(std::string base, std::string_view content) {
-  const std::string hash = hash_of(content);
+  const std::string hash = text::hash_of(content);
   base = base.substr(0, docker::kLongestObjectName - hash.size() - 1);
   while (!base.empty() && !text::is_ascii_alnum(base.back())) base.pop_back();
   return base + "-" + hash;
@@ -133,9 +134,13 @@ void settle_file(Conversion& conversion, yaml::YamlField& object, const FileKind
         fmt::format("{} has {} bytes: a {} may have 1 to {}", shown, reading.text->size(), kind.name, kind.largest));
   const yaml::YamlField* name = definition.find("name");
   const std::string base = name != nullptr ? name->value.text : conversion.stack + "_" + object.key;
-  if (docker::holds_variable(base)) return;
+  const bool is_open = docker::holds_variable(base);
+  if (is_open && conversion.mode == VariableMode::planned) return;
+  if (conversion.is_written())
+    conversion.fixed.files.push_back({beside_spec, text::hash_of(reading.saved.value_or(*reading.text))});
+  const std::string hashed = is_open ? base + "-" + text::hash_of(*reading.text) : hashed_name(base, *reading.text);
   const yaml::YamlValue at = *file;
-  yaml::YamlValue& named = yaml::set(definition, "name", yaml::new_text(hashed_name(base, *reading.text), at));
+  yaml::YamlValue& named = yaml::set(definition, "name", yaml::new_text(hashed, at));
   conversion.rewritten(at, path,
                        fmt::format("is named {}, after its content, because docker cannot change an existing {}",
                                    named.text, kind.name));
@@ -157,12 +162,6 @@ void tell_new_volumes(Conversion& conversion, const yaml::YamlValue& volumes) {
 }
 
 }  // namespace
-
-std::string hash_of(std::string_view content) {
-  std::uint64_t hash = 14695981039346656037ULL;
-  for (const char c : content) hash = (hash ^ static_cast<unsigned char>(c)) * 1099511628211ULL;
-  return fmt::format("{:016x}", hash).substr(0, 12);
-}
 
 void rewrite_objects(Conversion& conversion, yaml::YamlValue& root, model::ComposeObjects& objects) {
   for (const std::string_view part : {"networks", "volumes", "secrets", "configs"}) {

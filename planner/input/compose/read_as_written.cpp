@@ -18,6 +18,7 @@ void pass_on_variables(Conversion& conversion, yaml::YamlValue& root) {
     yaml::YamlValue* environment = yaml::value_in(service.value, "environment");
     if (environment == nullptr) continue;
     for (yaml::YamlField& entry : environment->entries) {
+      if (entry.value.text.empty()) conversion.variables.insert(entry.key);
       const auto given = variables.find(entry.key);
       if (!entry.value.text.empty() || given == variables.end()) continue;
       if (!conversion.has_room(entry.where, given->second.size())) return;

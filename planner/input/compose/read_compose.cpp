@@ -6,7 +6,6 @@
 #include <set>
 
 #include "planner/base/model/derived_cluster.hpp"
-#include "planner/input/compose/given_variables.hpp"
 #include "planner/input/compose/steps.hpp"
 #include "planner/input/stackfile/stack.hpp"
 
@@ -18,31 +17,10 @@ std::string key_of_files(const model::StackSource& stack) {
   return fmt::format("stacks.{}.{}", stack.name, stack.as_written ? "files" : "compose");
 }
 
-/// Returns the values of the stack's env files and of the command line, which win. The shell that deploys may set
-/// further variables, unless the command line gives values and every file is there.
-std::optional<model::Variables> read_variables(Conversion& conversion, const model::StackSource& stack,
-                                               const std::optional<model::Variables>& given) {
-  if (stack.env_files.empty()) return given;
-  model::Variables variables, winning = given.value_or(model::Variables());
-  conversion.others_stay_open = !given;
-  for (const model::ComposeFile& file : stack.env_files) {
-    const std::string shown = text::path_from(conversion.spec_folder, file.name);
-    const model::FileReading reading = conversion.read(shown);
-    if (reading.absent) {
-      conversion.expect_env_file(shown);
-      conversion.others_stay_open = true;
-    } else if (const std::string why = reading.text ? add_variables(*reading.text, variables, winning) : reading.why;
-               !why.empty()) {
-      conversion.errors.push_back(
-          {.rule = reading.text ? "invalid-value" : "missing-file",
-           .message = fmt::format("env_file: {} cannot be read: {}", shown, why),
-           .file = conversion.source.files.front(),
-           .where = file.where,
-           .help = reading.fix.empty() ? "name a file with one NAME=value on each line" : reading.fix});
-    }
-  }
-  winning.merge(variables);
-  return winning;
+/// A later file replaces a port that has the same number, which only the values show.
+bool has_same_ports(const model::StackContent& one, const model::StackContent& other) {
+  const auto count = [](const model::Service& service) { return service.ports.size(); };
+  return std::ranges::equal(one.services, other.services, {}, count, count);
 }
 
 /// Reads the stacks one by one. They share the limits on size, and the names in the Swarm.
@@ -61,16 +39,25 @@ class StackReader {
     model::InputFiles inputs{inputs_.read, {}, inputs_.spec_from_plan, inputs_.size};
     inputs.hides_secrets = inputs_.hides_secrets;
     inputs.part_of_stack = inputs_.part_of_stack;
+    inputs.for_deploy = inputs_.for_deploy;
     Conversion conversion = conversion_for(stack, inputs);
-    inputs.variables = read_variables(conversion, stack, inputs_.variables);
-    const bool lacks_env_file = !conversion.conditions.empty();
+    model::StackInput input = resolve_variables(conversion, stack, inputs_);
+    inputs.variables = std::move(input.variables);
+    conversion.others_stay_open = input.others_stay_open;
+    conversion.from_shell = input.from_shell;
+    conversion.unresolved = input.unresolved;
     if (!stack.of_cluster) cluster_.services = std::exchange(stack.declared, {});
-    model::StackContent content = convert_stack(conversion, cluster_, stack);
+    model::StackContent content = stack.variables_at_deploy && !stack.as_written
+                                      ? convert_with_open_variables(conversion, stack, input)
+                                      : convert_stack(conversion, cluster_, stack);
     check_names_in_swarm(conversion, stack, content);
-
+    input.unresolved = std::move(conversion.unresolved);
+    std::erase_if(input.unresolved, [&](const auto& each) { return !conversion.variables.contains(each.first); });
     conversion.texts.resize(stack.files.size());
-    stack.input = std::make_shared<const model::StackInput>(model::StackInput{
-        std::move(conversion.texts), std::move(inputs.variables), conversion.others_stay_open, lacks_env_file});
+    input.texts = std::move(conversion.texts);
+    input.variables = std::move(inputs.variables);
+    input.fixed = std::move(conversion.fixed);
+    stack.input = std::make_shared<const model::StackInput>(std::move(input));
     bytes_ = conversion.bytes;
     ports_ = conversion.ports;
     cluster_.compose_source = std::move(conversion.source);
@@ -107,6 +94,35 @@ class StackReader {
             .source = std::move(cluster_.compose_source),
             .ports = ports_,
             .bytes = bytes_};
+  }
+
+  model::StackContent convert_in_mode(VariableMode mode, Conversion& conversion, const model::StackSource& stack) {
+    conversion.mode = mode;
+    std::vector<model::Service> declared = cluster_.services;
+    for (model::Service& service : cluster_.services) {
+      if (service.strict_zone) conversion.divided_services.insert(service.name);
+      interpolate_service(conversion, service);
+    }
+    model::StackContent content = convert_stack(conversion, cluster_, stack);
+    cluster_.services = std::move(declared);
+    return content;
+  }
+
+  /// Returns the content to judge, and sets the content to write if the command needs it.
+  model::StackContent convert_with_open_variables(Conversion& conversion, const model::StackSource& stack,
+                                                  model::StackInput& input) {
+    if (!inputs_.for_deploy) return convert_in_mode(VariableMode::judged, conversion, stack);
+    const Conversion start = conversion;
+    model::StackContent judged = convert_in_mode(VariableMode::judged, conversion, stack);
+    if (!conversion.errors.empty()) return judged;
+    for (const VariableMode mode : {VariableMode::open, VariableMode::open_with_fixed_ports}) {
+      Conversion again = start;
+      input.open = convert_in_mode(mode, again, stack);
+      conversion.fixed = std::move(again.fixed);
+      conversion.errors = std::move(again.errors);
+      if (conversion.errors.empty() && has_same_ports(*input.open, judged)) break;
+    }
+    return judged;
   }
 
   /// The service b_c of the stack a has the same name as the service c of the stack a_b.

@@ -5,6 +5,8 @@
 // service and the file. Deploy replaces nothing, so the env files of stack files are taken literally.
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <cctype>
 #include <map>
 #include <utility>
 
@@ -28,9 +30,12 @@ const docker::Template* find(const Names& names, std::string_view name) {
 
 class EnvFiles {
  public:
-  EnvFiles(Conversion& conversion, const yaml::YamlField& service);
+  /// `spec` is the table of the service in the spec, or null.
+  EnvFiles(Conversion& conversion, const yaml::YamlField& service, const model::Service* spec);
   void add(const yaml::YamlValue& file);
   void put(std::string name, yaml::YamlValue value);
+  /// Records what deploy.sh needs to read the files again, and leaves the values to it if the conversion says so.
+  void record();
   yaml::YamlValue environment;
   yaml::YamlValue absent = yaml::new_sequence();  // They stay in env_file, so that rules know of further variables.
 
@@ -41,21 +46,31 @@ class EnvFiles {
   void add_line(const yaml::YamlValue& at, const std::string& name, const docker::EnvLine& line);
 
   /// Whether the service itself gives the variable another value.
-  bool is_overridden(std::string_view name) const { return own_ != nullptr && own_->value.find(name) != nullptr; }
+  bool is_overridden(std::string_view name) const { return record_.overridden.contains(name); }
+  void note_line(const yaml::YamlValue& at, const docker::EnvLine& line, const docker::Template& parts, bool is_open);
+  std::string generated_name(const std::string& variable);
 
   Conversion& conversion_;
   std::string service_, path_;
   const yaml::YamlField* own_;  // its environment; null without one
   Names first_, earlier_;
   std::map<std::string, std::size_t, std::less<>> entries_;  // position in the environment
+  model::ServiceEnvFiles record_;
+  model::Variables open_lines_;      // deploy.sh cannot compute their values, and compares them as they are written
+  model::VariableNames from_shell_;  // lines that use one of Conversion::from_shell
 };
 
-EnvFiles::EnvFiles(Conversion& conversion, const yaml::YamlField& service)
+EnvFiles::EnvFiles(Conversion& conversion, const yaml::YamlField& service, const model::Service* spec)
     : environment(yaml::new_mapping(service.value)),
       conversion_(conversion),
       service_(service.key),
       path_(fmt::format("services.{}.env_file", service.key)),
-      own_(service.value.find("environment")) {
+      own_(service.value.find("environment")),
+      record_{service.key} {
+  if (spec != nullptr)
+    for (const model::Pair& variable : spec->env) record_.overridden.insert(*variable.name);
+  if (own_ != nullptr)
+    for (const yaml::YamlField& entry : own_->value.entries) record_.overridden.insert(entry.key);
   if (const yaml::YamlField* own = own_)
     for (const yaml::YamlField& entry : own->value.entries)
       if (std::optional<docker::Template> parts = docker::parse_template(entry.value.text);
@@ -78,28 +93,91 @@ void EnvFiles::put(std::string name, yaml::YamlValue value) {
 void EnvFiles::add_bare(const yaml::YamlValue& at, const std::string& name) {
   yaml::YamlValue value = yaml::new_text("", at);
   value.kind = yaml::YamlValue::Kind::null;
-  if (const docker::Template* given = conversion_.inputs.variables ? find(first_, name) : nullptr) {
-    value = yaml::new_text(docker::escape_dollars(docker::evaluate(*given, {}).text), at);
+  record_.passed.emplace(name, "");
+  if (conversion_.values().contains(name) && earlier_.contains(name)) {  // fill_bare_names has the other case.
+    value = yaml::new_text(docker::escape_dollars(conversion_.values().find(name)->second), at);
     conversion_.has_env_values = true;
   }
   conversion_.has_room(at.where, name.size() + yaml::size_of(value));
   if (!value.is_null() || !entries_.contains(name)) put(name, std::move(value));
 }
 
+void EnvFiles::note_line(const yaml::YamlValue& at, const docker::EnvLine& line, const docker::Template& parts,
+                         bool is_open) {
+  record_.passed[line.name] = line.name;
+  open_lines_.erase(line.name);
+  if (is_open) open_lines_[line.name] = line.written;
+  for (const std::string& used : docker::names_in(parts)) {
+    record_.used.insert(used);
+    if (conversion_.from_shell.contains(used) || from_shell_.contains(used)) from_shell_.insert(line.name);
+    const yaml::YamlValue* own = own_ == nullptr ? nullptr : own_->value.get(used);
+    if (conversion_.values().contains(used)) {
+      if (is_open && !conversion_.keeps_variables() && !is_overridden(line.name))
+        fix_variables(conversion_, at, "${" + used + "}", path_);
+    } else if (own != nullptr && own->is_scalar() && conversion_.keeps_variables()) {
+      record_.used_from_service[used] = own->text;
+    } else if (own != nullptr || open_lines_.contains(used)) {
+      open_lines_[line.name] = line.written;
+    }
+  }
+}
+
+/// Returns SWARMPLAN_WEB_DB_HOST for the variable DB_HOST of the service web.
+std::string EnvFiles::generated_name(const std::string& variable) {
+  std::string name = fmt::format("{}{}_{}", model::kGeneratedPrefix, service_, variable);
+  for (char& letter : name)
+    letter = docker::in_variable(letter) ? static_cast<char>(std::toupper(static_cast<unsigned char>(letter))) : '_';
+  while (!conversion_.generated_names.insert(name).second) name += '_';
+  return name;
+}
+
+void EnvFiles::record() {
+  std::erase_if(record_.passed, [&](const auto& each) { return is_overridden(each.first); });
+  for (auto& [name, generated] : record_.passed) {
+    if (generated.empty() || !entries_.contains(name)) continue;
+    generated = generated_name(name);
+    yaml::YamlValue& value = environment.entries[entries_.at(name)].value;
+    if (conversion_.keeps_variables()) {
+      value.text = "${" + generated + "}";
+      continue;
+    }
+    model::FixedValue fixed = open_lines_.contains(name)
+                                  ? fixed_value_of("${" + generated + "_line}", open_lines_.at(name))
+                                  : fixed_value_of("${" + generated + "}", docker::literal_of(value.text));
+    fixed.from_shell = from_shell_.contains(name);
+    if (docker::holds_password(name, value.text)) fixed.other = model::FixedValue::OtherInShell::refused;
+    conversion_.fixed.values.push_back(std::move(fixed));
+  }
+  conversion_.fixed.env_files.push_back(std::move(record_));
+}
+
 void EnvFiles::add_line(const yaml::YamlValue& at, const std::string& name, const docker::EnvLine& line) {
   if (!line.value) return add_bare(at, line.name);
   const std::string here = fmt::format("{}: line {} of {}, {}", path_, line.line, name, line.name);
-  const std::optional<docker::Template> parts = docker::parse_template(*line.value);
+  const std::optional<docker::Template> parts = docker::parse_template(*line.value, docker::WordEnd::matching_brace);
   if (!parts) return conversion_.error(at, here, "a ${ that starts no variable", "write $$ for a dollar");
-  const std::optional<docker::Template> bound = docker::bind_names(*parts, [&](std::string_view variable) {
+  std::optional<docker::Template> bound = docker::bind_names(*parts, [&](std::string_view variable) {
     const docker::Template* known = find(first_, variable);
     return known != nullptr ? known : find(earlier_, variable);
   });
+  if (!bound && conversion_.mode != VariableMode::planned) bound = parts;  // deploy.sh computes it.
   if (!bound)
     return conversion_.error(at, here, "its value is too long, or depends on one that is known only at deploy time",
                              "set values now with --env-file FILE or --interpolate, or write the value in full");
   yaml::YamlValue value = yaml::new_text("", at);
-  settle_template(conversion_, value, *bound, here);
+  conversion_.variables.merge(docker::names_in(*bound));
+  const bool is_unresolved = !docker::evaluate(*bound, {}).is_complete();
+  if (is_unresolved && !is_overridden(line.name)) {
+    conversion_.variables.insert(line.name);
+    conversion_.unresolved.emplace(line.name, model::UnresolvedLine{name, line.line});
+  }
+  const std::size_t fixed_before = conversion_.fixed_settings.size();
+  if (is_unresolved && !conversion_.others_stay_open)
+    set_for_deploy(conversion_, value, *bound, here);
+  else
+    settle_template(conversion_, value, *bound, here);
+  conversion_.fixed_settings.resize(fixed_before);  // No piece of the line may stand in deploy.sh.
+  if (conversion_.is_written()) note_line(at, line, *parts, docker::holds_variable(value.text));
   if (!conversion_.has_room(at.where, line.name.size() + yaml::kBytesOfValue)) return;  // the text is counted
   if (std::optional<docker::Template> settled = docker::parse_template(value.text))
     earlier_[line.name] = std::move(*settled);
@@ -163,15 +241,17 @@ void EnvFiles::add(const yaml::YamlValue& file) {
   if (!format.empty() && format != "raw")
     return conversion_.error(file, path_, fmt::format("Compose has no format {}", format),
                              "remove format, or write raw to take every line literally");
-  const std::string shown =
-      text::path_from(conversion_.spec_folder, text::path_from(conversion_.project_folder, docker::literal_of(name)));
+  const std::string from_spec = text::path_from(conversion_.project_folder, docker::literal_of(name));
+  const std::string shown = text::path_from(conversion_.spec_folder, from_spec);
   const model::FileReading reading = conversion_.read_env(shown);
+  const bool required = docker::docker_boolean(text_of("required")) != false;
+  record_.files.push_back({from_spec, format == "raw", reading.text.has_value()});
   if (reading.text)  // only Compose's reader refuses NUL bytes
     add_lines(file, name,
               (format == "raw" || conversion_.as_written) && reading.text->find('\0') == std::string::npos
                   ? docker::read_raw_env_file(*reading.text)
                   : docker::read_env_file(*reading.text));
-  else if (docker::docker_boolean(text_of("required")) == false)
+  else if (!required)
     return;
   else if (conversion_.as_written && reading.absent)
     absent.items.push_back(named);  // The rule file-not-there gives the condition.
@@ -184,15 +264,17 @@ void EnvFiles::add(const yaml::YamlValue& file) {
 
 }  // namespace
 
-void read_env_files(Conversion& conversion, yaml::YamlValue& root) {
+void read_env_files(Conversion& conversion, yaml::YamlValue& root, std::span<const model::Service> of_spec) {
   for (yaml::YamlField& service : yaml::mapping_in(root, "services").entries) {
     std::optional<yaml::YamlValue> files = yaml::take(service.value, "env_file");
     if (!files || files->is_null()) continue;
-    EnvFiles reader(conversion, service);
+    const auto spec = std::ranges::find(of_spec, service.key, &model::Service::name);
+    EnvFiles reader(conversion, service, spec == of_spec.end() ? nullptr : &*spec);
     for (const yaml::YamlValue& file : files->items) {
       reader.add(file);
       if (conversion.is_full()) return;
     }
+    if (conversion.inputs.for_deploy && (conversion.as_written || conversion.is_written())) reader.record();
     if (std::optional<yaml::YamlValue> own = yaml::take(service.value, "environment"))
       for (yaml::YamlField& entry : own->entries) reader.put(std::move(entry.key), std::move(entry.value));
     yaml::set(service.value, "environment", std::move(reader.environment));

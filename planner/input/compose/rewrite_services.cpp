@@ -147,6 +147,7 @@ void Rewriter::rewrite_platform() {
   const std::optional<yaml::YamlValue> value = take_scalar("platform");
   if (!value) return;
   const std::string here = path + ".platform";
+  fix_variables(conversion, *value, value->text, here);
   const std::optional<std::string> text =
       docker::holds_variable(value->text) ? docker::default_of(value->text) : value->text;
   const std::optional<docker::Platform> platform = text ? docker::parse_platform(*text) : std::nullopt;
@@ -278,6 +279,7 @@ void Rewriter::keep_braces() {
   if (environment == nullptr) return;
   const auto keep = [&](yaml::YamlValue& value) {
     constexpr std::string_view begin = "{{", printed = R"({{"{{"}})";
+    if (conversion.keeps_variables() && docker::holds_variable(value.text)) return;  // deploy.sh does it.
     const auto names = [&](std::string_view word) { return value.text.find(word) != std::string::npos; };
     if (!names(begin) || docker::is_task_template(value.text) || names(".Service") || names(".Node") || names(".Task"))
       return;

@@ -1,6 +1,7 @@
 #pragma once
 // The steps that convert the tree of a compose file to services, in order, and the parts that they share.
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -20,8 +21,6 @@ std::optional<yaml::YamlValue> read_long_form(Conversion& conversion, const mode
 void drop_extensions(Conversion& conversion, yaml::YamlValue& root);
 void leave_out_extension(Conversion& conversion, const yaml::YamlField& entry, const std::string& path);
 void interpolate(Conversion& conversion, yaml::YamlValue& root);
-void settle_template(Conversion& conversion, yaml::YamlValue& value, const docker::Template& parts,
-                     const std::string& path);
 void lengthen(Conversion& conversion, yaml::YamlValue& root);
 void settle_types(Conversion& conversion, yaml::YamlValue& root);
 
@@ -46,8 +45,8 @@ model::StackContent join_stacks(std::span<model::StackSource> stacks, std::vecto
 void check_defined(Conversion& conversion, const yaml::YamlValue& root);
 
 /// For the merged files: convert env_file to environment, and convert or remove the keys that deploy ignores.
-void read_env_files(Conversion& conversion, yaml::YamlValue& root);
-model::DotEnv find_dot_env(Conversion& conversion, const yaml::YamlValue& root);
+void read_env_files(Conversion& conversion, yaml::YamlValue& root, std::span<const model::Service> of_spec = {});
+model::DotEnv find_dot_env(Conversion& conversion);
 void rewrite_services(Conversion& conversion, yaml::YamlValue& root);
 void drop_ignored_keys(Conversion& conversion, yaml::YamlValue& root);
 void rewrite_objects(Conversion& conversion, yaml::YamlValue& root, model::ComposeObjects& objects);
@@ -62,8 +61,44 @@ void move_host_files(Conversion& conversion, yaml::YamlValue& root);
 yaml::YamlValue as_analysed(const Conversion& conversion, yaml::YamlValue root);
 void add_spec_for_hosts(Conversion& conversion, yaml::YamlValue& root, const model::Cluster& cluster);
 
-/// Twelve hexadecimal digits that change with the content.
-std::string hash_of(std::string_view content);
+// Variables.
+
+/// Returns the values of the stack's env files and of the command line, which win. The shell that deploys may set
+/// further variables, unless the command line gives values, every file is there, and the plan is to have the values.
+model::StackInput resolve_variables(Conversion& conversion, const model::StackSource& stack,
+                                    const model::InputFiles& given);
+
+/// Runs the step `interpolate` on one text.
+void interpolate_text(Conversion& conversion, yaml::YamlValue& value, const std::string& path);
+
+/// Does the same for the texts of a table [services.NAME].
+void interpolate_service(Conversion& conversion, model::Service& service);
+
+/// Sets `value` to the text of a compose file that has these parts, as Conversion::mode says.
+void settle_template(Conversion& conversion, yaml::YamlValue& value, const docker::Template& parts,
+                     const std::string& path);
+
+/// These set `value` to a text without variables, or to one in the grammar of deploy, and report what that loses.
+void set_evaluated(Conversion& conversion, yaml::YamlValue& value, const docker::Evaluated& evaluated,
+                   const std::string& path);
+void set_for_deploy(Conversion& conversion, yaml::YamlValue& value, const docker::Template& parts,
+                    const std::string& path);
+
+/// Gives each name under `environment` that has no value the value of that variable, if it is known.
+void fill_bare_names(Conversion& conversion, yaml::YamlValue& root);
+
+/// Returns true if the stack takes another form for another value of the setting, such as "services.db.volumes".
+bool decides_conversion(const Conversion& conversion, std::string_view path);
+
+/// Notes that the stack depends on the present values of the variables in `text`, which is part of `setting`.
+void fix_variables(Conversion& conversion, const yaml::YamlValue& setting, std::string_view text,
+                   const std::string& path);
+
+/// Returns the record of a variable that has become `value`.
+model::FixedValue fixed_value_of(std::string variable, std::string_view value);
+
+/// Completes Conversion::fixed with the settings that no later file, step or table of the spec has replaced.
+void keep_fixed_settings(Conversion& conversion, const model::Cluster& cluster, const model::ComposeTree& tree);
 
 /// Applies the spec's settings to a service of the compose files. The spec wins; lists are appended.
 model::Service with_spec(model::Service compose, const model::Service& spec);

@@ -44,7 +44,7 @@ void take_pairs(std::vector<model::Pair>& to, const std::vector<model::Pair>& fr
 }
 
 void take_process(model::Service& to, const model::Service& spec) {
-  if (spec.image) to.image = spec.image;
+  if (spec.image.is_given()) to.image = spec.image;
   if (!spec.command.empty()) {
     to.command = spec.command;
     to.command_is_shell = spec.command_is_shell;

@@ -142,6 +142,8 @@ const Field kLinkFields[] = {
 const Record kLinkRecord{
     "link", "Private routing between places. Without links, every place reaches every other place.", kLinkFields};
 
+constexpr std::string_view kVariableTimes[] = {"plan", "deploy"};
+
 const Field kStackFields[] = {
     field<&StackSpec::compose>(
         "compose", Shape::text_or_texts,
@@ -150,6 +152,10 @@ const Field kStackFields[] = {
     field<&StackSpec::env_file>("env_file", Shape::text_or_texts,
                                 "Values for the variables of every stack. A stack's own env_file wins.",
                                 {.grammar = &kNotEmpty}),
+    field<&StackSpec::variables>("variables", Shape::text,
+                                 "When the variables of every stack get their values. plan: the plan has them, and $ "
+                                 "in the spec is text. deploy: deploy.sh fills them in.",
+                                 {.fallback = "plan", .choices = kVariableTimes}),
     field<&StackSpec::shared>(
         "shared", Shape::text_or_texts,
         "Paths under which all nodes see the same files, because you mount network storage there.",

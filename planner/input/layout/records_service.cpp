@@ -4,6 +4,7 @@
 #include <charconv>
 #include <string>
 
+#include "planner/base/docker/template.hpp"
 #include "planner/input/layout/compose_key_advice.hpp"
 #include "planner/input/layout/field.hpp"
 #include "planner/input/layout/place_names.hpp"
@@ -20,6 +21,15 @@ std::optional<int> port_number(std::string_view text) {
   return value;
 }
 
+/// Returns a missing value if the text is neither.
+model::Value<int> port_or_variable(const std::string& text, text::SourceRange where) {
+  if (const std::optional<int> number = port_number(text)) return {*number, where};
+  if (!text.starts_with('$')) return {};
+  model::Value<int> port(0, where, model::Given::at_deploy);
+  port.written = text;
+  return port;
+}
+
 /// "8080:80", "80", "53:53/udp", or an integer. Fills a model::PortMapping. Each …_from function returns the
 /// mistake, or an empty string.
 std::string port_from(void* object, const Decoded& value) {
@@ -34,31 +44,23 @@ std::string port_from(void* object, const Decoded& value) {
     port.protocol = {std::string(protocol), value.where};
     text = text.substr(0, slash);
   }
-  const std::size_t colon = text.find(':');
-  const std::string_view target = colon == std::string_view::npos ? text : text.substr(colon + 1);
-  const std::optional<int> target_port = port_number(target);
-  const std::optional<int> published =
-      colon == std::string_view::npos ? std::nullopt : port_number(text.substr(0, colon));
-  if (!target_port || (colon != std::string_view::npos && !published))
+  const std::vector<std::string> parts = docker::split_template(text, ':');
+  const model::Value<int> target = port_or_variable(parts.back(), value.where);
+  const model::Value<int> published = port_or_variable(parts.front(), value.where);
+  if (parts.size() > 2 || !target.is_given() || !published.is_given())
     return fmt::format(
         "\"{}\" is not PORT, PUBLISHED:PORT or PUBLISHED:PORT/udp with ports of 1 to 65535 "
         "(a Swarm publishes on every address of a node, and no ranges here)",
         value.text.empty() ? number : value.text);
-  port.target = {*target_port, value.where};
-  if (published) port.published = {*published, value.where};
+  port.target = target;
+  if (parts.size() == 2) port.published = published;
   return {};
 }
 
 /// "data:/var/lib/data", "/host/path:/path:ro", "/anonymous". Fills a model::Mount.
 std::string mount_from(void* object, const Decoded& value) {
   auto& mount = *static_cast<model::Mount*>(object);
-  std::vector<std::string> parts;
-  std::string_view text = value.text;
-  for (std::size_t colon = text.find(':'); colon != std::string_view::npos; colon = text.find(':')) {
-    parts.emplace_back(text.substr(0, colon));
-    text.remove_prefix(colon + 1);
-  }
-  parts.emplace_back(text);
+  std::vector<std::string> parts = docker::split_template(value.text, ':');
   if (parts.size() == 3 && (parts[2] == "ro" || parts[2] == "rw")) {
     mount.read_only = {parts[2] == "ro", value.where};
     parts.pop_back();

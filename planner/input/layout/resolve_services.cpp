@@ -58,14 +58,30 @@ void resolve_roles(Resolver& resolver, const ServiceSpec& spec, model::Service& 
                                                : model::Role::manager);
 }
 
+constexpr const char* kHowToUseVariables = "to use variables here, write variables = \"deploy\" under [stack]";
+
+/// Reports a text that Swarm refuses. One with variables is checked later, with their values.
+void refuse_text(Resolver& resolver, const char* rule, const model::Text& text, std::string message) {
+  const bool has_dollar = text->find('$') != std::string::npos;
+  if (has_dollar && resolver.spec.stack && resolver.spec.stack->has_variables_at_deploy()) return;
+  resolver.decoder.error(rule, text.where, std::move(message), has_dollar ? kHowToUseVariables : "");
+}
+
+void check_ports(Resolver& resolver, const ServiceSpec& spec) {
+  for (const model::PortMapping& port : spec.service.ports)
+    for (const model::Value<int>& number : {port.published, port.target})
+      if (number.has_variable())
+        refuse_text(resolver, "invalid-value", {number.written, number.where},
+                    fmt::format("services.{}.ports: \"{}\" is not a port", spec.key, number.written));
+}
+
 void check_constraints(Resolver& resolver, const ServiceSpec& spec) {
   for (const model::Text& constraint : spec.service.constraints) {
     if (!docker::parse_constraint(*constraint))
-      resolver.decoder.error(
-          "invalid-value", constraint.where,
-          fmt::format("services.{}.where: \"{}\" is not a Swarm constraint: write KEY == VALUE or KEY "
-                      "!= VALUE, such as node.labels.disk == ssd",
-                      spec.key, *constraint));
+      refuse_text(resolver, "invalid-value", constraint,
+                  fmt::format("services.{}.where: \"{}\" is not a Swarm constraint: write KEY == VALUE or KEY "
+                              "!= VALUE, such as node.labels.disk == ssd",
+                              spec.key, *constraint));
   }
 }
 
@@ -94,28 +110,28 @@ void check_name(Resolver& resolver, const ServiceSpec& spec, const std::string& 
                                      spec.key, full, full.size()));
 }
 
-void check_mounts(Decoder& decoder, const ServiceSpec& spec) {
+void check_mounts(Resolver& resolver, const ServiceSpec& spec) {
   for (const model::Mount& mount : spec.service.volumes) {
     if (mount.type == "bind" && !mount.source->starts_with('/'))
-      decoder.error("invalid-value", mount.where,
-                    fmt::format("services.{}: a bind mount needs a source that starts with /", spec.key));
+      refuse_text(resolver, "invalid-value", {*mount.source, mount.where},
+                  fmt::format("services.{}: a bind mount needs a source that starts with /", spec.key));
     if (mount.type == "volume" && !mount.source->empty() && !docker::is_object_name(*mount.source))
-      decoder.error("invalid-name", mount.where,
-                    fmt::format("services.{}: \"{}\" is not a volume name", spec.key, *mount.source));
+      refuse_text(resolver, "invalid-name", {*mount.source, mount.where},
+                  fmt::format("services.{}: \"{}\" is not a volume name", spec.key, *mount.source));
     if (mount.type == "tmpfs" && !mount.source->empty())
-      decoder.error("conflicting-keys", mount.where, fmt::format("services.{}: a tmpfs has no source", spec.key));
+      resolver.decoder.error("conflicting-keys", mount.where,
+                             fmt::format("services.{}: a tmpfs has no source", spec.key));
   }
 }
 
-void check_grants(Decoder& decoder, const ServiceSpec& spec, const std::vector<model::FileGrant>& grants,
+void check_grants(Resolver& resolver, const ServiceSpec& spec, const std::vector<model::FileGrant>& grants,
                   std::string_view what) {
   for (const model::FileGrant& grant : grants)
     if (grant.source && !docker::is_object_name(*grant.source))
-      decoder.error(
-          "invalid-name", grant.source.where,
-          fmt::format("services.{}: \"{}\" is not a name of a {}: 1 to 64 of A-Z a-z 0-9 - _ ., the first and "
-                      "last a letter or digit",
-                      spec.key, *grant.source, what));
+      refuse_text(resolver, "invalid-name", grant.source,
+                  fmt::format("services.{}: \"{}\" is not a name of a {}: 1 to 64 of A-Z a-z 0-9 - _ ., the first and "
+                              "last a letter or digit",
+                              spec.key, *grant.source, what));
 }
 
 void set_label(model::Service& service, std::string_view key, std::string value, text::SourceRange where) {
@@ -149,9 +165,10 @@ model::Service make_service(Resolver& resolver, const ServiceSpec& spec, const m
   resolve_roles(resolver, spec, service);
   check_constraints(resolver, spec);
   resolve_spread(resolver, spec, service);
-  check_mounts(resolver.decoder, spec);
-  check_grants(resolver.decoder, spec, service.secrets, "secret");
-  check_grants(resolver.decoder, spec, service.configs, "config");
+  check_ports(resolver, spec);
+  check_mounts(resolver, spec);
+  check_grants(resolver, spec, service.secrets, "secret");
+  check_grants(resolver, spec, service.configs, "config");
   if (spec.data) set_label(service, model::kDataLabel, spec.data->value, spec.data->where);
   if (spec.optional)
     set_label(service, model::kOptionalLabel, spec.optional->value ? "true" : "false", spec.optional->where);

@@ -33,6 +33,7 @@ model::StackSource& add_stack(Resolver& resolver, model::StackSource stack, cons
       resolver.decoder.count_copy(file.where, sizeof(model::ComposeFile) + file.value.size());
       stack.env_files.push_back({path_in(resolver.spec, file), file.where});
     }
+  stack.variables_at_deploy = resolver.spec.stack && resolver.spec.stack->has_variables_at_deploy();
   return cluster.stacks.emplace_back(std::move(stack));
 }
 
@@ -105,6 +106,10 @@ void resolve_stacks(Resolver& resolver) {
     add_stack(resolver, {.name = cluster.name, .where = cluster.where, .of_cluster = true}, own.compose, {});
     cluster.services = resolve_services(resolver, spec.services, cluster.stacks.back());
   }
+  if (cluster.control == model::Control::decentralized && own.has_variables_at_deploy())
+    resolver.decoder.error("conflicting-keys", own.variables->where,
+                           "variables = \"deploy\" needs deploy.sh, and a decentralized plan has none",
+                           "remove variables and env_file: the service hosts read the file .env next to compose.yml");
   if (spec.stacks.empty()) return;
 
   if (cluster.control == model::Control::decentralized)

@@ -109,6 +109,9 @@ struct ServiceSpec {
 struct StackSpec {
   text::SourceRange where;
   Texts compose, env_file, shared;
+  std::optional<Located<std::string>> variables;
+
+  bool has_variables_at_deploy() const { return variables && variables->value == "deploy"; }
 };
 
 struct NamedStackSpec {

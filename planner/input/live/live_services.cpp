@@ -61,7 +61,10 @@ model::Service service_of(const Dump& dump, const DumpedService& dumped, const s
   for (const model::Pair& label : dumped.labels)
     if (label.name->starts_with("swarmplan.") || catalogue::label_names_hosts(*label.name))
       service.labels.push_back(label);
-  for (const auto& [name, value] : dumped.env) service.env.push_back({name, *value});
+  for (const auto& [name, value] : dumped.env) {
+    service.env.push_back({name, *value});
+    service.env.back().value.withheld = !value.is_given();
+  }
   service.working_dir = dumped.working_dir;
   for (const char* key : {"hostname", "healthcheck"}) {
     const yaml::YamlValue* value = dumped.other_keys.get(key);

@@ -59,7 +59,8 @@ void read_sqlite_setting(const std::string& key, const std::string& written, Sql
 
 SqliteSigns sqlite_signs_of(const model::Service& service) {
   SqliteSigns signs;
-  for (const auto& [name, value] : service.env) read_sqlite_setting(text::lower_case(*name), *value, signs);
+  for (const model::Pair& variable : service.env)
+    if (variable.has_value()) read_sqlite_setting(text::lower_case(*variable.name), *variable.value, signs);
   for (const model::Text& line : service.command)
     for (std::size_t begin = 0, end = 0; begin < line->size(); begin = end + 1) {
       end = std::min(line->find_first_of(" \n", begin), line->size());

@@ -140,8 +140,9 @@ bool asks_for_requests(const model::Service& service, const std::string& proxy) 
   if (proxy == "traefik") return has_label("traefik.") && text::lower_case(service.label("traefik.enable")) != "false";
   if (proxy == "caddy-docker-proxy") return has_label("caddy");
   if (proxy == "docker-flow-proxy") return has_label("com.df.port");
-  return proxy == "nginx-proxy" &&
-         std::ranges::any_of(service.env, [](const model::Pair& each) { return each.name == "VIRTUAL_HOST"; });
+  return proxy == "nginx-proxy" && std::ranges::any_of(service.env, [](const model::Pair& each) {
+           return each.name == "VIRTUAL_HOST" && each.has_value();
+         });
 }
 
 void mark_side_services(std::span<const NamedService> services, std::vector<model::ServiceRole>& roles) {

@@ -4,6 +4,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
+#include <tuple>
 #include <utility>
 
 #include "planner/base/docker/variables.hpp"
@@ -13,7 +15,9 @@
 #include "planner/input/stackfile/appwrite_services.hpp"
 #include "planner/input/stackfile/read_service.hpp"
 #include "planner/input/stackfile/service_tree.hpp"
+#include "planner/output/deployment/listed_stacks.hpp"
 #include "planner/output/deployment/service_files.hpp"
+#include "planner/output/deployment/written_stack.hpp"
 #include "planner/output/report/story/yaml_head.hpp"
 
 namespace planner::deployment {
@@ -174,8 +178,31 @@ std::string missing_edge_yaml(const model::Cluster& cluster) {
   return any ? "" : "no edge has a service host";
 }
 
+namespace {
+
+/// With several stacks, the services have their names in the Swarm, and take only their texts from the open stacks.
+stackfile::Stack all_stacks_with_variables(const report::Report& report) {
+  if (!report.facts.cluster.lists_stacks()) return stack_with_variables(report.facts);
+  std::map<std::string, model::Service> open;
+  for (const model::StackSource& source : report.facts.cluster.stacks)
+    if (source.content && source.input->open)
+      for (const model::Service& service : stack_with_variables(report_on_stack(report, source).facts).services)
+        open.emplace(stackfile::deployed_name(source.prefix, service.declared_name()), service);
+  stackfile::Stack stack = report.facts.stack;
+  for (model::Service& service : stack.services)
+    if (const auto found = open.find(service.declared_name()); found != open.end()) {
+      const auto texts = [](model::Service& of) {
+        return std::tie(of.image, of.entrypoint, of.command, of.env, of.healthcheck, of.labels, of.other_keys);
+      };
+      texts(service) = texts(found->second);
+    }
+  return stack;
+}
+
+}  // namespace
+
 Yaml emit_edge_yaml(const report::Report& report) {
-  const stackfile::Stack stack = at_edges(report.facts.stack);
+  const stackfile::Stack stack = at_edges(all_stacks_with_variables(report));
   std::vector<std::string> lines = report::head_lines(report.facts);
   lines.emplace_back(
       "For one service host of an edge: docker compose -f edge.yml up -d, which services.sh does on each.");
@@ -183,6 +210,9 @@ Yaml emit_edge_yaml(const report::Report& report) {
     lines.emplace_back("Put the files of secrets and configs into the folders secrets and configs first.");
   yaml::YamlValue document = tree_of(stack, [](const model::Service&) { return true; });
   take_compose_files(document, report.facts.cluster, false);
+  if (const model::VariableNames names = variables_in_stack(document).required;
+      !names.empty() && std::ranges::any_of(report.facts.cluster.stacks, &model::StackSource::variables_at_deploy))
+    lines.push_back(fmt::format("The file .env next to this one must set {}.", fmt::join(names, ", ")));
   return comment_block(lines) + yaml_document(document);
 }
 

@@ -11,6 +11,7 @@
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/output/deployment/listed_stacks.hpp"
 #include "planner/output/deployment/service_files.hpp"
+#include "planner/output/deployment/written_stack.hpp"
 #include "planner/output/report/story/yaml_head.hpp"
 
 namespace planner::deployment {
@@ -27,12 +28,14 @@ bool names_external(const stackfile::Stack& stack) {
          !expected_objects(stack.configs, stack.definitions.configs).empty();
 }
 
-std::vector<std::string> head(const rules::Facts& facts, const std::string& document) {
+std::vector<std::string> head(const rules::Facts& facts, const DeployVariables& variables) {
   std::vector<std::string> lines = report::head_lines(facts);
   const model::StackSource* source = model::find_stack(facts.cluster, "");
   const bool is_listed = source != nullptr && !source->of_cluster;
   const std::string file = is_listed ? planned_file_of(*source) : "stack.yml";
-  if (reads_files(facts.stack)) {
+  if (needs_deploy_script(facts, variables)) {
+    lines.emplace_back("Run labels.sh, and then deploy.sh of swarmplan plan, which gives the variables their values.");
+  } else if (reads_files(facts.stack)) {
     lines.push_back(
         fmt::format("Run labels.sh, then, in the folder of the spec, to which paths in this file are relative:"));
     lines.push_back(fmt::format("  docker stack deploy{} -c - {} < {}, with the path of this file",
@@ -51,10 +54,23 @@ std::vector<std::string> head(const rules::Facts& facts, const std::string& docu
   lines.emplace_back("watches each new task for 30s and rolls back if one fails.");
   if (names_external(facts.stack))
     lines.emplace_back("The secrets and configs named at the end must exist before it is deployed.");
-  if (const std::vector<std::string> names = docker::variables_without_default(document); !names.empty())
+  if (const std::vector<std::string> names(variables.required.begin(), variables.required.end()); !names.empty())
     lines.push_back(fmt::format("Set these variables before the deploy, because they have no default: {}.",
                                 text::join(names, ", ")));
   return lines;
+}
+
+/// A digest lets anybody test a guess of a password. So it stands here, beside the value, and not in deploy.sh.
+Yaml digest_lines(const std::vector<model::FixedValue>& values) {
+  constexpr std::size_t kDigestsInLine = 8;
+  if (values.empty()) return {};
+  std::vector<std::string> lines{
+      "With these digests, deploy.sh notices a new value for a variable that the plan has replaced."};
+  for (std::size_t i = 0; i < values.size(); ++i) {
+    if (i % kDigestsInLine == 0) lines.emplace_back("digests:");
+    lines.back() += " " + values[i].digest;
+  }
+  return comment_block(lines);
 }
 
 /// The comments that say how the members of a quorum are updated, by the file and the line to which they apply.
@@ -91,11 +107,10 @@ yaml::YamlValue with_update_notes(yaml::YamlValue tree, const UpdateNotes& notes
 }  // namespace
 
 Yaml emit_stack_yaml(const report::Report& report) {
-  const Yaml text = yaml_document(report.facts.stack.tree);
-  const Yaml top = comment_block(head(report.facts, text));
-  const UpdateNotes notes = update_notes(report.facts.cluster);
-  if (notes.empty()) return top + text;
-  return top + yaml_document(with_update_notes(report.facts.stack.tree, notes));
+  WrittenStack written = written_stack(report.facts);
+  return comment_block(head(report.facts, written.variables)) +
+         yaml_document(with_update_notes(std::move(written.tree), update_notes(report.facts.cluster))) +
+         digest_lines(input_of(report.facts).fixed.values);
 }
 
 }  // namespace planner::deployment

@@ -16,6 +16,7 @@
 #include "planner/base/yaml/print_yaml.hpp"
 #include "planner/input/stackfile/own_registries.hpp"
 #include "planner/output/deployment/service_files.hpp"
+#include "planner/output/deployment/written_stack.hpp"
 #include "planner/output/dns/dns_files.hpp"
 #include "planner/output/emit/data_steps.hpp"
 #include "planner/output/emit/emitter.hpp"
@@ -264,7 +265,9 @@ Markdown deploy_step(const report::Report& report, int number) {
   const rules::Facts& facts = report.facts;
   if (facts.cluster.lists_stacks()) return stacks_step(report, number) + login_note(facts.stack);
   const bool placeholder = has_placeholder(facts.cluster.services);
+  const bool needs_script = deployment::needs_deploy_script(facts, deployment::written_stack(facts).variables);
   std::vector<std::string> unset = docker::variables_without_default(yaml::print_yaml(facts.stack.tree));
+  std::erase_if(unset, [&](const std::string& each) { return deployment::input_of(facts).unresolved.contains(each); });
   if (placeholder) std::erase(unset, "APP_IMAGE");  // the command already sets it
   const std::string& name = facts.cluster.name;
   const Shell deploy = deployment::login_option(facts.stack).empty()
@@ -275,8 +278,12 @@ Markdown deploy_step(const report::Report& report, int number) {
                             : Shell("{} -c stack.yml {}", deploy, name);
   const Shell image = placeholder ? "APP_IMAGE=YOUR-IMAGE:TAG " : Shell();
   Markdown text = deploy_script_step(report, number, image);
-  text += text.empty() ? Markdown("{}. Deploy the stack:\n\n{}", number, markdown_commands(image + command + "\n", 1))
-                       : Markdown("   The deploy itself is {}.\n", markdown_code((image + command).text()));
+  if (text.empty())
+    text = Markdown("{}. Deploy the stack:\n\n{}", number, markdown_commands(image + command + "\n", 1));
+  else if (!needs_script)
+    text += Markdown("   The deploy itself is {}.\n", markdown_code((image + command).text()));
+  if (needs_script && std::ranges::count(report.left_out, "deploy.sh") > 0)
+    text += "\n   First set each variable of `stack.yml`. Only the plan's own `deploy.sh` reads your env files.\n";
   if (deployment::reads_files(facts.stack))
     text += "\n   It runs in the folder of the spec, where the paths in `stack.yml` start.\n";
   for (const stackfile::UnpublishedPorts& each : facts.stack.unpublished)

@@ -1,6 +1,9 @@
 #include "planner/output/emit/stacks_step.hpp"
 
+#include <set>
+
 #include "planner/base/model/stack_order.hpp"
+#include "planner/base/text/visible_text.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/output/deployment/listed_stacks.hpp"
 #include "planner/output/deployment/service_files.hpp"
@@ -10,11 +13,18 @@ namespace planner::emit {
 
 Markdown deploy_script_step(const report::Report& report, int number, const Shell& variables) {
   if (std::ranges::count(report.left_out, scripts::kDeployScript) > 0) return "";
+  std::set<std::string> env_files;
+  for (const model::StackSource& stack : report.facts.cluster.stacks)
+    if (stack.input && (stack.as_written || stack.variables_at_deploy))
+      for (const model::EnvSource& file : stack.input->env_files) env_files.insert(text::visible_text(file.path));
+  const Markdown sources = env_files.empty() ? Markdown()
+                                             : Markdown(" It takes variables from your shell, or else from {}.",
+                                                        text::enumerate({env_files.begin(), env_files.end()}));
   return Markdown(
       "{}. Deploy the {}:\n\n{}\n   The script lists what is missing before it changes anything, and waits until every "
-      "service runs. Around a deploy of your own, run it with `--check` and then with `--wait`.\n",
+      "service runs. Around a deploy of your own, run it with `--check` and then with `--wait`.{}\n",
       number, report.facts.cluster.stacks.size() > 1 ? "stacks" : "stack",
-      markdown_commands(variables + "./deploy.sh\n", 1));
+      markdown_commands(variables + "./deploy.sh\n", 1), sources);
 }
 
 Markdown running_swarm_section(const report::Report& report) {

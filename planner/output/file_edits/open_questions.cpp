@@ -98,7 +98,9 @@ std::string why_constraint_stays(const WrittenInput& input, const AutoFix& auto_
 /// variable, or several services that are not stores write to it without being held together.
 bool may_be_shared(const WrittenInput& input, const ServiceMount& mount) {
   if (mount.path.starts_with("/mnt/")) return true;
-  if (mount.written.starts_with('$')) return !mount.written.starts_with("$PWD") && !mount.written.starts_with("${PWD}");
+  const bool is_in_project = mount.path.starts_with('.') && !mount.mount->source.has_variable();
+  if (mount.written.starts_with('$') && !is_in_project)
+    return !mount.written.starts_with("$PWD") && !mount.written.starts_with("${PWD}");
   std::set<std::size_t> writers;
   for (const ServiceMount* each : input.mounts().at_path(mount.path))
     if (!*each->mount->read_only && !input.cluster.roles[each->service].store) writers.insert(each->service);
@@ -114,12 +116,13 @@ std::string doubt_on_pin(const WrittenInput& input, std::size_t index) {
     if (!each.path.empty() && may_be_shared(input, each) &&
         input.index.data_places().of(service, *each.mount).reach > stackfile::DataReach::all)
       return fmt::format("If all nodes share {}, name it with --shared instead.",
-                         each.written.empty() ? each.path : each.written);
+                         each.written.empty() || !each.mount->source.has_variable() ? each.path : each.written);
   for (const yaml::YamlField& volume : input.facts.stack.definitions.volumes)
     for (const model::Mount& mount : service.volumes)
       if (mount.source == volume.key && !input.cluster.roles[index].store && stackfile::read_object(volume).external)
         return fmt::format("The external volume {} may be on network storage.", volume.key);
   const auto names_bucket = [](const model::Pair& each) {
+    if (!each.has_value()) return false;
     return each.name->starts_with("S3_") || each.name->find("_S3_") != std::string::npos ||
            text::same_word(*each.value, "s3");
   };

@@ -10,9 +10,9 @@ namespace {
 
 constexpr std::string_view kStarterHead = R"(#:schema ./{schema}
 # A Swarm over three zones of one region. Any one zone may die: 2 of 3 managers are left, 2 are needed.
-# What it survives:   swarmplan report cluster.toml{options}
-# Mistakes and risks: swarmplan lint cluster.toml{options}
-# All that it needs:  swarmplan plan cluster.toml{options}
+# What it survives:   swarmplan report cluster.toml
+# Mistakes and risks: swarmplan lint cluster.toml
+# All that it needs:  swarmplan plan cluster.toml
 
 [cluster]
 # engine = "28.5"  # lowest Docker Engine version in the swarm
@@ -38,6 +38,7 @@ availability = "active"
 
 constexpr std::string_view kStarterWithCompose = R"([stack]
 compose = [{}]
+{}variables = "deploy"  # the stack keeps its variables, and deploy.sh fills them in
 
 # A place with roles is a zone, a place of zones a region. `managers` and `workers` count nodes;
 # they are named fra-a-manager-1, fra-a-worker-1 … List existing machines in their zone by name:
@@ -83,8 +84,10 @@ image = "nginx:1.27"
 replicas = 6
 ports = ["8080:80"]
 
+[stack]
+variables = "deploy"  # the stack keeps its variables, and deploy.sh fills them in
+# env_file = ".env"  # their values, unless the shell has others
 # Or take the services from your own file:
-# [stack]
 # compose = ["docker-compose.yml"]
 )";
 
@@ -104,15 +107,13 @@ std::string stack_name_of(const StarterFolder& folder) {
 
 std::string starter_spec(const StarterFolder& folder) {
   const std::string name = stack_name_of(folder);
-  const bool needs_values = !folder.compose_files.empty() && folder.has_dot_env;
-  const std::string head = fmt::format(kStarterHead, fmt::arg("schema", kStarterSchemaFile), fmt::arg("name", name),
-                                       fmt::arg("options", needs_values ? " --env-file .env" : ""));
+  const std::string head = fmt::format(kStarterHead, fmt::arg("schema", kStarterSchemaFile), fmt::arg("name", name));
   if (folder.compose_files.empty()) return head + std::string(kStarterWithExample);
   const std::string managers(folder.needs_active_managers ? kStarterActiveManagers : "");
   std::string files;
   for (const std::string& file : folder.compose_files)
     files += (files.empty() ? "" : ", ") + toml_text::TomlLanguage::quote(file);
-  return head + managers + fmt::format(kStarterWithCompose, files);
+  return head + managers + fmt::format(kStarterWithCompose, files, folder.has_dot_env ? "env_file = \".env\"\n" : "");
 }
 
 }  // namespace planner::reference

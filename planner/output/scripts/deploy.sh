@@ -19,16 +19,18 @@ usage: deploy.sh [OPTION...] [STACK...]
 Checks that nothing is missing and that no service would lose its local data.
 Then deploys each stack, or those that you name, and waits until it runs.
 
-  --check                only check, and change nothing
+  --check                only check, and change nothing; also --dry-run
   --wait                 only wait, after a deploy of your own
   --timeout SECONDS      give up after so long without progress (default: 300)
   --prune                remove the services that a stack no longer has
   --with-registry-auth   pass your registry login on to the nodes
+  --allow stale          deploy the plan although its sources have changed
   --allow data:SERVICE   let this service start without its data
   --allow new:STACK      create this stack, although one like it runs
 
-Variables come from your shell, or else from the env files that the spec names.
-A stack file of the plan already has the values that were known to the plan.
+Variables come from your shell, or else from the env files of the plan.
+Unless the spec says variables = "deploy", a converted stack has the values that
+the plan knew. The script stops at a new value, or names it in its last line.
 Local data is safe only if its service is pinned to one node.
 
 Exit code: 0 if every service runs what was deployed, 1 if the script refused or
@@ -109,10 +111,19 @@ has_mount() {
   new_mounts[$service]+=$1$gap${target%/}$gap${source%/}${subpath:+/${subpath%/}}$'\n'
 }
 
+# has_short_mount local|shared|no-data SOURCE:TARGET[:OPTIONS]: a variable may hold several of these parts.
+has_short_mount() {
+  local source target
+  expand "$2" || true
+  IFS=: read -r source target _ <<<"${text//'$'/'$$'}"
+  [[ -z $target ]] || has_mount "$1" "$target" "$source"
+}
+
 # open_stack NAME: fills the variables that describe it.
 open_stack() {
-  stack=$1 is_planned='' files=() services=() needed=() created=() required=() fixed=()
-  declare -gA from_files=() volume_named=() written_image=() new_image=() traits=() new_constraints=() new_mounts=()
+  stack=$1 is_planned='' files=() services=() needed=() created=()
+  forget_variables
+  declare -gA volume_named=() written_image=() new_image=() traits=() new_constraints=() new_mounts=()
   describe_stack "$stack"
 }
 ## [main]
@@ -123,9 +134,13 @@ open_stack() {
 stack_command() {
   local file options=()
   if [[ $is_planned ]]; then
+    [[ $variables_at == plan ]] || read_service_files "$stack"
     (cd "$base" && with_variables docker stack "$1" -c - "${@:2}") <"${files[0]}"
   else
-    for file in "${files[@]}"; do options+=(-c "$file"); done
+    for file in "${files[@]}"; do
+      [[ $file != *[,\"]* ]] || file=\"${file//\"/\"\"}\" # Docker reads the option as CSV.
+      options+=(-c "$file")
+    done
     with_variables docker stack "$1" "${options[@]}" "${@:2}"
   fi
 }
@@ -160,6 +175,7 @@ read_arguments() {
   declare -gA accepted=()
   while (($#)); do
     if [[ $1 == --@(timeout|allow)=* ]]; then set -- "${1%%=*}" "${1#*=}" "${@:2}"; fi
+    [[ $1 != --dry-run ]] || set -- --check "${@:2}"
     case $1 in
       -h | --help) usage && exit 0 ;;
       --check | --wait)
@@ -173,7 +189,7 @@ read_arguments() {
         patience=$2 && shift
         ;;
       --allow)
-        [[ ${2-} == @(data|new):?* ]] || refuse '--allow takes data:SERVICE or new:STACK'
+        [[ ${2-} == @(stale|data:?*|new:?*) ]] || refuse '--allow takes stale, data:SERVICE or new:STACK'
         accepted[$2]=yes && shift
         ;;
       -*) refuse "$1 is not an option" ;;
@@ -189,17 +205,41 @@ read_arguments() {
   done
 }
 
+# Sets `here` and `spec_folder`. Links are followed only if need be, because the paths of bind mounts would change.
+find_folders() {
+  local script=$0 way
+  [[ ! -L $script || -e $(dirname -- "$script")/NEXT.md ]] || script=$(readlink -f -- "$script")
+  here=$(CDPATH='' cd -- "$(dirname -- "$script")" && pwd)
+  has_spec_folder=yes
+  for way in -L -P; do
+    spec_folder=$(cd "$way" "$here/" && CDPATH='' cd -- "$spec_from_here" 2>/dev/null && pwd) || continue
+    if has_specs; then return 0; fi
+  done
+  absolute "$here" "$spec_from_here"
+  spec_folder=$path
+  [[ -d $spec_folder ]] || spec_folder=$here has_spec_folder=''
+}
+
+has_specs() {
+  local entry
+  for entry in "${specs[@]}"; do find_source "${entry#*:}" || return 1; done
+}
+
 main() {
   local index rest failed=''
   plan
   read_arguments "$@"
-  here=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd)
-  spec_folder=$(cd "$here" && CDPATH='' cd -- "$spec_from_here" 2>/dev/null && pwd) || spec_folder=$here
+  find_folders
   trap 'die "interrupted. Swarm goes on with what it has got. Run deploy.sh again to finish."' INT TERM
 
-  [[ $only == --wait ]] || check_all
+  if [[ $only == --wait ]]; then
+    for stack in "${chosen[@]}"; do check_sources "$stack" || true; done
+  else
+    check_all
+  fi
+  check_specs
   if [[ $only == --check ]]; then
-    say 'The checks passed. Nothing was changed.'
+    last_line 'The checks passed. Nothing was changed.'
     return
   fi
   for index in "${!chosen[@]}"; do
@@ -220,7 +260,7 @@ main() {
     wait_for_stack "$long_watch" || failed+=" $stack"
   done
   [[ -z $failed ]] || die "these stacks do not run what was deployed:$failed"
-  say 'Every service runs what was deployed.'
+  last_line 'Every service runs what was deployed.'
 }
 
 main "$@"

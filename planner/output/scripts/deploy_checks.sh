@@ -26,46 +26,6 @@ read_objects() {
   done
 }
 
-# Reads the files of the stack into `content`, and sets `is_edited` if more than comments and images have changed.
-read_stack_files() {
-  local file line kept='' sum
-  content='' is_edited=''
-  for file in "${files[@]}"; do
-    if [[ ! -r $file ]]; then
-      problem "The file $file of $stack cannot be read." 'Keep the plan where it was written, beside the stack files.'
-      return 1
-    fi
-    while IFS=$' \t\r' read -r line || [[ $line ]]; do
-      line=${line#$'\xef\xbb\xbf'}
-      [[ $line == '#'* ]] || content+=$line$'\n'
-      [[ $line == @(|#*|image:*) ]] || kept+=$line$'\n'
-    done <"$file"
-  done
-  sum=$(printf %s "$kept" | { sha1sum || shasum; } 2>/dev/null) || true
-  [[ $sum == "$checksum"* ]] && return
-  is_edited=yes
-  complain "note: the files of $stack have changed since the plan, so the checks may miss something; plan again"
-}
-
-check_variables() {
-  local name
-  for name in "${required[@]}"; do
-    if ! is_set "$name" || { [[ $content == *"\${$name:?"* ]] && ! expand "\${$name:?}"; }; then
-      problem "The variable $name is not set." "export $name=VALUE"
-    fi
-  done
-  for name in "${fixed[@]}"; do
-    [[ -z ${from_shell[$name]-} || $content == *"${from_shell[$name]}"[!-._[:alnum:]]* ]] ||
-      complain "note: $stack gets the value that $name had in the plan, and not that of your shell"
-  done
-  for name in "${!from_files[@]}"; do
-    if steers_docker "$name" && [[ -z ${from_shell[$name]+set} && $content == *'$'?('{')"$name"[!A-Z0-9_]* ]]; then
-      problem "The variable $name is not taken from an env file, because it also steers the Docker client." \
-        'Give it another name.'
-    fi
-  done
-}
-
 check_file() {
   absolute "$base" "$1"
   [[ -r $path ]] || problem "The file $path of $stack cannot be read." 'Put it there.'
@@ -105,6 +65,7 @@ check_needs() {
     IFS=$gap read -r kind name file <<<"$entry"
     [[ -z $file ]] || check_file "$file"
     if [[ $kind == config && $file && -r $path && ${exists[config $name]-} == now && -z $is_edited ]] &&
+      [[ -z ${is_stale[$path]-} ]] &&
       [[ $(swarm config inspect --format '{{printf "%s" .Spec.Data}}.' "$name") != "$(cat "$path" && echo .)" ]]; then
       problem "The config $name has other content than $path." "$on_changed_content"
     fi 2>/dev/null
@@ -162,7 +123,7 @@ read_all() {
       creator[$kind $name]=$stack
     done
   done
-  problems=() told=() # The stacks that are not chosen may lack their env files.
+  problems=() remarks=() told=() # The stacks that are not chosen may lack their env files.
 }
 
 check_all() {
@@ -171,8 +132,7 @@ check_all() {
     die 'nothing was changed, because the Swarm could not be read. Run this again where docker reaches a manager.'
   for stack in "${chosen[@]}"; do
     known=${#problems[@]}
-    open_stack "$stack"
-    read_stack_files || continue
+    check_sources "$stack" || continue
     check_variables
     # Without its variables, it is not known where a service would have its data.
     ((${#problems[@]} > known)) || check_data

@@ -1,127 +1,176 @@
-## This part of deploy.sh reads env files in the format of planner/base/docker/env_file.hpp. It never runs their text.
+## This part of deploy.sh fills in variables as planner/base/docker/template.hpp does, and passes them to Docker.
 # shellcheck shell=bash
 # shellcheck disable=SC2016,SC2034,SC2154  # the other parts of the script share its variables
 ## [functions]
 
-# ---- Variables. Env files are read as Docker Compose reads them, and no value is printed.
+# ---- Variables. They mean what they mean to Docker Compose, and no value is printed.
+
+# `from_files` has the values of the open stack. Those of one service have the keys SERVICE:NAME for its `environment`,
+# and SERVICE/NAME for its env files. `flaw_of` says why a value is not complete, and `via_shell` which variable of the
+# shell it has used.
+forget_variables() {
+  declare -gA from_files=() flaw_of=() via_shell=() wins=() for_docker=() escaped=() is_empty=() shown_as=()
+  required=() unread=() scope=''
+}
 
 is_set() { [[ ${from_shell[$1]+set}${from_files[$1]+set} ]]; }
 
-# expand TEMPLATE: sets `text`. Returns 1 if a variable has no value, and 2 if the result is not known.
-expand() {
-  local rest=$1 name sign word value given status=0 pattern='([A-Za-z_][A-Za-z0-9_]*)'
-  local start default='(([^{}]|\{[^{}]*\})*)'
-  text=''
+# look_up NAME: sets `value`, or fails if the variable is not set.
+look_up() {
+  local key
+  if [[ ${from_shell[$1]+set} ]]; then
+    value=${from_shell[$1]} used_shell=$1
+    return 0
+  fi
+  for key in "$1" ${scope:+"$scope:$1" "$scope/$1"}; do
+    [[ ${from_files[$key]+set} ]] || continue
+    value=${from_files[$key]}
+    used_shell=${via_shell[$key]:-$used_shell}
+    flaw=${flaw:-${flaw_of[$key]-}}
+    return 0
+  done
+  return 1
+}
+
+# Moves the text before the matching brace, or else before the last one, from `rest` to `word`.
+take_word() {
+  local piece depth=1
+  word=''
+  while [[ $rest == *'}'* ]]; do
+    piece=${rest%%[\{\}]*}
+    word+=${rest:0:${#piece}+1} rest=${rest:${#piece}+1}
+    if [[ $word == *'{' ]]; then depth=$((depth + 1)); else depth=$((depth - 1)); fi
+    ((depth > 0)) || break
+  done
+  [[ $word ]] && word=${word%?}
+}
+
+# append_expanded TEMPLATE: fails if it is malformed.
+append_expanded() {
+  local rest=$1 name sign word value given
+  local braced='^\{([A-Za-z_][A-Za-z0-9_]*)(\}|:?[-?+])' plain='^([A-Za-z_][A-Za-z0-9_]*)'
   while [[ $rest == *'$'* ]]; do
     text+=${rest%%'$'*} rest=${rest#*'$'}
-    if ! [[ $rest =~ ^\{$pattern((:?[-?+])$default)?\} || $rest =~ ^$pattern ]]; then
-      [[ $rest != '{'* ]] || return 2
+    if ! [[ $rest =~ $braced || $rest =~ $plain ]]; then
+      [[ $rest != '{'* ]] || return 1
       text+='$' rest=${rest#'$'}
       continue
     fi
-    name=${BASH_REMATCH[1]} sign=${BASH_REMATCH[3]-} word=${BASH_REMATCH[4]-} rest=${rest:${#BASH_REMATCH[0]}}
-    value=${from_shell[$name]-${from_files[$name]-}} given=no
-    if is_set "$name" && [[ $value || $sign != :* ]]; then given=yes; fi
+    name=${BASH_REMATCH[1]} sign=${BASH_REMATCH[2]-} rest=${rest:${#BASH_REMATCH[0]}}
+    [[ $sign != *[-?+] ]] || take_word || return 1
+    given=no
+    if look_up "$name" && [[ $value || $sign != :* ]]; then given=yes; fi
     case $given${sign#:} in
-      no- | yes+)
-        start=$text
-        expand "$word" || (($? == 1)) || return 2
-        text=$start$text
-        ;;
+      no- | yes+) append_expanded "$word" || return 1 ;;
       yes*) text+=$value ;;
-      no) status=1 ;;
-      'no?') return 2 ;;
+      no+) ;;
+      *) missing=${missing:-$name} ;;
     esac
   done
   text+=$rest
-  return "$status"
 }
 
-# unescape TEXT: sets `text` to the template that stands between double quotes.
-unescape() {
-  local rest=$1 letter
-  text=''
-  while [[ $rest == *\\?* ]]; do
-    text+=${rest%%\\*} rest=${rest#*\\}
-    letter=${rest:0:1} rest=${rest:1}
-    case $letter in
-      [abfnrtv\\]) printf -v letter %b "\\$letter" ;;
-      '$') letter='$$' ;;
-      '"') ;;
-      0) return 1 ;;
-      *) letter=\\$letter ;;
-    esac
-    text+=$letter
-  done
-  text+=$rest
+# expand TEMPLATE: sets `text`, `missing`, `flaw` and `used_shell`. Returns 1 if a value is not known, and 2 if the
+# template is malformed.
+expand() {
+  text='' missing='' flaw='' used_shell=''
+  append_expanded "$1" || return 2
+  [[ -z $missing$flaw ]]
 }
 
-# read_value START: sets `text`. A value in quotes may go on in the next lines of the standard input.
-read_value() {
-  local value=$1 quote=${1:0:1} more pattern
-  if [[ $quote == [\"\'] ]]; then
-    pattern="^$quote(([^$quote\\]|\\\\.)*)${quote}[[:space:]]*(#.*)?\$"
-    until [[ $value =~ $pattern ]]; do
-      IFS= read -r more || [[ $more ]] || return 1
-      value+=$'\n'$more number=$((number + 1))
-    done
-    value=${BASH_REMATCH[1]}
-    if [[ $quote == "'" ]]; then
-      text=${value//\\$quote/$quote}
-      return 0
-    fi
-    unescape "$value" || return 1
-  else
-    value=${value%% #*}
-    text=${value%"${value##*[![:space:]]}"}
-  fi
-  expand "$text" || (($? == 1))
+# store KEY: keeps the result of `expand`.
+store() { from_files[$1]=$text flaw_of[$1]=$flaw via_shell[$1]=$used_shell; }
+
+# reads_variables NAME...: Docker takes these from its environment.
+reads_variables() {
+  local name
+  for name; do for_docker[$name]=yes; done
 }
 
-# env_file PATH
-env_file() {
-  local line name number=0 first
-  local pattern='^[[:space:]]*(export[[:space:]]+)?([^[:space:]=:#]+)[[:space:]]*[=:][[:space:]]*(.*)$'
-  absolute "$spec_folder" "$1"
-  if [[ -d $path || ! -r $path ]]; then
-    problem "The env file $path of $stack cannot be read." 'Put it there.'
-    return
-  fi
-  while IFS= read -r line || [[ $line ]]; do
-    number=$((number + 1)) first=$number line=${line#$'\xef\xbb\xbf'}
-    if [[ $line =~ ^[[:space:]]*(#|(export )?[A-Za-z0-9_.-]*[[:space:]]*$) ]]; then continue; fi
-    if [[ $line =~ $pattern ]] && name=${BASH_REMATCH[2]} && read_value "${BASH_REMATCH[3]}"; then
-      from_files["$name"]=$text
-    else
-      problem "Line $first of $path cannot be read, or needs a variable that is not set." \
-        'Write NAME=value in UTF-8, close each quote, and nest defaults at most once.'
-      return
-    fi
-  done <"$path"
-}
-
-# needs_variables NAME...: these have no default.
+# needs_variables NAME...: these have no default, or the plan had values for them that are in no file.
 needs_variables() { required+=("$@"); }
 
-# fixed_variables NAME...: the file of the plan has their values.
-fixed_variables() { fixed+=("$@"); }
+# escapes_braces NAME...: these stand only under `environment`, where Swarm takes {{ for the start of a template.
+escapes_braces() {
+  local name
+  for name; do escaped[$name]=yes; done
+}
+
+# computes NAME TEMPLATE: Docker would misread the template, so the stack has this name in its place.
+computes() {
+  expand "$2" || [[ -z $missing ]] || lacks_variable "$missing"
+  store "$1"
+}
+
+# may_be_empty NAME TEMPLATE: Docker replaces an empty value under `environment` with its own variable of that name.
+may_be_empty() {
+  if expand "$2" && [[ -z $text ]]; then is_empty[$1]=yes; fi
+}
 
 steers_docker() { [[ $1 == @(DOCKER_@(HOST|CONTEXT|CONFIG|CERT_PATH|TLS*|API_VERSION)|LD_*|BASH_ENV) ]]; }
 
-# with_variables COMMAND...: `env` shows a value in the list of processes, so it gets only the names that bash or this
-# script use themselves, such as UID.
+# can_hide NAME: neither the stack nor the Docker client needs this variable of the shell.
+can_hide() {
+  [[ $variables_at == deploy && -z ${for_docker[$1]-} && ${1^^} != @(HOME|PATH|SSH_*|*_PROXY) ]] && ! steers_docker "$1"
+}
+
+lacks_variable() { problem "The variable $1 is not set." "export $1=VALUE"; }
+
+# is_used NAME: a stack file may have got a new variable since the plan.
+is_used() { [[ ${for_docker[$1]-} || $content == *'$'?('{')"$1"[!A-Za-z0-9_]* ]]; }
+
+check_variables() {
+  local name
+  for name in "${required[@]}"; do
+    if ! is_set "$name"; then
+      lacks_variable "$name"
+    elif [[ -z ${from_shell[$name]-${from_files[$name]}${flaw_of[$name]}} && $content == *"\${$name:?"* ]]; then
+      lacks_variable "$name"
+    fi
+  done
+  for name in "${!from_files[@]}"; do
+    [[ -z ${from_shell[$name]+set} ]] || continue
+    if [[ ${flaw_of[$name]-} ]] && is_used "$name"; then
+      problem "${flaw_of[$name]}" 'Set that variable. If the dollar sign is text, put the value in single quotes.'
+    elif steers_docker "$name" && is_used "$name"; then
+      problem "The variable $name is not taken from an env file, because it also steers the Docker client." \
+        'Give it another name.'
+    fi
+  done
+  for name in "${!is_empty[@]}"; do
+    if [[ ${from_shell[$name]-${for_docker[$name]:+${from_files[$name]-}}} ]] && ! can_hide "$name"; then
+      remark "$name is empty in a service of $stack, so Docker gives it the value of your variable $name"
+    fi
+  done
+}
+
+# pass_on NAME VALUE: `env` shows a value in the list of processes, so it gets only the names that bash or this script
+# use themselves, such as UID.
+pass_on() {
+  local value=$2 braces='{{' escaped_braces='{{"{{"}}'
+  if [[ ${escaped[$1]-} && $value != *.@(Service|Node|Task)* ]]; then value=${value//"$braces"/"$escaped_braces"}; fi
+  if [[ $1 =~ ^[A-Z][A-Z0-9_]*$ ]] && ! declare -p "$1" &>/dev/null; then
+    export "$1=$value"
+  else
+    others+=("$1=$value")
+  fi
+}
+
+# with_variables COMMAND...
 with_variables() (
-  others=()
+  others=() hidden=()
   for name in "${!from_shell[@]}"; do
-    [[ $name != @(LC_ALL|[a-z]*) || ${!name-} == "${from_shell[$name]}" ]] || others+=("$name=${from_shell[$name]}")
+    if [[ ${is_empty[$name]-} ]] && can_hide "$name"; then
+      hidden+=(-u "$name")
+    elif [[ ${escaped[$name]-} && ${from_shell[$name]} == *'{{'* ]]; then
+      pass_on "$name" "${from_shell[$name]}"
+    elif [[ $name == @(LC_ALL|[a-z]*) && ${!name-} != "${from_shell[$name]}" ]]; then
+      others+=("$name=${from_shell[$name]}")
+    fi
   done
   for name in "${!from_files[@]}"; do
     if [[ ${from_shell[$name]+set} || $name == -* ]] || steers_docker "$name"; then continue; fi
-    if [[ $name =~ ^[A-Z][A-Z0-9_]*$ ]] && ! declare -p "$name" &>/dev/null; then
-      export "$name=${from_files[$name]}"
-    else
-      others+=("$name=${from_files[$name]}")
-    fi
+    if [[ ${for_docker[$name]-} || -z $is_planned ]]; then pass_on "$name" "${from_files[$name]}"; fi
   done
-  exec env "${others[@]}" "$@"
+  exec env "${hidden[@]}" "${others[@]}" "$@"
 )

@@ -12,7 +12,8 @@ namespace planner::rules {
 namespace {
 
 bool has_variable_named(const model::Service& service, std::string_view name) {
-  return std::ranges::any_of(service.env, [&](const model::Pair& each) { return each.name == name; });
+  return std::ranges::any_of(service.env,
+                             [&](const model::Pair& each) { return each.name == name && each.value.is_given(); });
 }
 
 /// People also give these image names to a plain nginx of their own, which has no access to a Docker Engine.

@@ -75,9 +75,10 @@ std::string broken_by_env_file(std::string_view text) {
   constexpr std::string_view kCompose =
       "services:\n  web:\n    image: web:${TAG:-1}\n    command: [\"${A:-}\"]\n    env_file: web.env\n";
   lint_stack(kCompose, every_file_holds(text));
-  model::Variables variables;
-  if (!compose::add_variables(text, variables).empty()) variables.clear();
-  const ComposeResult result = run({std::string(kCompose), "", {{"web.env", std::string(text)}}, std::move(variables)});
+  model::EnvValues variables;
+  if (!compose::add_variables(text, variables).empty()) variables.known.clear();
+  const ComposeResult result =
+      run({std::string(kCompose), "", {{"web.env", std::string(text)}}, std::move(variables.known)});
   if (result.stack.empty()) return result.findings.empty() ? "neither a stack nor a finding" : "";
   const yaml::YamlReading reading = yaml::read_yaml(result.stack, "stack.yml");
   if (!reading.root) return "a stack that is no YAML";

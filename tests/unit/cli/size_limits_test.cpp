@@ -156,7 +156,7 @@ TEST_CASE("limits: env files") {
   Findings findings = lint::lint({{"x.yml", stack}}, std::vector<std::string>{"x.yml"}, inputs).findings;
   std::erase_if(findings, [](const text::Finding& finding) { return finding.rule != "too-large"; });
   check_refused(findings, "e has 1048577 bytes, at most 1 MiB");
-  model::Variables variables;
+  model::EnvValues variables;
   CHECK(compose::add_variables(large, variables, {}).find("at most 1 MiB") != std::string::npos);
   CHECK(compose::add_variables(times(301, "B=$A\n"), variables, {{"A", std::string(100'000, 'v')}})
             .starts_with("line 301"));

@@ -34,8 +34,9 @@ const std::vector<Library> kLibraries{
      {"planner/output/languages/json_text.", "planner/output/report/", "planner/output/findings/",
       "planner/output/comparison/", "planner/commands/replan/", "planner/output/page/", "planner/output/machines/",
       "planner/output/changes/", "planner/output/runbook/no_leader.cpp", "planner/output/scripts/labels_json.cpp",
-      "planner/output/dns/", "planner/output/reference/spec_schema.cpp", "planner/output/reference/schema_typos.",
-      "planner/commands/drills/rehearsal_json.cpp", "planner/input/live/", "cli/rehearse/messages.cpp",
+      "planner/output/scripts/record_json.cpp", "planner/output/dns/", "planner/output/reference/spec_schema.cpp",
+      "planner/output/reference/schema_typos.", "planner/commands/drills/rehearsal_json.cpp", "planner/input/live/",
+      "cli/rehearse/messages.cpp",
       // These read what Docker writes, or speak to its API.
       "planner/commands/drills/balancer_rules.cpp", "planner/commands/drills/saved_images.cpp",
       "planner/commands/drills/service_spec.cpp", "planner/commands/drills/task_census.cpp",

@@ -46,7 +46,9 @@ Refused refused(int speaks, bool on_managers, std::span<const model::EngineGroup
 bool uses_engine(const model::Service& service) {
   const std::vector<traefik::Flag> flags = traefik::flags_of(service);
   return std::ranges::any_of(service.volumes, [](const auto& m) { return m.source->ends_with("/docker.sock"); }) ||
-         std::ranges::any_of(service.env, [](const model::Pair& each) { return each.name == "DOCKER_HOST"; }) ||
+         std::ranges::any_of(
+             service.env,
+             [](const model::Pair& each) { return each.name == "DOCKER_HOST" && each.value.is_given(); }) ||
          traefik::enables(flags, "providers.swarm") || traefik::enables(flags, "providers.docker");
 }
 

@@ -17,7 +17,8 @@ bool asks_docker(const ServiceInFile& in) {
   const auto speaks = [](const model::Text& word) {
     return word->find("docker") != std::string::npos || word->find("tcp://") != std::string::npos;
   };
-  return std::ranges::any_of(in.service.env, [](const model::Pair& each) { return each.name == "DOCKER_HOST"; }) ||
+  return std::ranges::any_of(in.service.env,
+                             [](const model::Pair& each) { return each.name == "DOCKER_HOST" && each.has_value(); }) ||
          std::ranges::any_of(in.service.command, speaks);
 }
 

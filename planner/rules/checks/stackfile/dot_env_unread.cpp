@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "planner/base/text/path.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::dot_env_unread {
@@ -16,8 +17,8 @@ std::vector<text::Finding> check(const Facts& facts) {
                        fmt::format("Compose takes {} from {}, but docker stack deploy does not read that file",
                                    env.names.size() == 1 ? "it" : "them", env.file)},
            .where = facts.cluster.compose.front().where,
-           .help = fmt::format("give --env-file {} to swarmplan lint, report and plan, so that the plan has the values",
-                               env.file)}};
+           .help = fmt::format("write env_file = \"{}\" beside compose, and variables = \"deploy\" under [stack]",
+                               text::path_from(text::folder_of(facts.cluster.compose.front().name), ".env"))}};
 }
 
 }  // namespace

@@ -23,7 +23,7 @@ std::vector<text::Finding> check(const Facts& facts) {
     for (const model::EnvPassword* each : passwords)
       if (std::ranges::count(names, each->name) == 0) names.push_back(text::shortened(each->name));
     const auto& [service, env_file] = key;
-    const bool asked_for = env_file.empty();  // with --env-file or --interpolate, as dot-env-unread advises
+    const bool asked_for = env_file.empty();  // as the value of a variable
     findings.push_back(
         {.severity = asked_for ? text::Severity::info : text::Severity::warning,
          .message = {fmt::format("{} gets {}{}", service.empty() ? "the stack" : "services." + service,
@@ -32,10 +32,12 @@ std::vector<text::Finding> check(const Facts& facts) {
          .file = passwords.front()->file,
          .where = passwords.front()->where,
          .place = service,
-         .help = asked_for ? "do not commit the plan; or use a Docker secret for each password"
-                           : fmt::format("use a Docker secret; or take the password out of that file, write {0}: "
-                                         "${{{0}}} under environment, and set it in the shell that deploys",
-                                         names.front())});
+         .help = facts.cluster.control == model::Control::centralized
+                     ? "write variables = \"deploy\" under [stack] to keep them out of the plan, or use Docker secrets"
+                 : asked_for ? "do not commit the plan; or use a Docker secret for each password"
+                             : fmt::format("use a Docker secret; or take the password out of that file, write {0}: "
+                                           "${{{0}}} under environment, and set it in the shell that deploys",
+                                           names.front())});
   }
   return findings;
 }

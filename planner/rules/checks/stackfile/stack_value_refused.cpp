@@ -18,7 +18,13 @@ text::Finding word(const stackfile::StackFile&, const stackfile::StackTrouble& t
 }
 
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {
-  return report_troubles(stack, {stackfile::StackTrouble::Kind::ill_formed}, word);
+  std::vector<text::Finding> findings = report_troubles(stack, {stackfile::StackTrouble::Kind::ill_formed}, word);
+  for (text::Finding& finding : findings)
+    for (const model::Service& service : stack.services)
+      if (stack.planned && finding.where == service.image.where && service.image->find("${") != std::string::npos &&
+          !service.image.has_variable())
+        finding.help = R"(to use a variable in the spec, write variables = "deploy" under [stack])";
+  return findings;
 }
 
 }  // namespace

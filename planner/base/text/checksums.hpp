@@ -1,0 +1,18 @@
+// The checksums with which a plan notices that its sources have changed. deploy_sources.sh computes the same.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+namespace planner::text {
+
+/// Returns twelve hexadecimal digits of the FNV-1a hash, which bash can compute without another program.
+std::string hash_of(std::string_view content);
+
+/// A release may change the `image:` lines of a stack file without a new plan.
+enum class ImageLines { count, ignored };
+
+/// Returns a checksum of a YAML or TOML file that stays the same if comments, empty lines or line ends change.
+std::string source_checksum(std::string_view bytes, ImageLines images = ImageLines::count);
+
+}  // namespace planner::text

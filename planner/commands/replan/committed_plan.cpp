@@ -1,0 +1,45 @@
+#include "planner/commands/replan/committed_plan.hpp"
+
+#include "planner/base/text/ascii.hpp"
+#include "planner/base/text/checksums.hpp"
+
+namespace planner::replan {
+namespace {
+
+std::string without_line_numbers(std::string_view report) {
+  std::string kept;
+  for (const char letter : report)
+    if (!text::is_digit(letter) || !(kept.ends_with("line ") || kept.ends_with("\"line\": "))) kept += letter;
+  return kept;
+}
+
+}  // namespace
+
+SourcesNow compare_sources(const SavedRecord& record, const model::FileLookup& read) {
+  SourcesNow now;
+  const auto bytes_of = [](const model::FileReading& file) { return file.saved.value_or(file.text.value_or("")); };
+  for (const std::string& path : record.env_files)
+    if (read(path).absent) now.absent.push_back(path);
+  for (const auto& [path, checksum] : record.checksums)
+    if (text::source_checksum(bytes_of(read(path))) != checksum) now.changed.push_back(path);
+  for (const auto& [path, digest] : record.contents) {
+    const model::FileReading file = read(path);
+    if (file.absent)
+      now.absent.push_back(path);
+    else if (text::hash_of(bytes_of(file)) != digest)
+      now.changed.push_back(path);
+  }
+  return now;
+}
+
+bool differ_only_in_lines(std::string_view before, std::string_view after) {
+  return without_line_numbers(before) == without_line_numbers(after);
+}
+
+bool may_have_had_passwords(const std::optional<SavedRecord>& last, const std::string& path, std::string_view now) {
+  if (!path.ends_with(".yml")) return false;
+  if (!last) return now.find("${") != std::string_view::npos;
+  return path == "edge.yml" ? !last->private_files.empty() : last->private_files.contains(path);
+}
+
+}  // namespace planner::replan

@@ -1,0 +1,96 @@
+// Decides for each variable of a compose file whether it gets its value now, or stays for the deploy.
+#include <algorithm>
+#include <map>
+
+#include "planner/base/docker/template.hpp"
+#include "planner/base/text/ascii.hpp"
+#include "planner/input/compose/steps.hpp"
+
+namespace planner::compose {
+namespace {
+
+/// Returns nullopt if a required variable is empty, or if the result is too long.
+std::optional<docker::Template> with_known_values(const Conversion& conversion, const docker::Template& parts) {
+  std::map<std::string_view, docker::Template> values;
+  return docker::bind_names(parts, [&](std::string_view name) -> const docker::Template* {
+    const auto given = conversion.values().find(name);
+    if (given == conversion.values().end()) return nullptr;
+    return &(values[given->first] = {{given->second, {}, {}, {}}});
+  });
+}
+
+/// Returns true if the variable stands for one whole port, as in "${PORT}:80". Docker can fill that in.
+bool is_whole_port(const docker::Template& parts, std::size_t index, const std::string& value) {
+  const bool begins = index == 0 || parts[index - 1].text.ends_with(':');
+  const bool ends = index + 1 == parts.size() || parts[index + 1].text.find_first_of(":/") == 0;
+  return begins && ends && !value.empty() && std::ranges::all_of(value, text::is_digit);
+}
+
+/// Builds the new parts of one text.
+struct TemplateSettler {
+  Conversion& conversion;
+  const yaml::YamlValue& setting;
+  const std::string& path;
+  docker::Template result = {};
+
+  void fix(const docker::TemplatePart& part) const {
+    fix_variables(conversion, setting, docker::print_template({part}), path);
+  }
+
+  /// Notes the known variables of a part that also has others, as in ${OPEN:-${KNOWN}}.
+  void fix_known(const docker::TemplatePart& part) const {
+    if (conversion.values().contains(part.name)) {
+      if (!docker::holds_variable(with_known_values(conversion, {part}).value_or(docker::Template()))) return fix(part);
+      fix({{}, part.name, part.operation.starts_with(':') ? ":+" : "+", {{"set", {}, {}, {}}}});
+    }
+    for (const docker::TemplatePart& inner : part.word) fix_known(inner);
+  }
+
+  bool decides(const docker::Template& parts, std::size_t index, const std::string& value) const {
+    if (conversion.mode == VariableMode::planned || !decides_conversion(conversion, path)) return false;
+    const bool is_port = path.ends_with(".ports") || path.find(".ports.") != std::string::npos;
+    return !is_port || conversion.mode == VariableMode::open_with_fixed_ports || !is_whole_port(parts, index, value);
+  }
+
+  void add(const docker::Template& parts, std::size_t index) {
+    const docker::TemplatePart& part = parts[index];
+    if (part.name.empty()) return result.push_back(part);
+    const docker::Evaluated now = docker::evaluate({part}, conversion.values());
+    const bool is_needed_now = now.is_complete() && decides(parts, index, now.text);
+    if (conversion.keeps_variables() && !is_needed_now) return result.push_back(part);
+
+    const docker::Template bound = with_known_values(conversion, {part}).value_or(docker::Template());
+    const bool docker_misreads = !conversion.on_hosts && !docker::for_deploy(bound).why.empty();
+    if (is_needed_now || (docker_misreads && now.is_complete())) {
+      fix(part);
+      result.push_back({now.text, {}, {}, {}});
+    } else if (docker_misreads && conversion.mode == VariableMode::judged) {
+      result.push_back({{}, now.missing.empty() ? now.unset.front() : now.missing, {}, {}});  // The value is not known.
+    } else {
+      if (conversion.is_written()) fix_known(part);
+      result.insert(result.end(), bound.begin(), bound.end());
+    }
+  }
+};
+
+}  // namespace
+
+void settle_template(Conversion& conversion, yaml::YamlValue& value, const docker::Template& parts,
+                     const std::string& path) {
+  if (!conversion.inputs.variables) return set_for_deploy(conversion, value, parts, path);
+  if (!conversion.others_stay_open || !with_known_values(conversion, parts)) {
+    const docker::Evaluated evaluated = docker::evaluate(parts, conversion.values());
+    if (evaluated.text.size() <= docker::kLongestValue && !conversion.is_full())
+      fix_variables(conversion, value, docker::print_template(parts), path);
+    return set_evaluated(conversion, value, evaluated, path);
+  }
+  TemplateSettler settler{conversion, value, path};
+  for (std::size_t index = 0; index < parts.size(); ++index) settler.add(parts, index);
+  if (conversion.keeps_variables())
+    value.text = docker::print_template(settler.result);
+  else
+    set_for_deploy(conversion, value, settler.result, path);
+  value.is_text = true;
+}
+
+}  // namespace planner::compose

@@ -1,0 +1,85 @@
+// Says what a plan deploys. deploy.sh is printed from this record, and the next plan reads it from deploy.json.
+// Its texts keep the variables that the deploy fills in.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "planner/output/deployment/written_stack.hpp"
+
+namespace planner::deployment {
+
+inline constexpr std::string_view kRecordFile = "deploy.json";
+inline constexpr int kRecordFormat = 1;
+
+/// A file that the plan was made from. Its path begins at the spec.
+struct RecordedSource {
+  std::string path;
+  std::string checksum;  // of text::source_checksum
+};
+
+struct RecordedEnvFile {
+  std::string path;
+  bool is_option = false;  // as in model::EnvSource
+  /// The deploy takes these variables from it, or may take them if it is absent.
+  model::VariableNames gives = {};
+};
+
+struct RecordedMount {
+  std::string reach;  // local, shared or no-data
+  std::string target = {}, source = {}, subpath = {};
+  std::string short_form = {};  // It takes the place of the other texts, if only the deploy can split it.
+};
+
+/// Maps the name of a setting to its value, or to a text that changes with it.
+using Settings = std::map<std::string, std::string>;
+
+/// The name of a setting begins with this text if it stands under `environment`.
+inline constexpr const char* kVariableSetting = "the variable ";
+
+struct RecordedService {
+  std::string key, image;
+  std::vector<std::string> role = {};  // once or server; pinned; off
+  std::vector<std::string> constraints = {};
+  std::vector<RecordedMount> mounts = {};
+  Settings settings = {};  // only if the plan has no file of the stack
+};
+
+/// Something that a stack needs or creates.
+struct RecordedObject {
+  bool is_created = false;
+  std::string kind;  // network, secret, config, file or label
+  std::string name;
+  std::string file = {};
+};
+
+struct RecordedStack {
+  std::string name;
+  /// If true, `files` begin in the folder of the spec. Otherwise there is one, in the folder of the plan.
+  bool as_written = false;
+  std::vector<std::string> files = {};
+  std::string checksum = {};  // of `files`, without their images
+  std::vector<RecordedSource> sources = {};
+  std::vector<RecordedEnvFile> env_files = {};
+  std::set<std::string> read_env_files = {};  // all that were there for the verdict, also those of services
+  DeployVariables variables = {};
+  model::FixedInput fixed = {};
+  std::vector<RecordedObject> objects = {};
+  std::vector<std::pair<std::string, std::string>> volumes = {};  // the key, and the name or the device
+  std::vector<RecordedService> services = {};
+};
+
+struct DeployRecord {
+  bool variables_at_deploy = false;
+  std::vector<RecordedSource> specs = {};       // the spec and its bases
+  std::vector<RecordedStack> stacks = {};       // in the order of their deploys
+  std::vector<std::string> labels = {};         // KEY=VALUE of those that the plan sets and some service asks for
+  std::vector<std::string> private_files = {};  // These files of the plan may have passwords.
+};
+
+/// Returns the settings of a service or a stack file by the names that a second plan prints.
+Settings settings_in(const yaml::YamlValue& mapping);
+
+}  // namespace planner::deployment

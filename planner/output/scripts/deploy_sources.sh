@@ -1,0 +1,169 @@
+## This part of deploy.sh compares the plan with its sources, by the checksums of planner/base/text/checksums.hpp.
+# shellcheck shell=bash
+# shellcheck disable=SC2016,SC2034,SC2154  # the other parts of the script share its variables
+## [functions]
+
+# ---- What has changed since the plan. A source that is not there is not compared.
+
+remarks=()
+
+# remark CLAUSE: the last line names this.
+remark() {
+  [[ ${told[$1]-} ]] || remarks+=("$1")
+  told[$1]=yes
+}
+
+# stale CLAUSE [FIX]
+stale() {
+  if [[ ${accepted[stale]-} || $only == --wait ]]; then
+    remark "$1, and that is not deployed"
+  else
+    problem "${1^}." "${2-Run swarmplan plan again}, or deploy what was planned with --allow stale"
+  fi
+}
+
+# last_line SENTENCE
+last_line() {
+  local joined
+  ((${#remarks[@]})) || { say "$1" && return; }
+  printf -v joined '; %s' "${remarks[@]}"
+  say "$1 But ${joined#; }."
+}
+
+# Prints its input without comments and empty lines. In the lines below `command: |`, a # is text.
+# without_comments [PREFIX]: also leaves out the lines that begin with the prefix.
+without_comments() {
+  local line indent block='' blank=$' \t'
+  local word="([^\"'#$blank]|\"([^\"\\]|\\\\.)*\"|'[^']*')#*"
+  local before_comment="^((([$blank]*$word)*)[$blank]+)?#" begins_block=' [|>][-+0-9]*$'
+  while IFS= read -r line || [[ $line ]]; do
+    line=${line#$'\xef\xbb\xbf'}
+    [[ $line != *[$' \t\r'] ]] || line=${line%"${line##*[!$' \t\r']}"}
+    [[ $line ]] || continue
+    indent=${line%%[! ]*}
+    if [[ -z $block ]] || ((${#indent} <= block)); then
+      if [[ $line == *'#'* && $line != *$'\r'* && $line =~ $before_comment ]]; then line=${BASH_REMATCH[2]}; fi
+      block=''
+      if [[ $line == *' '[\|\>]* && $line =~ $begins_block ]]; then block=${#indent}; fi
+      if [[ -z $line || (${1-} && $line == "$indent$1"*) ]]; then continue; fi
+    fi
+    printf '%s\n' "$line"
+  done
+}
+
+# checksum_of FILE [PREFIX]
+checksum_of() {
+  local sum
+  sum=$(without_comments "${2-}" <"$1" | { sha1sum || shasum; } 2>/dev/null) || true
+  say "${sum:0:8}"
+}
+
+# hash_bytes NUMBER...: sets `digest` to twelve digits of their FNV-1a hash.
+hash_bytes() {
+  local byte hash=$((0xcbf29ce484222325))
+  for byte; do hash=$(((hash ^ (byte & 255)) * 0x100000001b3)); done
+  printf -v digest %012x $((hash >> 16 & 0xffffffffffff))
+}
+
+hash_text() {
+  local index bytes=()
+  for ((index = 0; index < ${#1}; index++)); do printf -v 'bytes[index]' %d "'${1:index:1}"; done
+  hash_bytes "${bytes[@]}"
+}
+
+# has_hash DIGEST: tests the standard input.
+has_hash() {
+  local bytes
+  read -r -d '' -a bytes < <(od -A n -v -t u1) || true
+  hash_bytes "${bytes[@]}"
+  [[ $digest == "$1" ]]
+}
+
+# find_source PATH: sets `path`.
+find_source() {
+  absolute "$spec_folder" "$1"
+  [[ $has_spec_folder && -f $path && -r $path ]]
+}
+
+# fixed_source CHECKSUM PATH: the stack was converted from this compose file.
+fixed_source() {
+  find_source "$2" || return 0
+  [[ $(checksum_of "$path") == "$1" ]] || stale "the file $path has changed since the plan"
+}
+
+# fixed_content DIGEST PATH: the name of a config or secret follows the content of this file.
+fixed_content() {
+  find_source "$2" || return 0
+  if has_hash "$1" <"$path" || tr -d '\r' <"$path" | has_hash "$1"; then return 0; fi
+  if [[ ${accepted[stale]-} ]]; then
+    remark "the file $path has changed since the plan, and is deployed under its old name"
+  else
+    stale "the file $path has changed since the plan"
+    is_stale[$path]=yes
+  fi
+}
+
+# fixed_value files|shell refused|named|passed TEMPLATE: the stack has the value that the template had in the plan.
+# The first word says where that came from, and the second what becomes of another value in this shell.
+fixed_value() {
+  local name=${3:2} fix='Set it in an env file and plan again'
+  name=${name%%[!A-Za-z0-9_]*}
+  if [[ $name == SWARMPLAN_* ]] && ! is_set "$name"; then return 0; fi # Its env file is not there.
+  expand "$3" || true
+  hash_text "$3$text"
+  [[ -z ${planned_digests[$digest]-} ]] || return 0
+  if [[ $used_shell ]]; then
+    [[ $variables_at == deploy ]] || fix='Write variables = "deploy" under [stack] and plan again'
+    case $2 in
+      refused) stale "your shell has another value for $used_shell than the plan of $stack" "$fix" ;;
+      named) remark "$stack has the value of the plan for $used_shell, and not that of your shell" ;;
+    esac
+  elif [[ $1 == files ]] && ((${#unread[@]} == 0)); then
+    stale "the value of ${shown_as[${name%_line}]-$name in the env files of $stack} has changed since the plan"
+  elif is_set "$name" && [[ -z $flaw ]]; then
+    remark "$stack has the value of the plan for ${shown_as[${name%_line}]-$name}, and not that of its env file"
+  fi
+}
+
+# Reads the files of the stack into `content`, and sets `is_edited` if more than comments and images have changed.
+read_stack_files() {
+  local file line digest sum=''
+  declare -gA planned_digests=() is_stale=()
+  content='' is_edited=''
+  for file in "${files[@]}"; do
+    if [[ ! -r $file ]]; then
+      problem "The file $file of $stack cannot be read." 'Keep the plan where it was written, beside the stack files.'
+      return 1
+    fi
+    while IFS=$' \t\r' read -r line || [[ $line ]]; do
+      case $line in
+        '# digests: '*) for digest in ${line#*:}; do planned_digests[$digest]=yes; done ;;
+        '#'*) ;;
+        *) content+=$line$'\n' ;;
+      esac
+    done <"$file"
+    sum+=$(checksum_of "$file" image:)
+  done
+  [[ $sum == "$checksum" ]] && return
+  is_edited=yes
+  [[ $only == --wait ]] ||
+    complain "note: the files of $stack have changed since the plan, so the checks may miss something; plan again"
+}
+
+# check_sources STACK: opens it. Fails if its files cannot be read.
+check_sources() {
+  open_stack "$1"
+  read_stack_files || return 1
+  read_service_files "$1"
+  compare_sources "$1"
+  return 0
+}
+
+check_specs() {
+  local entry
+  for entry in "${specs[@]}"; do
+    if find_source "${entry#*:}" && [[ $(checksum_of "$path") != "${entry%%:*}" ]]; then
+      remark "the spec ${entry#*:} has changed since the plan, and that is not deployed until you plan again"
+    fi
+  done
+}

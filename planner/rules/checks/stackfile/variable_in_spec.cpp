@@ -1,0 +1,74 @@
+// A ${NAME} in a service of the spec, where a dollar sign is text unless the spec says otherwise.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "planner/base/docker/passwords.hpp"
+#include "planner/base/docker/variables.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/rules/facts.hpp"
+#include "planner/rules/rule.hpp"
+
+namespace planner::rules::variable_in_spec {
+namespace {
+
+/// Returns the variables in braces, if the text stands in the spec or in one of its bases.
+std::vector<docker::VariableUse> variables_in(const model::Text& text) {
+  if (text.where.file > 0 || text.has_variable()) return {};
+  std::vector<docker::VariableUse> uses = docker::variables_of(*text).found;
+  std::erase_if(uses, [](const docker::VariableUse& use) { return !use.braced; });
+  return uses;
+}
+
+bool is_surely_meant(const model::StackSource& stack, const model::Pair& pair, const docker::VariableUse& use) {
+  const bool is_required = pair.value->substr(use.at + 2 + use.name.size()).starts_with(":?");
+  const bool is_in_env_file =
+      stack.input && !stack.env_files.empty() && stack.input->variables && stack.input->variables->contains(use.name);
+  return is_required || is_in_env_file || docker::is_password_name(*pair.name) || docker::is_password_name(use.name);
+}
+
+std::vector<text::Finding> check(const Facts& facts) {
+  const model::Cluster& cluster = facts.cluster;
+  if (!cluster.is_planned() || cluster.stacks.empty() || cluster.stacks.front().variables_at_deploy) return {};
+  const char* help = cluster.control == model::Control::centralized
+                         ? "write variables = \"deploy\" under [stack], so that deploy.sh fills in the variable"
+                         : "move the service to a compose file, whose variables the service hosts fill in";
+  std::vector<text::Finding> findings;
+  for (const model::Service& service : cluster.services) {
+    if (service.placeholder) continue;
+    const auto add = [&](text::Severity severity, const std::string& key, const model::Text& text) {
+      findings.push_back({.severity = severity,
+                          .message = {fmt::format("services.{}.{} has ${{{}}}, and a dollar sign in this spec is text",
+                                                  service.name, key, text::shortened(variables_in(text).front().name)),
+                                      "Docker gets it letter for letter"},
+                          .where = text.where.line > 0 ? text.where : service.where,
+                          .place = service.name,
+                          .help = help});
+    };
+    if (!variables_in(service.image).empty()) add(text::Severity::error, "image", service.image);
+    for (const model::Pair& pair : service.env) {
+      const std::vector<docker::VariableUse> uses = variables_in(pair.value);
+      const auto is_meant = [&](const docker::VariableUse& use) {
+        return is_surely_meant(cluster.stacks.front(), pair, use);
+      };
+      if (!uses.empty())
+        add(std::ranges::any_of(uses, is_meant) ? text::Severity::warning : text::Severity::info,
+            "env." + text::shortened(*pair.name), pair.value);
+    }
+  }
+  return findings;
+}
+
+}  // namespace
+
+extern const RulePage page;  // variable_in_spec.md
+
+extern const Rule rule{
+    .name = "variable-in-spec",
+    .severity = text::Severity::error,
+    .harm = model::Harm::none,
+    .page = page,
+    .check = check,
+};
+
+}  // namespace planner::rules::variable_in_spec
