@@ -76,6 +76,8 @@ void merge(std::string_view key, yaml::YamlValue& base, yaml::YamlValue over) {
       yaml::take(base, entry.key);
     else if (old == nullptr)
       base.entries.push_back(std::move(entry));
+    else if (key == "environment" && !old->is_mapping())  // A name without a value replaces a value too.
+      *old = std::move(entry.value);
     else
       merge(entry.key, *old, std::move(entry.value));
   }

@@ -28,13 +28,13 @@ worked example.
   service with `profiles` runs only if the spec names it; rule `service-left-out` reports addresses that still name it. A service
   that only the spec names needs an `image` in the spec.
 - `[services.NAME]` takes precedence over the file. `env` and `labels` are merged by name; other lists are appended.
-- `${NAME}` stays in the stack until deploy time. `--env-file FILE` and `--interpolate` (the environment) supply values now. With
-  them swarmplan reads every form that Compose reads, also `${NAME:+word}` and variables inside a default, which deploy cannot read.
+- `env_file` in the spec gives values to `${NAME}`. With `variables = "deploy"`, deploy.sh fills them in, and otherwise the plan does.
+  Both read every form that Compose reads, also `${NAME:+word}` and variables inside a default, which deploy cannot read.
 - If a number that the plan depends on (replicas, reservations, `max_replicas_per_node`) is a variable, its default is judged;
   rule `value-known-at-deploy` reports it. A `deploy.mode` that is a variable without a default is an error, as are compose files
   without any service: there is nothing to plan. For `deploy.mode` and `restart`, a default that Docker refuses counts as none.
 - Compose reads `.env` in the directory of the compose files; deploy and swarmplan do not. Rule `dot-env-unread` names the variables
-  that it would set; `--env-file .env` sets them.
+  that it would set; `env_file = ".env"` sets them.
 - Paths in compose files are relative to the directory of the first file; paths in the stack are relative to the directory of the
   spec. If the stack has paths, NEXT.md deploys it from there.
 - `env_file` is read now and becomes `environment`, in Compose's syntax: quotes are removed; `\n` and `\$` in double quotes are

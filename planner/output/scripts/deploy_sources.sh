@@ -136,6 +136,7 @@ read_stack_files() {
       return 1
     fi
     while IFS=$' \t\r' read -r line || [[ $line ]]; do
+      line=${line%$'\r'}
       case $line in
         '# digests: '*) for digest in ${line#*:}; do planned_digests[$digest]=yes; done ;;
         '#'*) ;;

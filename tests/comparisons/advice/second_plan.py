@@ -1,7 +1,6 @@
 """second_plan.py SWARMPLAN: checks what `plan` says over an earlier plan, and the parts of deploy.sh that need no
 Swarm."""
 import json
-import os
 import pathlib
 import shutil
 import subprocess
@@ -159,28 +158,18 @@ class Script(InOwnFolder):
             plan(NODES + listed("app", "data") + after)
             self.assertIn(f"stacks=({order})", read("plan/deploy.sh"))
 
+    def test_a_cycle_leaves_the_order_of_the_others(self):
+        for name, host in [("app", "data_db"), ("orders", "users_web"), ("users", "orders_web")]:
+            stack_file(f"{name}/stack.yml", web={"image": "a:1", "networks": ["n"], "environment": {"A_HOST": host}})
+        stack_file("data/stack.yml", db=database(networks=["n"]))
+        plan(NODES + listed("app", "data", "orders", "users"))
+        self.assertIn("stacks=(data app orders users)", read("plan/deploy.sh"))
+
     def test_wrong_arguments(self):
         plan(pools())
         for words in ("--check --wait", "--timeout", "--timeout 1m", "--allow db", "--force", "other"):
             done = subprocess.run(["plan/deploy.sh", *words.split()], capture_output=True, check=False)
             self.assertEqual(done.returncode, 2, words)
-
-    def test_env_files_give_the_values_that_the_plan_sees(self):
-        values = ["plain # note", " spaced  ", "a#b", "'$V0 \\' \\n'", '"$V0 \\" \\n \\$V0 \\q" # note', "${V0}x$$",
-                  '"two\nlines"', "$(touch ran)`touch ran`", "${NONE:-a b}${V0:+c}$NONE", "", "é=*&", "5$",
-                  "${NONE:-${V0}/$V1}"]
-        names = [f"V{i}" for i in range(len(values))]
-        stack_file("a/stack.yml", web={"image": "a:1", "environment": {name: f"${{{name}}}" for name in names}})
-        for start, line in [("", "{}={}\n"), ("\ufeff# note\r\n\r\n", "export {} = {}\r\n")]:
-            pathlib.Path("a.env").write_bytes((start + "".join(map(line.format, names, values))).rstrip().encode())
-            plan(NODES + '[stack]\nenv_file = "a.env"\n' + listed("a") + '[stacks.b]\ncompose = "a/stack.yml"\n')
-            write("values.sh", read("plan/deploy.sh").replace(
-                '\nmain "$@"', "\nspec_folder=$PWD; open_stack a; read_stack_files; with_variables env -0"))
-            done = subprocess.run(["bash", "values.sh"], capture_output=True, check=True)
-            seen = dict(each.split("=", 1) for each in done.stdout.decode().split("\0")[:-1])
-            self.assertEqual([name + "=" + seen[name].replace("$", "$$") for name in sorted(names)],
-                             yaml.safe_load(read("plan/stacks/b.yml"))["services"]["web"]["environment"])
-            self.assertEqual((done.stderr, os.path.exists("ran")), (b"", False))
 
 
 unittest.main(argv=sys.argv[:1] + sys.argv[2:])

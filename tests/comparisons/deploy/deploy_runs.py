@@ -1,10 +1,12 @@
 """Runs `plan`, and then deploy.sh against the stand-in in empty_swarm/."""
+import contextlib
 import dataclasses
 import os
 import pathlib
 import subprocess
 import sys
 import tempfile
+import unittest
 
 import yaml
 
@@ -55,3 +57,43 @@ def deploy(*options, shell=None, services=("web",), client="", script="plan/depl
         stacks = {path.stem: yaml.safe_load(read(path)) for path in pathlib.Path(folder).glob("*.yml")}
     return Deploy(done.returncode, done.stdout + done.stderr, done.stdout.rstrip().rpartition("\n")[2], environments,
                   stacks)
+
+
+class InProject(unittest.TestCase):
+    def setUp(self):
+        self.enterContext(contextlib.chdir(self.enterContext(tempfile.TemporaryDirectory())))
+
+    def project(self, more="", env="TAG=1.0\nDB_PASSWORD=first-secret\n", **keys):
+        service = {"image": "web:${TAG:-latest}", "environment": ["DB_PASSWORD"], **keys}
+        write("compose.yml", yaml.safe_dump({"services": {"web": service}}))
+        write("prod.env", env)
+        write("cluster.toml", LAYOUT + '[stack]\ncompose = "compose.yml"\nenv_file = "prod.env"\n' + more)
+
+    def assert_deploys(self, *options, **keys):
+        done = deploy(*options, **keys)
+        self.assertEqual((done.code, done.last_line), (0, SUCCESS), done.output)
+        return done.environments["shop"]
+
+    def assert_refuses(self, words, *options, **keys):
+        done = deploy(*options, **keys)
+        self.assertEqual((done.code, done.environments), (1, {}), done.output)
+        self.assertRegex(done.output, words)
+        self.assertNotIn("-secret", done.output)
+
+    def assert_names(self, words, *options, **keys):
+        done = deploy(*options, **keys)
+        self.assertEqual(done.code, 0, done.output)
+        self.assertRegex(done.last_line, words)
+
+
+def edit(name, old, new):
+    assert old in read(name), old
+    write(name, read(name).replace(old, new))
+
+
+def plan_files():
+    return {str(path.relative_to("plan")): read(path) for path in pathlib.Path("plan").rglob("*") if path.is_file()}
+
+
+def planned_web():
+    return yaml.safe_load(read("plan/stack.yml"))["services"]["web"]
