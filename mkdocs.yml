@@ -53,6 +53,7 @@ nav:
       - Run a Swarm:
           - Check it: docs/running-swarm.md
           - Planning again and deploying: docs/deploying.md
+          - Variables and env files: docs/variables.md
           - Change it: docs/changes.md
           - Recover it: docs/recovery.md
       - Run a recipe:

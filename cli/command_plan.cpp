@@ -123,7 +123,8 @@ Written differences_in(const std::string& directory, const planner::pipeline::Pl
   const std::optional<planner::replan::SavedRecord> last = planner::replan::record_in(read_plan(directory));
   std::erase_if(differences.changed, [&](Difference& each) {
     const std::string& now = std::ranges::find(planned.artifacts, each.path, &planner::model::Artifact::path)->content;
-    each.was_secret = each.was_secret || planner::replan::may_have_had_passwords(last, each.path, now);
+    each.was_secret =
+        each.was_secret || planner::replan::may_have_had_passwords(last, each.path, each.before.value_or(""), now);
     return each.before && each.path.starts_with("report.") && planner::replan::differ_only_in_lines(*each.before, now);
   });
   return differences;
@@ -140,13 +141,15 @@ std::optional<bool> check_by_record(const PlanArguments& arguments, const std::s
       *record, [&](const std::string& path) { return read(planner::text::path_from(folder, path)); });
   const std::optional<std::vector<std::string>> edited = edited_files_of_plan(arguments.directory);
   if (sources.absent.empty() || !edited) return std::nullopt;
-  tell(streams, "note: {} {} not there, so the values of variables were not compared.\n",
+  tell(streams,
+       "note: {} {} not there, so only the checksums of the other sources were compared, and no value of a variable.\n",
        planner::text::enumerate(sources.absent), sources.absent.size() == 1 ? "is" : "are");
   for (const std::string& path : sources.changed)
     tell(streams, "{}: has changed since the plan\n", planner::text::path_from(folder, path));
   for (const std::string& name : *edited) tell(streams, "{}/{}: was edited or removed\n", arguments.directory, name);
   if (sources.changed.empty() && edited->empty()) return true;
-  tell(streams, "{}: not up to date; run swarmplan plan where all of its files are\n", arguments.directory);
+  tell(streams, "{}: not up to date; run swarmplan plan on a machine that has {}\n", arguments.directory,
+       planner::text::enumerate(sources.absent));
   return false;
 }
 
@@ -206,7 +209,11 @@ ExitCode command(const PlanArguments& arguments, Streams& streams) {
   const std::string details = (fs::path(arguments.directory) / "report.txt").string();
   planner::pipeline::Planned planned = planner::pipeline::plan(text, file, inputs, {columns, details});
   read[file] = text;
-  if (const auto is_current = arguments.check ? check_by_record(arguments, file, inputs.read, streams) : std::nullopt) {
+  const bool has_invalid_value =
+      std::ranges::count(planned.findings, "invalid-value", &planner::text::Finding::rule) > 0;
+  if (const auto is_current = arguments.check && !has_invalid_value
+                                  ? check_by_record(arguments, file, inputs.read, streams)
+                                  : std::nullopt) {
     if (!*is_current) return ExitCode::check_failed;
     return planned.valid ? exit_code_of(planned.findings, arguments.fail_on) : ExitCode::done;
   }

@@ -50,6 +50,11 @@ ExitCode command(const PrintArguments& arguments, Streams& streams) {
     tell(streams, "note: {}.\nRun labels.sh again before the deploy; swarmplan labels {} prints it.\n", printed.relabel,
          arguments.spec);
   }
+  if (printed.needs_script) {
+    streams.out.flush();
+    tell(streams,
+         "note: docker stack deploy does not read your env files. Run swarmplan plan, and then its deploy.sh.\n");
+  }
   if (!printed.errors.empty()) {
     streams.out.flush();
     report_invalid(printed.errors, read, streams);

@@ -87,8 +87,8 @@ void add_variables(Options& options, VariableArguments& variables) {
       {"--env-file",
        &variables.env_files,
        "FILE",
-       "Read values for variables in stack files and compose files from FILE; repeatable, later files win. Without "
-       "this option and --interpolate, variables stay in the stack until deploy time",
+       "Read values for variables in stack files and compose files from FILE; repeatable, later files win, also "
+       "over env_file in the spec",
        {.several = true}});
   options.push_back(
       {"--interpolate", &variables.from_environment, "",

@@ -126,6 +126,19 @@ std::filesystem::path repository_of(std::filesystem::path path) {
   return path.has_relative_path() ? path : std::filesystem::path();
 }
 
+std::string spec_behind_link(const std::string& spec) {
+  const std::filesystem::path folder = std::filesystem::path(spec).parent_path();
+  std::error_code failed;
+  if (folder.empty() || !spec.ends_with(".toml") || !std::filesystem::is_regular_file(spec, failed)) return spec;
+  if (real_path(folder) == std::filesystem::absolute(folder, failed).lexically_normal()) return spec;
+  std::istringstream texts(reading_of(spec).text.value_or(""));
+  for (std::string text; std::getline(texts, text, '"');)
+    if (text.starts_with("../") && std::filesystem::exists(folder / text, failed) &&
+        !std::filesystem::exists((folder / text).lexically_normal(), failed))
+      return (std::filesystem::proximate(folder, failed) / std::filesystem::path(spec).filename()).string();
+  return spec;
+}
+
 void refuse_link_out(const std::string& path, const std::string& root) {
   if (path.empty()) return;
   std::error_code failed;

@@ -28,6 +28,10 @@ std::filesystem::path repository_of(std::filesystem::path path);
 /// that is empty, out of the repository that the path is in.
 void refuse_link_out(const std::string& path, const std::string& root);
 
+/// The paths in a spec are resolved as texts. If a link leads to its folder, one that begins with .. may exist only
+/// beside the link's target. This function then returns the real path of the spec, and otherwise `spec`.
+std::string spec_behind_link(const std::string& spec);
+
 /// Texts by the real paths of their files.
 using TextsByPath = std::map<std::filesystem::path, std::string_view>;
 

@@ -76,6 +76,12 @@ Command with_table(Command command, Streams& streams) {
   return command;
 }
 
+template <class Command>
+Command with_real_spec(Command command) {
+  if constexpr (requires { command.spec; }) command.spec = spec_behind_link(command.spec);
+  return command;
+}
+
 ExitCode dispatch(const Parsed& parsed, Streams& streams) {
   if (parsed.colour != Colour::automatic) streams.colour_out = streams.colour_err = parsed.colour == Colour::always;
   if (!parsed.arguments) {
@@ -88,7 +94,8 @@ ExitCode dispatch(const Parsed& parsed, Streams& streams) {
   if (streams.may_give_up_rights && !runs_programs(*parsed.arguments)) give_up_rights();
   const Arguments asked = parsed.default_spec ? with_default_input(*parsed.arguments, streams) : *parsed.arguments;
   std::visit([](const auto& arguments) { refuse_links_out(arguments); }, asked);
-  return std::visit([&](const auto& arguments) { return command(with_table(arguments, streams), streams); }, asked);
+  return std::visit(
+      [&](const auto& arguments) { return command(with_table(with_real_spec(arguments), streams), streams); }, asked);
 }
 
 ExitCode run_and_catch(const std::vector<std::string>& arguments, Streams& streams) {

@@ -71,7 +71,8 @@ constexpr ComposeKey kProcessKeys[] = {
     {"services.*.environment.*", 0, {kText | kNumber | kNull, 0, Form::task_template}},
     {"services.*.environment.[]", 0, {kText, 0, Form::task_template}},
     {"services.*.extends", kNever, kAny, Treatment::forbidden, Outcome::refused,
-     "the whole service, as docker compose config prints it; or a YAML anchor and <<"},
+     "the whole service, as docker compose config --no-interpolate --no-env-resolution --no-path-resolution prints it; "
+     "or a YAML anchor and <<"},
     {"services.*.gpus", kNever, kAny, Treatment::refused, Outcome::left_out,
      "deploy.resources.reservations.generic_resources, and the GPUs of each node in node-generic-resources of "
      "daemon.json"},

@@ -248,6 +248,10 @@ model::VariableNames names_in(const Template& parts) {
   return names;
 }
 
+model::VariableNames names_in_text(std::string_view text) {
+  return names_in(parse_template(text).value_or(Template()));
+}
+
 bool holds_variable(const Template& parts) {
   return std::ranges::any_of(parts, [](const TemplatePart& part) { return !part.name.empty(); });
 }

@@ -37,6 +37,7 @@ std::string print_template(const Template& parts);
 
 /// Returns the names of all variables, also of those in words.
 model::VariableNames names_in(const Template& parts);
+model::VariableNames names_in_text(std::string_view text);
 
 bool holds_variable(const Template& parts);
 

@@ -36,6 +36,7 @@ struct EnvSource {
   std::string path;                         // It begins at the spec.
   bool is_option = false;                   // --env-file names it, so it wins over those of the spec.
   std::optional<VariableNames> names = {};  // It sets these. They are not known if the file is absent.
+  VariableNames used = {};                  // Its lines use these.
 };
 
 /// A variable that the plan has replaced by its value.
@@ -54,6 +55,7 @@ struct ServiceEnvFiles {
   struct File {
     std::string path;  // It begins at the spec.
     bool raw = false, present = true;
+    VariableNames names = {};  // It gives values to these.
   };
 
   std::string service;

@@ -4,7 +4,9 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <utility>
 
+#include "planner/base/text/ascii.hpp"
 #include "planner/base/text/byte_order_mark.hpp"
 #include "planner/base/text/sha1.hpp"
 
@@ -17,17 +19,16 @@ std::string_view without_last_blanks(std::string_view line) {
   return line.substr(0, line.find_last_not_of(kBlanksOfLine) + 1);
 }
 
-/// A comment begins with a # that follows a blank and is not in quotes.
-std::string_view before_comment(std::string_view line) {
+/// A comment begins with a # that follows a blank and is not in quotes. `quote` is the one that stays open.
+std::string_view before_comment(std::string_view line, char& quote) {
   if (line.find('\r') != std::string_view::npos) return line;  // It may be many lines.
-  char quote = '\0';
   for (std::size_t at = 0; at < line.size(); ++at) {
     const char letter = line[at];
     if (quote == '"' && letter == '\\')
       ++at;
     else if (letter == quote)
       quote = '\0';
-    else if (quote == '\0' && (letter == '"' || letter == '\''))
+    else if (quote == '\0' && (letter == '"' || letter == '\'') && (at == 0 || !is_ascii_alnum(line[at - 1])))
       quote = letter;
     else if (quote == '\0' && letter == '#' && (at == 0 || line[at - 1] == ' ' || line[at - 1] == '\t'))
       return without_last_blanks(line.substr(0, at));
@@ -55,19 +56,24 @@ std::string source_checksum(std::string_view bytes, ImageLines images) {
   constexpr std::size_t kDigits = 8, kNoBlock = std::string_view::npos;
   std::string whole(without_byte_order_mark(bytes)), kept;
   std::erase(whole, '\0');  // as bash does
-  std::size_t block_indent = kNoBlock;
+  std::size_t block_indent = kNoBlock, empty_lines = 0;
   for (std::string_view rest = whole; !rest.empty();) {
     std::string_view line = rest.substr(0, rest.find('\n'));
     rest.remove_prefix(std::min(line.size() + 1, rest.size()));
     line = without_last_blanks(line);
-    if (line.empty()) continue;
+    if (line.empty()) {
+      ++empty_lines;
+      continue;
+    }
     const std::size_t indent = line.find_first_not_of(' ');
     if (indent <= block_indent) {
-      line = before_comment(line);
-      block_indent = begins_block_of_text(line) ? indent : kNoBlock;
+      char quote = '\0';
+      empty_lines = 0;
+      line = before_comment(line, quote);
+      block_indent = quote != '\0' || begins_block_of_text(line) ? indent : kNoBlock;
       if (line.empty() || (images == ImageLines::ignored && line.substr(indent).starts_with("image:"))) continue;
     }
-    kept.append(line).push_back('\n');
+    kept.append(std::exchange(empty_lines, 0), '\n').append(line).push_back('\n');
   }
   return sha1_of(kept).substr(0, kDigits);
 }

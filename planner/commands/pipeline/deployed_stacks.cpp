@@ -10,6 +10,7 @@
 #include "planner/base/graph/forward_order.hpp"
 #include "planner/base/model/stack_order.hpp"
 #include "planner/base/text/checksums.hpp"
+#include "planner/base/text/path.hpp"
 #include "planner/commands/pipeline/merge_stacks.hpp"
 #include "planner/commands/pipeline/record_services.hpp"
 #include "planner/commands/pipeline/record_settings.hpp"
@@ -26,7 +27,7 @@ model::VariableNames names_at_deploy(const RecordedStack& stack, bool variables_
   model::VariableNames names = stack.variables.read;
   for (const auto& [name, text] : stack.variables.computed) {
     names.erase(name);
-    names.merge(docker::names_in(docker::parse_template(text).value_or(docker::Template())));
+    names.merge(docker::names_in_text(text));
   }
   if (variables_at_deploy)
     for (const model::ServiceEnvFiles& files : stack.fixed.env_files)
@@ -41,10 +42,14 @@ void record_origins(const model::StackSource& source, RecordedStack& stack) {
     for (const model::ComposeFile& file : source.env_files) stack.env_files.push_back({file.name, false, used});
     return;
   }
+  model::VariableNames relevant = used;
+  for (const model::FixedValue& value : stack.fixed.values) relevant.merge(docker::names_in_text(value.variable));
+  for (const model::ServiceEnvFiles& files : stack.fixed.env_files)
+    relevant.insert(files.used.begin(), files.used.end());
+  for (const model::EnvSource& file : source.input->env_files) relevant.insert(file.used.begin(), file.used.end());
   for (const model::EnvSource& file : source.input->env_files) {
-    stack.env_files.push_back({file.path, file.is_option});
-    for (const std::string& name : used)
-      if (!file.names || file.names->contains(name)) stack.env_files.back().gives.insert(name);
+    stack.env_files.push_back({file.path, file.is_option, file.names.value_or(used)});
+    std::erase_if(stack.env_files.back().gives, [&](const std::string& name) { return !relevant.contains(name); });
   }
   // The script cannot read these values again, and a default must not take their place.
   for (const std::string& name : used)
@@ -87,6 +92,8 @@ class StackRecorder {
     else
       record_planned_file(report_, source, stack);
     record_origins(source, stack);
+    if (!source.files.empty() && stack.env_files.empty() && !stack.variables.read.empty())
+      stack.ignored_env_file = text::folder_of(report_.facts.cluster.compose[source.files.front()].name) + ".env";
     if (source.input) stack.read_env_files = present_env_files(*source.input);
     return stack;
   }

@@ -239,6 +239,8 @@ Printed print(std::string_view text, std::string_view file, std::string_view nam
   Printed printed{true, emitter.emit(*assessed.report), {}, std::move(assessed.report->findings)};
   if (emitter.name == "stack-yaml") {
     printed.relabel = relabel_words(assessed.report->facts);
+    printed.needs_script = deployment::needs_deploy_script(assessed.report->facts,
+                                                           deployment::written_stack(assessed.report->facts).variables);
     printed.errors = errors_of_plan(text, file, inputs);
   }
   return printed;

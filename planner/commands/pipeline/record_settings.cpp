@@ -35,7 +35,10 @@ deployment::Settings settings_to_compare(const yaml::YamlValue& service, const m
     for (const docker::VariableUse& use : docker::variables_of(text).found) {
       const auto given = values.find(use.name);
       if (given == values.end() || docker::is_password_name(use.name)) continue;
-      if (!is_sensitive || is_plainly_public(name + " " + given->first, given->second)) shown.insert(*given);
+      const bool is_whole_value = use.at + use.size == text.size() && (use.at == 0 || use.at == text.find('=') + 1) &&
+                                  name.starts_with(deployment::kVariableSetting);
+      if (!is_sensitive || (is_whole_value && is_plainly_public(name + " " + given->first, given->second)))
+        shown.insert(*given);
     }
     if (is_sensitive) {  // The checksum of the files shows an edit of the text.
       text.clear();

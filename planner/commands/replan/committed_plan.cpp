@@ -1,5 +1,8 @@
 #include "planner/commands/replan/committed_plan.hpp"
 
+#include <algorithm>
+#include <set>
+
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/checksums.hpp"
 
@@ -11,6 +14,17 @@ std::string without_line_numbers(std::string_view report) {
   for (const char letter : report)
     if (!text::is_digit(letter) || !(kept.ends_with("line ") || kept.ends_with("\"line\": "))) kept += letter;
   return kept;
+}
+
+/// Returns the lines that have the form NAME=value, and not that of a constraint.
+std::set<std::string_view> assignments_in(std::string_view stack) {
+  std::set<std::string_view> lines;
+  while (!stack.empty()) {
+    const std::string_view line = stack.substr(0, stack.find('\n'));
+    stack.remove_prefix(std::min(line.size() + 1, stack.size()));
+    if (line.find('=') != std::string_view::npos && line.find("\"node.") == std::string_view::npos) lines.insert(line);
+  }
+  return lines;
 }
 
 }  // namespace
@@ -36,9 +50,12 @@ bool differ_only_in_lines(std::string_view before, std::string_view after) {
   return without_line_numbers(before) == without_line_numbers(after);
 }
 
-bool may_have_had_passwords(const std::optional<SavedRecord>& last, const std::string& path, std::string_view now) {
+bool may_have_had_passwords(const std::optional<SavedRecord>& last, const std::string& path, std::string_view before,
+                            std::string_view now) {
   if (!path.ends_with(".yml")) return false;
-  if (!last) return now.find("${") != std::string_view::npos;
+  if (!last)
+    return now.find("${") != std::string_view::npos ||
+           !std::ranges::includes(assignments_in(now), assignments_in(before));
   return path == "edge.yml" ? !last->private_files.empty() : last->private_files.contains(path);
 }
 

@@ -21,6 +21,7 @@ SourcesNow compare_sources(const SavedRecord& record, const model::FileLookup& r
 bool differ_only_in_lines(std::string_view before, std::string_view after);
 
 /// Returns true if the file of the last plan may have passwords where `now`, its new text, has variables.
-bool may_have_had_passwords(const std::optional<SavedRecord>& last, const std::string& path, std::string_view now);
+bool may_have_had_passwords(const std::optional<SavedRecord>& last, const std::string& path, std::string_view before,
+                            std::string_view now);
 
 }  // namespace planner::replan

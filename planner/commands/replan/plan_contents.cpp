@@ -123,6 +123,10 @@ ComparedContents contents_of(const PlanFiles& before, const PlanFiles& after) {
     add_hardware(after.at(hardware), contents.after.machines);
   }
   add_services(stacks_of(before, earlier), stacks_of(after, now), before, after, contents);
+  if (earlier && now) {
+    for (const std::string& path : earlier->env_files) contents.before.services["env file " + path];
+    for (const std::string& path : now->env_files) contents.after.services["env file " + path];
+  }
   return contents;
 }
 

@@ -13,7 +13,7 @@ namespace planner::replan {
 struct PlanContents {
   /// Holds the machines and the pools that scale.
   SettingsByName machines;
-  /// Holds "service NAME" for each service, and "stack NAME" for all else in a stack.
+  /// Holds "service NAME" for each service, "stack NAME" for all else in a stack, and "env file PATH".
   SettingsByName services;
 };
 

@@ -187,7 +187,10 @@ PlanDifference plan_difference(const PlanFiles& before, const PlanFiles& after, 
   if (changes) screen.add_changes(*changes, renumbering_words(old_machines, machines));
   const std::vector<ChangedRow> rows = service_rows(old_services, services);
   screen.add_rows(machine_rows(old_machines, machines), rows);
-  if (after.contains("deploy.sh") && !rows.empty() && rows.front().sign == '-')
+  const auto is_removed = [&](const auto& each) {
+    return !each.second.empty() && !contents.after.services.contains(each.first);
+  };
+  if (after.contains("deploy.sh") && std::ranges::any_of(old_services, is_removed))
     screen.add_advice("Only deploy.sh --prune removes a service, and only docker stack rm a stack.");
   for (const std::string& sentence : new_findings(before, after)) screen.add_finding(sentence);
   screen.add_advice(verdict_words(changes));

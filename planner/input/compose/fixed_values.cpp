@@ -22,7 +22,6 @@ std::string name_of_setting(const yaml::YamlValue& setting, const std::string& p
 }
 
 OtherInShell if_shell_differs(const std::string& setting, const std::string& variable, const std::string& value) {
-  if (setting == variable && value.empty()) return OtherInShell::passed;
   const bool is_password = docker::is_password_name(setting) || docker::is_password_name(variable) ||
                            docker::holds_password("", docker::escape_dollars(value));
   return setting == "image" || is_password ? OtherInShell::refused : OtherInShell::named;
@@ -70,13 +69,20 @@ void fix_variables(Conversion& conversion, const yaml::YamlValue& setting, std::
                    const std::string& path) {
   if (!conversion.is_written()) return;
   const auto is_from_shell = [&](const std::string& name) { return conversion.from_shell.contains(name); };
-  for (const docker::TemplatePart& part :
+  for (docker::TemplatePart& part :
        docker::parse_template(text, docker::WordEnd::matching_brace).value_or(docker::Template())) {
     if (part.name.empty()) continue;
+    const std::string name = name_of_setting(setting, path);
+    const bool is_empty = docker::evaluate({part}, conversion.values()).text.empty();
+    const std::string word = docker::print_template(part.word);
+    if (part.operation.ends_with('-') && !docker::holds_variable(part.word) &&
+        (docker::holds_password(name, word) || docker::holds_password(part.name, word)))
+      part.word.clear();  // The default stays out of deploy.sh. The checksum of its file shows a change.
     const std::string value = docker::evaluate({part}, conversion.values()).text;
     model::FixedValue fixed = fixed_value_of(docker::print_template({part}), value);
-    fixed.other = conversion.keeps_variables() ? OtherInShell::refused
-                                               : if_shell_differs(name_of_setting(setting, path), part.name, value);
+    fixed.other = conversion.keeps_variables()    ? OtherInShell::refused
+                  : name == part.name && is_empty ? OtherInShell::passed
+                                                  : if_shell_differs(name, part.name, value);
     fixed.from_shell = std::ranges::any_of(docker::names_in({part}), is_from_shell);
     conversion.fixed_settings.push_back({std::move(fixed), path, setting.where});
   }

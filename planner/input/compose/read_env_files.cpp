@@ -48,6 +48,8 @@ class EnvFiles {
   /// Whether the service itself gives the variable another value.
   bool is_overridden(std::string_view name) const { return record_.overridden.contains(name); }
   void note_line(const yaml::YamlValue& at, const docker::EnvLine& line, const docker::Template& parts, bool is_open);
+  void settle_line(yaml::YamlValue& value, const std::string& file, const docker::EnvLine& line,
+                   const docker::Template& parts, const std::string& path);
   std::string generated_name(const std::string& variable);
 
   Conversion& conversion_;
@@ -56,6 +58,7 @@ class EnvFiles {
   Names first_, earlier_;
   std::map<std::string, std::size_t, std::less<>> entries_;  // position in the environment
   model::ServiceEnvFiles record_;
+  model::VariableNames left_to_script_;  // also with `variables = "plan"`
   model::Variables open_lines_;      // deploy.sh cannot compute their values, and compares them as they are written
   model::VariableNames from_shell_;  // lines that use one of Conversion::from_shell
 };
@@ -105,13 +108,14 @@ void EnvFiles::add_bare(const yaml::YamlValue& at, const std::string& name) {
 void EnvFiles::note_line(const yaml::YamlValue& at, const docker::EnvLine& line, const docker::Template& parts,
                          bool is_open) {
   record_.passed[line.name] = line.name;
+  record_.files.back().names.insert(line.name);
   open_lines_.erase(line.name);
   if (is_open) open_lines_[line.name] = line.written;
   for (const std::string& used : docker::names_in(parts)) {
-    record_.used.insert(used);
     if (conversion_.from_shell.contains(used) || from_shell_.contains(used)) from_shell_.insert(line.name);
     const yaml::YamlValue* own = own_ == nullptr ? nullptr : own_->value.get(used);
     if (conversion_.values().contains(used)) {
+      record_.used.insert(used);
       if (is_open && !conversion_.keeps_variables() && !is_overridden(line.name))
         fix_variables(conversion_, at, "${" + used + "}", path_);
     } else if (own != nullptr && own->is_scalar() && conversion_.keeps_variables()) {
@@ -137,7 +141,7 @@ void EnvFiles::record() {
     if (generated.empty() || !entries_.contains(name)) continue;
     generated = generated_name(name);
     yaml::YamlValue& value = environment.entries[entries_.at(name)].value;
-    if (conversion_.keeps_variables()) {
+    if (conversion_.keeps_variables() || left_to_script_.contains(name)) {
       value.text = "${" + generated + "}";
       continue;
     }
@@ -149,6 +153,28 @@ void EnvFiles::record() {
     conversion_.fixed.values.push_back(std::move(fixed));
   }
   conversion_.fixed.env_files.push_back(std::move(record_));
+}
+
+/// `parts` has only variables whose values are not known. Those without a default never become empty.
+void EnvFiles::settle_line(yaml::YamlValue& value, const std::string& file, const docker::EnvLine& line,
+                           const docker::Template& parts, const std::string& path) {
+  conversion_.variables.merge(docker::names_in(parts));
+  left_to_script_.erase(line.name);
+  if (docker::evaluate(parts, {}).is_complete()) {
+    const std::size_t fixed_before = conversion_.fixed_settings.size();
+    settle_template(conversion_, value, parts, path);
+    return conversion_.fixed_settings.resize(fixed_before);  // No piece of the line may stand in deploy.sh.
+  }
+  if (!is_overridden(line.name)) {
+    conversion_.variables.insert(line.name);
+    conversion_.unresolved.emplace(line.name, model::UnresolvedLine{file, line.line});
+  }
+  const bool may_be_one_password =
+      docker::is_password_name(line.name) && parts.size() > 1 && line.written.find("${") == std::string::npos;
+  if (conversion_.on_hosts || (!may_be_one_password && docker::for_deploy(parts).why.empty()))
+    return set_for_deploy(conversion_, value, parts, path);
+  left_to_script_.insert(line.name);
+  value.text = "${" + (docker::is_variable_name(line.name) ? line.name : "UNKNOWN") + "}";
 }
 
 void EnvFiles::add_line(const yaml::YamlValue& at, const std::string& name, const docker::EnvLine& line) {
@@ -165,18 +191,7 @@ void EnvFiles::add_line(const yaml::YamlValue& at, const std::string& name, cons
     return conversion_.error(at, here, "its value is too long, or depends on one that is known only at deploy time",
                              "set values now with --env-file FILE or --interpolate, or write the value in full");
   yaml::YamlValue value = yaml::new_text("", at);
-  conversion_.variables.merge(docker::names_in(*bound));
-  const bool is_unresolved = !docker::evaluate(*bound, {}).is_complete();
-  if (is_unresolved && !is_overridden(line.name)) {
-    conversion_.variables.insert(line.name);
-    conversion_.unresolved.emplace(line.name, model::UnresolvedLine{name, line.line});
-  }
-  const std::size_t fixed_before = conversion_.fixed_settings.size();
-  if (is_unresolved && !conversion_.others_stay_open)
-    set_for_deploy(conversion_, value, *bound, here);
-  else
-    settle_template(conversion_, value, *bound, here);
-  conversion_.fixed_settings.resize(fixed_before);  // No piece of the line may stand in deploy.sh.
+  settle_line(value, name, line, *bound, here);
   if (conversion_.is_written()) note_line(at, line, *parts, docker::holds_variable(value.text));
   if (!conversion_.has_room(at.where, line.name.size() + yaml::kBytesOfValue)) return;  // the text is counted
   if (std::optional<docker::Template> settled = docker::parse_template(value.text))

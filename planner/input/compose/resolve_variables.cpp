@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "planner/base/docker/env_file.hpp"
+#include "planner/base/docker/template.hpp"
 #include "planner/base/docker/variables.hpp"
 #include "planner/input/compose/given_variables.hpp"
 #include "planner/input/compose/steps.hpp"
@@ -12,11 +13,14 @@
 namespace planner::compose {
 namespace {
 
-model::VariableNames names_set_in(std::string_view env_file) {
-  model::VariableNames names;
-  for (docker::EnvLine& line : docker::read_env_file(env_file).lines)
-    if (line.value) names.insert(std::move(line.name));
-  return names;
+model::EnvSource source_of(std::string path, bool is_option, std::string_view text) {
+  model::VariableNames names, used;
+  for (docker::EnvLine& line : docker::read_env_file(text).lines) {
+    if (!line.value) continue;
+    names.insert(std::move(line.name));
+    used.merge(docker::names_in_text(*line.value));
+  }
+  return {std::move(path), is_option, std::move(names), std::move(used)};
 }
 
 /// Returns the env files of the spec that can be read, and adds their values.
@@ -36,7 +40,7 @@ std::vector<model::GivenEnvFile> read_files_of_spec(Conversion& conversion, cons
     const std::string why = reading.text ? add_variables(*reading.text, values, winning, shown) : reading.why;
     if (why.empty()) {
       files.push_back({shown, reading.text.value_or("")});
-      if (conversion.inputs.for_deploy) input.env_files.back().names = names_set_in(files.back().text);
+      if (conversion.inputs.for_deploy) input.env_files.back() = source_of(file.name, false, files.back().text);
       continue;
     }
     conversion.errors.push_back(
@@ -56,7 +60,7 @@ void note_origins(const std::vector<model::GivenEnvFile>& of_spec, std::vector<m
   model::EnvValues again;
   for (const model::GivenEnvFile& file : options) {
     add_variables(file.text, again);
-    input.env_files.push_back({file.from_spec, true, names_set_in(file.text)});
+    input.env_files.push_back(source_of(file.from_spec, true, file.text));
   }
   const model::Variables winning = again.known;
   for (const model::GivenEnvFile& file : of_spec) add_variables(file.text, again, winning);
@@ -96,6 +100,7 @@ model::StackInput resolve_variables(Conversion& conversion, const model::StackSo
 
   input.others_stay_open = !given.variables || stack.variables_at_deploy || input.lacks_env_file ||
                            may_use_unresolved(conversion, stack, values);
+  if (converts_for_deploy) values.known.emplace("COMPOSE_PROJECT_NAME", stack.name);  // as Compose does
   input.variables = std::move(values.known);
   input.unresolved = std::move(values.unresolved);
   return input;

@@ -52,6 +52,8 @@ struct HostWord {
   /// false, it may also be a subcommand or a database name, like "shop" in POSTGRES_DB=shop. It then counts as a host
   /// only if it resolves to a database, a cache or a queue.
   bool certain = false;
+  /// It stands in an address, or its setting is named like a host. Any other word could be a password.
+  bool is_address = false;
 };
 
 /// Returns the possible host names in `settings`, the flags, variables and command of one service, without public DNS

@@ -23,7 +23,7 @@ struct RecordedSource {
 struct RecordedEnvFile {
   std::string path;
   bool is_option = false;  // as in model::EnvSource
-  /// The deploy takes these variables from it, or may take them if it is absent.
+  /// The stack depends on these of its variables. If it was absent, they are all that the deploy fills in.
   model::VariableNames gives = {};
 };
 
@@ -64,6 +64,7 @@ struct RecordedStack {
   std::vector<RecordedSource> sources = {};
   std::vector<RecordedEnvFile> env_files = {};
   std::set<std::string> read_env_files = {};  // all that were there for the verdict, also those of services
+  std::string ignored_env_file = {};          // the .env that Compose would read, if the stack has no env file
   DeployVariables variables = {};
   model::FixedInput fixed = {};
   std::vector<RecordedObject> objects = {};

@@ -54,7 +54,8 @@ std::vector<std::string> head(const rules::Facts& facts, const DeployVariables& 
   lines.emplace_back("watches each new task for 30s and rolls back if one fails.");
   if (names_external(facts.stack))
     lines.emplace_back("The secrets and configs named at the end must exist before it is deployed.");
-  if (const std::vector<std::string> names(variables.required.begin(), variables.required.end()); !names.empty())
+  if (const std::vector<std::string> names(variables.required.begin(), variables.required.end());
+      !names.empty() && !needs_deploy_script(facts, variables))
     lines.push_back(fmt::format("Set these variables before the deploy, because they have no default: {}.",
                                 text::join(names, ", ")));
   return lines;

@@ -138,13 +138,15 @@ DeployVariables variables_in_stack(const yaml::YamlValue& root) {
 bool needs_deploy_script(const rules::Facts& facts, const DeployVariables& variables) {
   const model::StackInput& input = input_of(facts);
   const bool reads_env_files = !input.env_files.empty() && !variables.read.empty();
-  return input.open && (reads_env_files || !variables.computed.empty() || !input.fixed.env_files.empty());
+  return std::ranges::any_of(variables.read, is_generated) ||
+         (input.open && (reads_env_files || !input.fixed.env_files.empty()));
 }
 
 WrittenStack written_stack(const rules::Facts& facts) {
   const model::StackInput& input = input_of(facts);
   if (!input.open || !input.variables) {
     WrittenStack written{facts.stack.tree, variables_in_stack(facts.stack.tree)};
+    std::erase_if(written.variables.required, is_generated);
     if (!facts.cluster.compose.empty()) written.variables.may_be_empty = entries_that_may_be_empty(written.tree);
     return written;
   }

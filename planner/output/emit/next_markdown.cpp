@@ -265,9 +265,12 @@ Markdown deploy_step(const report::Report& report, int number) {
   const rules::Facts& facts = report.facts;
   if (facts.cluster.lists_stacks()) return stacks_step(report, number) + login_note(facts.stack);
   const bool placeholder = has_placeholder(facts.cluster.services);
-  const bool needs_script = deployment::needs_deploy_script(facts, deployment::written_stack(facts).variables);
+  const deployment::DeployVariables written = deployment::written_stack(facts).variables;
+  const bool needs_script = deployment::needs_deploy_script(facts, written);
   std::vector<std::string> unset = docker::variables_without_default(yaml::print_yaml(facts.stack.tree));
-  std::erase_if(unset, [&](const std::string& each) { return deployment::input_of(facts).unresolved.contains(each); });
+  std::erase_if(unset, [&](const std::string& each) {
+    return !written.required.contains(each) || deployment::input_of(facts).unresolved.contains(each);
+  });
   if (placeholder) std::erase(unset, "APP_IMAGE");  // the command already sets it
   const std::string& name = facts.cluster.name;
   const Shell deploy = deployment::login_option(facts.stack).empty()

@@ -49,7 +49,10 @@ set -f # lists of names are split into words, and are never patterns
 swarm() { docker "$@"; }
 
 # planned_file CHECKSUM FILE: the stack is in this folder, and its paths begin at the spec.
-planned_file() { checksum=$1 files=("$here/$2") base=$spec_folder is_planned=yes; }
+planned_file() {
+  checksum=$1 files=("$here/$2") base=$spec_folder is_planned=yes
+  [[ $variables_at == plan ]] || computes COMPOSE_PROJECT_NAME "$stack"
+}
 
 # own_files CHECKSUM FILE...: the paths of the stack begin at its first file.
 own_files() {
@@ -134,7 +137,7 @@ open_stack() {
 stack_command() {
   local file options=()
   if [[ $is_planned ]]; then
-    [[ $variables_at == plan ]] || read_service_files "$stack"
+    read_service_files "$stack"
     (cd "$base" && with_variables docker stack "$1" -c - "${@:2}") <"${files[0]}"
   else
     for file in "${files[@]}"; do

@@ -102,7 +102,10 @@ check_with_client() {
   [[ $(docker stack config --help 2>&1) == *--skip-interpolation* ]] || return 0
   for stack in "${chosen[@]}"; do
     open_stack "$stack"
-    answer=$(stack_command config 2>&1 >/dev/null) || problem "Docker refuses the files of $stack:" "$answer"
+    answer=$(stack_command config 2>&1 >/dev/null) && continue
+    [[ -z $is_planned || $answer != *ports*strconv* ]] ||
+      answer+=$'\n    The variable of this port must be a number. Put any other form into an env file, and plan again.'
+    problem "Docker refuses the files of $stack:" "$answer"
   done
 }
 

@@ -107,10 +107,13 @@ is_plain_text() {
   [[ $whole != *[$'\x80'-$'\xff']* || $whole =~ $utf8 ]]
 }
 
-# read_env_file compose|raw: reads `path`, or fails and sets `trouble` and `fix`.
+# read_env_file compose|raw PATH NAME...: if it cannot be read, these variables get the flaw TROUBLE, FIX and NAME.
 read_env_file() {
+  local name trouble fix
+  absolute "$spec_folder" "$2"
   if [[ -d $path || ! -r $path ]]; then
     trouble="The env file $path of $stack cannot be read." fix='Put it there.'
+    [[ -e $path ]] || trouble="The env file $path of $stack does not exist."
   elif [[ -f $path ]] && ! is_plain_text "$path"; then
     trouble="The env file $path of $stack has another encoding or other line ends than Docker reads."
     fix='Save it as UTF-8, with LF or CRLF.'
@@ -118,27 +121,22 @@ read_env_file() {
     return 0
   fi
   [[ ! -e $path ]] || remark "$path cannot be read, so its values are not confirmed"
-  return 1
+  for name in "${@:3}"; do
+    text='' template='' missing='' used_shell='' flaw=$trouble$gap$fix$gap
+    [[ $scope ]] || flaw+=$name
+    keep_line "$name" 0
+  done
+  has_all_files=''
 }
 
 # env_file PATH NAME...: the stack takes these variables from it. The shell may give them in its place.
-env_file() {
-  local name trouble fix lacking=''
-  absolute "$spec_folder" "$1"
-  read_env_file compose && return
-  unread+=("$path")
-  for name in "${@:2}"; do
-    [[ ${from_shell[$name]+set} ]] || lacking+=" $name"
-  done
-  [[ -e $path ]] || fix="Put it there, or set these variables in the shell:$lacking"
-  [[ -z $lacking ]] || problem "$trouble" "$fix"
-}
+env_file() { read_env_file compose "$@"; }
 
 # The files so far are those of --env-file, which win over those of the spec.
 these_values_win() {
   local name
   for name in "${!from_files[@]}"; do
-    [[ ${flaw_of[$name]} ]] || wins[$name]=yes
+    [[ ${flaw_of[$name]} || $name=${from_files[$name]} == "COMPOSE_PROJECT_NAME=$stack" ]] || wins[$name]=yes
   done
 }
 
@@ -160,28 +158,21 @@ own_value() {
   store "$scope:$1"
 }
 
-# service_file present|absent compose|raw PATH: the first word says how the plan found it.
-service_file() {
-  local trouble fix
-  absolute "$spec_folder" "$3"
-  [[ $1 == present || -e $path ]] || return 0
-  read_env_file "$2" && return
-  has_all_files=''
-  [[ $variables_at == plan ]] || problem "$trouble" "$fix"
-}
+# service_file compose|raw PATH NAME...
+service_file() { read_env_file "$@"; }
 
 # passes NAME GENERATED: the stack has the value under the generated name, which is empty if the line had no value.
 passes() {
   local key=$scope/$1
   is_planned_name[$1]=yes
-  [[ $has_all_files ]] || return 0
+  [[ $has_all_files || $2 ]] || return 0
   if [[ -z ${file_of[$1]-} || ${template_of[$1]+value} != "${2:+value}" ]]; then
     stale "the variable $1 in the env files of ${stack}_$scope has changed since the plan"
   elif [[ $2 ]]; then
     from_files[$2]=${from_files[$key]} flaw_of[$2]=${flaw_of[$key]} via_shell[$2]=${via_shell[$key]}
-    from_files[$2_line]=${template_of[$1]}
+    from_files[$2_line]=${template_of[$1]} flaw_of[$2_line]=${flaw_of[$key]}
     shown_as[$2]="$1 in ${file_of[$1]}"
-    [[ $variables_at == deploy ]] || return 0
+    [[ $variables_at == deploy || ${for_docker[$2]-} ]] || return 0
     for_docker[$2]=yes escaped[$2]=yes
     [[ ${from_files[$2]} ]] || is_empty[$1]=yes
   fi

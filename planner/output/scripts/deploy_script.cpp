@@ -25,14 +25,15 @@ Shell line_of_names(const Shell& command, const model::VariableNames& names) {
   return names.empty() ? Shell() : Shell("      {} {}\n", command, Shell::join(names, " "));
 }
 
+Shell path_and_names(const std::string& path, const model::VariableNames& names) {
+  return names.empty() ? Shell::of(path) : Shell("{} {}", path, Shell::join(names, " "));
+}
+
 /// The files of --env-file win, also in the lines of the other files, and may themselves use the values of those.
 Shell env_file_lines(const RecordedStack& stack) {
   Shell of_spec, of_options;
-  for (const deployment::RecordedEnvFile& file : stack.env_files) {
-    std::vector<std::string> words{file.path};
-    words.insert(words.end(), file.gives.begin(), file.gives.end());
-    (file.is_option ? of_options : of_spec) += Shell("      env_file {}\n", Shell::join(words, " "));
-  }
+  for (const deployment::RecordedEnvFile& file : stack.env_files)
+    (file.is_option ? of_options : of_spec) += Shell("      env_file {}\n", path_and_names(file.path, file.gives));
   if (of_spec.empty() || of_options.empty()) return of_spec + of_options;
   return of_options + "      these_values_win\n" + of_spec + of_options;
 }
@@ -76,8 +77,8 @@ Shell service_env_lines(const RecordedStack& stack) {
     lines += line_of_names("  sets_itself", each.overridden);
     for (const auto& [name, text] : each.used_from_service) lines += Shell("        own_value {} {}\n", name, text);
     for (const model::ServiceEnvFiles::File& file : each.files)
-      lines += Shell("        service_file {} {} {}\n", file.present ? "present" : "absent",
-                     file.raw ? "raw" : "compose", file.path);
+      lines +=
+          Shell("        service_file {} {}\n", file.raw ? "raw" : "compose", path_and_names(file.path, file.names));
     for (const auto& [name, generated] : each.passed) lines += Shell("        passes {} {}\n", name, generated);
     lines += "        passes_no_more\n";
   }
@@ -88,6 +89,7 @@ Shell source_lines(const RecordedStack& stack) {
   constexpr std::array kOtherInShell{"passed", "named", "refused"};
   Shell lines;
   if (stack.as_written) return lines;
+  if (!stack.ignored_env_file.empty()) lines += Shell("      ignores_env_file {}\n", stack.ignored_env_file);
   for (const deployment::RecordedSource& source : stack.sources)
     lines += Shell("      fixed_source {} {}\n", source.checksum, source.path);
   for (const model::HashedFile& file : stack.fixed.files)

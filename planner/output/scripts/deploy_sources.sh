@@ -30,24 +30,49 @@ last_line() {
   say "$1 But ${joined#; }."
 }
 
-# Prints its input without comments and empty lines. In the lines below `command: |`, a # is text.
-# without_comments [PREFIX]: also leaves out the lines that begin with the prefix.
+# Cuts the comment off `line`, and sets `quote` to the one that stays open.
+cut_comment() {
+  local kept='' rest=$line piece letter
+  quote=''
+  [[ $line != *$'\r'* ]] || return 0 # It may be many lines.
+  while [[ $rest == *[\"\'#\\]* ]]; do
+    piece=${rest%%[\"\'#\\]*}
+    kept+=$piece letter=${rest:${#piece}:1} rest=${rest:${#piece}+1}
+    case $quote$letter in
+      \"\\) letter+=${rest:0:1} rest=${rest:1} ;;
+      \"\" | \'\') quote='' ;;
+      \" | \') [[ $kept == *[[:alnum:]] ]] || quote=$letter ;;
+      '#')
+        if [[ -z $kept || $kept == *[$' \t'] ]]; then
+          line=${kept%"${kept##*[!$' \t']}"}
+          return 0
+        fi
+        ;;
+    esac
+    kept+=$letter
+  done
+}
+
+# without_comments [PREFIX]: prints its input without comments, empty lines, and lines that begin with the prefix.
+# Below `command: |` or an open quote, all of these are text.
 without_comments() {
-  local line indent block='' blank=$' \t'
-  local word="([^\"'#$blank]|\"([^\"\\]|\\\\.)*\"|'[^']*')#*"
-  local before_comment="^((([$blank]*$word)*)[$blank]+)?#" begins_block=' [|>][-+0-9]*$'
+  local line indent quote block='' empty_lines='' begins_block=' [|>][-+0-9]*$'
   while IFS= read -r line || [[ $line ]]; do
     line=${line#$'\xef\xbb\xbf'}
     [[ $line != *[$' \t\r'] ]] || line=${line%"${line##*[!$' \t\r']}"}
-    [[ $line ]] || continue
+    if [[ -z $line ]]; then
+      empty_lines+=$'\n'
+      continue
+    fi
     indent=${line%%[! ]*}
     if [[ -z $block ]] || ((${#indent} <= block)); then
-      if [[ $line == *'#'* && $line != *$'\r'* && $line =~ $before_comment ]]; then line=${BASH_REMATCH[2]}; fi
-      block=''
-      if [[ $line == *' '[\|\>]* && $line =~ $begins_block ]]; then block=${#indent}; fi
+      cut_comment
+      block='' empty_lines=''
+      if [[ $quote || ($line == *' '[\|\>]* && $line =~ $begins_block) ]]; then block=${#indent}; fi
       if [[ -z $line || (${1-} && $line == "$indent$1"*) ]]; then continue; fi
     fi
-    printf '%s\n' "$line"
+    printf '%s\n' "$empty_lines$line"
+    empty_lines=''
   done
 }
 
@@ -65,19 +90,25 @@ hash_bytes() {
   printf -v digest %012x $((hash >> 16 & 0xffffffffffff))
 }
 
+hash_input() {
+  local bytes
+  read -r -d '' -a bytes <<<"$(od -A n -v -t u1)" || true
+  hash_bytes "${bytes[@]}"
+}
+
+# hash_text TEXT: a short text is not worth a process.
 hash_text() {
   local index bytes=()
+  if ((${#1} > 200)); then
+    hash_input < <(printf %s "$1")
+    return
+  fi
   for ((index = 0; index < ${#1}; index++)); do printf -v 'bytes[index]' %d "'${1:index:1}"; done
   hash_bytes "${bytes[@]}"
 }
 
 # has_hash DIGEST: tests the standard input.
-has_hash() {
-  local bytes
-  read -r -d '' -a bytes < <(od -A n -v -t u1) || true
-  hash_bytes "${bytes[@]}"
-  [[ $digest == "$1" ]]
-}
+has_hash() { hash_input && [[ $digest == "$1" ]]; }
 
 # find_source PATH: sets `path`.
 find_source() {
@@ -94,7 +125,9 @@ fixed_source() {
 # fixed_content DIGEST PATH: the name of a config or secret follows the content of this file.
 fixed_content() {
   find_source "$2" || return 0
-  if has_hash "$1" <"$path" || tr -d '\r' <"$path" | has_hash "$1"; then return 0; fi
+  has_hash "$1" <"$path" && return
+  tr -d '\r' <"$path" | has_hash "$1" && return
+  sed $'s/$/\r/' <"$path" | has_hash "$1" && return
   if [[ ${accepted[stale]-} ]]; then
     remark "the file $path has changed since the plan, and is deployed under its old name"
   else
@@ -108,21 +141,35 @@ fixed_content() {
 fixed_value() {
   local name=${3:2} fix='Set it in an env file and plan again'
   name=${name%%[!A-Za-z0-9_]*}
-  if [[ $name == SWARMPLAN_* ]] && ! is_set "$name"; then return 0; fi # Its env file is not there.
+  if [[ $name == SWARMPLAN_* ]] && ! is_set "$name"; then return 0; fi # `passes` has reported it.
   expand "$3" || true
+  [[ $flaw != *"$gap"* ]] || return 0 # Its env file is not there.
   hash_text "$3$text"
   [[ -z ${planned_digests[$digest]-} ]] || return 0
+  local shown=${shown_as[${name%_line}]-$name}
   if [[ $used_shell ]]; then
+    [[ $used_shell == "$name" ]] || shown+=", which uses $used_shell,"
     [[ $variables_at == deploy ]] || fix='Write variables = "deploy" under [stack] and plan again'
     case $2 in
-      refused) stale "your shell has another value for $used_shell than the plan of $stack" "$fix" ;;
-      named) remark "$stack has the value of the plan for $used_shell, and not that of your shell" ;;
+      refused) stale "your shell has another value for $shown than the plan of $stack" "$fix" ;;
+      named) remark "your shell has another value for $shown than the plan of $stack, and that is not deployed" ;;
     esac
-  elif [[ $1 == files ]] && ((${#unread[@]} == 0)); then
+  elif [[ $1 == files ]]; then
     stale "the value of ${shown_as[${name%_line}]-$name in the env files of $stack} has changed since the plan"
-  elif is_set "$name" && [[ -z $flaw ]]; then
-    remark "$stack has the value of the plan for ${shown_as[${name%_line}]-$name}, and not that of its env file"
+  elif is_set "$name"; then
+    remark "the value of $shown in $stack came from the shell of the plan, and is not confirmed"
   fi
+}
+
+# ignores_env_file PATH: Compose would read this file, but the spec does not name it.
+ignores_env_file() {
+  local name
+  find_source "$1" || return 0
+  while IFS='= ' read -r name _ || [[ $name ]]; do
+    if [[ $name && ${for_docker[$name]-} ]] && ! is_set "$name"; then
+      remark "the values in $path are not deployed, because the spec does not name it as env_file"
+    fi
+  done <"$path"
 }
 
 # Reads the files of the stack into `content`, and sets `is_edited` if more than comments and images have changed.

@@ -9,8 +9,8 @@
 # and SERVICE/NAME for its env files. `flaw_of` says why a value is not complete, and `via_shell` which variable of the
 # shell it has used.
 forget_variables() {
-  declare -gA from_files=() flaw_of=() via_shell=() wins=() for_docker=() escaped=() is_empty=() shown_as=()
-  required=() unread=() scope=''
+  declare -gA from_files=() flaw_of=() via_shell=() wins=() for_docker=() escaped=() is_empty=() shown_as=() unset_names=()
+  required=() scope=''
 }
 
 is_set() { [[ ${from_shell[$1]+set}${from_files[$1]+set} ]]; }
@@ -98,7 +98,7 @@ escapes_braces() {
 
 # computes NAME TEMPLATE: Docker would misread the template, so the stack has this name in its place.
 computes() {
-  expand "$2" || [[ -z $missing ]] || lacks_variable "$missing"
+  expand "$2" || [[ -z $missing || $flaw ]] || lacks_variable "$missing"
   store "$1"
 }
 
@@ -107,20 +107,56 @@ may_be_empty() {
   if expand "$2" && [[ -z $text ]]; then is_empty[$1]=yes; fi
 }
 
-steers_docker() { [[ $1 == @(DOCKER_@(HOST|CONTEXT|CONFIG|CERT_PATH|TLS*|API_VERSION)|LD_*|BASH_ENV) ]]; }
+steers_docker() {
+  [[ $1 == DOCKER_@(HOST|CONTEXT|CONFIG|CERT_PATH|TLS|TLS_VERIFY|API_VERSION) ]] ||
+    [[ $1 == @(BASH_ENV|LD_@(PRELOAD|LIBRARY_PATH|AUDIT|DEBUG*|PROFILE*|ORIGIN_PATH|TRACE_*|SHOW_AUXV)) ]]
+}
 
 # can_hide NAME: neither the stack nor the Docker client needs this variable of the shell.
 can_hide() {
   [[ $variables_at == deploy && -z ${for_docker[$1]-} && ${1^^} != @(HOME|PATH|SSH_*|*_PROXY) ]] && ! steers_docker "$1"
 }
 
-lacks_variable() { problem "The variable $1 is not set." "export $1=VALUE"; }
+lacks_variable() { unset_names[$1]=yes; }
 
 # is_used NAME: a stack file may have got a new variable since the plan.
 is_used() { [[ ${for_docker[$1]-} || $content == *'$'?('{')"$1"[!A-Za-z0-9_]* ]]; }
 
+report_unset_names() {
+  local names
+  mapfile -t names < <(printf '%s\n' "${!unset_names[@]}" | sort)
+  case ${#unset_names[@]} in
+    0) ;;
+    1) problem "The variable ${names[0]} is not set." "export ${names[0]}=VALUE" ;;
+    *)
+      problem "These variables of $stack are not set: ${names[*]}" \
+        'Export them, or set them in an env file of the spec. NAME= leaves one empty.'
+      ;;
+  esac
+}
+
+check_flaws() {
+  local name flaw fix
+  local -A lacking=()
+  for name in "${!flaw_of[@]}"; do
+    flaw=${flaw_of[$name]}
+    if [[ -z $flaw || ${from_shell[$name]+set} ]] || ! is_used "$name"; then continue; fi
+    if [[ $flaw == *"$gap"* ]]; then
+      lacking[${flaw%"$gap"*}]+=${flaw##*"$gap"}$'\n'
+    else
+      problem "$flaw" 'Set that variable. If the dollar sign is text, put the value in single quotes.'
+    fi
+  done
+  for flaw in "${!lacking[@]}"; do
+    fix=''
+    for name in $(sort -u <<<"${lacking[$flaw]}"); do fix+=" $name"; done
+    problem "${flaw%"$gap"*}" "${flaw#*"$gap"}${fix:+ Or set these variables in the shell:$fix}"
+  done
+}
+
 check_variables() {
   local name
+  check_flaws
   for name in "${required[@]}"; do
     if ! is_set "$name"; then
       lacks_variable "$name"
@@ -128,11 +164,9 @@ check_variables() {
       lacks_variable "$name"
     fi
   done
+  report_unset_names
   for name in "${!from_files[@]}"; do
-    [[ -z ${from_shell[$name]+set} ]] || continue
-    if [[ ${flaw_of[$name]-} ]] && is_used "$name"; then
-      problem "${flaw_of[$name]}" 'Set that variable. If the dollar sign is text, put the value in single quotes.'
-    elif steers_docker "$name" && is_used "$name"; then
+    if [[ -z ${from_shell[$name]+set} ]] && steers_docker "$name" && is_used "$name"; then
       problem "The variable $name is not taken from an env file, because it also steers the Docker client." \
         'Give it another name.'
     fi
@@ -169,7 +203,7 @@ with_variables() (
     fi
   done
   for name in "${!from_files[@]}"; do
-    if [[ ${from_shell[$name]+set} || $name == -* ]] || steers_docker "$name"; then continue; fi
+    if [[ ${from_shell[$name]+set}${flaw_of[$name]-} || $name == -* ]] || steers_docker "$name"; then continue; fi
     if [[ ${for_docker[$name]-} || -z $is_planned ]]; then pass_on "$name" "${from_files[$name]}"; fi
   done
   exec env "${hidden[@]}" "${others[@]}" "$@"

@@ -42,6 +42,38 @@ class AtDeploy(InProject):
         self.assert_refuses("in the shell: TAG\n", shell={"DB_PASSWORD": "x"})
         self.assert_deploys(shell={"DB_PASSWORD": "x", "TAG": "2"})
 
+    def test_no_file_has_a_password_under_any_name(self):
+        write("web.env", "ODD=planted3\nAPI_TOKEN=pa$planted4\n")
+        self.project(AT_DEPLOY, "A=planted1\nB=planted2\n", command="run --odd ${A}", environment=["X=$B"], env_file="web.env")
+        swarmplan("plan")
+        self.assertEqual([name for name, text in plan_files().items() if "planted" in text], [])
+        edit("cluster.toml", AT_DEPLOY, "")
+        swarmplan("plan")
+        self.assertEqual([name for name, text in plan_files().items() if "planted" in text], ["stack.yml"])
+        self.assert_refuses("Line 2 of .*web.env")
+
+    def test_no_default_replaces_the_value_of_an_absent_file(self):
+        self.project(AT_DEPLOY, "DB_PASSWORD=${PRIVATE:-dev}\n")
+        write("private.env", "PRIVATE=first-secret\n")
+        edit("cluster.toml", '"prod.env"', '["private.env", "prod.env"]')
+        swarmplan("plan")
+        os.remove("private.env")
+        self.assert_refuses("in the shell: PRIVATE\n")
+
+    def test_the_project_name_and_a_forgotten_option(self):
+        self.project(AT_DEPLOY, command="run ${COMPOSE_PROJECT_NAME}")
+        write("more.env", "TAG=2\n")
+        swarmplan("plan", "--env-file", "more.env")
+        self.assertEqual(self.assert_deploys()["COMPOSE_PROJECT_NAME"], "shop")
+        self.assertIn("- env file more.env", swarmplan("plan"))
+
+    def test_a_dot_env_that_the_spec_does_not_name(self):
+        self.project(AT_DEPLOY)
+        edit("cluster.toml", "env_file", "# env_file")
+        swarmplan("plan")
+        os.rename("prod.env", ".env")
+        self.assert_names("the values in .*env are not deployed")
+
     def test_what_decides_the_conversion_is_fixed(self):
         self.project(AT_DEPLOY, "DATA=/srv/a\n", volumes=["${DATA}:/data"], ports=["${BIND:-0.0.0.0}:${PORT:-80}:80"],
                      deploy={"mode": "${MODE:-replicated}"})
@@ -102,6 +134,18 @@ class InPlan(InProject):
         self.assert_refuses("DB_PASSWORD .* has changed", "--dry-run")
         self.assert_names("DB_PASSWORD .* not deployed", "--allow", "stale")
 
+    def test_an_absent_file_hides_no_change_in_another(self):
+        self.project(env_file=["a.env", "b.env"], command="run $B")
+        edit("cluster.toml", '"prod.env"', '["prod.env", "b.env"]')
+        write("a.env", "A=1.0\n")
+        write("b.env", "B=1\n")
+        swarmplan("plan")
+        os.remove("b.env")
+        self.assert_deploys()
+        for file, name in [("a.env", "A"), ("prod.env", "TAG")]:
+            edit(file, "1.0", "2.0")
+            self.assert_refuses(f"value of {name} .* has changed")
+
     def test_a_default_is_fixed_by_the_option(self):
         self.project(env="")
         swarmplan("plan", "--env-file", "prod.env")
@@ -124,7 +168,7 @@ class InPlan(InProject):
         write("compose.yml", 'services:\n  web:\n    image: web:$TAG\n    user: "a # one"\n    command: |\n'
               '      # two\n      run\n    configs: [site]\nconfigs: {site: {file: site.conf}}\n')
         swarmplan("plan")
-        for old, new in [("# one", "# 1"), ("# two", "# 2"), ("web:$", "other:$")]:
+        for old, new in [("# one", "# 1"), ("# two", "# 2"), ("web:$", "other:$"), ("two\n", "two\n\n")]:
             edit("compose.yml", old, new)
             self.assert_refuses("compose.yml has changed")
             edit("compose.yml", new, old)
@@ -173,12 +217,18 @@ class AsWritten(InProject):
         self.assertEqual(self.assert_deploys()["TAG"], "1.0")
         self.assertIn("has_short_mount local '${M}'", read("plan/deploy.sh"))
         swarmplan("plan", "--env-file", "/dev/stdin", input=read("prod.env"))
-        self.assert_refuses("TAG is not set")
+        self.assert_refuses("not set: M MODE PORT TAG")
 
     def test_a_second_plan_names_new_values(self):
         swarmplan("plan", "--env-file", "prod.env")
         edit("prod.env", "PORT=80\nMODE=live", "PORT=81\nMODE=test")
         self.assertIn("changes in ports and the variable MODE", swarmplan("plan", "--env-file", "prod.env", "--check", code=1))
+
+    def test_a_link_to_the_folder_of_a_spec(self):
+        write("deep/er/prod.toml", 'extends = "../../cluster.toml"\n[stack]\nenv_file = "../../prod.env"\n')
+        os.symlink("deep/er", "current")
+        swarmplan("plan", "current/prod.toml", "-o", "deep/er/plan")
+        self.assertEqual(self.assert_deploys(script="current/plan/deploy.sh")["TAG"], "1.0")
 
     def test_links_to_the_script_and_to_its_folder(self):
         swarmplan("plan", "--env-file", "prod.env")

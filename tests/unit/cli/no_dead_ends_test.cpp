@@ -89,13 +89,17 @@ TEST_CASE("the method of loading .env that init and lint advise passes --fail-on
   const WorkingFolder here(folder.path);
   folder.write("docker-compose.yml", kShop);
   folder.write(".env", "DB_PASSWORD=4lPha-romeo\n");
-  CHECK(has(run({"init"}).err, "--env-file .env"));
+  CHECK(run({"init"}).code == 0);
+  CHECK(run({"lint", "--fail-on", "warning"}).code == 0);
+  std::string spec = read_file(folder.path / "cluster.toml");
+  for (const char* key : {"env_file =", "variables ="}) spec.insert(spec.find(key), "# ");
+  folder.write("cluster.toml", spec);
   const Outcome without = run({"lint", "--fail-on", "warning"});
   CHECK(without.code == 1);
-  CHECK(has(without.out, "fix: give --env-file .env to swarmplan"));
+  CHECK(has(without.out, "fix: write env_file = \".env\""));
   const Outcome with = run({"lint", "--fail-on", "warning", "--env-file", ".env"});
   CHECK(with.code == 0);
-  CHECK(has(with.out, "[password-in-plan]\n  fix: do not commit the plan"));
+  CHECK(has(with.out, "[password-in-plan]\n  fix: write variables ="));
 }
 
 TEST_CASE("a spread with a value, and a constraint with one equals sign, are told what to write") {

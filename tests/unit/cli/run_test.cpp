@@ -194,7 +194,7 @@ TEST_CASE("plan says what changed, --diff shows it, --check writes nothing") {
   CHECK(missing.out.empty());
   CHECK(contains(missing.err, "/stack.yml: missing\n"));
   CHECK_FALSE(std::filesystem::exists(out));
-  CHECK(contains(run({"plan", spec, "-o", out}).err, "Wrote 13 files to "));
+  CHECK(contains(run({"plan", spec, "-o", out}).err, "Wrote 15 files to "));
   CHECK(run({"plan", spec, "-o", out, "--check"}).code == 0);
   CHECK(run({"plan", spec, "-o", out, "--check", "--fail-on", "warning"}).code == 1);
   folder.write("c.toml", std::string(kZone) + "[services.web]\nimage = \"nginx:1.27\"\nreplicas = 2\n");
@@ -207,7 +207,7 @@ TEST_CASE("plan says what changed, --diff shows it, --check writes nothing") {
   const Outcome planned = run({"plan", spec, "-o", out, "--diff"});
   CHECK(planned.code == 0);
   CHECK(planned.out == outdated.out);
-  CHECK(contains(planned.err, " of 13 files to "));
+  CHECK(contains(planned.err, " of 15 files to "));
   CHECK(run({"plan", spec, "-o", out, "--diff"}).out.empty());
 }
 

@@ -8,6 +8,7 @@
 
 #include "planner/analysis/application/member_hosts.hpp"
 #include "planner/base/docker/names.hpp"
+#include "planner/base/text/ascii.hpp"
 #include "planner/base/text/path.hpp"
 #include "planner/input/layout/place_names.hpp"
 #include "planner/input/stackfile/data_folder.hpp"
@@ -123,6 +124,20 @@ class StoredDataWriter {
   std::map<std::string_view, const application::Part*> parts_;
 };
 
+/// Maps the prefix of each stack that may have values of env files to the words of its own files, in lower case.
+std::map<std::string, std::set<std::string>> words_of_stacks(const model::Cluster& cluster) {
+  std::map<std::string, std::set<std::string>> words;
+  const auto names_env_file = [](const std::string& text) { return text.find("env_file") != std::string::npos; };
+  for (const model::StackSource& stack : cluster.stacks) {
+    if (!stack.input || (!stack.input->variables && std::ranges::none_of(stack.input->texts, names_env_file))) continue;
+    std::set<std::string>& own = words[stack.prefix];
+    for (const std::string& text : stack.input->texts)
+      for (std::string& word : systems::split_at(text::lower_case(text), " \t\r\n\"'[]{},:;=@"))
+        own.insert(std::move(word));
+  }
+  return words;
+}
+
 /// Lists for each service the hosts that it names, that could be services, and that no service answers to.
 Json missing_hosts(const model::Cluster& cluster) {
   std::set<std::string> names{"localhost", cluster.database ? cluster.database->host : ""};
@@ -131,11 +146,14 @@ Json missing_hosts(const model::Cluster& cluster) {
     for (const model::Attachment& network : service.networks)
       for (const model::Text& alias : network.aliases) names.insert(*alias);
   }
+  const std::map<std::string, std::set<std::string>> written = words_of_stacks(cluster);
   Json all = Json::array();
   for (std::size_t i = 0; i < cluster.roles.size(); ++i) {
     const model::ServiceRole& role = cluster.roles[i];
     std::set<std::string> hosts;
     for (const systems::HostWord& word : systems::host_words_of(systems::settings_of(cluster.services[i]))) {
+      const auto in_files = written.find(cluster.services[i].stack);
+      if (!word.is_address && in_files != written.end() && !in_files->second.contains(word.name)) continue;
       std::string host = word.name.substr(word.name.starts_with("tasks.") ? word.name.find('.') + 1 : 0);
       for (const model::Attachment& network : cluster.services[i].networks)
         if (host.ends_with("." + *network.name)) host.erase(host.find('.'));

@@ -1,6 +1,8 @@
 // Values that only the engine, or the client halfway through, refuses.
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "planner/rules/lint_fix/mend.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/services/stack_troubles.hpp"
@@ -8,23 +10,24 @@
 namespace planner::rules::stack_value_refused {
 namespace {
 
-text::Finding word(const stackfile::StackFile&, const stackfile::StackTrouble& trouble) {
-  return {
+constexpr std::string_view kOnVariable[] = {"variable-in-spec"};
+
+text::Finding word(const stackfile::StackFile& stack, const stackfile::StackTrouble& trouble) {
+  text::Finding finding{
       .message = {fmt::format("{} has to be {}", trouble.path, trouble.detail),
                   "docker stack deploy refuses the service, after it has created the networks, secrets and configs"},
       .help = trouble.detail.find("templates") == std::string::npos
                   ? "correct the value; docker stack config does not find this mistake"
                   : R"(correct the name; for braces that the program is to get, write {{"{{"}})"};
+  const auto service = std::ranges::find(stack.services, trouble.service, &model::Service::name);
+  if (trouble.pattern == "services.*.image" && service != stack.services.end() &&
+      service->image->find("${") != std::string::npos)
+    finding.same_as = kOnVariable;
+  return finding;
 }
 
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {
-  std::vector<text::Finding> findings = report_troubles(stack, {stackfile::StackTrouble::Kind::ill_formed}, word);
-  for (text::Finding& finding : findings)
-    for (const model::Service& service : stack.services)
-      if (stack.planned && finding.where == service.image.where && service.image->find("${") != std::string::npos &&
-          !service.image.has_variable())
-        finding.help = R"(to use a variable in the spec, write variables = "deploy" under [stack])";
-  return findings;
+  return report_troubles(stack, {stackfile::StackTrouble::Kind::ill_formed}, word);
 }
 
 }  // namespace

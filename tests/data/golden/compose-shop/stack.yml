@@ -263,3 +263,5 @@ configs:
   nginx:
     file: "./nginx.conf"
     name: shop_nginx-054c817c9deb
+# With these digests, deploy.sh notices a new value for a variable that the plan has replaced.
+# digests: 3b9dfe7f5358 941b26dcbddf

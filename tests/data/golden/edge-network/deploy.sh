@@ -17,16 +17,18 @@ usage: deploy.sh [OPTION...] [STACK...]
 Checks that nothing is missing and that no service would lose its local data.
 Then deploys each stack, or those that you name, and waits until it runs.
 
-  --check                only check, and change nothing
+  --check                only check, and change nothing; also --dry-run
   --wait                 only wait, after a deploy of your own
   --timeout SECONDS      give up after so long without progress (default: 300)
   --prune                remove the services that a stack no longer has
   --with-registry-auth   pass your registry login on to the nodes
+  --allow stale          deploy the plan although its sources have changed
   --allow data:SERVICE   let this service start without its data
   --allow new:STACK      create this stack, although one like it runs
 
-Variables come from your shell, or else from the env files that the spec names.
-A stack file of the plan already has the values that were known to the plan.
+Variables come from your shell, or else from the env files of the plan.
+Unless the spec says variables = "deploy", a converted stack has the values that
+the plan knew. The script stops at a new value, or names it in its last line.
 Local data is safe only if its service is pinned to one node.
 
 Exit code: 0 if every service runs what was deployed, 1 if the script refused or
@@ -36,7 +38,9 @@ END
 
 plan() {
   stacks=(network) # in the order of their deploys
-  spec_from_here=.
+  spec_from_here=..
+  specs=(dab4aa3c:network.toml)
+  variables_at=plan
   planned_labels=(data=accounts region=ap.sgp region=ap.syd region=ca.tor region=eu.fra region=us.nyc region=us.sfo role=loadbalancer role=manager role=worker zone=ap.sgp.a zone=ap.sgp.b zone=ap.syd.a zone=ap.syd.b zone=ca.tor.a zone=ca.tor.b zone=eu.fra.a zone=eu.fra.b zone=us.nyc.a zone=us.nyc.b zone=us.sfo.a zone=us.sfo.b)
   shared_paths=()
   network_options='--opt com.docker.network.driver.mtu=1420 '
@@ -46,7 +50,7 @@ plan() {
 describe_stack() {
   case $1 in
     (network)
-      planned_file 35f87aca stack.yml
+      planned_file f0a06f42 stack.yml
       creates network network_default
       needs secret accounts_password
       needs label region
@@ -63,6 +67,10 @@ describe_stack() {
       ;;
   esac
 }
+
+read_service_files() { :; }
+
+compare_sources() { :; }
 
 say() { printf '%s\n' "$*"; }
 complain() { printf '%s: %s\n' "$self" "$*" >&2; }
@@ -86,7 +94,10 @@ set -f # lists of names are split into words, and are never patterns
 swarm() { docker "$@"; }
 
 # planned_file CHECKSUM FILE: the stack is in this folder, and its paths begin at the spec.
-planned_file() { checksum=$1 files=("$here/$2") base=$spec_folder is_planned=yes; }
+planned_file() {
+  checksum=$1 files=("$here/$2") base=$spec_folder is_planned=yes
+  [[ $variables_at == plan ]] || computes COMPOSE_PROJECT_NAME "$stack"
+}
 
 # own_files CHECKSUM FILE...: the paths of the stack begin at its first file.
 own_files() {
@@ -148,46 +159,229 @@ has_mount() {
   new_mounts[$service]+=$1$gap${target%/}$gap${source%/}${subpath:+/${subpath%/}}$'\n'
 }
 
+# has_short_mount local|shared|no-data SOURCE:TARGET[:OPTIONS]: a variable may hold several of these parts.
+has_short_mount() {
+  local source target
+  expand "$2" || true
+  IFS=: read -r source target _ <<<"${text//'$'/'$$'}"
+  [[ -z $target ]] || has_mount "$1" "$target" "$source"
+}
+
 # open_stack NAME: fills the variables that describe it.
 open_stack() {
-  stack=$1 is_planned='' files=() services=() needed=() created=() required=() fixed=()
-  declare -gA from_files=() volume_named=() written_image=() new_image=() traits=() new_constraints=() new_mounts=()
+  stack=$1 is_planned='' files=() services=() needed=() created=()
+  forget_variables
+  declare -gA volume_named=() written_image=() new_image=() traits=() new_constraints=() new_mounts=()
   describe_stack "$stack"
 }
 
-# ---- Variables. Env files are read as Docker Compose reads them, and no value is printed.
+# ---- Variables. They mean what they mean to Docker Compose, and no value is printed.
+
+# `from_files` has the values of the open stack. Those of one service have the keys SERVICE:NAME for its `environment`,
+# and SERVICE/NAME for its env files. `flaw_of` says why a value is not complete, and `via_shell` which variable of the
+# shell it has used.
+forget_variables() {
+  declare -gA from_files=() flaw_of=() via_shell=() wins=() for_docker=() escaped=() is_empty=() shown_as=() unset_names=()
+  required=() scope=''
+}
 
 is_set() { [[ ${from_shell[$1]+set}${from_files[$1]+set} ]]; }
 
-# expand TEMPLATE: sets `text`. Returns 1 if a variable has no value, and 2 if the result is not known.
-expand() {
-  local rest=$1 name sign word value given status=0 pattern='([A-Za-z_][A-Za-z0-9_]*)'
-  local start default='(([^{}]|\{[^{}]*\})*)'
-  text=''
+# look_up NAME: sets `value`, or fails if the variable is not set.
+look_up() {
+  local key
+  if [[ ${from_shell[$1]+set} ]]; then
+    value=${from_shell[$1]} used_shell=$1
+    return 0
+  fi
+  for key in "$1" ${scope:+"$scope:$1" "$scope/$1"}; do
+    [[ ${from_files[$key]+set} ]] || continue
+    value=${from_files[$key]}
+    used_shell=${via_shell[$key]:-$used_shell}
+    flaw=${flaw:-${flaw_of[$key]-}}
+    return 0
+  done
+  return 1
+}
+
+# Moves the text before the matching brace, or else before the last one, from `rest` to `word`.
+take_word() {
+  local piece depth=1
+  word=''
+  while [[ $rest == *'}'* ]]; do
+    piece=${rest%%[\{\}]*}
+    word+=${rest:0:${#piece}+1} rest=${rest:${#piece}+1}
+    if [[ $word == *'{' ]]; then depth=$((depth + 1)); else depth=$((depth - 1)); fi
+    ((depth > 0)) || break
+  done
+  [[ $word ]] && word=${word%?}
+}
+
+# append_expanded TEMPLATE: fails if it is malformed.
+append_expanded() {
+  local rest=$1 name sign word value given
+  local braced='^\{([A-Za-z_][A-Za-z0-9_]*)(\}|:?[-?+])' plain='^([A-Za-z_][A-Za-z0-9_]*)'
   while [[ $rest == *'$'* ]]; do
     text+=${rest%%'$'*} rest=${rest#*'$'}
-    if ! [[ $rest =~ ^\{$pattern((:?[-?+])$default)?\} || $rest =~ ^$pattern ]]; then
-      [[ $rest != '{'* ]] || return 2
+    if ! [[ $rest =~ $braced || $rest =~ $plain ]]; then
+      [[ $rest != '{'* ]] || return 1
       text+='$' rest=${rest#'$'}
       continue
     fi
-    name=${BASH_REMATCH[1]} sign=${BASH_REMATCH[3]-} word=${BASH_REMATCH[4]-} rest=${rest:${#BASH_REMATCH[0]}}
-    value=${from_shell[$name]-${from_files[$name]-}} given=no
-    if is_set "$name" && [[ $value || $sign != :* ]]; then given=yes; fi
+    name=${BASH_REMATCH[1]} sign=${BASH_REMATCH[2]-} rest=${rest:${#BASH_REMATCH[0]}}
+    [[ $sign != *[-?+] ]] || take_word || return 1
+    given=no
+    if look_up "$name" && [[ $value || $sign != :* ]]; then given=yes; fi
     case $given${sign#:} in
-      no- | yes+)
-        start=$text
-        expand "$word" || (($? == 1)) || return 2
-        text=$start$text
-        ;;
+      no- | yes+) append_expanded "$word" || return 1 ;;
       yes*) text+=$value ;;
-      no) status=1 ;;
-      'no?') return 2 ;;
+      no+) ;;
+      *) missing=${missing:-$name} ;;
     esac
   done
   text+=$rest
-  return "$status"
 }
+
+# expand TEMPLATE: sets `text`, `missing`, `flaw` and `used_shell`. Returns 1 if a value is not known, and 2 if the
+# template is malformed.
+expand() {
+  text='' missing='' flaw='' used_shell=''
+  append_expanded "$1" || return 2
+  [[ -z $missing$flaw ]]
+}
+
+# store KEY: keeps the result of `expand`.
+store() { from_files[$1]=$text flaw_of[$1]=$flaw via_shell[$1]=$used_shell; }
+
+# reads_variables NAME...: Docker takes these from its environment.
+reads_variables() {
+  local name
+  for name; do for_docker[$name]=yes; done
+}
+
+# needs_variables NAME...: these have no default, or the plan had values for them that are in no file.
+needs_variables() { required+=("$@"); }
+
+# escapes_braces NAME...: these stand only under `environment`, where Swarm takes {{ for the start of a template.
+escapes_braces() {
+  local name
+  for name; do escaped[$name]=yes; done
+}
+
+# computes NAME TEMPLATE: Docker would misread the template, so the stack has this name in its place.
+computes() {
+  expand "$2" || [[ -z $missing || $flaw ]] || lacks_variable "$missing"
+  store "$1"
+}
+
+# may_be_empty NAME TEMPLATE: Docker replaces an empty value under `environment` with its own variable of that name.
+may_be_empty() {
+  if expand "$2" && [[ -z $text ]]; then is_empty[$1]=yes; fi
+}
+
+steers_docker() {
+  [[ $1 == DOCKER_@(HOST|CONTEXT|CONFIG|CERT_PATH|TLS|TLS_VERIFY|API_VERSION) ]] ||
+    [[ $1 == @(BASH_ENV|LD_@(PRELOAD|LIBRARY_PATH|AUDIT|DEBUG*|PROFILE*|ORIGIN_PATH|TRACE_*|SHOW_AUXV)) ]]
+}
+
+# can_hide NAME: neither the stack nor the Docker client needs this variable of the shell.
+can_hide() {
+  [[ $variables_at == deploy && -z ${for_docker[$1]-} && ${1^^} != @(HOME|PATH|SSH_*|*_PROXY) ]] && ! steers_docker "$1"
+}
+
+lacks_variable() { unset_names[$1]=yes; }
+
+# is_used NAME: a stack file may have got a new variable since the plan.
+is_used() { [[ ${for_docker[$1]-} || $content == *'$'?('{')"$1"[!A-Za-z0-9_]* ]]; }
+
+report_unset_names() {
+  local names
+  mapfile -t names < <(printf '%s\n' "${!unset_names[@]}" | sort)
+  case ${#unset_names[@]} in
+    0) ;;
+    1) problem "The variable ${names[0]} is not set." "export ${names[0]}=VALUE" ;;
+    *)
+      problem "These variables of $stack are not set: ${names[*]}" \
+        'Export them, or set them in an env file of the spec. NAME= leaves one empty.'
+      ;;
+  esac
+}
+
+check_flaws() {
+  local name flaw fix
+  local -A lacking=()
+  for name in "${!flaw_of[@]}"; do
+    flaw=${flaw_of[$name]}
+    if [[ -z $flaw || ${from_shell[$name]+set} ]] || ! is_used "$name"; then continue; fi
+    if [[ $flaw == *"$gap"* ]]; then
+      lacking[${flaw%"$gap"*}]+=${flaw##*"$gap"}$'\n'
+    else
+      problem "$flaw" 'Set that variable. If the dollar sign is text, put the value in single quotes.'
+    fi
+  done
+  for flaw in "${!lacking[@]}"; do
+    fix=''
+    for name in $(sort -u <<<"${lacking[$flaw]}"); do fix+=" $name"; done
+    problem "${flaw%"$gap"*}" "${flaw#*"$gap"}${fix:+ Or set these variables in the shell:$fix}"
+  done
+}
+
+check_variables() {
+  local name
+  check_flaws
+  for name in "${required[@]}"; do
+    if ! is_set "$name"; then
+      lacks_variable "$name"
+    elif [[ -z ${from_shell[$name]-${from_files[$name]}${flaw_of[$name]}} && $content == *"\${$name:?"* ]]; then
+      lacks_variable "$name"
+    fi
+  done
+  report_unset_names
+  for name in "${!from_files[@]}"; do
+    if [[ -z ${from_shell[$name]+set} ]] && steers_docker "$name" && is_used "$name"; then
+      problem "The variable $name is not taken from an env file, because it also steers the Docker client." \
+        'Give it another name.'
+    fi
+  done
+  for name in "${!is_empty[@]}"; do
+    if [[ ${from_shell[$name]-${for_docker[$name]:+${from_files[$name]-}}} ]] && ! can_hide "$name"; then
+      remark "$name is empty in a service of $stack, so Docker gives it the value of your variable $name"
+    fi
+  done
+}
+
+# pass_on NAME VALUE: `env` shows a value in the list of processes, so it gets only the names that bash or this script
+# use themselves, such as UID.
+pass_on() {
+  local value=$2 braces='{{' escaped_braces='{{"{{"}}'
+  if [[ ${escaped[$1]-} && $value != *.@(Service|Node|Task)* ]]; then value=${value//"$braces"/"$escaped_braces"}; fi
+  if [[ $1 =~ ^[A-Z][A-Z0-9_]*$ ]] && ! declare -p "$1" &>/dev/null; then
+    export "$1=$value"
+  else
+    others+=("$1=$value")
+  fi
+}
+
+# with_variables COMMAND...
+with_variables() (
+  others=() hidden=()
+  for name in "${!from_shell[@]}"; do
+    if [[ ${is_empty[$name]-} ]] && can_hide "$name"; then
+      hidden+=(-u "$name")
+    elif [[ ${escaped[$name]-} && ${from_shell[$name]} == *'{{'* ]]; then
+      pass_on "$name" "${from_shell[$name]}"
+    elif [[ $name == @(LC_ALL|[a-z]*) && ${!name-} != "${from_shell[$name]}" ]]; then
+      others+=("$name=${from_shell[$name]}")
+    fi
+  done
+  for name in "${!from_files[@]}"; do
+    if [[ ${from_shell[$name]+set}${flaw_of[$name]-} || $name == -* ]] || steers_docker "$name"; then continue; fi
+    if [[ ${for_docker[$name]-} || -z $is_planned ]]; then pass_on "$name" "${from_files[$name]}"; fi
+  done
+  exec env "${hidden[@]}" "${others[@]}" "$@"
+)
+
+# ---- Env files
 
 # unescape TEXT: sets `text` to the template that stands between double quotes.
 unescape() {
@@ -208,75 +402,380 @@ unescape() {
   text+=$rest
 }
 
-# read_value START: sets `text`. A value in quotes may go on in the next lines of the standard input.
+# read_value START: sets `template` and what `expand` sets. A value in quotes may go on in the next lines.
 read_value() {
-  local value=$1 quote=${1:0:1} more pattern
+  local value=$1 quote=${1:0:1} more closed
   if [[ $quote == [\"\'] ]]; then
-    pattern="^$quote(([^$quote\\]|\\\\.)*)${quote}[[:space:]]*(#.*)?\$"
-    until [[ $value =~ $pattern ]]; do
+    closed="^$quote(([^$quote\\]|\\\\.)*)${quote}[[:space:]]*(#.*)?\$"
+    until [[ $value =~ $closed ]]; do
       IFS= read -r more || [[ $more ]] || return 1
       value+=$'\n'$more number=$((number + 1))
     done
     value=${BASH_REMATCH[1]}
     if [[ $quote == "'" ]]; then
-      text=${value//\\$quote/$quote}
-      return 0
+      value=${value//\\$quote/$quote}
+      text=${value//'$'/'$$'}
+    else
+      unescape "$value" || return 1
     fi
-    unescape "$value" || return 1
   else
     value=${value%% #*}
     text=${value%"${value##*[![:space:]]}"}
   fi
-  expand "$text" || (($? == 1))
+  template=$text
+  expand "$template" || (($? == 1))
 }
 
-# env_file PATH
-env_file() {
-  local line name number=0 first
-  local pattern='^[[:space:]]*(export[[:space:]]+)?([^[:space:]=:#]+)[[:space:]]*[=:][[:space:]]*(.*)$'
-  absolute "$spec_folder" "$1"
+# keep_line NAME LINE: keeps the value that was just read from `path`.
+keep_line() {
+  local what='a variable that'
+  if [[ $missing ]]; then
+    # Without braces, the name may be a piece of a password.
+    [[ $template != *"\${$missing"* ]] || what="$missing, which"
+    flaw="Line $2 of $path gives $1 a value with $what is not set."
+  fi
+  if [[ $scope ]]; then
+    store "$scope/$1"
+    template_of[$1]=$template file_of[$1]=$path
+  elif [[ -z ${wins[$1]-} ]]; then
+    store "$1"
+  fi
+}
+
+# keep_name NAME: in the file of a service, a name alone takes the value of that variable.
+keep_name() {
+  [[ $scope ]] || return 0
+  file_of[$1]=$path
+  if [[ ${template_of[$1]+set} ]] && is_set "$1" && expand "\${$1}"; then store "$scope/$1"; fi
+}
+
+# read_lines compose|raw: reads the standard input, or fails and sets `trouble`.
+read_lines() {
+  local line name template number=0 first
+  local start='^[[:space:]]*(export[[:space:]]+)?([^[:space:]=:#]+)[[:space:]]*'
+  local bare="$start\$" assignment="${start}[=:][[:space:]]*(.*)\$"
+  while IFS= read -r line || [[ $line ]]; do
+    number=$((number + 1)) first=$number
+    line=${line#$'\xef\xbb\xbf'}
+    line=${line#"${line%%[![:space:]]*}"}
+    if [[ -z $line || $line == '#'* ]]; then
+      continue
+    elif [[ $1 == raw && $line == [!=]*=* ]]; then
+      line=${line%$'\r'}
+      text=${line#*=} template='' missing='' flaw='' used_shell=''
+      keep_line "${line%%=*}" "$first"
+    elif [[ $line =~ $bare ]]; then
+      keep_name "${BASH_REMATCH[2]}"
+    elif [[ $line =~ $assignment ]] && name=${BASH_REMATCH[2]} && read_value "${BASH_REMATCH[3]}"; then
+      keep_line "$name" "$first"
+    else
+      trouble="Line $first of $path cannot be read."
+      fix='Write NAME=value, and close each quote and each brace.'
+      return 1
+    fi
+  done
+}
+
+# is_plain_text FILE: it is UTF-8, and its lines end with LF or CRLF.
+is_plain_text() {
+  local whole next=$'[\x80-\xbf]'
+  local utf8=$'^([\x01-\x7f]|[\xc2-\xdf]'"$next|"$'[\xe0-\xef]'"$next$next|"$'[\xf0-\xf4]'"$next$next$next)*\$"
+  if IFS= read -r -d '' whole <"$1"; then return 1; fi # UTF-16 has NUL bytes.
+  [[ $whole != *$'\r'?* || $whole == *$'\n'* ]] || return 1
+  [[ $whole != *[$'\x80'-$'\xff']* || $whole =~ $utf8 ]]
+}
+
+# read_env_file compose|raw PATH NAME...: if it cannot be read, these variables get the flaw TROUBLE, FIX and NAME.
+read_env_file() {
+  local name trouble fix
+  absolute "$spec_folder" "$2"
   if [[ -d $path || ! -r $path ]]; then
-    problem "The env file $path of $stack cannot be read." 'Put it there.'
+    trouble="The env file $path of $stack cannot be read." fix='Put it there.'
+    [[ -e $path ]] || trouble="The env file $path of $stack does not exist."
+  elif [[ -f $path ]] && ! is_plain_text "$path"; then
+    trouble="The env file $path of $stack has another encoding or other line ends than Docker reads."
+    fix='Save it as UTF-8, with LF or CRLF.'
+  elif read_lines "$1" <"$path"; then
+    return 0
+  fi
+  [[ ! -e $path ]] || remark "$path cannot be read, so its values are not confirmed"
+  for name in "${@:3}"; do
+    text='' template='' missing='' used_shell='' flaw=$trouble$gap$fix$gap
+    [[ $scope ]] || flaw+=$name
+    keep_line "$name" 0
+  done
+  has_all_files=''
+}
+
+# env_file PATH NAME...: the stack takes these variables from it. The shell may give them in its place.
+env_file() { read_env_file compose "$@"; }
+
+# The files so far are those of --env-file, which win over those of the spec.
+these_values_win() {
+  local name
+  for name in "${!from_files[@]}"; do
+    [[ ${flaw_of[$name]} || $name=${from_files[$name]} == "COMPOSE_PROJECT_NAME=$stack" ]] || wins[$name]=yes
+  done
+}
+
+# env_of_service KEY: the lines that follow, up to `passes_no_more`, describe the env files of this service.
+env_of_service() {
+  scope=$1 has_all_files=yes
+  declare -gA template_of=() file_of=() is_planned_name=()
+}
+
+# sets_itself NAME...: its `environment` has these, which win over its env files.
+sets_itself() {
+  local name
+  for name; do is_planned_name[$name]=yes; done
+}
+
+# own_value NAME TEMPLATE: a line of its env files uses this value of its `environment`.
+own_value() {
+  scope='' expand "$2" || true
+  store "$scope:$1"
+}
+
+# service_file compose|raw PATH NAME...
+service_file() { read_env_file "$@"; }
+
+# passes NAME GENERATED: the stack has the value under the generated name, which is empty if the line had no value.
+passes() {
+  local key=$scope/$1
+  is_planned_name[$1]=yes
+  [[ $has_all_files || $2 ]] || return 0
+  if [[ -z ${file_of[$1]-} || ${template_of[$1]+value} != "${2:+value}" ]]; then
+    stale "the variable $1 in the env files of ${stack}_$scope has changed since the plan"
+  elif [[ $2 ]]; then
+    from_files[$2]=${from_files[$key]} flaw_of[$2]=${flaw_of[$key]} via_shell[$2]=${via_shell[$key]}
+    from_files[$2_line]=${template_of[$1]} flaw_of[$2_line]=${flaw_of[$key]}
+    shown_as[$2]="$1 in ${file_of[$1]}"
+    [[ $variables_at == deploy || ${for_docker[$2]-} ]] || return 0
+    for_docker[$2]=yes escaped[$2]=yes
+    [[ ${from_files[$2]} ]] || is_empty[$1]=yes
+  fi
+}
+
+passes_no_more() {
+  local name
+  for name in "${!file_of[@]}"; do
+    [[ ${is_planned_name[$name]-} ]] || stale "the variable $name in ${file_of[$name]} is new since the plan"
+  done
+  scope=''
+}
+
+# ---- What has changed since the plan. A source that is not there is not compared.
+
+remarks=()
+
+# remark CLAUSE: the last line names this.
+remark() {
+  [[ ${told[$1]-} ]] || remarks+=("$1")
+  told[$1]=yes
+}
+
+# stale CLAUSE [FIX]
+stale() {
+  if [[ ${accepted[stale]-} || $only == --wait ]]; then
+    remark "$1, and that is not deployed"
+  else
+    problem "${1^}." "${2-Run swarmplan plan again}, or deploy what was planned with --allow stale"
+  fi
+}
+
+# last_line SENTENCE
+last_line() {
+  local joined
+  ((${#remarks[@]})) || { say "$1" && return; }
+  printf -v joined '; %s' "${remarks[@]}"
+  say "$1 But ${joined#; }."
+}
+
+# Cuts the comment off `line`, and sets `quote` to the one that stays open.
+cut_comment() {
+  local kept='' rest=$line piece letter
+  quote=''
+  [[ $line != *$'\r'* ]] || return 0 # It may be many lines.
+  while [[ $rest == *[\"\'#\\]* ]]; do
+    piece=${rest%%[\"\'#\\]*}
+    kept+=$piece letter=${rest:${#piece}:1} rest=${rest:${#piece}+1}
+    case $quote$letter in
+      \"\\) letter+=${rest:0:1} rest=${rest:1} ;;
+      \"\" | \'\') quote='' ;;
+      \" | \') [[ $kept == *[[:alnum:]] ]] || quote=$letter ;;
+      '#')
+        if [[ -z $kept || $kept == *[$' \t'] ]]; then
+          line=${kept%"${kept##*[!$' \t']}"}
+          return 0
+        fi
+        ;;
+    esac
+    kept+=$letter
+  done
+}
+
+# without_comments [PREFIX]: prints its input without comments, empty lines, and lines that begin with the prefix.
+# Below `command: |` or an open quote, all of these are text.
+without_comments() {
+  local line indent quote block='' empty_lines='' begins_block=' [|>][-+0-9]*$'
+  while IFS= read -r line || [[ $line ]]; do
+    line=${line#$'\xef\xbb\xbf'}
+    [[ $line != *[$' \t\r'] ]] || line=${line%"${line##*[!$' \t\r']}"}
+    if [[ -z $line ]]; then
+      empty_lines+=$'\n'
+      continue
+    fi
+    indent=${line%%[! ]*}
+    if [[ -z $block ]] || ((${#indent} <= block)); then
+      cut_comment
+      block='' empty_lines=''
+      if [[ $quote || ($line == *' '[\|\>]* && $line =~ $begins_block) ]]; then block=${#indent}; fi
+      if [[ -z $line || (${1-} && $line == "$indent$1"*) ]]; then continue; fi
+    fi
+    printf '%s\n' "$empty_lines$line"
+    empty_lines=''
+  done
+}
+
+# checksum_of FILE [PREFIX]
+checksum_of() {
+  local sum
+  sum=$(without_comments "${2-}" <"$1" | { sha1sum || shasum; } 2>/dev/null) || true
+  say "${sum:0:8}"
+}
+
+# hash_bytes NUMBER...: sets `digest` to twelve digits of their FNV-1a hash.
+hash_bytes() {
+  local byte hash=$((0xcbf29ce484222325))
+  for byte; do hash=$(((hash ^ (byte & 255)) * 0x100000001b3)); done
+  printf -v digest %012x $((hash >> 16 & 0xffffffffffff))
+}
+
+hash_input() {
+  local bytes
+  read -r -d '' -a bytes <<<"$(od -A n -v -t u1)" || true
+  hash_bytes "${bytes[@]}"
+}
+
+# hash_text TEXT: a short text is not worth a process.
+hash_text() {
+  local index bytes=()
+  if ((${#1} > 200)); then
+    hash_input < <(printf %s "$1")
     return
   fi
-  while IFS= read -r line || [[ $line ]]; do
-    number=$((number + 1)) first=$number line=${line#$'\xef\xbb\xbf'}
-    if [[ $line =~ ^[[:space:]]*(#|(export )?[A-Za-z0-9_.-]*[[:space:]]*$) ]]; then continue; fi
-    if [[ $line =~ $pattern ]] && name=${BASH_REMATCH[2]} && read_value "${BASH_REMATCH[3]}"; then
-      from_files["$name"]=$text
-    else
-      problem "Line $first of $path cannot be read, or needs a variable that is not set." \
-        'Write NAME=value in UTF-8, close each quote, and nest defaults at most once.'
-      return
+  for ((index = 0; index < ${#1}; index++)); do printf -v 'bytes[index]' %d "'${1:index:1}"; done
+  hash_bytes "${bytes[@]}"
+}
+
+# has_hash DIGEST: tests the standard input.
+has_hash() { hash_input && [[ $digest == "$1" ]]; }
+
+# find_source PATH: sets `path`.
+find_source() {
+  absolute "$spec_folder" "$1"
+  [[ $has_spec_folder && -f $path && -r $path ]]
+}
+
+# fixed_source CHECKSUM PATH: the stack was converted from this compose file.
+fixed_source() {
+  find_source "$2" || return 0
+  [[ $(checksum_of "$path") == "$1" ]] || stale "the file $path has changed since the plan"
+}
+
+# fixed_content DIGEST PATH: the name of a config or secret follows the content of this file.
+fixed_content() {
+  find_source "$2" || return 0
+  has_hash "$1" <"$path" && return
+  tr -d '\r' <"$path" | has_hash "$1" && return
+  sed $'s/$/\r/' <"$path" | has_hash "$1" && return
+  if [[ ${accepted[stale]-} ]]; then
+    remark "the file $path has changed since the plan, and is deployed under its old name"
+  else
+    stale "the file $path has changed since the plan"
+    is_stale[$path]=yes
+  fi
+}
+
+# fixed_value files|shell refused|named|passed TEMPLATE: the stack has the value that the template had in the plan.
+# The first word says where that came from, and the second what becomes of another value in this shell.
+fixed_value() {
+  local name=${3:2} fix='Set it in an env file and plan again'
+  name=${name%%[!A-Za-z0-9_]*}
+  if [[ $name == SWARMPLAN_* ]] && ! is_set "$name"; then return 0; fi # `passes` has reported it.
+  expand "$3" || true
+  [[ $flaw != *"$gap"* ]] || return 0 # Its env file is not there.
+  hash_text "$3$text"
+  [[ -z ${planned_digests[$digest]-} ]] || return 0
+  local shown=${shown_as[${name%_line}]-$name}
+  if [[ $used_shell ]]; then
+    [[ $used_shell == "$name" ]] || shown+=", which uses $used_shell,"
+    [[ $variables_at == deploy ]] || fix='Write variables = "deploy" under [stack] and plan again'
+    case $2 in
+      refused) stale "your shell has another value for $shown than the plan of $stack" "$fix" ;;
+      named) remark "your shell has another value for $shown than the plan of $stack, and that is not deployed" ;;
+    esac
+  elif [[ $1 == files ]]; then
+    stale "the value of ${shown_as[${name%_line}]-$name in the env files of $stack} has changed since the plan"
+  elif is_set "$name"; then
+    remark "the value of $shown in $stack came from the shell of the plan, and is not confirmed"
+  fi
+}
+
+# ignores_env_file PATH: Compose would read this file, but the spec does not name it.
+ignores_env_file() {
+  local name
+  find_source "$1" || return 0
+  while IFS='= ' read -r name _ || [[ $name ]]; do
+    if [[ $name && ${for_docker[$name]-} ]] && ! is_set "$name"; then
+      remark "the values in $path are not deployed, because the spec does not name it as env_file"
     fi
   done <"$path"
 }
 
-# needs_variables NAME...: these have no default.
-needs_variables() { required+=("$@"); }
-
-# fixed_variables NAME...: the file of the plan has their values.
-fixed_variables() { fixed+=("$@"); }
-
-steers_docker() { [[ $1 == @(DOCKER_@(HOST|CONTEXT|CONFIG|CERT_PATH|TLS*|API_VERSION)|LD_*|BASH_ENV) ]]; }
-
-# with_variables COMMAND...: `env` shows a value in the list of processes, so it gets only the names that bash or this
-# script use themselves, such as UID.
-with_variables() (
-  others=()
-  for name in "${!from_shell[@]}"; do
-    [[ $name != @(LC_ALL|[a-z]*) || ${!name-} == "${from_shell[$name]}" ]] || others+=("$name=${from_shell[$name]}")
+# Reads the files of the stack into `content`, and sets `is_edited` if more than comments and images have changed.
+read_stack_files() {
+  local file line digest sum=''
+  declare -gA planned_digests=() is_stale=()
+  content='' is_edited=''
+  for file in "${files[@]}"; do
+    if [[ ! -r $file ]]; then
+      problem "The file $file of $stack cannot be read." 'Keep the plan where it was written, beside the stack files.'
+      return 1
+    fi
+    while IFS=$' \t\r' read -r line || [[ $line ]]; do
+      line=${line%$'\r'}
+      case $line in
+        '# digests: '*) for digest in ${line#*:}; do planned_digests[$digest]=yes; done ;;
+        '#'*) ;;
+        *) content+=$line$'\n' ;;
+      esac
+    done <"$file"
+    sum+=$(checksum_of "$file" image:)
   done
-  for name in "${!from_files[@]}"; do
-    if [[ ${from_shell[$name]+set} || $name == -* ]] || steers_docker "$name"; then continue; fi
-    if [[ $name =~ ^[A-Z][A-Z0-9_]*$ ]] && ! declare -p "$name" &>/dev/null; then
-      export "$name=${from_files[$name]}"
-    else
-      others+=("$name=${from_files[$name]}")
+  [[ $sum == "$checksum" ]] && return
+  is_edited=yes
+  [[ $only == --wait ]] ||
+    complain "note: the files of $stack have changed since the plan, so the checks may miss something; plan again"
+}
+
+# check_sources STACK: opens it. Fails if its files cannot be read.
+check_sources() {
+  open_stack "$1"
+  read_stack_files || return 1
+  read_service_files "$1"
+  compare_sources "$1"
+  return 0
+}
+
+check_specs() {
+  local entry
+  for entry in "${specs[@]}"; do
+    if find_source "${entry#*:}" && [[ $(checksum_of "$path") != "${entry%%:*}" ]]; then
+      remark "the spec ${entry#*:} has changed since the plan, and that is not deployed until you plan again"
     fi
   done
-  exec env "${others[@]}" "$@"
-)
+}
 
 # The nodes of the Swarm: Ready ones by host name, the others as text, their properties by node id.
 # shellcheck disable=SC2034  # not every script reads all of these
@@ -475,46 +974,6 @@ read_objects() {
   done
 }
 
-# Reads the files of the stack into `content`, and sets `is_edited` if more than comments and images have changed.
-read_stack_files() {
-  local file line kept='' sum
-  content='' is_edited=''
-  for file in "${files[@]}"; do
-    if [[ ! -r $file ]]; then
-      problem "The file $file of $stack cannot be read." 'Keep the plan where it was written, beside the stack files.'
-      return 1
-    fi
-    while IFS=$' \t\r' read -r line || [[ $line ]]; do
-      line=${line#$'\xef\xbb\xbf'}
-      [[ $line == '#'* ]] || content+=$line$'\n'
-      [[ $line == @(|#*|image:*) ]] || kept+=$line$'\n'
-    done <"$file"
-  done
-  sum=$(printf %s "$kept" | { sha1sum || shasum; } 2>/dev/null) || true
-  [[ $sum == "$checksum"* ]] && return
-  is_edited=yes
-  complain "note: the files of $stack have changed since the plan, so the checks may miss something; plan again"
-}
-
-check_variables() {
-  local name
-  for name in "${required[@]}"; do
-    if ! is_set "$name" || { [[ $content == *"\${$name:?"* ]] && ! expand "\${$name:?}"; }; then
-      problem "The variable $name is not set." "export $name=VALUE"
-    fi
-  done
-  for name in "${fixed[@]}"; do
-    [[ -z ${from_shell[$name]-} || $content == *"${from_shell[$name]}"[!-._[:alnum:]]* ]] ||
-      complain "note: $stack gets the value that $name had in the plan, and not that of your shell"
-  done
-  for name in "${!from_files[@]}"; do
-    if steers_docker "$name" && [[ -z ${from_shell[$name]+set} && $content == *'$'?('{')"$name"[!A-Z0-9_]* ]]; then
-      problem "The variable $name is not taken from an env file, because it also steers the Docker client." \
-        'Give it another name.'
-    fi
-  done
-}
-
 check_file() {
   absolute "$base" "$1"
   [[ -r $path ]] || problem "The file $path of $stack cannot be read." 'Put it there.'
@@ -554,6 +1013,7 @@ check_needs() {
     IFS=$gap read -r kind name file <<<"$entry"
     [[ -z $file ]] || check_file "$file"
     if [[ $kind == config && $file && -r $path && ${exists[config $name]-} == now && -z $is_edited ]] &&
+      [[ -z ${is_stale[$path]-} ]] &&
       [[ $(swarm config inspect --format '{{printf "%s" .Spec.Data}}.' "$name") != "$(cat "$path" && echo .)" ]]; then
       problem "The config $name has other content than $path." "$on_changed_content"
     fi 2>/dev/null
@@ -590,7 +1050,10 @@ check_with_client() {
   [[ $(docker stack config --help 2>&1) == *--skip-interpolation* ]] || return 0
   for stack in "${chosen[@]}"; do
     open_stack "$stack"
-    answer=$(stack_command config 2>&1 >/dev/null) || problem "Docker refuses the files of $stack:" "$answer"
+    answer=$(stack_command config 2>&1 >/dev/null) && continue
+    [[ -z $is_planned || $answer != *ports*strconv* ]] ||
+      answer+=$'\n    The variable of this port must be a number. Put any other form into an env file, and plan again.'
+    problem "Docker refuses the files of $stack:" "$answer"
   done
 }
 
@@ -611,7 +1074,7 @@ read_all() {
       creator[$kind $name]=$stack
     done
   done
-  problems=() told=() # The stacks that are not chosen may lack their env files.
+  problems=() remarks=() told=() # The stacks that are not chosen may lack their env files.
 }
 
 check_all() {
@@ -620,8 +1083,7 @@ check_all() {
     die 'nothing was changed, because the Swarm could not be read. Run this again where docker reaches a manager.'
   for stack in "${chosen[@]}"; do
     known=${#problems[@]}
-    open_stack "$stack"
-    read_stack_files || continue
+    check_sources "$stack" || continue
     check_variables
     # Without its variables, it is not known where a service would have its data.
     ((${#problems[@]} > known)) || check_data
@@ -1038,9 +1500,13 @@ wait_for_earlier_updates() {
 stack_command() {
   local file options=()
   if [[ $is_planned ]]; then
+    read_service_files "$stack"
     (cd "$base" && with_variables docker stack "$1" -c - "${@:2}") <"${files[0]}"
   else
-    for file in "${files[@]}"; do options+=(-c "$file"); done
+    for file in "${files[@]}"; do
+      [[ $file != *[,\"]* ]] || file=\"${file//\"/\"\"}\" # Docker reads the option as CSV.
+      options+=(-c "$file")
+    done
     with_variables docker stack "$1" "${options[@]}" "${@:2}"
   fi
 }
@@ -1075,6 +1541,7 @@ read_arguments() {
   declare -gA accepted=()
   while (($#)); do
     if [[ $1 == --@(timeout|allow)=* ]]; then set -- "${1%%=*}" "${1#*=}" "${@:2}"; fi
+    [[ $1 != --dry-run ]] || set -- --check "${@:2}"
     case $1 in
       -h | --help) usage && exit 0 ;;
       --check | --wait)
@@ -1088,7 +1555,7 @@ read_arguments() {
         patience=$2 && shift
         ;;
       --allow)
-        [[ ${2-} == @(data|new):?* ]] || refuse '--allow takes data:SERVICE or new:STACK'
+        [[ ${2-} == @(stale|data:?*|new:?*) ]] || refuse '--allow takes stale, data:SERVICE or new:STACK'
         accepted[$2]=yes && shift
         ;;
       -*) refuse "$1 is not an option" ;;
@@ -1104,17 +1571,41 @@ read_arguments() {
   done
 }
 
+# Sets `here` and `spec_folder`. Links are followed only if need be, because the paths of bind mounts would change.
+find_folders() {
+  local script=$0 way
+  [[ ! -L $script || -e $(dirname -- "$script")/NEXT.md ]] || script=$(readlink -f -- "$script")
+  here=$(CDPATH='' cd -- "$(dirname -- "$script")" && pwd)
+  has_spec_folder=yes
+  for way in -L -P; do
+    spec_folder=$(cd "$way" "$here/" && CDPATH='' cd -- "$spec_from_here" 2>/dev/null && pwd) || continue
+    if has_specs; then return 0; fi
+  done
+  absolute "$here" "$spec_from_here"
+  spec_folder=$path
+  [[ -d $spec_folder ]] || spec_folder=$here has_spec_folder=''
+}
+
+has_specs() {
+  local entry
+  for entry in "${specs[@]}"; do find_source "${entry#*:}" || return 1; done
+}
+
 main() {
   local index rest failed=''
   plan
   read_arguments "$@"
-  here=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd)
-  spec_folder=$(cd "$here" && CDPATH='' cd -- "$spec_from_here" 2>/dev/null && pwd) || spec_folder=$here
+  find_folders
   trap 'die "interrupted. Swarm goes on with what it has got. Run deploy.sh again to finish."' INT TERM
 
-  [[ $only == --wait ]] || check_all
+  if [[ $only == --wait ]]; then
+    for stack in "${chosen[@]}"; do check_sources "$stack" || true; done
+  else
+    check_all
+  fi
+  check_specs
   if [[ $only == --check ]]; then
-    say 'The checks passed. Nothing was changed.'
+    last_line 'The checks passed. Nothing was changed.'
     return
   fi
   for index in "${!chosen[@]}"; do
@@ -1135,7 +1626,7 @@ main() {
     wait_for_stack "$long_watch" || failed+=" $stack"
   done
   [[ -z $failed ]] || die "these stacks do not run what was deployed:$failed"
-  say 'Every service runs what was deployed.'
+  last_line 'Every service runs what was deployed.'
 }
 
 main "$@"

@@ -232,10 +232,10 @@ TEST_CASE("plan ends with the result and one line for the files, and report.txt 
   const Outcome planned = run({"plan", "cluster.toml", "-o", "out"});
   check_fits(planned.out, 24);
   CHECK(has(planned.out, "Everything     out/report.txt"));
-  CHECK(planned.err == "Wrote 13 files to out. Begin with out/NEXT.md.\n");
+  CHECK(planned.err == "Wrote 15 files to out. Begin with out/NEXT.md.\n");
   CHECK(read_file("out/report.txt") == run({"report", "cluster.toml", "--details"}).out);
   CHECK(run({"plan", "cluster.toml", "-o", "out"}).err ==
-        "All 13 files in out were up to date. Begin with out/NEXT.md.\n");
+        "All 15 files in out were up to date. Begin with out/NEXT.md.\n");
 }
 
 TEST_CASE("-q prints only the result, and leaves the exit code alone") {

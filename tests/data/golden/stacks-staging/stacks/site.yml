@@ -1,6 +1,5 @@
 # Printed by swarmplan from staging.toml: change the spec and print it again.
-# Run labels.sh, then, in the folder of the spec, to which paths in this file are relative:
-#   docker stack deploy -c - site < stacks/site.yml, with the path of this file
+# Run labels.sh, and then deploy.sh of swarmplan plan, which gives the variables their values.
 # Taken from site/compose.yml: 1 rewritten, 0 left out, 4 added; swarmplan stack staging.toml --stack site --explain lists each.
 # By default an update replaces one task at a time, 10s apart, and stops the old task first. Swarm
 # watches each new task for 30s and rolls back if one fails.
@@ -23,7 +22,7 @@ services:
       replicas: 1
       labels:
         traefik.enable: "true"
-        traefik.http.routers.site.rule: "Host(`www.staging.shop.example`)"
+        traefik.http.routers.site.rule: "Host(`www.${DOMAIN}`)"
         traefik.http.services.site.loadbalancer.server.port: "80"
       placement:
         constraints:
