@@ -77,6 +77,19 @@ std::vector<text::Finding> findings_on_given_stacks(const rules::Facts& facts, s
   return findings;
 }
 
+/// An error that names the cause of a refusal takes its place.
+void explain_refusals(std::vector<text::Finding>& findings, std::vector<text::Finding>& refusals) {
+  for (text::Finding& refusal : refusals) {
+    if (refusal.same_as.empty()) continue;
+    const auto cause = std::ranges::find_if(findings, [&](const text::Finding& each) {
+      return each.severity == text::Severity::error && each.place == refusal.place && std::ranges::count(refusal.same_as, each.rule) > 0;
+    });
+    if (cause == findings.end()) continue;
+    refusal = std::move(*cause);
+    findings.erase(cause);
+  }
+}
+
 std::vector<text::Finding> findings_on_layout(const rules::Facts& facts, std::vector<text::Finding> on_conversion,
                                               std::vector<rules::Allowed>& allowed) {
   std::vector<text::Finding> findings = rules::run_rules({.facts = &facts});
@@ -114,6 +127,7 @@ void add_findings(const rules::Facts& facts, std::vector<text::Finding> on_conve
   if (facts.dump) drop_guesses(findings, *facts.dump);
   rules::keep_in_place(facts.swarm_now, findings);
   rules::drop_repeated(findings, found.allowed);
+  explain_refusals(findings, found.refused);
   if (facts.dump) live::name_files(findings, facts.dump->files);
   found.kept = std::move(findings);
 }
