@@ -82,7 +82,8 @@ void explain_refusals(std::vector<text::Finding>& findings, std::vector<text::Fi
   for (text::Finding& refusal : refusals) {
     if (refusal.same_as.empty()) continue;
     const auto cause = std::ranges::find_if(findings, [&](const text::Finding& each) {
-      return each.severity == text::Severity::error && each.place == refusal.place && std::ranges::count(refusal.same_as, each.rule) > 0;
+      return each.severity == text::Severity::error && each.place == refusal.place &&
+             std::ranges::count(refusal.same_as, each.rule) > 0;
     });
     if (cause == findings.end()) continue;
     refusal = std::move(*cause);

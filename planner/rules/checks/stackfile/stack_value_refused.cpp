@@ -22,9 +22,9 @@ text::Finding word(const stackfile::StackFile& stack, const stackfile::StackTrou
   const auto service = std::ranges::find(stack.services, trouble.service, &model::Service::name);
   if (trouble.pattern == "services.*.image" && service != stack.services.end() &&
       service->image->find("${") != std::string::npos && stack.planned) {
- finding.same_as = kOnVariable;
- finding.help = R"(to use a variable in the spec, write variables = "deploy" under [stack])";
-}
+    finding.same_as = kOnVariable;
+    finding.help = R"(to use a variable in the spec, write variables = "deploy" under [stack])";
+  }
   return finding;
 }
 
