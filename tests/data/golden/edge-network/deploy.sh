@@ -308,7 +308,7 @@ report_unset_names() {
 }
 
 check_flaws() {
-  local name flaw fix
+  local name flaw names
   local -A lacking=()
   for name in "${!flaw_of[@]}"; do
     flaw=${flaw_of[$name]}
@@ -320,9 +320,8 @@ check_flaws() {
     fi
   done
   for flaw in "${!lacking[@]}"; do
-    fix=''
-    for name in $(sort -u <<<"${lacking[$flaw]}"); do fix+=" $name"; done
-    problem "${flaw%"$gap"*}" "${flaw#*"$gap"}${fix:+ Or set these variables in the shell:$fix}"
+    mapfile -t names < <(printf %s "${lacking[$flaw]}" | sort -u)
+    problem "${flaw%"$gap"*}" "${flaw#*"$gap"}${names[-1]:+ Or set these variables in the shell: ${names[*]}}"
   done
 }
 
@@ -364,10 +363,10 @@ pass_on() {
 
 # with_variables COMMAND...
 with_variables() (
-  others=() hidden=()
+  others=() withheld=()
   for name in "${!from_shell[@]}"; do
     if [[ ${is_empty[$name]-} ]] && can_hide "$name"; then
-      hidden+=(-u "$name")
+      withheld+=(-u "$name")
     elif [[ ${escaped[$name]-} && ${from_shell[$name]} == *'{{'* ]]; then
       pass_on "$name" "${from_shell[$name]}"
     elif [[ $name == @(LC_ALL|[a-z]*) && ${!name-} != "${from_shell[$name]}" ]]; then
@@ -378,7 +377,7 @@ with_variables() (
     if [[ ${from_shell[$name]+set}${flaw_of[$name]-} || $name == -* ]] || steers_docker "$name"; then continue; fi
     if [[ ${for_docker[$name]-} || -z $is_planned ]]; then pass_on "$name" "${from_files[$name]}"; fi
   done
-  exec env "${hidden[@]}" "${others[@]}" "$@"
+  exec env "${withheld[@]}" "${others[@]}" "$@"
 )
 
 # ---- Env files
