@@ -1,6 +1,6 @@
 ## This part of deploy.sh reads env files in the format of planner/base/docker/env_file.hpp. It never runs their text.
 # shellcheck shell=bash
-# shellcheck disable=SC2016,SC2034,SC2154  # the other parts of the script share its variables
+# shellcheck disable=SC2004,SC2016,SC2034,SC2154  # the other parts of the script share its variables
 ## [functions]
 
 # ---- Env files

@@ -1,5 +1,5 @@
-"""against_compose.py SWARMPLAN COMPOSE COUNT [FIRST_SEED]: compares what deploy.sh hands to Docker with what Compose makes
-of the same files in the same shell. A stack with `files` is compared with `docker stack config`.
+"""against_compose.py SWARMPLAN COMPOSE COUNT [FIRST_SEED]: compares what deploy.sh hands to Docker with what Compose
+makes of the same files in the same shell. A stack with `files` is compared with `docker stack config`.
 
 The Swarm is a stand-in, and both clients are real. A fresh plan must deploy the same. After an edit or in another
 shell, the script may also refuse, or name the difference in its last line. A new plan must then deploy the same."""

@@ -79,7 +79,8 @@ class Damage(InProject):
         self.assertIn("fra-a-worker-2", read("plan/machines.auto.tfvars.json"))
 
     def test_what_cannot_be_compared_is_named(self):
-        for name, named in [("stacks/site.yml", ": the stack site."), ("deploy.json", "node labels and the stack own.")]:
+        for name, named in [("stacks/site.yml", ": the stack site."),
+                            ("deploy.json", "node labels and the stack own.")]:
             os.remove("plan/" + name)
             said = swarmplan("plan")
             self.assertIn(named, said)

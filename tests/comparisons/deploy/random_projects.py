@@ -36,7 +36,8 @@ class Project:
         self.write_spec()
 
     def options(self):
-        return ["--env-file", "3-option.env"] * ("3-option.env" in self.env_files) + ["--interpolate"] * bool(self.shell)
+        env_file = ["--env-file", "3-option.env"] * ("3-option.env" in self.env_files)
+        return env_file + ["--interpolate"] * bool(self.shell)
 
     def set_in_file(self, name):
         file, value = self.chance.choice(self.env_files), self.chance.choice(CHOICES[name])

@@ -28,7 +28,8 @@ class AtDeploy(InProject):
         write("prod.env", "TAG=2.0\nDB_PASSWORD=second-secret\n")
         write("web.env", "API_TOKEN='fourth$secret'\n")
         seen = self.assert_deploys()
-        self.assertEqual([seen[name] for name in ("TAG", "DB_PASSWORD", "SWARMPLAN_1_DB_PASSWORD", "SWARMPLAN_WEB_API_TOKEN")],
+        names = ("TAG", "DB_PASSWORD", "SWARMPLAN_1_DB_PASSWORD", "SWARMPLAN_WEB_API_TOKEN")
+        self.assertEqual([seen[name] for name in names],
                          ["2.0", "second-secret", "second-secret", "fourth$secret"])
         self.assertEqual(self.assert_deploys(shell={"TAG": "1.4.3"})["TAG"], "1.4.3")
         edit("prod.env", "2.0", "1.0")
@@ -44,7 +45,8 @@ class AtDeploy(InProject):
 
     def test_no_file_has_a_password_under_any_name(self):
         write("web.env", "ODD=planted3\nAPI_TOKEN=pa$planted4\n")
-        self.project(AT_DEPLOY, "A=planted1\nB=planted2\n", command="run --odd ${A}", environment=["X=$B"], env_file="web.env")
+        self.project(AT_DEPLOY, "A=planted1\nB=planted2\n", command="run --odd ${A}", environment=["X=$B"],
+                     env_file="web.env")
         swarmplan("plan")
         self.assertEqual([name for name, text in plan_files().items() if "planted" in text], [])
         edit("cluster.toml", AT_DEPLOY, "")
@@ -199,7 +201,8 @@ class InPlan(InProject):
         for names in ("VIRTUAL_HOST, S3_URL", "VIRTUAL_HOST=, 'S3_URL=${S3_URL:-}'"):
             self.project(env="FILES=./files\n")
             write("compose.yml", f"x-a: &a {{image: 'a:1', environment: [{names}], volumes: ['$FILES:/app/storage']}}\n"
-                  "services:\n  web: {<<: *a, ports: ['80:80']}\n  migrate: {<<: *a, command: migrate, restart: on-failure}\n")
+                  "services:\n  web: {<<: *a, ports: ['80:80']}\n"
+                  "  migrate: {<<: *a, command: migrate, restart: on-failure}\n")
             swarmplan("plan")
             self.assertIn("has_service migrate a:1 once", read("plan/deploy.sh"))
             self.assertIn("node.labels.", swarmplan("report", "--diff", code=1))
@@ -222,7 +225,8 @@ class AsWritten(InProject):
     def test_a_second_plan_names_new_values(self):
         swarmplan("plan", "--env-file", "prod.env")
         edit("prod.env", "PORT=80\nMODE=live", "PORT=81\nMODE=test")
-        self.assertIn("changes in ports and the variable MODE", swarmplan("plan", "--env-file", "prod.env", "--check", code=1))
+        self.assertIn("changes in ports and the variable MODE",
+                      swarmplan("plan", "--env-file", "prod.env", "--check", code=1))
 
     def test_a_link_to_the_folder_of_a_spec(self):
         write("deep/er/prod.toml", 'extends = "../../cluster.toml"\n[stack]\nenv_file = "../../prod.env"\n')
@@ -264,7 +268,8 @@ class EnvFiles(InProject):
             for options in ([], ["--env-file", "prod.env"]):
                 with self.subTest(text):
                     write("prod.env", text)
-                    self.assertIn("of prod.env uses a variable that is not set", swarmplan("plan", "fixed.toml", *options))
+                    self.assertIn("of prod.env uses a variable that is not set",
+                                  swarmplan("plan", "fixed.toml", *options))
                     self.assert_refuses(f"Line {line} of .*prod.env")
         self.assertEqual(self.assert_deploys(shell={"A": "7"})["V"], "7")
 
