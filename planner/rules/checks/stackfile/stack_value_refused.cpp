@@ -20,7 +20,7 @@ text::Finding word(const stackfile::StackFile& stack, const stackfile::StackTrou
                   ? "correct the value; docker stack config does not find this mistake"
                   : R"(correct the name; for braces that the program is to get, write {{"{{"}})"};
   const auto service = std::ranges::find(stack.services, trouble.service, &model::Service::name);
-  if (trouble.pattern == "services.*.image" && service != stack.services.end() &&
+  if (trouble.path.ends_with(".image") && service != stack.services.end() &&
       service->image->find("${") != std::string::npos && stack.planned) {
     finding.same_as = kOnVariable;
     finding.help = R"(to use a variable in the spec, write variables = "deploy" under [stack])";
