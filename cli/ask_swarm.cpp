@@ -10,6 +10,7 @@
 #include <array>
 #include <cstdlib>
 #include <iterator>
+#include <optional>
 #include <span>
 #include <sstream>
 #include <vector>
@@ -18,6 +19,7 @@
 #include "cli/console/error.hpp"
 #include "cli/input_text.hpp"
 #include "cli/process/process.hpp"
+#include "cli/shared_ssh.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/terminal_text.hpp"
 #include "planner/base/text/visible_text.hpp"
@@ -101,6 +103,7 @@ class Docker {
     start_.push_back(program);
     if (!context.empty()) start_.insert(start_.end(), {"--context", context});
     for (char** entry = environ; *entry != nullptr; ++entry) environment_.emplace_back(*entry);
+    shared_ssh_.emplace(environment_);
   }
 
   /// Returns the lines that `docker HOW… ID…` prints.
@@ -188,6 +191,7 @@ class Docker {
   }
 
   std::vector<std::string> start_, environment_;
+  std::optional<SharedSsh> shared_ssh_;
 };
 
 /// "service" or "node" ps, for the ids of the tasks with one of these desired states, or of all.

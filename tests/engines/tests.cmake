@@ -13,6 +13,7 @@ add_script_test(newer_engine PART engines FIXTURE COMMAND engines/swarm/newer_en
 include(${ENGINES}/swarm/tests.cmake)
 include(${ENGINES}/rehearsed/tests.cmake)
 include(${ENGINES}/recipes/tests.cmake)
+include(${ENGINES}/operation/tests.cmake)
 
 # Firewalls, tunnels, load balancers, name servers and cloud-init run the files of a plan.
 add_script_test(firewall_in_namespaces PART engines COMMAND engines/network/firewall_in_namespaces ${SWARMPLAN})

@@ -33,4 +33,8 @@ ServiceDifferences service_differences(const model::Cluster& planned, const stac
                                        const live::Dump& dump, const MatchedNodes& matched,
                                        const std::vector<Difference>& of_nodes, const std::string& spec);
 
+/// Replaces each command that could take a service away from its local data by a sentence that says so.
+void leave_data_to_operator(std::vector<Difference>& differences, const model::Cluster& planned,
+                            const stackfile::Stack& stack, const live::Dump& dump, const MatchedNodes& matched);
+
 }  // namespace planner::drift

@@ -132,6 +132,7 @@ Drift find_drift(const model::Cluster& planned, const stackfile::Stack& stack, c
     std::ranges::move(services.differences, std::back_inserter(drift.differences));
     std::ranges::move(services.not_compared, std::back_inserter(drift.not_compared));
   }
+  leave_data_to_operator(drift.differences, planned, stack, dump, matched);
   std::ranges::stable_sort(drift.differences, goes_first);
   drift.safer_order = order_role_changes(drift.differences, planned.topology, dump, matched, spec);
   return drift;

@@ -208,6 +208,14 @@ std::vector<std::string> ServiceComparison::not_compared() const {
   if (networks_missing_) parts.emplace_back("networks of services, which the dump leaves out");
   if (std::ranges::any_of(dump_.services, &live::DumpedService::limits_swap))
     parts.emplace_back("swap limits and swappiness, which a deploy of the stack removes");
+  std::set<std::string> other_stacks;
+  for (const live::DumpedService& service : dump_.services)
+    if (!service.stack.empty() && !pairs_.contains(service.id) && !differing_.contains(service.name))
+      other_stacks.insert(service.stack);
+  for (const model::StackSource& stack : planned_.stacks) other_stacks.erase(stack.name);
+  if (!other_stacks.empty())
+    parts.push_back(fmt::format("the running {} {}, which the spec does not have", other_stacks.size() == 1 ? "stack" : "stacks",
+                                text::enumerate({other_stacks.begin(), other_stacks.end()})));
   parts.emplace_back("aliases in networks, options of mounts");
   return parts;
 }

@@ -8,6 +8,7 @@
 #include "planner/analysis/outage/left_behind.hpp"
 #include "planner/analysis/outage/may_run.hpp"
 #include "planner/analysis/outage/running_tasks.hpp"
+#include "planner/analysis/outage/task_errors.hpp"
 #include "planner/base/catalogue/plain_image.hpp"
 #include "planner/base/catalogue/service_product.hpp"
 #include "planner/base/docker/constraint.hpp"
@@ -67,6 +68,7 @@ class SwarmNowBuilder {
  private:
   int wanted_of(const live::DumpedService& service, const std::vector<live::Slot>& slots) const;
   void add_idle_nodes(const live::DumpedService& dumped, ServiceNow& service) const;
+  bool has_forgotten_task(const live::DumpedService& dumped, const std::vector<live::Slot>& slots) const;
   ServiceNow of_dumped(const live::DumpedService& dumped, const GivenUp* given_up);
   ServiceNow of_name(const std::string& name);
 
@@ -108,6 +110,19 @@ void SwarmNowBuilder::add_idle_nodes(const live::DumpedService& dumped, ServiceN
   }
 }
 
+/// The scheduler drops a pending task once its service is updated, also without a change. Source:
+/// github.com/moby/swarmkit manager/scheduler/scheduler.go, noSuitableNode.
+bool SwarmNowBuilder::has_forgotten_task(const live::DumpedService& dumped,
+                                         const std::vector<live::Slot>& slots) const {
+  const auto is_older = [&](const live::Slot& slot) {
+    const live::DumpedTask& task = *slot.front();
+    return task.state == "pending" && task.desired == "running" && task.created > 0 && task.created < dumped.changed &&
+           waits_only_for_a_node(task.why);
+  };
+  return std::ranges::any_of(slots, is_older) &&
+         std::ranges::any_of(dump_.nodes, [&](const live::DumpedNode& node) { return may_run(dumped, node); });
+}
+
 ServiceNow SwarmNowBuilder::of_dumped(const live::DumpedService& dumped, const GivenUp* given_up) {
   ServiceNow service{.name = dumped.name, .image = *dumped.image, .label = first_label_of(dumped)};
   service.global = dumped.is_global();
@@ -130,7 +145,9 @@ ServiceNow SwarmNowBuilder::of_dumped(const live::DumpedService& dumped, const G
                  service, silent_);
   if (!service.left) add_possible_nodes(nodes_, &dumped, slots, service);
   const auto is_pending = [](const live::Slot& slot) { return slot.front()->state == "pending"; };
-  if (!dumped.placement_unknown && std::ranges::any_of(slots, is_pending)) add_idle_nodes(dumped, service);
+  if (dumped.placement_unknown || std::ranges::none_of(slots, is_pending)) return service;
+  service.forgotten = has_forgotten_task(dumped, slots);
+  if (!service.forgotten) add_idle_nodes(dumped, service);
   return service;
 }
 

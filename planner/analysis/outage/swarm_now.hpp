@@ -58,6 +58,7 @@ struct ServiceNow {
   bool starting = false;      // Each missing task is being started, and none has failed before it.
   bool rejected = false;      // No task runs, and the nodes have rejected the last task of each replica.
   bool unallocated = false;   // A task stays in the state New.
+  bool forgotten = false;     // A task stays Pending since before the last update, although a node could take it.
   std::string error = {};     // `error` quotes Docker's error for a replica that does not run.
   /// A pending task could run on these nodes, but those in `waits_for` are down, and those in `drained` are not active.
   std::vector<std::string> waits_for = {}, drained = {};

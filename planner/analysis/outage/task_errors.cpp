@@ -34,7 +34,8 @@ constexpr TaskError kTaskErrors[] = {
      .meaning = "no available node meets its constraints",
      .fix = "correct the constraint, or give a node the label that it asks for",
      .command = "docker node update --label-add {label} NODE",
-     .moves = true},
+     .moves = true,
+     .of_nodes = true},
     {.marks = {"cannot fulfill requested CSI"},
      .meaning = "its cluster volume is missing, is in use, or is out of reach of the nodes",
      .fix = "look up the state of the volume",
@@ -43,7 +44,8 @@ constexpr TaskError kTaskErrors[] = {
      .meaning = "the nodes are down, drained or paused",
      .fix = "start a node, or make one active",
      .command = "docker node update --availability active NODE",
-     .moves = true},
+     .moves = true,
+     .of_nodes = true},
     {.marks = {"no suitable node"},
      .meaning = "no available node meets its constraints, reservations and ports",
      .fix = "read which of them the nodes fail",
@@ -108,6 +110,12 @@ constexpr TaskError kNotAllocated{
         "look for an overlay network that is full or overlaps another one; the leader's log says which (journalctl "
         "-u docker | grep -i alloc). Other constraints or more nodes do not help"};
 
+constexpr TaskError kForgotten{
+    .marks = {},
+    .meaning = "the service was updated while it had no node. A node can take it now, but Swarm does not try again",
+    .fix = "make Swarm create a new task",
+    .command = "docker service update --force {service}"};
+
 bool has_mark(std::string_view error, std::string_view mark) {
   if (mark.empty()) return false;
   const std::size_t star = mark.find('*');
@@ -125,6 +133,13 @@ const TaskError* find_task_error(std::string_view error) {
 }
 
 const TaskError& not_allocated() { return kNotAllocated; }
+
+const TaskError& forgotten_task() { return kForgotten; }
+
+bool waits_only_for_a_node(std::string_view error) {
+  const TaskError* known = find_task_error(error);
+  return known != nullptr && known->of_nodes;
+}
 
 std::string quoted_error(std::string_view error) {
   constexpr std::size_t kLongestError = 200;

@@ -19,6 +19,7 @@ struct TaskError {
   bool moves = false;     // If true, the fix lets a task start on a node on which it could not start before.
   bool of_image = false;  // If true, the image is at fault, so the image from before an update may still work.
   bool of_path = false;   // If true, the fix creates a missing bind-mount path, which then has no data.
+  bool of_nodes = false;  // If true, the error ends when a node that meets the constraints takes tasks.
 };
 
 /// Returns the entry for Docker's message `error`, or null if it is not known. Most errors are also recognised by the
@@ -27,6 +28,12 @@ const TaskError* find_task_error(std::string_view error);
 
 /// Returns the entry for a task that stays in the state New, for which Docker gives no message.
 const TaskError& not_allocated();
+
+/// Returns the entry for a pending task that the scheduler no longer tries to place. Its message is out of date.
+const TaskError& forgotten_task();
+
+/// Returns true if the message blames only the constraints of the task, or nodes that take no tasks.
+bool waits_only_for_a_node(std::string_view error);
 
 /// Returns Docker's message in quotation marks, cut after 200 bytes.
 std::string quoted_error(std::string_view error);

@@ -1,6 +1,7 @@
 #pragma once
 // Guesses from the names of volume drivers, file systems and paths whether a mount holds data, and which nodes can
 // access that data. This decides whether a task keeps its data when Swarm moves it to another node.
+#include <string>
 #include <string_view>
 
 namespace planner::catalogue {
@@ -27,6 +28,17 @@ bool serves_network_storage(std::string_view image);
 /// Returns whether a mount is only a socket, a single configuration file, a system path or logs. `source` is the host
 /// path, which is empty for a volume, and `target` is the path in the container.
 bool holds_no_data(std::string_view source, std::string_view target);
+
+/// The scripts classify running mounts by these extended regular expressions, which are made from the same lists. They
+/// match no more than the functions above, so a mount that they miss counts as data on one node.
+struct StoragePatterns {
+  std::string shared_driver, zone_driver, shared_type;  // for text in lower case
+  std::string system_path, disk_path;                   // A path that matches both may hold data.
+  std::string settings_file;                            // Both the path and the target must match.
+  std::string no_data_target;
+};
+
+StoragePatterns storage_patterns();
 
 /// Returns whether every Linux host with Docker has this path.
 bool is_on_every_host(std::string_view path);

@@ -157,6 +157,7 @@ struct AskedLabels {
 struct Infrastructure {
   std::vector<EngineGroup> engines;  // of the members of the Swarm, by version
   bool autolock = false;             // managers ask for the unlock key after a restart
+  std::string swarm_id;              // of the only Swarm that the scripts may change; empty: any
   Topology topology;
   Network network;
   std::vector<Link> links;                 // in the order of the spec; empty: every place reaches every other

@@ -120,6 +120,7 @@ struct Service {
   std::vector<Mount> volumes{};
   std::vector<FileGrant> secrets{}, configs{};
   std::vector<std::string> depends_on{};  // services that `depends_on` and `links` name; Swarm ignores both
+  std::vector<Text> awaited{};            // those of them that Compose lets finish first
   /// The keys of a stack file that have no field here, such as `user` and `logging`: a mapping, or null. A key that has
   /// a field is never in it. The services of a StackFile leave it null, because the file has their keys.
   yaml::YamlValue other_keys{};

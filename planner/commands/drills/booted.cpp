@@ -66,6 +66,7 @@ std::optional<model::Cluster> shrink_with_quorums(const model::Cluster& cluster,
 model::Cluster keep_nodes(const model::Cluster& cluster, const IndexedVector<model::NodeIndex, bool>& kept) {
   model::Cluster small = cluster;
   small.quorums.clear();  // their members may be on nodes that are left out
+  small.swarm_id.clear();  // A rehearsal makes a Swarm of its own.
   model::Topology& topology = small.topology;
   IndexedVector<model::NodeIndex, model::NodeIndex> now(kept.size() +
                                                         1);  // new index of each node, or of the next one that stays

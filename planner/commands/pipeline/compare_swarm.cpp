@@ -55,7 +55,7 @@ DriftAnswer find_drift(const NamedText& spec, const NamedText& dump, std::string
             {}};
   const drift::Drift found =
       drift::find_drift(planned, stackfile::make_stack(planned), *reading.dump, std::string(spec.name));
-  const report::Compared compared{planned.name, std::string(spec.name), std::string(dump.name)};
+  const report::Compared compared{planned.name, std::string(spec.name), std::string(dump.name), planned.swarm_id};
   return {{},
           format == "json" ? report::emit_drift_json(found).text()
           : format == "sh" ? scripts::emit_drift_script(found, compared).text()

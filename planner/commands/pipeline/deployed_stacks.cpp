@@ -106,6 +106,7 @@ class StackRecorder {
     artifacts_.push_back(file_of_services(report.facts.cluster, file, deployment::emit_stack_yaml(report)));
     deployment::WrittenStack written = deployment::written_stack(report.facts);
     stack.files = {file};
+    stack.services_table = source.of_cluster ? "services" : "stacks." + source.name + ".services";
     stack.checksum = text::source_checksum(artifacts_.back().content, text::ImageLines::ignored);
     stack.variables = std::move(written.variables);
     stack.fixed = deployment::input_of(report.facts).fixed;

@@ -4,10 +4,12 @@
 
 #include <algorithm>
 
+#include "planner/base/catalogue/served_product.hpp"
 #include "planner/base/docker/read_value.hpp"
 #include "planner/base/docker/substitute.hpp"
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/text/word_list.hpp"
+#include "planner/input/stackfile/data_folder.hpp"
 #include "planner/output/scripts/label_groups.hpp"
 
 namespace planner::pipeline {
@@ -22,6 +24,11 @@ std::string template_of(const model::Text& value) {
   return braced ? braced->text : written;
 }
 
+template <class Number>
+std::string template_of_number(const model::Value<Number>& number) {
+  return number.has_variable() ? template_of(docker::read_text(number.written)) : std::to_string(*number);
+}
+
 /// A device such as //user:password@host stays out of the script.
 bool is_plain_device(const model::Pair& option) {
   return option.name == "device" && option.value->find('@', option.value->find(':')) == std::string::npos;
@@ -32,13 +39,40 @@ std::string name_in_swarm(const RecordedStack& stack, const stackfile::StackObje
   return object.external ? object.key : stackfile::deployed_name(stack.name, object.key);
 }
 
+/// Returns what the file asks of a network, in the words in which the script reads a running one.
+std::vector<std::string> settings_of_network(const stackfile::StackFile& written,
+                                             const stackfile::StackObject& network) {
+  std::vector<std::string> settings{"driver=" + (network.driver.is_given() ? template_of(network.driver) : "overlay")};
+  for (const auto& [name, value] : network.driver_opts)  // Docker encrypts whatever the value is.
+    settings.push_back(name == "encrypted" ? *name : template_of(name) + "=" + template_of(value));
+  const yaml::YamlValue* all = written.root.get("networks");
+  const yaml::YamlValue* own = all == nullptr ? nullptr : all->get(network.key);
+  if (own == nullptr) return settings;
+  for (const char* key : {"internal", "attachable"}) {
+    const model::Value<bool> flag = docker::read_flag(own->get(key));
+    if (flag.has_variable())
+      settings.push_back(fmt::format("{}={}", key, template_of(docker::read_text(flag.written))));
+    if (!flag.has_variable() && *flag) settings.push_back(fmt::format("{}=true", key));
+  }
+  const yaml::YamlValue* ipam = own->get("ipam");
+  if (const yaml::YamlValue* ranges = ipam == nullptr ? nullptr : ipam->get("config"))
+    for (const yaml::YamlValue& range : ranges->items)
+      if (const yaml::YamlValue* subnet = range.get("subnet"))
+        settings.push_back("subnet=" + template_of(docker::read_text(subnet)));
+  return settings;
+}
+
 /// Docker neither asks for an external object that no service uses, nor creates such a network.
 void record_objects(const stackfile::StackFile& written, RecordedStack& stack) {
   const auto add = [&](const std::string& kind, const stackfile::StackObject& object, bool used) {
     const std::string name = name_in_swarm(stack, object);
     if (object.from_file && !object.external)
       stack.objects.push_back({true, kind, name, template_of(object.file)});
-    else if (used && !(kind == "network" && text::is_listed(name, " host bridge none ")))
+    else if (!used || (kind == "network" && text::is_listed(name, " host bridge none ")))
+      return;
+    else if (kind == "network" && !object.external)
+      stack.objects.push_back({true, kind, name, "", settings_of_network(written, object)});
+    else
       stack.objects.push_back({!object.external, kind, name});
   };
   std::set<std::string> networks, secrets, configs;
@@ -83,23 +117,57 @@ const model::Mount* judged_mount(const model::Service& judged, const model::Moun
   return found == judged.volumes.end() ? nullptr : &*found;
 }
 
-/// A mount that the verdict does not know counts as local.
-std::string reach_word(const stackfile::DataPlaces& places, const model::Service& judged, const model::Mount* found) {
-  using stackfile::DataReach;
-  if (found == nullptr) return "local";
-  model::Mount mount = *found;
-  mount.read_only = false;  // Its files may have been written before.
-  const DataReach of_mount = places.of(judged, mount).reach;
-  const DataReach reach = of_mount == DataReach::none ? of_mount : stackfile::stated_reach(judged).value_or(of_mount);
-  return reach == DataReach::none ? "no-data" : reach == DataReach::all ? "shared" : "local";
+std::string word_of(stackfile::DataReach reach) {
+  switch (reach) {
+    case stackfile::DataReach::none: return "no-data";
+    case stackfile::DataReach::all: return "shared";
+    case stackfile::DataReach::region: return "region";
+    case stackfile::DataReach::zone: return "zone";
+    case stackfile::DataReach::unknown:
+    case stackfile::DataReach::node: break;
+  }
+  return "local";
 }
 
-deployment::RecordedMount record_mount(const model::Mount& mount, std::string reach, std::string subpath) {
-  if (docker::holds_variable(mount.short_form))
-    return {.reach = std::move(reach), .short_form = template_of(docker::read_text(mount.short_form))};
-  std::string source = template_of(mount.source);
-  if (mount.type == "bind" && source.find_first_of("/.~$") != 0) source.insert(0, "./");
-  return {std::move(reach), template_of(mount.target), std::move(source), std::move(subpath)};
+/// A mount that the verdict does not know counts as local.
+deployment::RecordedMount reach_of(const stackfile::DataPlaces& places, const model::Service& judged,
+                                   const model::Mount* found) {
+  using stackfile::DataReach;
+  if (found == nullptr) return {"local"};
+  model::Mount mount = *found;
+  mount.read_only = false;  // Its files may have been written before.
+  const stackfile::MountData data = places.of(judged, mount);
+  if (data.reach == DataReach::none) return {word_of(data.reach)};
+  if (const std::optional<DataReach> stated = stackfile::stated_reach(judged)) return {word_of(*stated)};
+  return {.reach = word_of(data.reach), .is_shared_by_driver = data.reach == DataReach::all && data.path.empty()};
+}
+
+void record_texts(const model::Mount& mount, const stackfile::DataPlaces& places, deployment::RecordedMount& recorded) {
+  if (docker::holds_variable(mount.short_form)) {
+    recorded.short_form = template_of(docker::read_text(mount.short_form));
+    return;
+  }
+  recorded.target = template_of(mount.target);
+  recorded.source = template_of(mount.source);
+  if (mount.type == "bind" && recorded.source.find_first_of("/.~$") != 0) recorded.source.insert(0, "./");
+  recorded.subpath = places.identity_of(mount).subpath;
+}
+
+/// Returns nullopt if an env file, which Docker reads at the deploy, may set the variable.
+std::optional<std::string> pgdata_of(const model::Service& service, const yaml::YamlValue& written) {
+  for (const auto& [name, value] : service.env)
+    if (name == "PGDATA") return value.is_given() ? template_of(value) : "${PGDATA-}";
+  return written.get("env_file") == nullptr ? std::optional<std::string>("") : std::nullopt;
+}
+
+void record_scale_and_ports(const model::Service& service, deployment::RecordedService& recorded) {
+  recorded.mode = template_of(service.mode);
+  recorded.replicas = template_of_number(service.replicas);
+  recorded.max_per_node = template_of_number(service.max_per_node);
+  for (const model::PortMapping& port : service.ports)
+    if (port.published.is_given())
+      recorded.ports.push_back(
+          {template_of_number(port.published), port.count, template_of(port.protocol), template_of(port.mode)});
 }
 
 }  // namespace
@@ -111,25 +179,32 @@ ServiceRecorder::ServiceRecorder(const rules::Facts& facts) : places_(facts.stac
     judged_[stackfile::deployed_name(facts.stack.name, service.name)] = &service;
   for (const application::Part& part : facts.application.parts)
     if (part.kind == application::PartKind::service && part.service.pinned) pinned_.insert(part.id);
-  for (std::size_t i = 0; i < facts.cluster.roles.size(); ++i)
-    if (const model::ServiceRole& role = facts.cluster.roles[i];
-        role.store || role.server || role.proxy || role.published || role.routed)
-      servers_.insert(facts.cluster.services[i].declared_name());
+  for (std::size_t i = 0; i < facts.cluster.roles.size(); ++i) {
+    const model::ServiceRole& role = facts.cluster.roles[i];
+    const std::string& name = facts.cluster.services[i].declared_name();
+    if (role.store || role.server || role.proxy || role.published || role.routed) servers_.insert(name);
+    if (role.store || role.server) stores_.insert(name);
+  }
 }
 
 void ServiceRecorder::add(const stackfile::StackFile& written, const model::Variables& values, RecordedStack& stack) {
   record_objects(written, stack);
   record_files_and_volumes(written, stack);
   add_labels(written, stack);
-  for (const model::Service& service : written.services) {
+  for (std::size_t i = 0; i < written.services.size(); ++i) {
+    const model::Service& service = written.services[i];
     const auto found = judged_.find(stackfile::deployed_name(stack.name, service.name));
     const model::Service& judged = found == judged_.end() ? service : *found->second;
     deployment::RecordedService recorded{service.name, template_of(service.image), role_of(judged)};
     for (const model::Text& constraint : service.constraints) recorded.constraints.push_back(template_of(constraint));
-    for (const model::Mount& mount : service.volumes)
-      if (!model::is_blank(mount.source) || docker::holds_variable(mount.short_form))
-        recorded.mounts.push_back(record_mount(mount, reach_word(places_, judged, judged_mount(judged, mount, values)),
-                                               places_.identity_of(mount).subpath));
+    record_scale_and_ports(service, recorded);
+    if (catalogue::database_served(judged) == "PostgreSQL")
+      recorded.pgdata = pgdata_of(service, stackfile::written_services(written)[i].value);
+    for (const model::Mount& mount : service.volumes) {
+      if (model::is_blank(mount.source) && !docker::holds_variable(mount.short_form)) continue;
+      recorded.mounts.push_back(reach_of(places_, judged, judged_mount(judged, mount, values)));
+      record_texts(mount, places_, recorded.mounts.back());
+    }
     stack.services.push_back(std::move(recorded));
   }
 }
@@ -160,8 +235,10 @@ std::vector<std::string> ServiceRecorder::role_of(const model::Service& judged) 
   std::vector<std::string> words;
   if (judged.runs_once) words.emplace_back("once");
   if (!judged.runs_once && servers_.contains(judged.declared_name())) words.emplace_back("server");
+  if (stores_.contains(judged.declared_name())) words.emplace_back("store");
+  if (stackfile::needs_same_postgres_major(judged)) words.emplace_back("postgres");
   if (pinned_.contains(judged.declared_name())) words.emplace_back("pinned");
-  if (!judged.is_global() && judged.count() == 0) words.emplace_back("off");
+  if (!judged.part_of.empty()) words.emplace_back("part");
   return words;
 }
 

@@ -30,7 +30,7 @@ class ServiceRecorder {
   stackfile::DataPlaces places_;
   std::map<std::string, std::set<std::string>> planned_labels_;
   std::map<std::string, const model::Service*> judged_;  // The keys are the names in the Swarm.
-  std::set<std::string> pinned_, servers_, asked_labels_;
+  std::set<std::string> pinned_, servers_, stores_, asked_labels_;
 };
 
 }  // namespace planner::pipeline

@@ -251,15 +251,21 @@ void convert(Conversion& conversion, yaml::YamlValue root, const model::Cluster&
   }
   if (conversion.on_hosts) return convert_for_hosts(conversion, std::move(root), cluster, stack, content);
   std::map<std::string, std::vector<std::string>> depends_on;  // the next steps remove these keys
-  for (const yaml::YamlField& service : services.entries)
+  std::map<std::string, std::vector<model::Text>> awaited;
+  for (const yaml::YamlField& service : services.entries) {
     depends_on.emplace(service.key, stackfile::read_depends_on(service.value));
+    awaited.emplace(service.key, stackfile::read_awaited(service.value));
+  }
   rewrite_services(conversion, root);
   drop_ignored_keys(conversion, root);
   if (!conversion.as_written) check_defined(conversion, root);
   content.tree = model::ComposeTree(root);
   rewrite_objects(conversion, root, content.objects);
   content.services = services_of(conversion, yaml::mapping_in(root, "services"), cluster, stack);
-  for (model::Service& service : content.services) service.depends_on = std::move(depends_on[service.name]);
+  for (model::Service& service : content.services) {
+    service.depends_on = std::move(depends_on[service.name]);
+    service.awaited = std::move(awaited[service.name]);
+  }
 }
 
 }  // namespace

@@ -84,6 +84,7 @@ Bases extend_spec(toml_text::TomlReading& spec, std::string_view file, const mod
     if (!base.complete) break;
     for (const text::Allowance& comment : text::read_allowances(base.comments))
       bases.allowances.emplace_back(comment).where.file = index;
+    if (toml::table* cluster = base.table.get_as<toml::table>("cluster")) cluster->erase("swarm_id");
     tables.push_back(std::move(base.table));
   }
 

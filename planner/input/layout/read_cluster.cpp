@@ -17,6 +17,7 @@ void resolve_cluster(Resolver& resolver, std::string_view file) {
   model::Cluster& cluster = resolver.cluster;
   cluster.name = spec && spec->name ? spec->name->value : name_from_file(file);
   cluster.where = spec ? spec->where : text::SourceRange{};
+  cluster.swarm_id = spec && spec->swarm_id ? spec->swarm_id->value : "";
   cluster.autolock = spec && spec->autolock && spec->autolock->value;
   cluster.topology.as_labelled = spec && spec->place_labels && !spec->place_labels->value;
   resolve_control(resolver);

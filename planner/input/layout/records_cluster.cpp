@@ -15,6 +15,13 @@ constexpr std::string_view kHostings[] = {"managed", "self"};
 constexpr std::string_view kFailovers[] = {"automatic", "manual"};
 constexpr std::string_view kUses[] = {"files", "builds", "deployments"};
 
+bool is_swarm_id(std::string_view text) {
+  constexpr std::size_t kLength = 25;
+  return text.size() == kLength && text.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789") == text.npos;
+}
+
+const Grammar kSwarmId{is_swarm_id, "the 25 letters and digits that docker info prints as ClusterID", "^[a-z0-9]{25}$"};
+
 const Field kClusterFields[] = {
     field<&ClusterSpec::name>("name", Shape::text, "Name of the stack and the plan.",
                               {.fallback = "the file name without its extension", .grammar = &kClusterName}),
@@ -27,6 +34,10 @@ const Field kClusterFields[] = {
         {.fallback = "{zone}-{role}-{index}, inside a rack {rack}-{role}-{index}", .grammar = &kHostPattern}),
     field<&ClusterSpec::engine>("engine", Shape::text, "Lowest Docker Engine version in the Swarm.",
                                 {.fallback = "unset", .grammar = &kVersion}),
+    field<&ClusterSpec::swarm_id>("swarm_id", Shape::text,
+                                  "The ClusterID that `docker info` prints on a manager. The scripts refuse to change "
+                                  "any other Swarm. `extends` does not pass it on.",
+                                  {.fallback = "unset", .grammar = &kSwarmId}),
     field<&ClusterSpec::autolock>("autolock", Shape::boolean,
                                   "Managers ask for the unlock key after each restart of Docker.",
                                   {.fallback = "false"}),

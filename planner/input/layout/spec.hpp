@@ -13,7 +13,7 @@ namespace planner::layout {
 
 struct ClusterSpec {
   text::SourceRange where;
-  Text name, topology, hostname, engine;
+  Text name, topology, hostname, engine, swarm_id;
   Flag autolock, place_labels;
   TextListMap labels;
 };

@@ -268,11 +268,14 @@ int postgres_major(std::string_view tag) {
   return major >= kOldest && major <= kNewest ? major : 0;
 }
 
-int postgres_major_of(const model::Service& service) {
+bool needs_same_postgres_major(const model::Service& service) {
   const bool upgrades_itself = service.image->find("upgrade") != std::string::npos;
-  return catalogue::database_served(service) == "PostgreSQL" && !upgrades_itself
-             ? postgres_major(catalogue::release_tag(service))
-             : 0;
+  return catalogue::database_served(service) == "PostgreSQL" && !upgrades_itself &&
+         (!catalogue::release_tag(service).empty() || service.image.has_variable());
+}
+
+int postgres_major_of(const model::Service& service) {
+  return needs_same_postgres_major(service) ? postgres_major(catalogue::release_tag(service)) : 0;
 }
 
 DataFolder data_folder_of(const model::Service& service) {

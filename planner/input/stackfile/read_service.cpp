@@ -310,6 +310,15 @@ std::vector<std::string> read_depends_on(const yaml::YamlValue& service) {
   return names;
 }
 
+std::vector<Text> read_awaited(const yaml::YamlValue& service) {
+  std::vector<Text> names;
+  if (const yaml::YamlValue* needs = service.get("depends_on"))
+    for (const yaml::YamlField& entry : needs->entries)
+      if (read_text(entry.value.get("condition")) == "service_completed_successfully")
+        names.emplace_back(entry.key, entry.where);
+  return names;
+}
+
 model::Service read_service(const yaml::YamlField& entry) {
   model::Service service;
   // Many messages contain the name, and `docker stack deploy` refuses a longer one.
@@ -333,6 +342,7 @@ model::Service read_service(const yaml::YamlField& entry) {
   read_grants(value.get("secrets"), service.secrets);
   read_grants(value.get("configs"), service.configs);
   service.depends_on = read_depends_on(value);
+  service.awaited = read_awaited(value);
   if (const yaml::YamlValue* deploy = value.get("deploy")) read_deploy(*deploy, service);
   if (const yaml::YamlField* restart = value.find("restart"); restart != nullptr && !service.restart)
     read_restart(*restart, service);

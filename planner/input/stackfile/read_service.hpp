@@ -31,4 +31,7 @@ bool is_external_object(const yaml::YamlValue& definition);
 /// Returns the services that `depends_on` and `links` name, in any of their forms.
 std::vector<std::string> read_depends_on(const yaml::YamlValue& service);
 
+/// Returns those with the condition service_completed_successfully.
+std::vector<model::Text> read_awaited(const yaml::YamlValue& service);
+
 }  // namespace planner::stackfile

@@ -509,7 +509,7 @@ read_options "$@"
 read_progress
 warnings
 [[ $dry_run ]] || require_consent_to_upgrade
-trap stopped_early EXIT
+trap 'stopped_early; close_connections' EXIT
 if [[ $settling ]]; then
   wait_until 'a manager to answer' look
 else
@@ -524,7 +524,7 @@ if ((${#unfinished[@]})); then
   resume "${unfinished[@]}"
 fi
 run_batches
-trap - EXIT
+trap close_connections EXIT
 [[ $dry_run ]] || rm -f -- "$progress"
 ((${#left_out[@]} == 0)) || die "these nodes are down and were left out: ${left_out[*]}"
 [[ -z $unsafe ]] || die 'nothing was changed; some batches are not safe now'

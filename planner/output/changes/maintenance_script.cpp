@@ -87,7 +87,7 @@ Shell emit_maintenance_script(const PlannedMaintenance& maintained) {
   script += warnings_function(maintenance_story(maintained, text::kPageWidth, true));
   script += nodes_function(maintained_machines(layout.cluster)) + services_function(maintained, written);
   script += embedded::maintain_sh::usage;
-  append_watch_functions(script, "maintain.sh", layout.cluster.network);
+  append_watch_functions(script, "maintain.sh", layout.cluster.network, layout.cluster.swarm_id);
   script += embedded::maintain_progress_sh::functions;
   script += embedded::maintain_sh::batches;
   if (!written.empty()) script += embedded::maintain_sh::find_stack;

@@ -393,12 +393,12 @@ approved_nodes
 approved_services
 read_options "$@"
 warnings
-trap stopped_early EXIT
+trap 'stopped_early; close_connections' EXIT
 check find_stage
 [[ $dry_run ]] || foresee
 steps
 [[ $dry_run ]] || clean_up
-trap - EXIT
+trap close_connections EXIT
 [[ -z $incomplete ]] || die 'the migration is incomplete: move these services, then plan the rest from a new snapshot'
 [[ -z $unsafe ]] || die 'nothing was changed; some steps are not safe now'
 if [[ $dry_run ]]; then say 'nothing was changed'; else say "done: the managers are ${stages[reached]}"; fi

@@ -8,6 +8,7 @@
 #include "embedded/compare_swarm.sh.hpp"
 #include "embedded/move_tasks.sh.hpp"
 #include "embedded/watch_swarm.sh.hpp"
+#include "planner/output/scripts/connection.hpp"
 #include "planner/output/scripts/machine_lines.hpp"
 
 namespace planner::changes {
@@ -38,8 +39,10 @@ Shell member_word(const migration::Side& layout, const failure::ApprovedMember& 
 
 }  // namespace
 
-void append_watch_functions(Shell& script, std::string_view name, const model::Network& network) {
+void append_watch_functions(Shell& script, std::string_view name, const model::Network& network,
+                            const std::string& swarm_id) {
   scripts::append_remote_functions(script, name, network);
+  script += scripts::swarm_id_functions(swarm_id);
   script += embedded::watch_swarm_sh::functions;
   script += embedded::compare_swarm_sh::functions;
   script += embedded::approve_step_sh::functions;

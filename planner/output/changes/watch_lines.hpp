@@ -16,8 +16,10 @@ namespace planner::changes {
 
 /// Appends the fixed shell functions that reach the machines over ssh, read the Swarm, check a step and move tasks. The
 /// script calls itself `name` in its messages. `network` has the settings of the network between the machines (in a
-/// migration, those of the target). Only the ssh user, and whether there are WireGuard tunnels, are read.
-void append_watch_functions(Shell& script, std::string_view name, const model::Network& network);
+/// migration, those of the target). Only the ssh user, and whether there are WireGuard tunnels, are read. Unless
+/// `swarm_id` is empty, the script refuses any other Swarm.
+void append_watch_functions(Shell& script, std::string_view name, const model::Network& network,
+                            const std::string& swarm_id);
 
 /// Returns the shell function `warnings`, which prints `story` as plain text. A Story is a document of titled sections;
 /// pass the one with the warnings about the planned steps.

@@ -114,6 +114,13 @@ is_drained() { [[ ${availability_of[$1]-} == drain ]]; }
 is_manager() { [[ ${vote_of[$1]-} ]]; }
 is_in_step() { [[ ${away[$1]-} ]]; }
 
+swarm_is_checked=''
+check_swarm_once() {
+  if [[ $swarm_is_checked ]] || is_allowed swarm; then return 0; fi
+  is_planned_swarm '--allow swarm' || exit 1
+  swarm_is_checked=yes
+}
+
 # Sets `node_list` to the answer of the first manager that gives one, and keeps that manager in `control`.
 list_nodes() {
   local name format='node|{{.ID}}|{{.Status}}|{{.Availability}}|{{.ManagerStatus}}|{{.EngineVersion}}|{{.Hostname}}'
@@ -122,6 +129,7 @@ list_nodes() {
     if node_list=$(docker_on "$name" node ls --format "$format" 2>&1); then
       [[ $node_list ]] || return 1
       control=$name trouble=''
+      check_swarm_once
       return 0
     fi
     [[ $trouble == 'no manager'* ]] || trouble="no manager answers; $name said: ${node_list:0:300}"

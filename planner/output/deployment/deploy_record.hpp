@@ -3,6 +3,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -28,9 +29,18 @@ struct RecordedEnvFile {
 };
 
 struct RecordedMount {
-  std::string reach;  // local, shared or no-data
+  std::string reach;  // local, zone, region, shared or no-data
   std::string target = {}, source = {}, subpath = {};
   std::string short_form = {};  // It takes the place of the other texts, if only the deploy can split it.
+  /// Only the driver or the type of its volume says so. A volume that exists on a node may have been made without them.
+  bool is_shared_by_driver = false;
+};
+
+/// A range of published ports.
+struct RecordedPorts {
+  std::string first;
+  int count = 1;
+  std::string protocol, mode;
 };
 
 /// Maps the name of a setting to its value, or to a text that changes with it.
@@ -41,7 +51,10 @@ inline constexpr const char* kVariableSetting = "the variable ";
 
 struct RecordedService {
   std::string key, image;
-  std::vector<std::string> role = {};  // once or server; pinned; off
+  std::vector<std::string> role = {};  // once or server; store; postgres; pinned; part, of a service in zones
+  std::string mode = {}, replicas = {}, max_per_node = {};
+  std::vector<RecordedPorts> ports = {};
+  std::optional<std::string> pgdata = {};  // of PostgreSQL, if it is known; empty for the default
   std::vector<std::string> constraints = {};
   std::vector<RecordedMount> mounts = {};
   Settings settings = {};  // only if the plan has no file of the stack
@@ -53,6 +66,7 @@ struct RecordedObject {
   std::string kind;  // network, secret, config, file or label
   std::string name;
   std::string file = {};
+  std::vector<std::string> settings = {};  // of a network that it creates: "encrypted", "subnet=10.1.0.0/24"
 };
 
 struct RecordedStack {
@@ -60,7 +74,8 @@ struct RecordedStack {
   /// If true, `files` begin in the folder of the spec. Otherwise there is one, in the folder of the plan.
   bool as_written = false;
   std::vector<std::string> files = {};
-  std::string checksum = {};  // of `files`, without their images
+  std::string services_table = {};  // The spec has its services here: "stacks.shop.services".
+  std::string checksum = {};        // of `files`, without their images
   std::vector<RecordedSource> sources = {};
   std::vector<RecordedEnvFile> env_files = {};
   std::set<std::string> read_env_files = {};  // all that were there for the verdict, also those of services

@@ -217,6 +217,20 @@ list_machines() {
   for line in "${@:2}"; do complain "  $line"; done
 }
 
+# explain_failed_logins WHAT-SSH-SAID
+explain_failed_logins() {
+  if [[ $1 == *'Host key verification failed'* ]]; then
+    [[ ${ssh_options[*]} == *accept-new* ]] || complain 'if these machines are new, --trust-new-hosts accepts their host keys'
+    complain 'if one was rebuilt at its old address, remove its old host key: ssh-keygen -R ADDRESS'
+  fi
+  if [[ $1 == *'Permission denied'* ]]; then
+    complain 'to log in as another user, add --user NAME, or set ssh_user under [network] in the spec'
+  fi
+  if [[ $1 && $control ]]; then
+    complain 'to add machines to a running Swarm while others are down, use swarmplan migrate --live SPEC'
+  fi
+}
+
 # The Swarm is the one to which the plan's first active manager belongs. Nothing is changed before all machines pass.
 check_machines() {
   local name unreachable=() problems=()
@@ -230,10 +244,10 @@ check_machines() {
     fi
   done
   list_machines 'did not answer' "${unreachable[@]}"
-  [[ ${unreachable[*]} != *'Host key verification failed'* ]] ||
-    complain 'if these machines are new, --trust-new-hosts accepts their host keys'
+  explain_failed_logins "${unreachable[*]}"
   if [[ $control ]]; then
     read_swarm || die "docker node ls failed on $control: the Swarm has no leader; bring its managers back first"
+    is_planned_swarm || exit 1
     compare_network
   fi
   for name in "${machines[@]}"; do judge "$name"; done
@@ -364,6 +378,26 @@ join() {
   [[ ${role[$1]} != manager ]] || wait_until 120 "$1 to be a reachable manager" is_reachable "$1" || exit 1
 }
 
+# keeps_availability NAME ID: says why, if the script leaves a member of the Swarm as the operator has set it.
+keeps_availability() {
+  local service tasks command="docker node update --availability ${wanted[$1]} $1"
+  [[ ${state[$1]} == active ]] || return 1
+  if [[ ${wanted[$1]} == active ]]; then
+    tasks=$(swarm node ps --quiet "$2") || die "docker node ps failed on $control"
+    [[ $tasks ]] || return 1
+    step "$1 has had tasks, so its availability ${availability[$2]} is left as it is. To end that: $command"
+    return 0
+  fi
+  [[ ${wanted[$1]} == drain ]] || return 1
+  read_local_data || die "the services could not be read on $control, so it is not known whether $1 has local data"
+  for service in "${!runs_on[@]}"; do
+    has_line "${runs_on[$service]}" "$2" || continue
+    step "$1 is not drained, because $service has its data there. After you have moved the data: $command"
+    return 0
+  done
+  return 1
+}
+
 # Nodes become active only after they are labelled: otherwise Swarm would place tasks without knowing their places.
 set_availability() {
   local id=${ready_id[$1]-}
@@ -371,6 +405,7 @@ set_availability() {
     step "$1: availability is ${wanted[$1]} already"
     return
   fi
+  if [[ $id ]] && keeps_availability "$1" "$id"; then return; fi
   step "$1: ${would}set availability to ${wanted[$1]}"
   [[ $dry_run ]] || update "$id" --availability "${wanted[$1]}" || exit 1
 }
@@ -400,6 +435,7 @@ label_step() {
 
 stopped() {
   local code=$?
+  close_connections
   ((code == 0 || at == 0)) ||
     complain "stopped in step $at of $total; fix the cause and run it again: it skips finished steps"
 }
@@ -419,6 +455,10 @@ bootstrap() {
   label_step
   for name in "${machines[@]}"; do set_availability "$name"; done
   explain_pools
+  if [[ $control ]]; then
+    ask_for_swarm_id
+    suggest_swarm_id
+  fi
   if [[ $dry_run ]]; then say 'nothing was changed'; else say "done: ${#machines[@]} machines are one Swarm"; fi
   [[ $dry_run || " ${init_options[*]-} " != *' --autolock '* ]] ||
     say 'keep what `docker swarm unlock-key` prints on a manager: managers ask for it after each restart'

@@ -138,7 +138,7 @@ Shell emit_bootstrap_script(const report::Report& report) {
   script += embedded::bootstrap_sh::head;
   append_remote_functions(script, "bootstrap.sh", cluster);
   script += embedded::bootstrap_sh::docker;
-  script += label_functions();
+  script += label_functions(cluster);
   append_plan(script, cluster);
   script += embedded::bootstrap_sh::main;
   return script;

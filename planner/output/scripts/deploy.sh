@@ -5,7 +5,7 @@
 #
 # Needs bash 4.4 or later and a docker client that reaches a manager: run it there, or set DOCKER_HOST or the context.
 # `deploy.sh --help` explains more. Printed by swarmplan: to change it, change the spec and plan again.
-# Only the function `deploy_stack`, near the end, changes the Swarm.
+# Only `deploy_stack`, near the end, changes your services. `look_up_images` creates temporary ones without replicas.
 #
 # Variables of the stacks and Docker templates are in single quotes on purpose:
 # shellcheck disable=SC1003,SC2016,SC2088
@@ -19,14 +19,19 @@ usage: deploy.sh [OPTION...] [STACK...]
 Checks that nothing is missing and that no service would lose its local data.
 Then deploys each stack, or those that you name, and waits until it runs.
 
-  --check                only check, and change nothing; also --dry-run
-  --wait                 only wait, after a deploy of your own
-  --timeout SECONDS      give up after so long without progress (default: 300)
-  --prune                remove the services that a stack no longer has
-  --with-registry-auth   pass your registry login on to the nodes
-  --allow stale          deploy the plan although its sources have changed
-  --allow data:SERVICE   let this service start without its data
-  --allow new:STACK      create this stack, although one like it runs
+  --check                   only check, and change nothing; also --dry-run
+  --wait                    only wait, after a deploy of your own
+  --timeout SECONDS         give up after so long without progress (default: 300)
+  --prune                   remove the services that a stack no longer has
+  --with-registry-auth      pass your registry login on to the nodes
+  --resolve-image WHEN      look up tags always (default), if changed, or never
+  --allow stale             deploy the plan although its sources have changed
+  --allow swarm             deploy although this seems to be another Swarm
+  --allow data:SERVICE      let this service start without its data
+  --allow unpinned:SERVICE  deploy this service although it has no pin
+  --allow down:SERVICE      go on although no node takes this service now
+  --allow new:STACK         create this stack, although one like it runs
+  --allow network:NAME      use this network although it lacks protection
 
 Variables come from your shell, or else from the env files of the plan.
 Unless the spec says variables = "deploy", a converted stack has the values that
@@ -48,9 +53,14 @@ set -f # lists of names are split into words, and are never patterns
 
 swarm() { docker "$@"; }
 
-# planned_file CHECKSUM FILE: the stack is in this folder, and its paths begin at the spec.
+planned_hosts=() planned_zones=()
+hosts_are() { planned_hosts=("$@"); }
+zones_are() { planned_zones=("$@"); }
+
+# planned_file CHECKSUM FILE TABLE: the stack is in this folder. Its paths begin at the spec, which has its services in
+# this table.
 planned_file() {
-  checksum=$1 files=("$here/$2") base=$spec_folder is_planned=yes
+  checksum=$1 files=("$here/$2") base=$spec_folder is_planned=yes services_table=$3
   [[ $variables_at == plan ]] || computes COMPOSE_PROJECT_NAME "$stack"
 }
 
@@ -83,26 +93,73 @@ absolute() {
 needs() { ! expand "$2" || needed+=("$1$gap$text"); }
 creates() { ! expand "$2$gap${3-}" || created+=("$1$gap$text"); }
 
+# network_has NAME SETTING...: the stack creates this network with these settings.
+network_has() {
+  local name setting
+  expand "$1" || return 0
+  name=$text
+  own_networks+=("$name")
+  planned_settings[$name]=''
+  for setting in "${@:2}"; do
+    expand "$setting" || continue
+    case ${text,,} in
+      internal=true | attachable=true) planned_settings[$name]+=${text%=*}$'\n' ;;
+      internal=* | attachable=*) ;;
+      *) planned_settings[$name]+=$text$'\n' ;;
+    esac
+  done
+}
+
 # has_volume KEY NAME: NAME is the path if the volume has a device.
 has_volume() {
   expand "$2" || true
   volume_named[$1]=$text
 }
 
-# has_service KEY IMAGE [once|server] [pinned] [off]: the lines that follow describe it.
+# has_service KEY IMAGE [once|server] [store] [postgres] [pinned] [part]: the lines that follow describe it.
 has_service() {
   service=${stack}_$1
   services+=("$service")
   expand "$2" || true
   written_image[$service]=$2 new_image[$service]=$text
   traits[$service]=" ${*:3} " new_constraints[$service]='' new_mounts[$service]=''
+  planned_stack_of[$service]=$stack planned_ports[$service]=''
 }
+
+has_trait() { [[ ${traits[$1]-} == *" $2 "* ]]; }
+is_running() { [[ ${stack_of[$1]+listed} ]]; }
+
+# expand_number TEMPLATE: sets `text`, or fails if that is not a number.
+expand_number() { expand "$1" && [[ $text =~ ^(0|[1-9][0-9]{0,8})$ ]]; }
+
+# runs_as MODE REPLICAS MOST-ON-A-NODE
+runs_as() {
+  if expand "$1"; then new_mode[$service]=${text:-replicated}; fi
+  if [[ $text == global* ]]; then
+    traits[$service]+='global '
+    return
+  fi
+  if expand_number "$2"; then new_replicas[$service]=$text; fi
+  if [[ $text == 0 ]]; then traits[$service]+='off '; fi
+  if expand_number "$3"; then new_limit[$service]=$text; fi
+}
+
+# has_ports FIRST COUNT PROTOCOL MODE: it publishes these.
+has_ports() {
+  local port kind
+  expand "$3 $4" || return 0
+  kind=${text,,}
+  expand_number "$1" || return 0
+  for ((port = text; port > 0 && port < text + $2; port++)); do planned_ports[$service]+=$port/$kind$'\n'; done
+}
+
+has_pgdata() { written_pgdata[$service]=$1; }
 
 has_constraint() { ! expand "$1" || new_constraints[$service]+=$text$'\n'; }
 
-# has_mount local|shared|no-data TARGET SOURCE [SUBPATH]
+# has_mount REACH TARGET SOURCE [SUBPATH]: with by-driver, the options of the running volume decide its reach.
 has_mount() {
-  local target source subpath
+  local target source subpath mount
   expand "$2$gap$3$gap${4-}" || true
   IFS=$gap read -r target source subpath <<<"$text"
   if [[ $source == [.~]* ]]; then
@@ -111,10 +168,12 @@ has_mount() {
   elif [[ $source ]]; then
     source=${volume_named[$source]-$source}
   fi
-  new_mounts[$service]+=$1$gap${target%/}$gap${source%/}${subpath:+/${subpath%/}}$'\n'
+  mount=${target%/}$gap${source%/}${subpath:+/${subpath%/}}
+  new_mounts[$service]+=${1/by-driver/shared}$gap$mount$'\n'
+  [[ $1 == by-driver ]] || planned_reach[$service$gap$mount]=$1
 }
 
-# has_short_mount local|shared|no-data SOURCE:TARGET[:OPTIONS]: a variable may hold several of these parts.
+# has_short_mount REACH SOURCE:TARGET[:OPTIONS]: a variable may hold several of these parts.
 has_short_mount() {
   local source target
   expand "$2" || true
@@ -122,12 +181,18 @@ has_short_mount() {
   [[ -z $target ]] || has_mount "$1" "$target" "$source"
 }
 
+# The first two keep what every stack that was opened has said, and `checked_image` what Docker makes of the files.
+declare -A planned_stack_of=() planned_ports=() checked_image=()
+
 # open_stack NAME: fills the variables that describe it.
 open_stack() {
-  stack=$1 is_planned='' files=() services=() needed=() created=()
+  local service
+  stack=$1 is_planned='' files=() services=() needed=() created=() own_networks=()
   forget_variables
   declare -gA volume_named=() written_image=() new_image=() traits=() new_constraints=() new_mounts=()
+  declare -gA new_mode=() new_replicas=() new_limit=() written_pgdata=() planned_settings=()
   describe_stack "$stack"
+  for service in "${services[@]}"; do new_image[$service]=${checked_image[$service]-${new_image[$service]}}; done
 }
 ## [main]
 
@@ -150,21 +215,53 @@ stack_command() {
 
 # Docker refuses an update if Swarm changes the service at that moment, so this tries again.
 deploy_stack() {
-  local attempt answer
+  local attempt answer line resolving options=()
+  choose_resolving
+  remove_lookups
+  if [[ $prune ]]; then options+=(--prune); fi
+  if [[ $with_login ]]; then options+=(--with-registry-auth); fi
+  if [[ $resolving != always ]]; then options+=("--resolve-image=$resolving"); fi
   say "$stack: deploying"
   for attempt in 1 2 3; do
-    if answer=$(stack_command deploy ${prune:+--prune} ${with_login:+--with-registry-auth} "$stack" 2>&1); then
+    if answer=$(stack_command deploy "${options[@]}" "$stack" 2>&1); then
       while IFS= read -r line; do
         [[ $line != @(Creating|Removing|Ignoring|Failed)* ]] || say "  $line"
-        [[ $line != 'image '*' could not be accessed'* ]] || say "  No registry answered for the ${line%% could not*}"
       done <<<"$answer"
+      keep_digests "$answer" || return 1
       return 0
     fi
     [[ $answer == *'out of sequence'* && $attempt != 3 ]] || break
   done
   complain "docker stack deploy of $stack failed, and may have changed some of its services:"$'\n'"$answer"
-  [[ $answer != *'only updates to Labels'* ]] || complain "$on_changed_content"
+  [[ $answer != *'only updates to Labels'* ]] || complain "$(changed_content_fix)"
+  keep_digests "$answer" || true
   return 1
+}
+
+declare -A is_settled=() # the stacks that ran as deployed, and after which nothing has changed
+
+# Fails if the open stack does not run afterwards, or if a service has lost its data.
+deploy_and_wait() {
+  local status=0
+  wait_for_earlier_updates
+  if ! deploy_stack; then
+    status=1
+    read_progress || true
+  elif runs_unchanged; then
+    is_settled[$stack]=yes
+  else
+    is_settled=()
+    wait_for_stack "$short_watch" || status=1
+  fi
+  data_stayed || status=1
+  return "$status"
+}
+
+# fail SENTENCE
+fail() {
+  remark_on_images
+  if [[ $unconfirmed_images ]]; then complain "note: ${remarks[-1]}."; fi
+  die "$1"
 }
 
 refuse() {
@@ -174,10 +271,9 @@ refuse() {
 
 read_arguments() {
   local name named=''
-  only='' patience=300 prune='' chosen=()
-  declare -gA accepted=()
+  only='' patience=300 prune='' resolve_image=always chosen=()
   while (($#)); do
-    if [[ $1 == --@(timeout|allow)=* ]]; then set -- "${1%%=*}" "${1#*=}" "${@:2}"; fi
+    if [[ $1 == --@(timeout|allow|resolve-image)=* ]]; then set -- "${1%%=*}" "${1#*=}" "${@:2}"; fi
     [[ $1 != --dry-run ]] || set -- --check "${@:2}"
     case $1 in
       -h | --help) usage && exit 0 ;;
@@ -191,8 +287,13 @@ read_arguments() {
         [[ ${2-} =~ ^[1-9][0-9]{0,5}$ ]] || refuse '--timeout takes a number of seconds'
         patience=$2 && shift
         ;;
+      --resolve-image)
+        [[ ${2-} == @(always|changed|never) ]] || refuse '--resolve-image takes always, changed or never'
+        resolve_image=$2 && shift
+        ;;
       --allow)
-        [[ ${2-} == @(stale|data:?*|new:?*) ]] || refuse '--allow takes stale, data:SERVICE or new:STACK'
+        [[ ${2-} == @(stale|swarm|@(data|unpinned|down|new|network):?*) ]] ||
+          refuse '--allow takes stale, swarm, data:SERVICE, unpinned:SERVICE, down:SERVICE, new:STACK or network:NAME'
         accepted[$2]=yes && shift
         ;;
       -*) refuse "$1 is not an option" ;;
@@ -228,13 +329,39 @@ has_specs() {
   for entry in "${specs[@]}"; do find_source "${entry#*:}" || return 1; done
 }
 
+clean_up() {
+  trap '' INT TERM
+  remove_lookups
+  close_connections
+}
+
+# A later stack can break an earlier one, and some tasks fail late.
+wait_for_all() {
+  local unsettled=() failed=''
+  for stack in "${chosen[@]}"; do
+    [[ ${is_settled[$stack]-} ]] || unsettled+=("$stack")
+  done
+  for stack in "${unsettled[@]:1}"; do # The time for which a task is watched begins when it is first seen.
+    open_stack "$stack"
+    read_progress || true
+  done
+  for stack in "${unsettled[@]}"; do
+    open_stack "$stack"
+    wait_for_stack "$long_watch" && data_stayed || failed+=" $stack"
+  done
+  [[ -z $failed ]] || fail "these stacks do not run what was deployed:$failed"
+}
+
 main() {
-  local index rest failed=''
+  local index rest
   plan
   read_arguments "$@"
   find_folders
+  share_connections
+  trap clean_up EXIT
   trap 'die "interrupted. Swarm goes on with what it has got. Run deploy.sh again to finish."' INT TERM
 
+  name_manager
   if [[ $only == --wait ]]; then
     for stack in "${chosen[@]}"; do check_sources "$stack" || true; done
   else
@@ -248,21 +375,12 @@ main() {
   for index in "${!chosen[@]}"; do
     [[ $only != --wait ]] || break
     open_stack "${chosen[index]}"
-    wait_for_earlier_updates
-    if deploy_stack && wait_for_stack "$short_watch" && data_stayed; then continue; fi
+    if deploy_and_wait; then continue; fi
     rest=${chosen[*]:index+1}
-    die "the deploy of $stack failed.${rest:+ These stacks were not deployed: $rest}"
+    fail "the deploy of $stack failed.${rest:+ These stacks were not deployed: $rest}"
   done
-  # A later stack can break an earlier one, and some tasks fail late.
-  for stack in "${chosen[@]}"; do
-    open_stack "$stack"
-    read_progress || true
-  done
-  for stack in "${chosen[@]}"; do
-    open_stack "$stack"
-    wait_for_stack "$long_watch" || failed+=" $stack"
-  done
-  [[ -z $failed ]] || die "these stacks do not run what was deployed:$failed"
+  wait_for_all
+  remark_on_images
   last_line 'Every service runs what was deployed.'
 }
 

@@ -7,12 +7,21 @@
 
 problems=()
 declare -A told=()
-on_changed_content='Swarm cannot change a config or a secret. Give it a new `name:` in the stack file, and plan again.'
+declare -A is_checked=() # the chosen stacks up to the open one
+next_line=$'\n    '
 
 # problem SENTENCE FIX
 problem() {
   [[ ${told[$1]-} ]] || problems+=("- $1"$'\n'"    $2")
   told[$1]=yes
+}
+
+changed_content_fix() {
+  if [[ $is_planned ]]; then
+    say 'Swarm cannot change a config or a secret. Plan again, and give it a new `name:` if its file sets one.'
+  else
+    say 'Swarm cannot change a config or a secret. Give it a new `name:` in the stack file, and plan again.'
+  fi
 }
 
 quoted() { printf %q "$1"; }
@@ -41,13 +50,21 @@ check_object() {
   problem "The $1 $2 does not exist." "$fix"
 }
 
+is_planned_label() { [[ " ${planned_labels[*]} " == *" $1"[\ =]* ]]; }
+
+# has_label KEY[=VALUE]: some node has it.
+has_label() {
+  local label=$1 value=${1#*=}
+  [[ $1 != *=* ]] || label=${1%%=*}=${value,,}
+  [[ ${labels_in_swarm[$label]-} ]]
+}
+
 # check_label KEY[=VALUE]
 check_label() {
-  local label=$1 value=${1#*=} fix
-  [[ $1 != *=* ]] || label=${1%%=*}=${value,,}
-  [[ -z ${labels_in_swarm[$label]-} ]] || return 0
+  local fix
+  if has_label "$1"; then return 0; fi
   fix="docker node update --label-add $(quoted "$1") NODE"
-  [[ " ${planned_labels[*]} " != *" $1"[\ =]* ]] || fix=$(quoted "$(dirname -- "$0")/labels.sh")
+  if is_planned_label "$1"; then fix=$(quoted "$(dirname -- "$0")/labels.sh"); fi
   problem "No node has the label $1." "$fix"
 }
 
@@ -67,20 +84,36 @@ check_needs() {
     if [[ $kind == config && $file && -r $path && ${exists[config $name]-} == now && -z $is_edited ]] &&
       [[ -z ${is_stale[$path]-} ]] &&
       [[ $(swarm config inspect --format '{{printf "%s" .Spec.Data}}.' "$name") != "$(cat "$path" && echo .)" ]]; then
-      problem "The config $name has other content than $path." "$on_changed_content"
+      problem "The config $name has other content than $path." "$(changed_content_fix)"
     fi 2>/dev/null
     : "${exists[$kind $name]:=soon}"
   done
 }
 
+# check_labels_of SERVICE: fails if a label is missing. A global service may be meant to wait for one.
+check_labels_of() {
+  local constraint key sign value label status=0
+  while IFS= read -r constraint; do
+    split_constraint "$constraint" || continue
+    [[ $key == node.labels.* && $sign == '==' ]] || continue
+    label=${key#node.labels.}=$value
+    if has_label "$label" || is_allowed down "$1"; then continue; fi
+    if has_trait "$1" global && ! has_trait "$1" server && ! is_planned_label "$label"; then
+      remark "$1 has no task, because no node has the label $label"
+      continue
+    fi
+    check_label "$label"
+    status=1
+  done <<<"${new_constraints[$1]}"
+  return "$status"
+}
+
 check_constraints() {
-  local service constraint key sign value
+  local service
   for service in "${services[@]}"; do
-    [[ ${traits[$service]} != *' off '* ]] || continue
-    while IFS= read -r constraint; do
-      split_constraint "$constraint" || continue
-      [[ $key != node.labels.* || $sign != '==' ]] || check_label "${key#node.labels.}=$value"
-    done <<<"${new_constraints[$service]}"
+    if has_trait "$service" off; then continue; fi
+    check_labels_of "$service" || continue
+    if [[ -z $is_edited ]] && ! has_trait "$service" global; then check_room "$service"; fi
   done
 }
 
@@ -88,39 +121,85 @@ check_constraints() {
 check_paused_updates() {
   local service
   for service in "${services[@]}"; do
-    if [[ ${update_of[$service]-} == 'paused start-first' && ${traits[$service]} != *' once '* ]] &&
-      keeps_image "$service"; then
-      problem "The update of $service is paused, and the same deploy would stop the old task that still works." \
-        "docker service rollback --detach $service"
-    fi
+    [[ ${update_of[$service]-} == 'paused start-first' ]] || continue
+    if has_trait "$service" once || changes_image "$service"; then continue; fi
+    problem "The update of $service is paused, and the same deploy would stop the old task that still works." \
+      "docker service rollback --detach $service"
   done
 }
 
 # Clients before 23 have no `docker stack config`.
-check_with_client() {
-  local answer
-  [[ $(docker stack config --help 2>&1) == *--skip-interpolation* ]] || return 0
-  for stack in "${chosen[@]}"; do
-    open_stack "$stack"
-    answer=$(stack_command config 2>&1 >/dev/null) && continue
-    [[ -z $is_planned || $answer != *ports*strconv* ]] ||
-      answer+=$'\n    The variable of this port must be a number. Put any other form into an env file, and plan again.'
-    problem "Docker refuses the files of $stack:" "$answer"
-  done
+can_print_stacks() {
+  [[ ${client_help+asked} ]] || client_help=$(docker stack config --help 2>&1) || true
+  [[ $client_help == *--skip-interpolation* ]]
 }
 
-read_all() {
-  local label entry kind name
-  declare -gA address_of=() engine_label=() node_label=() labels_in_swarm=() creator=()
-  read_swarm && read_objects && read_running_services && read_data_nodes || return 1
-  inspect "${!host_name[@]}"
-  ((${#address_of[@]} == ${#host_name[@]})) || return 1
-  for label in "${!node_label[@]}"; do
-    labels_in_swarm[${label#*/}]=yes labels_in_swarm[${label#*/}${node_label[$label],,}]=yes
+# Fails if Docker refuses the files of the open stack. Otherwise it sets the images of its services.
+check_with_client() {
+  local config service
+  if ! can_print_stacks; then
+    forget_edited_images
+  elif ask config stack_command config; then
+    take_images_from_client
+  else
+    [[ -z $is_planned || $trouble != *ports*strconv* ]] ||
+      trouble+=$next_line'The variable of this port must be a number. Put any other form into an env file, and plan again.'
+    problem "Docker refuses the files of $stack:" "$trouble"
+    return 1
+  fi
+  for service in "${services[@]}"; do checked_image[$service]=${new_image[$service]}; done
+}
+
+# ---- Which Swarm is this?
+
+name_manager() {
+  ask_for_swarm_id
+  if [[ $reached_id ]]; then say "Connected to the manager $reached_manager."; fi
+}
+
+# has_labels_of_a_plan ID: labels.sh gives a node its role, its region, and a zone whose name begins with the region's.
+has_labels_of_a_plan() {
+  local region=${node_label[$1/region]-}
+  [[ ${node_label[$1/role]-} && $region && ${node_label[$1/zone]-}. == "$region".* ]]
+}
+
+is_of_another_plan() {
+  local id name zone found=''
+  local -A is_in_plan=()
+  for name in "${planned_hosts[@]}"; do is_in_plan[host=$name]=yes; done
+  for name in "${planned_zones[@]}"; do is_in_plan[zone=$name]=yes; done
+  for id in "${!host_name[@]}"; do
+    zone=zone${node_label[$id/zone]-}
+    if [[ ${is_in_plan[host=${host_name[$id]}]-}${is_in_plan[$zone]-} ]]; then return 1; fi
+    if has_labels_of_a_plan "$id"; then found=yes; fi
   done
+  [[ $found ]]
+}
+
+check_swarm() {
+  if [[ ${accepted[swarm]-} ]]; then return 0; fi
+  has_planned_id '--allow swarm' || exit 1
+  if [[ -z $swarm_id ]] && is_of_another_plan; then
+    complain "nothing was changed: the nodes of this Swarm have the labels of a plan, but none has a host name or a" \
+      "zone of this one, such as ${planned_hosts[0]-${planned_zones[0]-}}."
+    die 'Connect to the right Swarm, or add --allow swarm.'
+  fi
+  suggest_swarm_id
+}
+
+# ---- All checks
+
+# Opens every stack, so that the checks know the whole plan. Sets `networks_to_compare`.
+read_plan() {
+  local entry kind name
+  declare -gA creator=()
+  networks_to_compare=()
   for stack in "${stacks[@]}"; do
-    [[ " ${chosen[*]} " != *" $stack "* ]] || continue
     open_stack "$stack"
+    if [[ " ${chosen[*]} " == *" $stack "* ]]; then
+      networks_to_compare+=("${own_networks[@]}")
+      continue
+    fi
     for entry in "${created[@]}"; do
       IFS=$gap read -r kind name _ <<<"$entry"
       creator[$kind $name]=$stack
@@ -129,21 +208,68 @@ read_all() {
   problems=() remarks=() told=() # The stacks that are not chosen may lack their env files.
 }
 
+read_all() {
+  local label name watched=() networks=()
+  declare -gA address_of=() engine_label=() node_label=() labels_in_swarm=()
+  read_swarm || return 1
+  inspect "${!host_name[@]}"
+  ((${#address_of[@]} == ${#host_name[@]})) || return 1
+  for label in "${!node_label[@]}"; do
+    labels_in_swarm[${label#*/}]=yes labels_in_swarm[${label#*/}${node_label[$label],,}]=yes
+  done
+  read_objects || return 1
+  read_running_services || return 1
+  for name in "${!stack_of[@]}"; do
+    if [[ ${mounts_of[$name]-}${planned_stack_of[$name]-} ]]; then watched+=("$name"); fi
+    holds_ports "$name" "${ports_of[$name]-}"
+  done
+  for name in "${networks_to_compare[@]}"; do
+    if [[ ${exists[network $name]-} ]]; then networks+=("$name"); fi
+  done
+  read_networks "${networks[@]}"
+  read_tasks "${watched[@]}"
+}
+
+has_files_of_services() {
+  local entry
+  for entry in "${needed[@]}"; do
+    [[ $entry == file"$gap"* ]] || continue
+    absolute "$base" "${entry#*"$gap"}"
+    [[ -r $path ]] || return 1
+  done
+}
+
+# Compares the open stack with what runs.
+check_changes() {
+  if has_files_of_services; then check_with_client || return 0; fi
+  look_up_images
+  check_images
+  check_data
+  check_paused_updates
+  [[ -z $is_edited ]] || return 0
+  check_modes
+  check_ports
+  check_networks
+}
+
 check_all() {
   local known
+  read_plan
   read_all ||
     die 'nothing was changed, because the Swarm could not be read. Run this again where docker reaches a manager.'
+  check_swarm
+  find_leaving_services
+  if [[ -z $only ]]; then lookups+=("${old_lookups[@]}"); fi
   for stack in "${chosen[@]}"; do
     known=${#problems[@]}
+    is_checked[$stack]=yes
     check_sources "$stack" || continue
     check_variables
-    # Without its variables, it is not known where a service would have its data.
-    ((${#problems[@]} > known)) || check_data
+    # Without its variables, it is not known what a service would be.
+    ((${#problems[@]} > known)) || check_changes
     check_needs
     check_constraints
-    check_paused_updates
   done
-  ((${#problems[@]})) || check_with_client
   ((${#problems[@]})) || return 0
   complain 'nothing was changed. Fix this first:'
   printf '%s\n' "${problems[@]}" >&2

@@ -1,96 +1,185 @@
-## This part of deploy.sh compares the open stack with the running services of local_data.sh.
+## This part of deploy.sh compares the open stack with the running services that have data. local_data.sh judges them.
 # shellcheck shell=bash
 # shellcheck disable=SC2034,SC2154  # the other parts of the script share its variables
 ## [functions]
 
-# ---- Data that the deploy would leave behind
+# ---- Data that the deploy would leave behind. In these functions, SERVICE takes the place of the service RUNNING.
 
 declare -A loose_on=() # the node of each single task that has local data and no pin
 
-is_accepted() { [[ ${accepted[data:$1]-}${accepted[data:${1#"$stack"_}]-} ]]; }
-
 # risk SERVICE SENTENCE FIX
-risk() { is_accepted "$1" || problem "$2" "$3, or accept the risk with --allow data:$1"; }
+risk() { is_allowed data "$1" || problem "$2" "$3${next_line}Or accept the risk with --allow data:$1"; }
 
 place_words() { if [[ $1 == /* ]]; then say "the folder $1"; else say "the volume $1"; fi; }
 
-# check_mounts RUNNING SERVICE: SERVICE takes the place of the service RUNNING.
+# failed_for_lack_of RUNNING SOURCE: the service has never started, because this folder does not exist.
+failed_for_lack_of() {
+  [[ -z ${runs_on[$1]-}${ran_on[$1]-} && ${errors_of[$1]-} == *"does not exist: $2"[\"$'\n']* ]]
+}
+
+# check_mounts RUNNING SERVICE
 check_mounts() {
-  local target source new mounts=$'\n'${new_mounts[$2]}
+  local target source new fix mounts=$'\n'${new_mounts[$2]}
   while IFS=$gap read -r target source; do
     [[ $source && $mounts != *$'\n'"no-data$gap$target$gap"* ]] || continue
     [[ $mounts != *"$gap$target$gap$source"$'\n'* ]] || continue
-    [[ ${runs_on[$1]-}${ran_on[$1]-} || ${errors_of[$1]-} != *"does not exist: $source"[\"$'\n']* ]] || continue
+    if failed_for_lack_of "$1" "$source"; then continue; fi
+    fix="Mount $(place_words "$source") at $target, and plan again."
     if [[ $mounts == *"$gap$target$gap"?* ]]; then
       new=${mounts#*"$gap$target$gap"}
-      new="would get $(place_words "${new%%$'\n'*}") in its place"
+      new=${new%%$'\n'*}
+      [[ $source$new == */* ]] || fix="Write this under that volume in the stack's file, and plan again: name: $source"
+      new="would get $(place_words "$new") in its place"
     elif [[ $mounts == *"$gap$source"$'\n'* ]]; then
       new="would no longer have it at $target"
     else
       new='would no longer mount it'
     fi
-    risk "$2" "$1 has its data in $(place_words "$source"), and $new." 'Keep the mount'
+    [[ $1 == "$2" ]] || new="$2 $new"
+    risk "$2" "$1 has its data in $(place_words "$source"), and $new." "$fix"
   done <<<"${data_of[$1]-}"
 }
 
-# An image without variables may have been edited since the plan.
-keeps_image() {
-  if [[ ${written_image[$1]} == *'$'* || $content == *"${new_image[$1]}"[!-.@_[:alnum:]]* ]]; then
-    [[ ${new_image[$1]} == "${image_of[$1]}" ]]
+# pin_fix SERVICE: prints how to pin it to the node on which it runs, or to one on which it ran before.
+pin_fix() {
+  local id key=${1#"$stack"_} before='node.hostname == ' after=''
+  if has_trait "$1" part; then
+    printf %s "Give one node in each zone a label under [cluster.labels], here $(names_of "$homes$earlier")."
+    printf %s "${next_line}Ask for that label in \`where\` of the service, and run swarmplan plan and labels.sh again."
+    return
+  elif [[ $is_planned ]]; then
+    before="where = \"$before" after='"'
+    printf %s "Write this under [$services_table.$key] in the spec, and plan again:"
   else
-    [[ $content == *"${image_of[$1]}"[!-.@_[:alnum:]]* ]]
+    before="- $before"
+    printf %s "Add this under services.$key.deploy.placement.constraints in ${files[-1]}, and plan again:"
   fi
+  printf %s "$next_line  $before$(names_of "$homes")$after"
+  for id in $earlier; do
+    printf %s "${next_line}To go on with the data on $(names_of "$id") instead, add --allow data:$1 and write:"
+    printf %s "$next_line  $before$(names_of "$id")$after"
+  done
+}
+
+# Swarm deletes the tasks of a service that is scaled to 0, and keeps only the last few of the others.
+has_lost_history() { [[ ${errors_of[$1]-$'\n\n'} == *$'\n'*$'\n' ]]; }
+
+keeps_constraints() { [[ ${new_constraints[$2]} == "${constraints_of[$1]-}" ]]; }
+has_several_lines() { [[ $1 == *$'\n'?* ]]; }
+
+# check_unknown_home RUNNING SERVICE
+check_unknown_home() {
+  has_lost_history "$1" || return 0
+  if keeps_constraints "$1" "$2"; then
+    has_trait "$2" pinned || return 0
+    has_several_lines "$usable" || return 0
+  fi
+  risk "$2" "Swarm no longer shows where $1 has its data, and it may now start on $(names_of "$usable")." \
+    'Keep its constraints, with their labels on that node alone.'
+}
+
+# may_get_new_task RUNNING SERVICE: only Docker knows all that replaces a task, so a store is never assumed to stay.
+may_get_new_task() {
+  if [[ $1 != "$2" ]] || has_trait "$2" store || has_trait "$2" pinned; then return 0; fi
+  if changes_mode "$2" || changes_image "$2"; then return 0; fi
+  ! keeps_constraints "$1" "$2"
+}
+
+# check_pin RUNNING SERVICE: the single task may also run on nodes that lack its data.
+check_pin() {
+  local risk_words="It is not pinned, so a new task may start empty on $(names_of "$empty_now")."
+  [[ -z $earlier ]] || risk_words='It is not pinned, so a new task may start on any node.'
+  if is_allowed data "$2"; then return 0; fi
+  loose_on[$2]=${homes%%$'\n'*}
+  if is_allowed unpinned "$2"; then return 0; fi
+  if may_get_new_task "$1" "$2"; then
+    problem "$(data_sentence "$1") $risk_words" \
+      "$(pin_fix "$2")${next_line}A pin to its present node restarts nothing. Or accept the risk with --allow unpinned:$2"
+    return
+  fi
+  complain "note: $(data_sentence "$1") $risk_words"
+  [[ -z $earlier ]] || remark "$2 is not pinned, and may have data on $(names_of "$earlier$homes")"
 }
 
 # check_nodes RUNNING SERVICE
 check_nodes() {
-  local home homes=${runs_on[$1]-${ran_on[$1]-}} others has_data
-  [[ $'\n'${new_mounts[$2]} == *$'\n'local* && ${traits[$2]} != *' off '* ]] || return 0
-  find_nodes "${new_constraints[$2]}"
-  # Swarm deletes the tasks of a service that is scaled to 0, and keeps only the last few of the others.
-  if [[ -z $homes && ${errors_of[$1]-$'\n\n'} == *$'\n'*$'\n' ]] &&
-    [[ ${new_constraints[$2]} != "${constraints_of[$1]-}" ||
-      (${traits[$2]} == *' pinned '* && $usable == *$'\n'?*) ]]; then
-    risk "$2" "Swarm no longer shows where $1 has its data, and it may now start on $(names_of "$usable")." \
-      'Keep its constraints, with their labels on that node alone'
+  local homes left_behind empty empty_now earlier consequence
+  if has_trait "$2" off; then return 0; fi
+  judge_placement "$1" "${new_constraints[$2]}"
+  find_earlier_homes "$1"
+  if [[ -z $homes ]]; then
+    check_unknown_home "$1" "$2"
+  elif [[ $left_behind ]]; then
+    consequence="It could no longer run on $(names_of "$left_behind")"
+    consequence+=${empty_now:+, and would start without that data on $(names_of "$empty_now")}
+    risk "$2" "$(data_sentence "$1") $consequence." \
+      "Replace the constraint that excludes that node, and plan again: node.hostname == $(names_of "${left_behind%%$'\n'*}")"
+  elif [[ $empty_now && ${replicas_of[$1]} == 1 ]] && ! has_trait "$2" once; then
+    check_pin "$1" "$2"
   fi
-  for home in $homes; do
-    others=${usable/$home$'\n'/} has_data="$1 has its data on $(names_of "$home")"
-    if [[ ${ran_on[$1]-$home} != "$home" && ${replicas_of[$1]} == 1 ]]; then
-      has_data="$1 ran on $(names_of "${ran_on[$1]}") before, which may have older data."
-      has_data+=" It now writes on $(names_of "$home")"
-    fi
-    if ! has_line "$fitting" "$home"; then
-      others=${others:+ It would start without that data on $(names_of "$others").}
-      risk "$2" "$has_data, where it could no longer run.$others" 'Keep its constraints and labels'
-    elif [[ -z $others || ${replicas_of[$1]} != 1 || ${traits[$2]} == *' once '* ]]; then
-      continue
-    elif [[ $1 != "$2" || ${traits[$2]} == *' pinned '* || ${new_constraints[$2]} != "${constraints_of[$1]-}" ]] ||
-      ! keeps_image "$2"; then
-      risk "$2" "$has_data, and a new task may start empty on $(names_of "$others")." 'Pin it to that node alone'
-    elif ! is_accepted "$2"; then
-      loose_on[$2]=$home
-      complain "note: $has_data, and is not pinned. If this deploy changes it, it may start empty on another node."
-    fi
-  done
 }
 
-# check_successor RUNNING: a service that the stack no longer has may go on under another name.
+# postgres_major IMAGE: sets `major` as planner/input/stackfile/data_folder.cpp does, or to nothing.
+postgres_major() {
+  local tag=${1%@*} marked='.*pg([0-9]+)' leading='^([0-9]+)'
+  tag=${tag##*/} major=''
+  [[ $tag == *:* ]] || return 0
+  tag=${tag#*:}
+  [[ $tag =~ $marked || $tag =~ $leading ]] || return 0
+  if [[ ${BASH_REMATCH[1]} == @([89]|[12][0-9]|30) ]]; then major=${BASH_REMATCH[1]}; fi
+}
+
+is_usual_pgdata() { [[ -z $1 || ${1%/} == /var/lib/postgresql/@(data|+([0-9])/docker) ]]; }
+
+# check_postgres RUNNING SERVICE: a database that does not run may have been upgraded by hand.
+check_postgres() {
+  local major old_major old_folder=${pgdata_of[$1]-}
+  [[ ${runs_on[$1]-} && ${mounts_of[$1]-} ]] || return 0
+  postgres_major "${exact_image_of[$1]-${image_of[$1]}}"
+  old_major=$major
+  postgres_major "${new_image[$2]}"
+  if [[ $old_major && $major && $major != "$old_major" ]] && has_trait "$2" postgres; then
+    risk "$2" "$1 has the data of PostgreSQL $old_major, which PostgreSQL $major cannot open." \
+      "Keep the image ${image_of[$1]} until you have moved the data with pg_dump or pg_upgrade."
+  fi
+  [[ ${written_pgdata[$2]+given} ]] || return 0
+  expand "${written_pgdata[$2]}" || return 0
+  if [[ ${text%/} == "${old_folder%/}" ]]; then return 0; fi
+  if is_usual_pgdata "$text" && is_usual_pgdata "$old_folder"; then return 0; fi
+  if is_usual_pgdata "$old_folder"; then
+    risk "$2" "$1 has its data in the default folder, and would start empty in $text." 'Remove PGDATA, and plan again.'
+  else
+    risk "$2" "$1 has its data in $old_folder, and would start empty in another folder." \
+      "Set this variable, and plan again: PGDATA=$old_folder"
+  fi
+}
+
+# is_removed_in_time RUNNING: Docker removes the old services of a stack before it creates the new ones.
+is_removed_in_time() { [[ $prune && ${is_checked[${stack_of[$1]}]-} ]]; }
+
+# check_second_writer RUNNING SERVICE SOURCE: once RUNNING is removed, Swarm no longer shows where its data is.
+check_second_writer() {
+  local fix="Fix any other problem of it first. Then remove the old service, which keeps its data:${next_line}docker service rm $1"
+  if is_removed_in_time "$1"; then return 0; fi
+  [[ -z ${is_checked[${stack_of[$1]}]-} ]] || fix='Add --prune, which removes the old service first.'
+  risk "$2" "If the new $2 takes over from $1, they would both write to $(place_words "$3")." "$fix"
+}
+
+# check_successor RUNNING SERVICE: a service that leaves the plan may go on as a new one, also in another stack.
 check_successor() {
-  local service target source
+  local target source mounts=$'\n'${new_mounts[$2]}
   while IFS=$gap read -r target source; do
-    for service in "${services[@]}"; do
-      [[ $source && -z ${stack_of[$service]-} ]] || continue
-      if [[ ${new_mounts[$service]} == *@(local|shared)"$gap$target$gap$source"$'\n'* ]]; then
-        check_nodes "$1" "$service"
-        [[ $prune ]] ||
-          risk "$service" "$1 and the new $service would both write to $(place_words "$source")." 'Add --prune'
-      elif [[ ${new_mounts[$service]} == *"$gap$target$gap"* &&
-        ${new_image[$service]%:*} == "${image_of[$1]%:*}" ]]; then
-        check_mounts "$1" "$service"
-      fi
-    done
-  done <<<"${mounts_of[$1]-}"
+    [[ $source ]] || continue
+    if [[ $mounts != *$'\n'@(local|zone|region|shared)"$gap$target$gap$source"$'\n'* ]]; then
+      [[ $mounts == *$'\n'@(local|zone|region|shared)"$gap$target$gap"* ]] || continue
+      has_line "${data_of[$1]-}" "$target$gap$source" || continue
+      has_same_repository "${new_image[$2]}" "${image_of[$1]}" || continue
+      check_mounts "$1" "$2"
+    fi
+    check_postgres "$1" "$2"
+    if [[ ${data_of[$1]-} && $mounts == *$'\n'@(local|zone|region)"$gap"* ]]; then check_nodes "$1" "$2"; fi
+    check_second_writer "$1" "$2" "$source"
+  done <<<"${mounts_of[$1]}"
 }
 
 # is_like STACK: most services of the smaller stack are in both, and one has the same volume or folder.
@@ -109,7 +198,6 @@ is_like() {
 
 check_new_stack() {
   local other
-  [[ -z ${accepted[new:$stack]-} ]] || return 0
   for other in "${!services_in[@]}"; do
     if [[ " ${stacks[*]} " == *" $other "* ]] || ! is_like "$other"; then continue; fi
     problem "The stack $stack is new, but $other runs with the same services and volumes." \
@@ -117,32 +205,60 @@ check_new_stack() {
   done
 }
 
-check_data() {
-  local running
-  [[ ${services_in[$stack]-} ]] || check_new_stack
-  for running in ${services_in[$stack]-}; do
-    if [[ $is_edited && ${data_of[$running]-} ]]; then
-      risk "$running" "$running has local data, and its stack file has changed since the plan." 'Plan again'
-    elif [[ -z ${traits[$running]-} ]]; then
-      [[ $prune ]] || complain "note: the plan does not have $running. It keeps running, unless you add --prune."
-      check_successor "$running"
-    elif [[ ${data_of[$running]-} ]]; then
-      check_mounts "$running" "$running"
-      check_nodes "$running" "$running"
-    fi
+# Sets `leaving` to the services with data that run in a stack of the plan, although the plan does not have them.
+find_leaving_services() {
+  local name running
+  leaving=()
+  for name in "${stacks[@]}"; do
+    for running in ${services_in[$name]-}; do
+      if [[ ${mounts_of[$running]-} && -z ${planned_stack_of[$running]-} ]]; then leaving+=("$running"); fi
+    done
   done
 }
 
-# Fails if the deploy has moved a task without a pin.
+check_data() {
+  local running service
+  if [[ -z ${services_in[$stack]-} ]]; then
+    if [[ ${accepted[new:$stack]-} ]]; then return 0; fi
+    check_new_stack
+  fi
+  for running in ${services_in[$stack]-}; do
+    if [[ $is_edited && ${data_of[$running]-} ]]; then
+      risk "$running" "$running has local data, and its stack file has changed since the plan." 'Run swarmplan plan again.'
+    elif [[ ${traits[$running]-} ]]; then
+      check_postgres "$running" "$running"
+      [[ ${data_of[$running]-} ]] || continue
+      check_mounts "$running" "$running"
+      check_nodes "$running" "$running"
+    elif [[ -z $prune ]]; then
+      complain "note: the plan does not have $running. It keeps running, unless you add --prune."
+    fi
+  done
+  for service in "${services[@]}"; do
+    if is_running "$service"; then continue; fi
+    for running in "${leaving[@]}"; do check_successor "$running" "$service"; done
+  done
+}
+
+# Fails if the deploy has moved a task without a pin, unless the user has accepted that. It follows `read_progress`.
 data_stayed() {
-  local service home status=0
+  local service home place home_place status=0
   for service in "${services[@]}"; do
     home=${loose_on[$service]-}
-    [[ $home && ${node_of[$service]-$home} != "$home" ]] || continue
+    [[ $home && ${node_of[$service]-} ]] || continue
+    find_place "$service" "$home"
+    home_place=$place
+    find_place "$service" "${node_of[$service]}"
+    [[ $place != "$home_place" ]] || continue
+    loose_on[$service]=''
     complain "$service now runs on $(names_of "${node_of[$service]}")," \
-      "but its data is on $(names_of "$home"). Move it back:"
+      "without the data that it had on $(names_of "$home"). This moves it back:"
     say "    docker service update --constraint-add node.id==$home $service" >&2
-    status=1
+    if is_allowed unpinned "$service"; then
+      remark "$service has moved away from its data on $(names_of "$home")"
+    else
+      status=1
+    fi
   done
   return "$status"
 }

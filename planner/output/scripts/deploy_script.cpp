@@ -4,16 +4,17 @@
 
 #include "embedded/deploy.sh.hpp"
 #include "embedded/deploy_checks.sh.hpp"
+#include "embedded/deploy_conflicts.sh.hpp"
 #include "embedded/deploy_data.sh.hpp"
 #include "embedded/deploy_env_files.sh.hpp"
+#include "embedded/deploy_images.sh.hpp"
 #include "embedded/deploy_sources.sh.hpp"
 #include "embedded/deploy_variables.sh.hpp"
 #include "embedded/deploy_wait.sh.hpp"
-#include "embedded/local_data.sh.hpp"
-#include "embedded/remote.sh.hpp"
-#include "embedded/swarm_nodes.sh.hpp"
 #include "planner/output/deployment/service_files.hpp"
-#include "planner/output/scripts/label_groups.hpp"
+#include "planner/output/scripts/connection.hpp"
+#include "planner/output/scripts/data_guard.hpp"
+#include "planner/output/scripts/machine_lines.hpp"
 
 namespace planner::scripts {
 namespace {
@@ -42,18 +43,24 @@ Shell service_lines(const deployment::RecordedService& service) {
   Shell lines("      has_service {} {}", service.key, service.image);
   for (const std::string& word : service.role) lines += Shell(" {}", word);
   lines += "\n";
+  lines += Shell("        runs_as {} {} {}\n", service.mode, service.replicas, service.max_per_node);
+  for (const deployment::RecordedPorts& ports : service.ports)
+    lines += Shell("        has_ports {} {} {} {}\n", ports.first, ports.count, ports.protocol, ports.mode);
+  if (service.pgdata) lines += Shell("        has_pgdata {}\n", *service.pgdata);
   for (const std::string& constraint : service.constraints) lines += Shell("        has_constraint {}\n", constraint);
   for (const deployment::RecordedMount& mount : service.mounts) {
-    lines += mount.short_form.empty() ? Shell("        has_mount {} {} {}", mount.reach, mount.target, mount.source)
-                                      : Shell("        has_short_mount {} {}", mount.reach, mount.short_form);
+    const std::string reach = mount.is_shared_by_driver ? "by-driver" : mount.reach;
+    lines += mount.short_form.empty() ? Shell("        has_mount {} {} {}", reach, mount.target, mount.source)
+                                      : Shell("        has_short_mount {} {}", reach, mount.short_form);
     lines += mount.subpath.empty() ? Shell("\n") : Shell(" {}\n", mount.subpath);
   }
   return lines;
 }
 
 Shell stack_lines(const RecordedStack& stack) {
-  Shell lines("      {} {} {}\n", stack.as_written ? "own_files" : "planned_file", stack.checksum,
-              Shell::join(stack.files, " "));
+  Shell lines = stack.as_written
+                    ? Shell("      own_files {} {}\n", stack.checksum, Shell::join(stack.files, " "))
+                    : Shell("      planned_file {} {} {}\n", stack.checksum, stack.files.front(), stack.services_table);
   lines += env_file_lines(stack);
   lines += line_of_names("reads_variables", stack.variables.read);
   lines += line_of_names("needs_variables", stack.variables.required);
@@ -64,6 +71,8 @@ Shell stack_lines(const RecordedStack& stack) {
   for (const deployment::RecordedObject& object : stack.objects) {
     lines += Shell("      {} {} {}", object.is_created ? "creates" : "needs", object.kind, object.name);
     lines += object.file.empty() ? Shell("\n") : Shell(" {}\n", object.file);
+    if (!object.settings.empty())
+      lines += Shell("      network_has {} {}\n", object.name, Shell::join(object.settings, " "));
   }
   for (const auto& [key, name] : stack.volumes) lines += Shell("      has_volume {} {}\n", key, name);
   for (const deployment::RecordedService& service : stack.services) lines += service_lines(service);
@@ -110,6 +119,16 @@ Shell function_of_stacks(const Shell& name, const deployment::DeployRecord& reco
   return cases.empty() ? name + "() { :; }\n\n" : name + "() {\n  case $1 in\n" + cases + "  esac\n}\n\n";
 }
 
+/// The script tells by these names whether it has reached the Swarm of another plan.
+void append_hosts_and_zones(Shell& plan, const model::Topology& topology) {
+  std::vector<std::string> hosts, zones;
+  for (const model::Node& node : topology.nodes) hosts.push_back(node.id);
+  for (const model::Place& place : topology.places)
+    if (place.level == model::Level::zone) zones.push_back(place.id);
+  append_machine_lines(plan, "hosts_are", hosts);
+  append_machine_lines(plan, "zones_are", zones);
+}
+
 Shell plan_of_deploy(const rules::Facts& facts, const deployment::DeployRecord& record) {
   std::vector<std::string> names, specs;
   for (const RecordedStack& stack : record.stacks) names.push_back(stack.name);
@@ -118,7 +137,8 @@ Shell plan_of_deploy(const rules::Facts& facts, const deployment::DeployRecord& 
   plan += Shell("  spec_from_here={}\n  specs=({})\n", facts.spec_from_plan, Shell::join(specs, " "));
   plan += Shell("  variables_at={}\n", record.variables_at_deploy ? "deploy" : "plan");
   plan += Shell("  planned_labels=({})\n", Shell::join(record.labels, " "));
-  plan += shared_paths_line(facts.cluster);
+  plan += data_guard_plan(facts.cluster);
+  append_hosts_and_zones(plan, facts.cluster.topology);
   plan += Shell("  network_options={}\n",
                 facts.stack.mtu ? fmt::format("--opt com.docker.network.driver.mtu={} ", *facts.stack.mtu) : "");
   plan += Shell("  with_login={}\n", deployment::login_option(facts.stack).empty() ? "" : "yes");
@@ -134,14 +154,16 @@ Shell emit_deploy_script(const report::Report& report, const deployment::DeployR
       "#!/usr/bin/env bash\n# Deploys the stacks of the Swarm " + shell_comment(report.facts.cluster.name) + ".\n";
   script += embedded::deploy_sh::head;
   script += plan_of_deploy(report.facts, record);
-  script += embedded::remote_sh::messages;
+  script += connection_functions();
+  script += swarm_id_functions(report.facts.cluster.swarm_id);
   script += embedded::deploy_sh::words;
   script += embedded::deploy_variables_sh::functions;
   script += embedded::deploy_env_files_sh::functions;
   script += embedded::deploy_sources_sh::functions;
-  script += embedded::swarm_nodes_sh::functions;
-  script += embedded::local_data_sh::functions;
+  script += data_guard_functions();
   script += embedded::deploy_checks_sh::functions;
+  script += embedded::deploy_images_sh::functions;
+  script += embedded::deploy_conflicts_sh::functions;
   script += embedded::deploy_data_sh::functions;
   script += embedded::deploy_wait_sh::functions;
   script += embedded::deploy_sh::main;

@@ -10,7 +10,11 @@
 # stack is deployed after the shorter time.
 short_watch=10 long_watch=30
 most_failures=10 # for each replica; then the script does not wait for the timeout
-declare -A first_seen=() failure_seen=() failures=() was_running=()
+stuck_after=10   # seconds for which a task may stay pending although a node for it takes tasks
+tasks_replaced=0 # by the rolling updates that were seen
+declare -A first_seen=() failure_seen=() failures=() was_running=() is_left_down=() has_node_since=()
+declare -A stack_of=() # It stays empty with --wait.
+declare -A is_old=() settings_before=() # the tasks and the services of a stack before its deploy
 
 # A task has the same values here as its service, unless it is from before the update.
 version_template='{{.ForceUpdate}}{{with .ContainerSpec}}{{.Image}}{{json .Command}}{{json .Args}}{{json .Env}}'
@@ -22,7 +26,8 @@ service_template+='{{with .Spec.Mode.Replicated}}{{.Replicas}}{{end}}'
 service_template+='{{with .Spec.Mode.ReplicatedJob}}{{.TotalCompletions}}{{end}}|'
 service_template+='{{with .Spec.UpdateConfig}}{{printf "%.0f|%.0f" .Monitor.Seconds .Delay.Seconds}}{{else}}0|0{{end}}|'
 service_template+='{{with .UpdateStatus}}{{.State}}|{{.Message}}{{else}}|{{end}}|{{if .JobStatus}}job{{end}}'
-service_template+='{{json .Spec.TaskTemplate.RestartPolicy}}'
+service_template+='{{json .Spec.TaskTemplate.RestartPolicy}}|{{json .Spec.Mode}}{{json .Spec.TaskTemplate}}'
+service_template+='{{json .Spec.EndpointSpec}}'
 
 task_template='{{.CreatedAt.UnixNano}}|{{.ID}}|{{.ServiceID}}|{{.Slot}}|{{.NodeID}}|{{.UpdatedAt.Unix}}|'
 task_template+="{{with .Spec}}$version_template{{end}}{{with .JobIteration}}{{.Index}}{{end}}|"
@@ -32,7 +37,8 @@ task_template+='{{.DesiredState}}|{{.Status.State}}|{{printf "%q" .Status.Err}}'
 note_task() {
   local id=$2 name=${name_of_id[$3]-} slot=$3/$4 node=$5 since=$6 desired=$8 state=$9 error=${10:1:-1} age=0
   [[ $name && $desired != remove ]] || return 0
-  [[ $4 != 0 ]] || slot=$3/$node
+  [[ ${wanted[$name]} ]] || slot=$3/$node # A global service has no slots.
+  task_ids+=("$id")
   local newer=${slot_seen[$slot]-} is_current=''
   slot_seen[$slot]=yes error=${error//\\\"/\"}
   [[ $7 != "${version[$name]}" ]] || is_current=yes
@@ -51,7 +57,10 @@ note_task() {
     : "${own_error[$name]:=$error}"
     [[ ${failure_seen[$id]-} ]] || add_one failures
     failure_seen[$id]=yes
-    [[ $newer ]] || ! gives_up "$name" "$state" "$desired" || add_one abandoned
+    if [[ -z $newer ]] && gives_up "$name" "$state" "$desired"; then
+      add_one abandoned
+      if [[ ${is_old[$id]-} ]]; then add_one abandoned_before; fi
+    fi
   elif [[ $desired == shutdown || $state == @(shutdown|orphaned) ]]; then
     return 0
   elif [[ -z $is_current ]]; then
@@ -60,12 +69,15 @@ note_task() {
     add_one running
     # Both times come from the clock of the managers.
     ((since >= ${changed_at[$name]})) || age=$((${changed_at[$name]} - since))
+    if [[ -z ${first_seen[$id]-} && ${update[$name]} == updating ]]; then tasks_replaced=$((tasks_replaced + 1)); fi
     : "${first_seen[$id]:=$((SECONDS - age))}"
     age=$((SECONDS - ${first_seen[$id]})) node_of[$name]=$node
     ((age > ${youngest[$name]-$age})) || youngest[$name]=$age
   elif [[ $desired != ready ]] || ! is_periodic "$name"; then
     add_one starting
     hindrance[$name]="a task is ${state/ready/starting}${error:+: $error}"
+    # Swarm no longer tries to place a pending task once its service has been updated.
+    if [[ $state == pending && (${is_old[$id]-} || $since -lt ${changed_at[$name]}) ]]; then forgotten[$name]=$error; fi
   fi
 }
 
@@ -103,7 +115,9 @@ read_progress() {
   declare -gA name_of_id=() changed_at=() version=() wanted=() monitor=() delay=() update=() message=() policy=()
   declare -gA running=() finished=() starting=() outdated=() abandoned=() youngest=() node_of=()
   declare -gA slot_seen=() slot_ended=() last_error=() own_error=() hindrance=()
+  declare -gA settings=() abandoned_before=() forgotten=()
   local ids list name field
+  task_ids=()
   ask ids swarm service ls --quiet --filter "label=com.docker.stack.namespace=$stack" || return 1
   [[ $ids ]] || return 0
   # shellcheck disable=SC2086  # each id is a word
@@ -112,7 +126,7 @@ read_progress() {
     name=${field[1]}
     name_of_id[${field[0]}]=$name changed_at[$name]=${field[2]} version[$name]=${field[3]} wanted[$name]=${field[4]}
     monitor[$name]=${field[5]} delay[$name]=${field[6]} update[$name]=${field[7]} message[$name]=${field[8]}
-    policy[$name]=${field[9]}
+    policy[$name]=${field[9]} settings[$name]=${field[10]-}
   done <<<"$list"
   ask ids swarm service ps --quiet --no-trunc --no-resolve "${!name_of_id[@]}" || return 1
   [[ $ids ]] || return 0
@@ -138,9 +152,30 @@ ask() {
   return "$status"
 }
 
-# judge_service NAME LONGEST-WATCH: sets `why`, and `state` to ready, watched, waiting, looping or failed.
+# has_node_again SERVICE: its pending task waits only for a node that meets its constraints, and one takes tasks now.
+has_node_again() {
+  local other_causes='insufficient|max replicas|host-mode|platform|plugin|volume'
+  [[ ${forgotten[$1]-} == 'no suitable node'* && ! ${forgotten[$1]} =~ $other_causes ]] || return 1
+  declare -gA address_of=() engine_label=() node_label=()
+  read_swarm 2>/dev/null || return 1
+  inspect "${!host_name[@]}" 2>/dev/null
+  find_nodes "${new_constraints[$1]-}"
+  [[ $usable ]]
+}
+
+is_stuck() {
+  if [[ $is_edited ]] || ! has_node_again "$1"; then
+    has_node_since[$1]=''
+    return 1
+  fi
+  : "${has_node_since[$1]:=$SECONDS}"
+  ((SECONDS - ${has_node_since[$1]} >= stuck_after))
+}
+
+# judge_service NAME LONGEST-WATCH: sets `state` to ready, watched, waiting, looping or failed. `why` has the reason, and
+# `advice` a line to print if the deploy fails.
 judge_service() {
-  state=failed why='it does not exist'
+  state=failed why='it does not exist' advice=''
   [[ ${version[$1]-} ]] || return 0
   local up=${running[$1]-0} ended=${finished[$1]-0} lost=${abandoned[$1]-0} age=${youngest[$1]-0} watch=${monitor[$1]}
   local open=$((${starting[$1]-0} + ${outdated[$1]-0})) reason=${last_error[$1]-${message[$1]}}
@@ -156,9 +191,16 @@ judge_service() {
   elif ((ended > 0 && ended >= all && open == 0)); then
     state=ready why='it has finished' # Swarm pauses an update even if the task ends well.
   elif [[ ${update[$1]} == paused ]]; then
-    why="its update is paused: $reason"
+    why="its update is paused: $reason" advice="docker service rollback --detach $1"
   elif ((lost > 0 && up + ended < all)); then
     why="its restart policy allows no further attempt: ${own_error[$1]}"
+    if ((lost == ${abandoned_before[$1]-0})); then
+      why="it failed earlier, and this deploy has not run it again, because it has not changed: ${own_error[$1]}"
+    fi
+    advice="$(forced_update "$1")  # runs it again"
+  elif is_stuck "$1"; then
+    why="its task stays pending although $(names_of "$usable") can take it, because the service was updated meanwhile"
+    advice="$(forced_update "$1")  # starts a new task"
   elif ((all == 0)) && [[ -z ${wanted[$1]} ]]; then
     why='it has no task, because no active node meets its constraints'
     [[ ${traits[$1]-} == *' server '* ]] || state=ready
@@ -166,9 +208,11 @@ judge_service() {
     state=waiting reason=${own_error[$1]-${hindrance[$1]-}}
     [[ ${hindrance[$1]-} != *:* ]] || reason=${hindrance[$1]}
     why="$((up + ended)) of $all tasks are ready${reason:+; $reason}"
+    if [[ ${forgotten[$1]+pending} ]]; then advice="$(forced_update "$1")  # when a node can take its task"; fi
     ((${failures[$1]-0} < most_failures * all || all == 0)) || state=looping
   elif ((up > 0)) && [[ ${policy[$1]} == job* || ${traits[$1]-} == *' once '* ]]; then
     state=waiting why="it has not finished${own_error[$1]:+; ${own_error[$1]}}"
+    [[ ${policy[$1]} == job* ]] || advice='If it is meant to keep running, add swarmplan.optional=false to its deploy.labels.'
   elif [[ ${update[$1]} == updating ]]; then
     state=watched why='Swarm monitors its update'
     ((up > 0 && age < ${monitor[$1]} + ${delay[$1]} + long_watch)) || state=waiting
@@ -188,10 +232,15 @@ show() {
 
 # judge_stack LONGEST-WATCH: sets `outcome` to the state that decides, and `complaints`. Progress moves the deadline.
 judge_stack() {
-  local name state why states=' ready ' progress=0 pause=0 names=("${services[@]}")
+  local name state why advice states=' ready ' progress=$tasks_replaced pause=0 names=("${services[@]}")
   complaints=''
   [[ -z $is_edited ]] || ((${#version[@]} == 0)) || names=("${!version[@]}")
   for name in "${names[@]}"; do
+    if [[ ${is_left_down[$name]-} ]]; then continue; fi
+    if [[ $only == --wait ]] && is_allowed down "$name"; then
+      remark "$name is not confirmed"
+      continue
+    fi
     judge_service "$name" "$1"
     states+="$state " progress=$((progress + ${running[$name]-0} + ${finished[$name]-0}))
     if [[ ${update[$name]-} == updating ]] && ((${delay[$name]} > pause && ${starting[$name]-0} == 0)); then
@@ -200,11 +249,7 @@ judge_stack() {
     [[ $state == failed ]] || show "$name" "$why"
     [[ $state != @(ready|watched) ]] || continue
     complaints+="- $name: $why"$'\n'"    docker service logs --tail 50 $name"$'\n'
-    [[ $why != 'its update is paused'* ]] || complaints+="    docker service rollback --detach $name"$'\n'
-    [[ $why != 'its restart policy'* ]] ||
-      complaints+="    docker service update --force --detach $name  # runs it again"$'\n'
-    [[ $why != 'it has not finished' || ${policy[$name]} == job* ]] ||
-      complaints+=$'  If it is meant to keep running, add swarmplan.optional=false to its deploy.labels.\n'
+    complaints+=${advice:+    $advice$'\n'}
   done
   ((progress <= most_progress)) || most_progress=$progress deadline=$((SECONDS + pause + patience))
   for outcome in failed waiting looping watched ready; do
@@ -240,9 +285,23 @@ wait_for_stack() {
   return 1
 }
 
+# The deploy has changed no service of the stack, and all of them have run for long enough.
+runs_unchanged() {
+  local name outcome complaints most_progress=0 deadline=$((SECONDS + patience))
+  read_progress || return 1
+  for name in "${!settings[@]}"; do
+    [[ ${settings[$name]} && ${settings[$name]} == "${settings_before[$name]-}" ]] || return 1
+  done
+  ((${#settings[@]} == ${#settings_before[@]})) || return 1
+  read_stack_files 2>/dev/null || true
+  judge_stack "$long_watch"
+  [[ $outcome == ready ]]
+}
+
 # A deploy during an update makes Swarm forget what to roll back to. An update that is stuck may be replaced.
 wait_for_earlier_updates() {
-  local name busy deadline=$((SECONDS + patience))
+  local name id busy deadline=$((SECONDS + patience))
+  local -A first_seen=() # The age of a task is known only after the deploy.
   while ((SECONDS < deadline)) && read_progress; do
     busy=''
     for name in "${!update[@]}"; do
@@ -254,4 +313,7 @@ wait_for_earlier_updates() {
     sleep 1
   done
   for name in "${services[@]}"; do failures[$name]=0 was_running[$name]=${running[$name]-}; done
+  for id in "${task_ids[@]}"; do is_old[$id]=yes; done
+  settings_before=()
+  for name in "${!settings[@]}"; do settings_before[$name]=${settings[$name]}; done
 }

@@ -415,6 +415,8 @@ find_ways() {
   for name; do [[ -z ${listed_address[$name]+listed} ]] || in_files+=("$name"); done
   refuse_shared way_of "${in_files[@]}"
   add_ssh_options
+  # Only a new connection shows that the new rules of a firewall let ssh in.
+  [[ $self == firewall.sh || ${SWARMPLAN_ON-} ]] || share_connections
   ((${#wrong[@]})) || while IFS='=' read -r name address; do way_of[$name]=$address; done < <(not_public "${doubtful[@]}")
 }
 

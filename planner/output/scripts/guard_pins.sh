@@ -5,8 +5,6 @@
 
 # ---- Labels that pin a service to its data
 
-declare -A accepted=() # the values of --allow
-
 # Sets `coming` to the new labels of each node, and `touched` to the keys of those that change a value or repeat one.
 find_touched_labels() {
   local index set label own
@@ -24,27 +22,32 @@ find_touched_labels() {
   done
 }
 
+# is_pinned_by_label SERVICE: it follows `judge_placement`. To be on the only worker is not a pin.
+is_pinned_by_label() {
+  local pins=${constraints_of[$1]-}
+  [[ ${replicas_of[$1]} == 1 && -z $empty_now && ${pins//node.labels.role/} == *node.labels.* ]]
+}
+
 # Prints a line for each service that is in danger. It runs in a subshell, because it gives the nodes their new labels.
 endangered_pins() (
-  declare -A before=() pinned=()
-  for name in "${!runs_on[@]}"; do
-    [[ ${replicas_of[$name]} == 1 && -z ${accepted[data:$name]-}${accepted[data:${name#"${stack_of[$name]}"_}]-} ]] ||
-      continue
-    find_nodes "${constraints_of[$name]-}"
-    before[$name]=$fitting
-    # To be on the only worker is not a pin.
-    pins=${constraints_of[$name]-}
-    [[ ${usable/"${runs_on[$name]}"/} || ${pins//node.labels.role/} != *node.labels.* ]] || pinned[$name]=yes
+  declare -A fitted=() was_pinned=()
+  for name in "${!data_of[@]}"; do
+    if is_allowed data "$name"; then continue; fi
+    judge_placement "$name" "${constraints_of[$name]-}"
+    if [[ $homes && -z $left_behind ]]; then fitted[$name]=$fitting; fi
+    if is_pinned_by_label "$name"; then was_pinned[$name]=yes; fi
   done
   for label in "${!coming[@]}"; do node_label["$label"]=${coming[$label]}; done
-  for name in "${!before[@]}"; do
-    home=${runs_on[$name]%%$'\n'*} gained=''
-    find_nodes "${constraints_of[$name]-}"
-    for id in $fitting; do has_line "${before[$name]}" "$id" || gained+=" $id"; done
-    if ! has_line "$fitting" "$home"; then
-      say "$name has its data on $(names_of "$home"), and the new labels would make Swarm take it off that node."
-    elif [[ $gained && ${pinned[$name]-} ]]; then
-      say "$name has its data on $(names_of "$home"). With the new labels it may start empty on $(names_of "$gained")."
+  for name in "${!fitted[@]}"; do
+    judge_placement "$name" "${constraints_of[$name]-}"
+    gained=''
+    for id in $empty; do
+      has_line "${fitted[$name]}" "$id" || gained+=" $id"
+    done
+    if [[ $left_behind ]]; then
+      say "$name has its data on $(names_of "$left_behind"), and the new labels would make Swarm take it off that node."
+    elif [[ $gained && ${was_pinned[$name]-} ]]; then
+      say "$name has its data on $(names_of "$homes"). With the new labels it may start empty on $(names_of "$gained")."
     else
       continue
     fi
@@ -52,12 +55,14 @@ endangered_pins() (
   done
 )
 
+read_local_data() { read_running_services && read_tasks "${!data_of[@]}"; }
+
 guard_pins() {
   local -A touched=() coming=()
   local key value dangers
   find_touched_labels
   ((${#coming[@]})) || return 0
-  if ! { read_running_services && read_data_nodes; } 2>/dev/null; then
+  if ! read_local_data 2>/dev/null; then
     ((${#touched[@]})) || return 0
     # A socket proxy may allow only the calls for nodes, which are enough for the labels of places.
     complain 'docker service ls, inspect or ps failed,' \

@@ -4,10 +4,10 @@
 
 #include "embedded/guard_pins.sh.hpp"
 #include "embedded/label_nodes.sh.hpp"
-#include "embedded/local_data.sh.hpp"
-#include "embedded/swarm_nodes.sh.hpp"
 #include "planner/base/model/node_labels.hpp"
 #include "planner/output/languages/languages.hpp"
+#include "planner/output/scripts/connection.hpp"
+#include "planner/output/scripts/data_guard.hpp"
 
 namespace planner::scripts {
 namespace {
@@ -82,22 +82,17 @@ std::vector<LabelGroup> group_by_labels(const model::Topology& topology) {
   return groups;
 }
 
-Shell label_functions() {
-  Shell functions = embedded::swarm_nodes_sh::functions;
-  functions += embedded::local_data_sh::functions;
+Shell label_functions(const model::Cluster& cluster) {
+  Shell functions = swarm_id_functions(cluster.swarm_id) + data_guard_functions();
   functions += embedded::guard_pins_sh::functions;
   functions += embedded::label_nodes_sh::functions;
   return functions;
 }
 
-Shell shared_paths_line(const model::Cluster& cluster) {
-  return Shell("  shared_paths=({})\n", Shell::join(cluster.shared, " "));
-}
-
 void append_label_plan(Shell& script, const model::Cluster& cluster) {
   const model::Topology& topology = cluster.topology;
   script += "\n# The plan: each set of labels, followed by the nodes and pools that have it.\nplan() {\n";
-  script += shared_paths_line(cluster);
+  script += data_guard_plan(cluster);
   for (const LabelGroup& group : group_by_labels(topology)) {
     append_labels(script, group.labels);
     append_names(script, topology, group);

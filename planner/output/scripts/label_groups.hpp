@@ -18,10 +18,7 @@ struct LabelGroup {
 std::vector<LabelGroup> group_by_labels(const model::Topology& topology);
 
 /// Returns the shell functions that label the nodes.
-Shell label_functions();
-
-/// Returns the line of a script's plan that names the folders which all nodes share.
-Shell shared_paths_line(const model::Cluster& cluster);
+Shell label_functions(const model::Cluster& cluster);
 
 /// Appends the shell function `plan`, which calls the label functions with every set of labels and its nodes.
 void append_label_plan(Shell& script, const model::Cluster& cluster);

@@ -1,137 +1,138 @@
-## labels.sh, bootstrap.sh and deploy.sh find with these functions where the running services have data, and on which
-## nodes they may run. They follow swarm_nodes.sh. The script defines `swarm`, and its plan sets `shared_paths`.
+## labels.sh, bootstrap.sh and deploy.sh ask these functions whether a change takes a service away from its data.
+## data_guard.cpp prints the patterns from the program's own lists, and the plan sets `shared_paths` and `whole_swarm`.
 # shellcheck shell=bash
-# shellcheck disable=SC2016,SC2034,SC2154  # Docker templates are in single quotes; the script has the other half
+# shellcheck disable=SC2034,SC2154  # the script has the other half
 ## [functions]
 
-# ---- The running services and their data. A value that is a list has one entry on each line.
+# ---- Local data. The reach of a mount says which nodes have its data: local, zone, region, shared or no-data.
 
-gap=$'\x1f' # stands between the fields of a line
+declare -A accepted=()      # the values of --allow
+declare -A planned_reach=() # of the mounts that the plan has judged, by service, target and source
 
-# rows TEMPLATE ARGUMENT...: runs docker with a template in which | ends a field and ; ends a line.
-rows() {
-  local template=${1//|/$gap}
-  swarm "${@:2}" --format "${template//;/'{{println}}'}"
+# is_allowed KIND SERVICE: the user may leave out the name of the stack.
+is_allowed() {
+  local own_stack=${stack_of[$2]-${stack-}}
+  [[ ${accepted[$1:$2]-}${accepted[$1:${2#"$own_stack"_}]-} ]]
 }
 
-# has_line LIST ENTRY
-has_line() { [[ $'\n'$1 == *$'\n'"$2"$'\n'* ]]; }
-
-# names_of IDS: prints the host names of these nodes.
-names_of() {
-  local id list=''
-  for id in $1; do list+=" or ${host_name[$id]-$id}"; done
-  list=${list//[^[:print:]]/?}
-  printf %s "${list# or }"
+# json_value KEY: sets `value` from the `options` of a volume.
+json_value() {
+  local pair="\"$1\":\"([^\"]*)"
+  value=''
+  if [[ $options =~ $pair ]]; then value=${BASH_REMATCH[1]}; fi
 }
 
-is_of_system() {
-  [[ $1/ == @(/dev|/proc|/run|/sys|/var/log|/var/run)/* ]] ||
-    [[ $1 == @(/|*.sock|/etc/localtime|/etc/timezone|/var/lib/docker?(/volumes|/containers)) ]]
+# holds_no_data PATH TARGET: PATH is empty for a volume.
+holds_no_data() {
+  if [[ $2 =~ $no_data_target ]]; then return 0; fi
+  if [[ $1 =~ $system_path && ! $1 =~ $disk_path ]]; then return 0; fi
+  [[ $1 =~ $settings_file && $2 =~ $settings_file ]]
 }
 
-# note_mount SERVICE TARGET SOURCE OPTIONS: adds a writable mount to `mounts_of`, and to `data_of` if it is local.
-note_mount() {
-  local source=$3 root
-  if [[ $4 =~ \"device\":\"([^\"]+) && ${BASH_REMATCH[1]} != *:*@* ]]; then source=${BASH_REMATCH[1]}; fi
-  [[ $source && $2/ != @(/run|/var/run|/var/log)/* && $stated != disposable ]] || return 0
-  ! is_of_system "$source" || return 0
-  source=${source%/}
-  if [[ $4 =~ \"Subpath\":\"([^\"]+) ]]; then source+=/${BASH_REMATCH[1]%/}; fi
-  mounts_of[$1]+=${2%/}$gap$source$'\n'
-
-  if [[ $4 =~ \"DriverConfig\":\{\"Name\":\"([^\"]+) && ${BASH_REMATCH[1]} != local ]]; then return 0; fi
-  if [[ $4 =~ \"type\":\"(nfs|cifs|smb|ceph|gluster|tmpfs) || $stated == all ]]; then return 0; fi
-  for root in "${shared_paths[@]}"; do [[ $source/ != "${root%/}"/* ]] || return 0; done
-  data_of[$1]+=${2%/}$gap$source$'\n'
-}
-
-# shellcheck disable=SC2034  # only deploy.sh reads image_of and update_of
-read_running_services() {
-  declare -gA service_named=() stack_of=() services_in=() image_of=() constraints_of=()
-  declare -gA mounts_of=() data_of=() replicas_of=() update_of=()
-  local ids list kind name first second third stated='' template
-  ids=$(swarm service ls --quiet) || return 1
-  [[ $ids ]] || return 0
-  template='{{$name := .Spec.Name}}service|{{$name}}|{{.ID}}|{{with .Spec.Mode.Replicated}}{{.Replicas}}{{end}}|'
-  template+='{{with .UpdateStatus}}{{.State}}{{end}} {{with .Spec.UpdateConfig}}{{.Order}}{{end}};'
-  template+='labels|{{$name}}|{{index .Spec.Labels "com.docker.stack.namespace"}}|'
-  template+='{{index .Spec.Labels "com.docker.stack.image"}}|{{index .Spec.Labels "swarmplan.data"}};'
-  template+='{{with .Spec.TaskTemplate.Placement}}{{range .Constraints}}constraint|{{$name}}|{{.}};{{end}}{{end}}'
-  template+='{{with .Spec.TaskTemplate.ContainerSpec}}{{range .Mounts}}{{if not .ReadOnly}}'
-  template+='{{.Type}}|{{$name}}|{{.Target}}|{{.Source}}|{{json .VolumeOptions}};{{end}}{{end}}{{end}}'
-  # shellcheck disable=SC2086  # each id is a word
-  list=$(rows "$template" service inspect $ids) || return 1
-  while IFS=$gap read -r kind name first second third; do
-    case $kind in
-      service) service_named[$first]=$name replicas_of[$name]=$second update_of[$name]=$third ;;
-      labels)
-        stack_of[$name]=$first image_of[$name]=$second stated=$third
-        [[ -z $first ]] || services_in[$first]+=$name$'\n'
-        ;;
-      constraint) constraints_of[$name]+=$first$'\n' ;;
-      volume | bind) note_mount "$name" "$first" "$second" "$third" ;;
-    esac
-  done <<<"$list"
-}
-
-# Finds the nodes on which each service with local data runs, and the one on which it ran last.
-read_data_nodes() {
-  declare -gA runs_on=() ran_on=() errors_of=() platform=()
-  local list task node state error name
-  ((${#data_of[@]})) || return 0
-  list=$(rows '{{.Name}}|{{.Node}}|{{.DesiredState}} {{.CurrentState}}|{{.Error}}' \
-    service ps --no-resolve --no-trunc "${!data_of[@]}") || return 1
-  while IFS=$gap read -r task node state error; do
-    [[ $node && ${host_name[$node]-} ]] || continue
-    name=${service_named[${task%%.*}]}
-    errors_of[$name]+=$error$'\n'
-    if [[ $state == 'Running Running'* ]]; then
-      runs_on[$name]+=$node$'\n'
-    elif [[ $state == *' '@(Running|Shutdown|Failed|Complete|Orphaned)* || $error == *'no longer meets'* ]]; then
-      : "${ran_on[$name]:=$node}"
-    fi
-  done <<<"$list"
-  list=$(rows '{{.ID}}|{{.Description.Platform.OS}}/{{.Description.Platform.Architecture}}' \
-    node inspect "${!host_name[@]}") || return 1
-  while IFS=$gap read -r node name; do platform[$node]=$name; done <<<"$list"
-}
-
-# split_constraint TEXT: sets `key`, `sign` and `value`.
-split_constraint() {
-  [[ $1 =~ ^\ *([^\ =!]+)\ *(==|!=)\ *(.*[^\ ])\ *$ ]] || return 1
-  key=${BASH_REMATCH[1]} sign=${BASH_REMATCH[2]} value=${BASH_REMATCH[3]}
-}
-
-# meets ID: tests the constraint that was split last. Every node meets one that this script does not know.
-meets() {
-  local own
-  case ${key,,} in
-    node.id) own=$1 ;;
-    node.hostname) own=${host_name[$1]} ;;
-    node.role) if [[ ${manager_status[$1]} ]]; then own=manager; else own=worker; fi ;;
-    node.platform.os) own=${platform[$1]%/*} ;;
-    node.platform.arch) own=${platform[$1]#*/} ;;
-    node.labels.*) own=${node_label[$1/${key#*.*.}]-} ;;
-    engine.labels.*) own=${engine_label[$1/${key#*.*.}]-} ;;
-    *) return 0 ;;
-  esac
-  own=${own#=}
-  if [[ ${own,,} == "${value,,}" ]]; then [[ $sign == '==' ]]; else [[ $sign == '!=' ]]; fi
-}
-
-# find_nodes CONSTRAINTS: sets `fitting` to the nodes that meet them, and `usable` to those that take tasks now.
-find_nodes() {
-  local id constraint key sign value left=${!host_name[*]}
-  while IFS= read -r constraint; do
-    split_constraint "$constraint" || continue
-    fitting=''
-    for id in $left; do ! meets "$id" || fitting+=" $id"; done
-    left=$fitting
-  done <<<"$1"
-  fitting='' usable=''
-  for id in $left; do
-    fitting+=$id$'\n'
-    [[ ${availability[$id]} != active || ${ready_list[${host_name[$id]}]-} != *" $id"* ]] || usable+=$id$'\n'
+is_under_shared_path() {
+  local root
+  for root in "${shared_paths[@]}"; do
+    if [[ $1 && $1/ == "${root%/}"/* ]]; then return 0; fi
   done
+  return 1
+}
+
+# find_reach SERVICE TARGET PATH DRIVER TYPE: sets `reach`. What no pattern knows is local.
+find_reach() {
+  local stated=${stated_reach[$1]-}
+  if holds_no_data "$3" "$2" || [[ $stated == disposable || $5 == tmpfs ]]; then
+    reach=no-data
+  elif [[ $stated == all ]]; then
+    reach=shared
+  elif [[ $stated == @(zone|region) ]]; then
+    reach=$stated
+  elif [[ $stated ]]; then
+    reach=local
+  elif [[ ${4,,} =~ $shared_driver || ${5,,} =~ $shared_type ]] || is_under_shared_path "$3"; then
+    reach=shared
+  elif [[ ${4,,} =~ $zone_driver ]]; then
+    reach=zone
+  else
+    reach=local
+  fi
+}
+
+# note_mount SERVICE TARGET SOURCE OPTIONS: adds a mount with data to `mounts_of`. Unless all nodes reach it, it is also
+# added to `data_of`, and `reach_of` has the narrowest reach of these.
+note_mount() {
+  local target=${2%/} source=$3 options=$4 path='' driver type reach value
+  [[ $source ]] || return 0
+  if [[ $source == /* ]]; then path=$source; fi
+  json_value Name && driver=$value
+  json_value type && type=$value
+  json_value device
+  if [[ $value && $value != *:*@* ]]; then source=$value; fi # The other form has a password.
+  json_value o
+  if [[ ,$value, == *,?(r)bind,* ]]; then path=$source; fi
+  json_value Subpath
+  source=${source%/}${value:+/${value%/}}
+
+  find_reach "$1" "$target" "$path" "$driver" "$type"
+  reach=${planned_reach[$1$gap$target$gap$source]-$reach}
+  [[ $reach != no-data ]] || return 0
+  mounts_of[$1]+=$target$gap$source$'\n'
+  [[ " shared ${whole_swarm[*]} " != *" $reach "* ]] || return 0
+  data_of[$1]+=$target$gap$source$'\n'
+  if [[ ${reach_of[$1]-region} == region || $reach == local ]]; then reach_of[$1]=$reach; fi
+}
+
+# find_place SERVICE NODE: sets `place` to a name that is the same for all nodes that reach the data on this one.
+find_place() {
+  place=$2
+  if [[ ${reach_of[$1]-local} != local ]]; then place=${node_label[$2/${reach_of[$1]}]:-$2}; fi
+}
+
+# judge_placement SERVICE CONSTRAINTS: says what becomes of the data of a running service under these constraints.
+#   homes        the nodes on which it runs, or else the one on which it ran last
+#   left_behind  those of them whose data it could no longer reach
+#   empty        the nodes that meet the constraints and lack its data
+#   empty_now    those of them that take tasks now
+judge_placement() {
+  local id place last=${ran_on[$1]-}
+  local -A has_data=() is_reached=()
+  homes=${runs_on[$1]-${last%%$'\n'*}}
+  left_behind='' empty='' empty_now=''
+  find_nodes "$2"
+  for id in $homes; do
+    find_place "$1" "$id"
+    has_data[$place]=yes
+  done
+  for id in $fitting; do
+    find_place "$1" "$id"
+    is_reached[$place]=yes
+    [[ -z ${has_data[$place]-} ]] || continue
+    empty+=$id$'\n'
+    if takes_tasks "$id"; then empty_now+=$id$'\n'; fi
+  done
+  for id in $homes; do
+    find_place "$1" "$id"
+    [[ ${is_reached[$place]-} ]] || left_behind+=$id$'\n'
+  done
+}
+
+# find_earlier_homes SERVICE: after `judge_placement`, sets `earlier` to the other nodes on which its single task has run.
+find_earlier_homes() {
+  local id place home_place
+  earlier=''
+  [[ $homes && ${replicas_of[$1]} == 1 ]] || return 0
+  find_place "$1" "${homes%%$'\n'*}"
+  home_place=$place
+  for id in ${ran_on[$1]-}; do
+    find_place "$1" "$id"
+    [[ $place == "$home_place" ]] || earlier+=$id$'\n'
+  done
+}
+
+# data_sentence SERVICE: prints where its data is. Only the owner knows which of two copies counts.
+data_sentence() {
+  if [[ $earlier ]]; then
+    say "$1 has run on $(names_of "$earlier") and then on $(names_of "$homes"), so each of them may have data."
+  else
+    say "$1 has its data on $(names_of "$homes")."
+  fi
 }

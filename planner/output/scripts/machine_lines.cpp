@@ -3,6 +3,7 @@
 #include "embedded/find_ways.sh.hpp"
 #include "embedded/remote.sh.hpp"
 #include "planner/output/languages/languages.hpp"
+#include "planner/output/scripts/connection.hpp"
 
 namespace planner::scripts {
 
@@ -25,7 +26,7 @@ void append_machine_lines(Shell& script, const Shell& command, const std::vector
 
 void append_remote_functions(Shell& script, std::string_view name, const model::Network& network) {
   script += Shell("\nself={}\n", name);
-  script += embedded::remote_sh::messages;
+  script += connection_functions();
   script += embedded::remote_sh::functions;
   script += embedded::find_ways_sh::functions;
   script += Shell("\nssh_user={} tunnels={}\n", network.ssh_user, network.wireguard_port ? "yes" : "");

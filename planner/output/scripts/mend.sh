@@ -1,6 +1,7 @@
 ## This template becomes the output of `drift --format sh`, which changes a Swarm to match its spec. drift_script.cpp
 ## adds the data.
 # shellcheck shell=bash
+# shellcheck disable=SC2034  # remote.sh reads self
 ## [head]
 #
 # Needs bash 4.4 or later and a docker client that reaches a manager: run it there, or set DOCKER_HOST or the context.
@@ -26,8 +27,7 @@ Exit code: 0 done, 1 refused or failed, 2 unknown arguments.
 END
 }
 
-say() { printf '%s\n' "$*"; }
-complain() { printf 'mend.sh: %s\n' "$*" >&2; }
+self=mend.sh
 swarm() { docker "$@"; }
 
 # change ARGUMENT...: runs docker. It fails if the object changes at that moment, so it is tried again.
@@ -127,11 +127,6 @@ remove_lost() {
 service() { change service update --detach=false "${@:2}" "$1"; }
 node() { change node update "${@:2}" "$1"; }
 remove() { change node rm "$1"; }
-
-if ((BASH_VERSINFO[0] * 100 + BASH_VERSINFO[1] < 404)); then
-  complain "this is bash $BASH_VERSION, 4.4 or later is needed"
-  exit 2
-fi
 ## [main] follows the function `plan`.
 
 main() {
@@ -144,7 +139,9 @@ main() {
       *) complain "unknown argument $argument, see --help" && exit 2 ;;
     esac
   done
-  swarm node ls -q >/dev/null || { complain 'docker must reach a manager of a Swarm that has a leader' && exit 1; }
+  share_connections
+  swarm node ls -q >/dev/null || die 'docker must reach a manager of a Swarm that has a leader'
+  is_planned_swarm || exit 1
   plan
   if [[ $dry_run ]]; then say 'nothing was changed'; else say 'done'; fi
 }

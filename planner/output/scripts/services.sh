@@ -78,7 +78,7 @@ stage_files() {
   local i copy
   ((${#sources[@]})) || return 0
   staged=$(mktemp -d)
-  trap 'chmod -R u+w "$staged" && rm -rf -- "$staged"' EXIT
+  trap 'close_connections; chmod -R u+w "$staged" && rm -rf -- "$staged"' EXIT
   for i in "${!sources[@]}"; do
     copy=$staged/${copies[i]}
     [[ -e ${sources[i]} ]] || die "the compose file names ${sources[i]}, which is not there from $PWD"

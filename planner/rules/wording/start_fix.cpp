@@ -63,12 +63,13 @@ StartFix fix_of_cause(const outage::TaskError& cause, const outage::ServiceNow& 
 }  // namespace
 
 const outage::TaskError* cause_of(const outage::ServiceNow& service) {
+  if (service.forgotten) return &outage::forgotten_task();
   if (const outage::TaskError* known = outage::find_task_error(service.error)) return known;
   return service.unallocated ? &outage::not_allocated() : nullptr;
 }
 
 std::string error_words(const outage::ServiceNow& service) {
-  const outage::TaskError* cause = outage::find_task_error(service.error);
+  const outage::TaskError* cause = service.forgotten ? cause_of(service) : outage::find_task_error(service.error);
   return outage::quoted_error(service.error) +
          (cause == nullptr ? "" : fmt::format(", which means that {}", cause->meaning));
 }

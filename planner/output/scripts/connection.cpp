@@ -1,0 +1,23 @@
+#include "planner/output/scripts/connection.hpp"
+
+#include "embedded/remote.sh.hpp"
+#include "embedded/shared_ssh.sh.hpp"
+#include "embedded/swarm_id.sh.hpp"
+
+namespace planner::scripts {
+
+std::string_view ssh_wrapper() { return embedded::shared_ssh_sh::wrapper; }
+
+Shell connection_functions() {
+  Shell functions = embedded::remote_sh::messages;
+  functions += embedded::shared_ssh_sh::before;
+  functions += embedded::shared_ssh_sh::wrapper;
+  functions += embedded::shared_ssh_sh::after;
+  return functions;
+}
+
+Shell swarm_id_functions(const std::string& swarm_id) {
+  return Shell("\nswarm_id={}\n", swarm_id) + embedded::swarm_id_sh::functions;
+}
+
+}  // namespace planner::scripts

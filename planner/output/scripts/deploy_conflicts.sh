@@ -1,0 +1,161 @@
+## This part of deploy.sh finds the changes that Docker would refuse halfway, ignore, or never finish.
+# shellcheck shell=bash
+# shellcheck disable=SC2016,SC2034,SC2154  # the other parts of the script share its variables
+## [functions]
+
+# ---- Modes and ports
+
+changes_mode() { [[ ${mode_of[$1]-} && ${new_mode[$1]-} && ${mode_of[$1]} != "${new_mode[$1]}" ]]; }
+
+check_modes() {
+  local service
+  for service in "${services[@]}"; do
+    changes_mode "$service" || continue
+    problem "$service is ${mode_of[$service]}, and Swarm cannot change its mode to ${new_mode[$service]}." \
+      "Fix any other problem of it first. Then remove it, which stops it until the deploy:${next_line}docker service rm $service"
+  done
+}
+
+declare -A holders_of=() # the services that have, or had, each port such as 80/tcp
+
+# holds_ports SERVICE LIST: the service has these ports at this point of the run.
+holds_ports() {
+  local port
+  ports_of[$1]=$2
+  while read -r port _; do
+    if [[ $port ]]; then holders_of[$port]+=" $1"; fi
+  done <<<"$2"
+}
+
+# port_fix HOLDER PORT
+port_fix() {
+  local own_stack=${planned_stack_of[$1]-}
+  if [[ -z $own_stack && ${is_checked[${stack_of[$1]:-.}]-} ]]; then
+    say "Add --prune, which removes $1 first."
+  elif [[ -z $own_stack ]]; then
+    say "Publish another port, or remove the service that has this one: docker service rm $1"
+  elif [[ $'\n'${planned_ports[$1]-} == *$'\n'"$2 "* ]]; then
+    say 'Publish another port in one of them, and plan again.'
+  elif [[ $own_stack == "$stack" ]]; then
+    say 'Docker updates the services of a stack in any order. Deploy once while neither has the port, and then add it.'
+  else
+    say "Free the port first: $(quoted "$0") $own_stack"
+  fi
+}
+
+# check_port SERVICE PORT MODE: only ports in host mode can be shared.
+check_port() {
+  local holder
+  for holder in ${holders_of[$2]-}; do
+    [[ $holder != "$1" ]] || continue
+    if has_line "${ports_of[$holder]}" "$2 ingress" || { [[ $3 == ingress ]] && has_line "${ports_of[$holder]}" "$2 host"; }; then
+      problem "$1 publishes the port $2, which $holder has." "$(port_fix "$holder" "$2")"
+    fi
+  done
+}
+
+check_ports() {
+  local service port mode
+  for service in ${services_in[$stack]-}; do
+    if [[ $prune && -z ${traits[$service]-} ]]; then ports_of[$service]=''; fi
+  done
+  for service in "${services[@]}"; do
+    while read -r port mode; do
+      if [[ $port ]]; then check_port "$service" "$port" "$mode"; fi
+    done <<<"${planned_ports[$service]}"
+    holds_ports "$service" "${ports_of[$service]-}${planned_ports[$service]}"
+  done
+  for service in "${services[@]}"; do ports_of[$service]=${planned_ports[$service]}; done
+}
+
+# ---- Networks, which Docker never changes
+
+network_template='{{$name := .Name}}{{$name}}|driver={{.Driver}};{{if .Internal}}{{$name}}|internal;{{end}}'
+network_template+='{{if .Attachable}}{{$name}}|attachable;{{end}}{{range .IPAM.Config}}{{$name}}|subnet={{.Subnet}};{{end}}'
+network_template+='{{range $key, $value := .Options}}{{$name}}|{{$key}}{{if ne $key "encrypted"}}={{$value}}{{end}};{{end}}'
+
+# read_networks NAME...: a network of the manager alone, such as its bridge, may have the same name as one of the Swarm.
+read_networks() {
+  local list name setting
+  declare -gA settings_of=()
+  (($#)) || return 0
+  list=$(rows "$network_template" network inspect "$@" 2>/dev/null) || true
+  while IFS=$gap read -r name setting; do
+    if [[ $name ]]; then settings_of[$name]+=$setting$'\n'; fi
+  done <<<"$list"
+}
+
+# check_network NAME
+check_network() {
+  local setting wanted=${planned_settings[$1]} present=${settings_of[$1]-}
+  if [[ -z $present ]]; then
+    remark "the settings of the network $1 could not be read, and are not confirmed"
+    return
+  fi
+  while IFS= read -r setting; do
+    if [[ -z $setting ]] || has_line "$present" "$setting"; then continue; fi
+    if [[ $setting == @(encrypted|internal) && -z ${accepted[network:$1]-}${accepted[network:${1#"$stack"_}]-} ]]; then
+      problem "The network $1 is not $setting, as its file asks, and Docker cannot change a network." \
+        "To move the services to a new one, write this under the network in the stack's file, and plan again: name: $1-2
+    The new network needs another subnet, if the file sets one. Or go on without the change with --allow network:$1"
+    else
+      remark "the network $1 lacks the setting $setting, which Docker cannot add"
+    fi
+  done <<<"$wanted"
+  for setting in encrypted internal attachable; do
+    if has_line "$present" "$setting" && ! has_line "$wanted" "$setting"; then
+      remark "the network $1 is still $setting, which Docker cannot change"
+    fi
+  done
+}
+
+check_networks() {
+  local name
+  for name in "${own_networks[@]}"; do
+    if [[ ${exists[network $name]-} == now ]]; then check_network "$name"; fi
+  done
+}
+
+# ---- Services that have no node. Swarm forgets a pending task if its service is updated, even without a change.
+
+forced_update() { say "docker service update --force --detach $1"; }
+
+# needs_new_task SERVICE: a task on a paused node keeps running, and a finished one needs no node.
+needs_new_task() {
+  if ! is_running "$1" || [[ ${has_pending_task[$1]-} ]]; then return 0; fi
+  if changes_image "$1" || ! keeps_constraints "$1" "$1"; then return 0; fi
+  [[ -z ${runs_on[$1]-} ]] && ! has_trait "$1" once
+}
+
+# has_room SERVICE: it follows `find_nodes`.
+has_room() {
+  local nodes=${usable//[!$'\n']/} limit=${new_limit[$1]-0}
+  [[ $usable ]] && ((limit == 0 || limit * ${#nodes} >= ${new_replicas[$1]-1}))
+}
+
+# check_room SERVICE
+check_room() {
+  local id idle='' cause fix
+  find_nodes "${new_constraints[$1]}"
+  if has_room "$1" || ! needs_new_task "$1"; then return 0; fi
+  if is_allowed down "$1"; then
+    is_left_down[$1]=yes
+    complain "note: when a node for $1 is back, run: $(forced_update "$1")"
+    remark "$1 has too few nodes, and is not confirmed"
+    return
+  fi
+  for id in $fitting; do
+    takes_tasks "$id" || idle+=" $id"
+  done
+  if [[ $idle ]]; then
+    cause="$1 needs $(names_of "$idle"), which is down, drained or paused. After a deploy, it would not return with that node."
+    fix='Deploy when the node is Ready and Active'
+  elif [[ $fitting ]]; then
+    cause="$1 allows ${new_limit[$1]} of its ${new_replicas[$1]} replicas on each node, and too few nodes meet its constraints."
+    fix='Add a node or lower the replicas'
+  else
+    cause="No node meets the constraints of $1."
+    fix='Correct them and plan again'
+  fi
+  problem "$cause" "$fix, or go on without this service with --allow down:$1"
+}

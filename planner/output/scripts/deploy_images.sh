@@ -1,0 +1,175 @@
+## This part of deploy.sh finds out what the tags of the open stack mean now. `docker stack deploy` does the same, but
+## if a registry fails, it drops the digest. That replaces the tasks, and the nodes may know the image only by digest.
+# shellcheck shell=bash
+# shellcheck disable=SC2016,SC2034,SC2154  # the other parts of the script share its variables
+## [functions]
+
+# ---- Images
+
+declare -A resolved=()  # each image that was looked up, as Docker would deploy it: with a digest if a registry has it
+declare -A looked_up=() # when that was, in SECONDS
+lookups=()              # the temporary services that may exist
+lookups_made=0
+lookup_lifetime=10 # seconds
+lookups_at_once=4  # sshd allows 10 sessions on one connection
+
+has_digest() { [[ $1 == *@* ]]; }
+
+# repository_of IMAGE: sets `repository` to its name without the tag and the digest.
+repository_of() {
+  repository=${1%@*}
+  if [[ ${repository##*/} == *:* ]]; then repository=${repository%:*}; fi
+}
+
+has_same_repository() {
+  local repository first
+  repository_of "$1"
+  first=$repository
+  repository_of "$2"
+  [[ $repository == "$first" ]]
+}
+
+# The user may edit the image lines of a stack file without a new plan. Docker has printed the result as `config`.
+take_images_from_client() {
+  local line service='' section=''
+  while IFS= read -r line; do
+    case $line in
+      [!\ ]*) section=$line ;;
+      '  '[!\ ]*) service=${stack}_${line//[ :\"\']/} ;;
+      '    image: '*) if [[ $section == services: ]]; then new_image[$service]=${line#*: }; fi ;;
+    esac
+  done <<<"$config"
+  for service in "${services[@]}"; do new_image[$service]=${new_image[$service]//[\"\']/}; done
+}
+
+is_in_files() { [[ $1 && $content == *"$1"[!-.@_[:alnum:]]* ]]; }
+
+# A client before 23 cannot print a stack. An image that has left the files is then the running one, or is not known.
+forget_edited_images() {
+  local service
+  for service in "${services[@]}"; do
+    if [[ ${written_image[$service]} == *'$'* ]] || is_in_files "${new_image[$service]}"; then continue; fi
+    new_image[$service]=''
+    if is_in_files "${image_of[$service]-}"; then new_image[$service]=${image_of[$service]}; fi
+  done
+}
+
+# Looks up the images of the running services, unless that has just been done. A service without replicas makes the
+# manager ask the registry, which this client may not reach, and starts nothing.
+look_up_images() {
+  local service image name found list
+  local -A image_in=()
+  [[ $resolve_image == always && -z $only ]] || return 0
+  for service in "${services[@]}"; do
+    image=${new_image[$service]}
+    if [[ -z $image ]] || ! is_running "$service"; then continue; fi
+    if [[ ${looked_up[$image]-} ]] && ((SECONDS - ${looked_up[$image]} < lookup_lifetime)); then continue; fi
+    name=$lookup_prefix$$-$RANDOM-$((++lookups_made))
+    lookups+=("$name")
+    image_in[$name]=$image looked_up[$image]=$SECONDS resolved[$image]=$image
+    if ((${#image_in[@]} > lookups_at_once)); then wait -n || true; fi
+    DOCKER_CONTENT_TRUST=0 swarm service create --detach --replicas 0 ${with_login:+--with-registry-auth} \
+      --name "$name" -- "$image" &>/dev/null &
+  done
+  wait
+  ((${#image_in[@]})) || return 0
+  list=$(rows '{{.Spec.Name}}|{{.Spec.TaskTemplate.ContainerSpec.Image}}' service inspect "${!image_in[@]}" 2>/dev/null) ||
+    true
+  while IFS=$gap read -r name found; do
+    if [[ $name && ${image_in[$name]-} ]]; then resolved[${image_in[$name]}]=$found; fi
+  done <<<"$list"
+  for image in "${image_in[@]}"; do looked_up[$image]=$SECONDS; done
+}
+
+remove_lookups() {
+  ((${#lookups[@]})) || return 0
+  wait # After an interruption, some may still be on their way.
+  swarm service rm "${lookups[@]}" &>/dev/null || true
+  lookups=()
+}
+
+keeps_image_name() { [[ ${new_image[$1]} && ${new_image[$1]} == "${image_of[$1]-}" ]]; }
+
+# would_lose_digest SERVICE: its tag stays, and the registry no longer answers for it.
+would_lose_digest() {
+  has_digest "${exact_image_of[$1]-}" || return 1
+  keeps_image_name "$1" || return 1
+  [[ ${resolved[${new_image[$1]}]-} ]] && ! has_digest "${resolved[${new_image[$1]}]}"
+}
+
+# has_other_image SERVICE: its tag stays, but was pushed again, or somebody has changed the running service.
+has_other_image() {
+  local now running=${exact_image_of[$1]-}
+  keeps_image_name "$1" || return 1
+  now=${resolved[${new_image[$1]}]-}
+  [[ $now && $running ]] || return 1
+  has_digest "$now" || running=${running%@*}
+  [[ $running != "$now" && $running != "$now:latest" ]]
+}
+
+changes_image() { ! keeps_image_name "$1" || has_other_image "$1"; }
+
+login_hint() {
+  if [[ $with_login ]]; then
+    say 'if the registry needs a login, run docker login'
+  else
+    say 'if the registry needs a login, add --with-registry-auth'
+  fi
+}
+
+# An image that has come from a registry is not replaced by a tag that neither the registry nor the manager has.
+check_images() {
+  local service image
+  for service in "${services[@]}"; do
+    image=${new_image[$service]}
+    [[ $image && ${resolved[$image]-} ]] || continue
+    if has_digest "${resolved[$image]}" || keeps_image_name "$service" || has_trait "$service" off; then continue; fi
+    has_digest "${exact_image_of[$service]-}" || continue
+    has_same_repository "$image" "${image_of[$service]}" || continue
+    if swarm image inspect -- "$image" &>/dev/null; then continue; fi
+    problem "The manager cannot find $image in its registry, so $service may stop and not start again." \
+      "Check the tag and the registry; $(login_hint).${next_line}If the nodes have the image, add --resolve-image changed"
+  done
+}
+
+# Sets `resolving` to the value of --resolve-image with which no service of the stack loses its digest.
+choose_resolving() {
+  local service
+  resolving=$resolve_image
+  look_up_images
+  for service in "${services[@]}"; do
+    would_lose_digest "$service" || continue
+    resolving=changed
+    not_confirmed "${new_image[$service]}"
+  done
+  [[ $resolving != always ]] || return 0
+  remark "$stack was deployed with --resolve-image $resolving, so a new image under an old tag is not deployed"
+}
+
+unconfirmed_images=''
+not_confirmed() { has_line "$unconfirmed_images" "$1" || unconfirmed_images+=$1$'\n'; }
+
+remark_on_images() {
+  local list=${unconfirmed_images%$'\n'}
+  [[ $list ]] || return 0
+  remark "these images are not confirmed, because no registry answered for them: ${list//$'\n'/, } ($(login_hint))"
+}
+
+# keep_digests ANSWER: a registry may fail between the lookup and the deploy. Fails if it had to undo an update for that.
+keep_digests() {
+  local line service image status=0
+  while IFS= read -r line; do
+    [[ $line == 'image '*' could not be accessed'* ]] || continue
+    image=${line#image }
+    image=${image%% *}
+    not_confirmed "$image"
+    for service in "${services[@]}"; do
+      [[ ${exact_image_of[$service]-} == "$image"@* && $resolving == always ]] || continue
+      complain "the registry of $image has failed during the deploy, so $service is rolled back to its digest."
+      swarm service rollback --detach "$service" >/dev/null || true
+      unset "exact_image_of[$service]"
+      status=1
+    done
+  done <<<"$1"
+  return "$status"
+}

@@ -1,0 +1,41 @@
+// A service that Compose starts only after a job has finished. Swarm starts both at once.
+#include <fmt/format.h>
+
+#include "planner/base/text/wording.hpp"
+#include "planner/rules/facts.hpp"
+#include "planner/rules/rule.hpp"
+
+namespace planner::rules::job_not_awaited {
+namespace {
+
+std::vector<text::Finding> check(const Facts& facts) {
+  if (facts.cluster.control != model::Control::centralized) return {};  // Its hosts run Compose.
+  std::vector<text::Finding> findings;
+  for (const model::Service& service : facts.cluster.services)
+    for (const model::Text& job : service.awaited)
+      findings.push_back(
+          {.severity = text::Severity::info,
+           .message = {fmt::format("{} does not wait for {} to finish", service.key(), text::shortened(*job)),
+                       "Swarm starts all services of a stack at once, so the new version runs even if the job fails"},
+           .where = job.where,
+           .place = service.name,
+           .help = "move the job to a stack of its own, and name that in `after` of this stack under [stacks]; "
+                   "deploy.sh then waits for the job, and stops if it fails",
+           .guessed = true});  // The service may wait by itself.
+  return findings;
+}
+
+}  // namespace
+
+extern const RulePage page;  // job_not_awaited.md
+
+extern const Rule rule{
+    .name = "job-not-awaited",
+    .severity = text::Severity::info,
+    .harm = model::Harm::none,
+    .on_all_stacks = true,
+    .page = page,
+    .check = check,
+};
+
+}  // namespace planner::rules::job_not_awaited

@@ -1,0 +1,118 @@
+"""Controls and observes the machines of in_lab. It reaches the engines by their sockets, and not as the scripts do."""
+import io
+import json
+import os
+import pathlib
+import shutil
+import socket
+import subprocess
+import tarfile
+import time
+
+HOME = pathlib.Path(os.environ["HOME"])
+REGISTRY = os.environ["LAB_REGISTRY"]
+WORKERS = "abc"
+ENGINES = pathlib.Path(__file__).resolve().parents[1] / "swarm/engines.sh"
+SERVER = "trap 'exit 0' TERM; sleep 99999 & wait"
+
+
+def docker(*words, on="m", check=True, data=None):
+    done = subprocess.run(["docker", "-H", f"unix:///run/engines/{on}.sock", *words], input=data, capture_output=True,
+                          check=False)
+    assert done.returncode == 0 or not check, f"docker {words}: {done.stderr.decode()}"
+    return done.stdout.decode().strip()
+
+
+def wait_for(what, holds, seconds=180):
+    deadline = time.monotonic() + seconds
+    while not holds():
+        assert time.monotonic() < deadline, f"waited {seconds} s for {what}"
+        time.sleep(0.5)
+
+
+def logins():
+    return (HOME / "sshd.log").read_text().count("Accepted publickey")
+
+
+def open_connections():
+    """Returns the number of processes of ssh that keep a connection for others."""
+    return subprocess.run(["pgrep", "-f", r"^ssh: .*\[mux\]"], capture_output=True, check=False).stdout.count(b"\n")
+
+
+class Registry:
+    def __init__(self):
+        self.process, self.versions, self.pushes = None, {}, 0
+        self.start()
+
+    def start(self, login=False):
+        settings = {"version": "0.1", "storage": {"filesystem": {"rootdirectory": str(HOME / "images")}},
+                    "http": {"addr": REGISTRY}}
+        if login:
+            subprocess.run(["htpasswd", "-Bbc", HOME / "users", "lab", "lab"], capture_output=True, check=True)
+            settings["auth"] = {"htpasswd": {"realm": "lab", "path": str(HOME / "users")}}
+        (HOME / "registry.yml").write_text(json.dumps(settings))
+        self.process = subprocess.Popen(["docker-registry", "serve", HOME / "registry.yml"],
+                                        stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        wait_for("the registry", self.answers)
+
+    def stop(self):
+        self.process.kill()
+        self.process.wait()
+
+    @staticmethod
+    def answers():
+        host, port = REGISTRY.split(":")
+        with socket.socket() as connection:
+            return connection.connect_ex((host, int(port))) == 0
+
+    def push(self, name, script=SERVER):
+        """Pushes BusyBox with a new text in /version, and leaves no copy on the manager."""
+        self.pushes += 1
+        image, archive = f"{REGISTRY}/{name}", io.BytesIO()
+        self.versions[image] = f"build-{self.pushes}"
+        with tarfile.open(fileobj=archive, mode="w") as files:
+            files.add(shutil.which("busybox"), "bin/busybox")
+            for program in "sh", "sleep", "cat":
+                link = tarfile.TarInfo(f"bin/{program}")
+                link.type, link.linkname = tarfile.SYMTYPE, "busybox"
+                files.addfile(link)
+            version = tarfile.TarInfo("version")
+            version.size = len(self.versions[image])
+            files.addfile(version, io.BytesIO(self.versions[image].encode()))
+        docker("import", "-c", "CMD " + json.dumps(["/bin/sh", "-c", script]), "-", image, data=archive.getvalue())
+        docker("push", image)
+        docker("rmi", image)
+        return image
+
+
+def node_is(node, state):
+    return docker("node", "inspect", "--format", "{{.Status.State}}", node) == state
+
+
+def set_power(node, on):
+    function = "engine_power_on" if on else "engine_power_off"
+    subprocess.run(["bash", "-c", f'. "$0"; engine_options=(--insecure-registry {REGISTRY}); {function} {node}',
+                    ENGINES], check=True)
+    wait_for(f"the state of {node}", lambda: node_is(node, "ready" if on else "down"))
+
+
+def containers(nodes=WORKERS):
+    """Returns the node and the container of each running task, by service."""
+    found = {}
+    for node in nodes:
+        for line in docker("ps", "--format", '{{.Label "com.docker.swarm.service.name"}} {{.ID}}', on=node).splitlines():
+            service, container = line.split()
+            found.setdefault(service, []).append((node, container))
+    return found
+
+
+def inside(task, script):
+    node, container = task
+    return docker("exec", container, "sh", "-c", script, on=node, check=False)
+
+
+def run(*words, shell=None):
+    """Returns the exit code and the output of a command of the operator."""
+    done = subprocess.run(words, env={**os.environ, **(shell or {})}, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+                          stdin=subprocess.DEVNULL, text=True, check=False)
+    return done.returncode, done.stdout

@@ -1,0 +1,227 @@
+"""months.py SWARMPLAN SEED COUNT|STEP...: operates a Swarm through a seeded sequence of steps, or through those that
+are named. After each, operator_desk.py checks what the scripts promise. Run it with in_lab."""
+import collections
+import os
+import random
+import re
+import signal
+import subprocess
+import sys
+import time
+
+import lab
+from operator_desk import REFUSAL, Operator
+
+
+class Steps(Operator):
+    def __init__(self, program, seed):
+        super().__init__(program)
+        self.chance, self.number = random.Random(seed), 0
+
+    def first_day(self):
+        for name in "web:1", "postgres:17", "app:latest", "mongo:8", "files:latest":
+            self.registry.push(name)
+        self.plan()
+        self.command("plan/labels.sh")
+        self.deploy()
+        self.mark_new_data()
+
+    def new_name(self, prefix):
+        self.number += 1
+        return f"{prefix}{self.number}"
+
+    def node_of(self, service):
+        return next(iter(self.seen[service.name]))[0]
+
+    def other_node(self, service):
+        return self.chance.choice([node for node in lab.WORKERS if node != self.node_of(service)])
+
+    def release(self, script=lab.SERVER):
+        self.project.tag = self.new_name("v")
+        if script:
+            self.registry.push(f"web:{self.project.tag}", script)
+        self.project.write()
+
+    def step_new_tag(self):
+        self.release()
+        self.deploy()
+
+    def step_tag_pushed_again(self):
+        self.registry.push(self.chance.choice(["app:latest", "postgres:17", "mongo:8", "files:latest"]))
+        self.deploy()
+
+    def step_bad_image(self):
+        """The tag is absent, or its program crashes. Afterwards the operator goes back."""
+        self.deploy()
+        good, is_absent = self.project.tag, self.chance.random() < 0.5
+        self.release("" if is_absent else "exit 3")
+        code, output = self.try_deploy()
+        assert code == 1 and ("cannot find" if is_absent else "rolled back") in output
+        assert not is_absent or len(self.seen["shop_web"]) == 2, "a task was stopped for a tag that does not exist"
+        self.project.tag = good
+        self.project.write()
+        self.deploy()
+
+    def edit(self):
+        """Docker does not show beforehand that a new variable replaces a task, so the service must not be loose."""
+        self.chance.choice([each for each in self.project.services
+                            if each is not self.project.uploads or each.constraint]).mode = self.new_name("mode")
+
+    def step_edit_with_plan(self):
+        self.edit()
+        self.plan()
+        self.deploy()
+
+    def step_edit_without_plan(self):
+        self.deploy()  # One round of advice cannot name a pin as well, because it does not trust a stale plan.
+        self.edit()
+        self.project.write()
+        self.deploy()
+
+    def step_moved_constraint(self):
+        self.deploy()
+        service = self.chance.choice([self.project.db, self.project.store, self.project.uploads])
+        service.constraint, service.where = f"node.hostname == {self.other_node(service)}", ""
+        self.plan()
+        assert REFUSAL in self.deploy()
+
+    def step_moved_label(self):
+        db, home = self.project.db, self.node_of(self.project.db)
+        db.constraint, db.where = "node.labels.db == true", ""
+        self.plan()
+        self.deploy()
+        self.project.labelled = self.other_node(db)
+        self.plan()
+        assert "may start empty" in self.command("plan/labels.sh", codes=(1,))[1]
+        assert f"{db.name} has local data" in self.mend()
+        self.project.labelled = home
+        self.plan()
+        self.command("plan/labels.sh")
+        self.deploy()
+
+    def step_split_stack(self):
+        self.deploy()
+        db = self.project.db
+        db.stack = "data" if db.stack == "shop" else "shop"
+        self.seen.pop(db.name, None)
+        self.plan()
+        assert REFUSAL in self.deploy()
+
+    def step_new_stores(self):
+        """They have no pins, as on the first day."""
+        for service in self.project.store, self.project.uploads:
+            lab.docker("service", "rm", service.name)
+            lab.wait_for("the removal", lambda name=service.name: name not in lab.containers())
+            service.volume, service.constraint, service.mark = self.new_name(service.key), "", ""
+            self.seen.pop(service.name)
+        self.plan()
+        self.deploy()
+        self.mark_new_data()
+
+    def step_registry_down(self):
+        self.deploy()
+        self.registry.stop()
+        if self.chance.random() < 0.5:
+            self.project.app.mode = self.new_name("mode")
+            self.project.app.constraint = f"node.hostname == {self.node_of(self.project.app)}"  # That has its image.
+            self.plan()
+        assert "--resolve-image changed" in self.deploy()
+        self.registry.start()
+        self.project.app.constraint = ""
+        self.plan()
+        self.deploy()
+
+    def step_node_down(self):
+        """Swarm itself would move data without a pin, so such a node stays up."""
+        self.deploy()
+        loose = [self.node_of(each) for each in self.project.services
+                 if each.volume and not each.constraint and not each.where]
+        node = self.chance.choice([node for node in lab.WORKERS if node not in loose])
+        hit = [each for each in self.project.services if node in dict(self.seen[each.name].keys())]
+        pinned = [each for each in hit if each.volume]
+        self.nodes_up.remove(node)
+        lab.set_power(node, False)
+        self.wait_for_tasks([each for each in hit if each not in pinned])
+        if self.chance.random() < 0.5:
+            self.release()
+        output = self.deploy()
+        assert all(f"--allow down:{each.name}" in output for each in pinned)
+        lab.set_power(node, True)
+        self.nodes_up.append(node)
+        if pinned and self.chance.random() < 0.5:
+            self.check_that_the_forced_update_is_named(pinned[0])
+        for command in re.findall(r"is back, run: (.*)", output):
+            self.command(*command.split())
+        self.wait_for_tasks(self.project.services)
+        self.deploy()
+
+    def check_that_the_forced_update_is_named(self, service):
+        assert f"docker service update --force {service.name}" in self.command(self.program, "report", "--live")[1]
+        code, output = self.try_deploy(service.stack)
+        assert code == 1 and f"docker service update --force --detach {service.name}" in output
+
+    def wait_for_tasks(self, services):
+        def all_run():
+            running = lab.containers(self.nodes_up)
+            return all(len(running.get(each.name, [])) == each.replicas for each in services)
+        lab.wait_for("the tasks", all_run)
+        self.seen = self.look()
+
+    def step_interrupted_run(self):
+        """The signal reaches the whole group of processes, as from a terminal, during the lookups or the update."""
+        self.deploy()
+        self.release()
+        during_lookups = self.chance.random() < 0.5
+        with subprocess.Popen(["plan/deploy.sh"], start_new_session=True, stdout=subprocess.PIPE, text=True) as script:
+            if during_lookups:
+                while script.poll() is None and "swarmplan" not in lab.docker("service", "ls"):
+                    pass
+            else:
+                next(line for line in script.stdout if line.startswith("shop: deploying"))
+            os.killpg(script.pid, self.chance.choice([signal.SIGINT, signal.SIGTERM]))
+            script.communicate()
+        assert script.returncode != 0, "an interrupted run has succeeded"
+        self.check_nothing_is_left()
+        self.deploy()
+
+    def step_retry(self):
+        self.deploy()
+        assert "it has started" not in self.deploy(), "an unchanged service is watched again"
+
+    def mend(self):
+        script = self.command(self.program, "drift", "cluster.toml", "--live", "--format", "sh", codes=(0, 1))[1]
+        with open("mend.sh", "w", encoding="utf-8") as file:
+            file.write(script)
+        output = self.command("bash", "mend.sh")[1]
+        self.check_promises(None, output)
+        return output
+
+    def step_drift(self):
+        """The files ask for another image of a store, which the script of drift must leave alone."""
+        self.deploy()
+        self.command(self.program, "drift", "cluster.toml", "--live")
+        self.project.store.image = f"mongo:8.{self.new_name('')}"
+        self.registry.push(self.project.store.image)
+        self.plan()
+        before = self.seen["blog_store"].keys()
+        assert "by hand: blog_store: it has local data" in self.mend()
+        assert self.seen["blog_store"].keys() == before
+        self.deploy()
+
+
+def main():
+    steps = Steps(os.path.abspath(sys.argv[1]), sys.argv[2])
+    kinds = [name.removeprefix("step_") for name in dir(steps) if name.startswith("step_")]
+    names = steps.chance.choices(kinds, k=int(sys.argv[3])) if sys.argv[3].isdigit() else sys.argv[3:]
+    os.makedirs(lab.HOME / "my project")
+    os.chdir(lab.HOME / "my project")
+    began = time.monotonic()
+    steps.first_day()
+    for number, name in enumerate(names, 1):
+        print(f"==== step {number} at {time.monotonic() - began:.0f} s: {name}", flush=True)
+        getattr(steps, "step_" + name)()
+    print(f"{len(names)} steps and {steps.refusals} refusals kept the promises: {dict(collections.Counter(names))}")
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,122 @@
+"""Runs the scripts as an operator would, follows their advice, and checks their three promises from outside."""
+import re
+import shlex
+
+import lab
+from project import Project
+
+SUCCESS = "Every service runs what was deployed."
+REFUSAL = "nothing was changed. Fix this first"
+
+
+class Operator:
+    def __init__(self, program):
+        self.program, self.project, self.registry = program, Project(), lab.Registry()
+        self.nodes_up = list(lab.WORKERS)
+        self.seen = {}  # for each service, its tasks and their answers at the last look
+        self.refusals = 0
+
+    def command(self, *words, codes=(0,)):
+        """Each command may log in once, and must leave no connection and no temporary service behind."""
+        before = lab.logins()
+        code, output = lab.run(*words)
+        print(f"$ {shlex.join(words)}  # {code}\n{output if words[0] != self.program else ''}", end="", flush=True)
+        assert code in codes, output
+        if words[0] != "docker":
+            assert lab.logins() - before <= 1, f"{lab.logins() - before} logins"
+            self.check_nothing_is_left()
+        return code, output
+
+    @staticmethod
+    def check_nothing_is_left():
+        lab.wait_for("the connections to be closed", lambda: lab.open_connections() == 0, 20)
+        assert "swarmplan" not in lab.docker("service", "ls", "--format", "{{.Name}}"), "a temporary service is left"
+
+    def plan(self):
+        self.project.write()
+        self.command(self.program, "plan", "cluster.toml")
+
+    def look(self):
+        """Asks each task for its version, its variable and the mark in its data."""
+        running = lab.containers(self.nodes_up)
+        answers = {}
+        for service in self.project.services:
+            script = 'echo "$(cat /version)|$MODE|' + (f'$(cat {service.folder}/mark)"' if service.volume else '"')
+            answers[service.name] = {task: lab.inside(task, script).split("|") for task in running.get(service.name, [])}
+        return answers
+
+    def wanted(self, service):
+        return [self.registry.versions.get(self.project.image_of(service)), service.mode]
+
+    def check_promises(self, code, output):
+        now = self.look()
+        last_line = output.rstrip().rpartition("\n")[2]
+        for service in self.project.services:
+            tasks, before = now[service.name], self.seen.get(service.name, {})
+            is_named = f"{service.name} " in last_line or self.project.image_of(service) in last_line
+            if code == 0 and not is_named:
+                assert last_line.startswith(SUCCESS), last_line
+                assert [answer[:2] for answer in tasks.values()] == [self.wanted(service)] * service.replicas, \
+                    f"exit code 0, but {service.name} has {tasks} in place of {self.wanted(service)}"
+            for task, answer in tasks.items():
+                assert not service.mark or len(answer) < 3 or answer[2] == service.mark, \
+                    f"{service.name} runs on {task[0]} without its data"
+            is_unchanged = all(answer[:2] == self.wanted(service) for answer in before.values())
+            if is_unchanged:
+                assert before.keys() <= tasks.keys(), f"{service.name} has not changed, but {before} became {tasks}"
+        self.seen = now
+
+    def mark_new_data(self):
+        for service in self.project.services:
+            if service.volume and not service.mark:
+                service.mark = f"{service.volume}-kept"
+                lab.inside(next(iter(self.seen[service.name])), f"echo {service.mark} >{service.folder}/mark")
+
+    def try_deploy(self, *options):
+        code, output = self.command("plan/deploy.sh", "--timeout", "90", *options, codes=(0, 1))
+        self.check_promises(code, output)
+        return code, output
+
+    def deploy(self, *options):
+        """After a refusal, the printed advice must be enough. Returns the output of all runs."""
+        code, output = self.try_deploy(*options)
+        if code == 0:
+            return output
+        assert REFUSAL in output, "the deploy has failed"
+        self.refusals += 1
+        code, again = self.try_deploy(*options, *self.follow(output))
+        assert code == 0, "the deploy does not pass after its advice was followed"
+        return output + again
+
+    def follow(self, output):
+        """Makes the first fix of each problem. Returns the options that these name."""
+        options, commands = [], []
+        for problem in output.partition(REFUSAL)[2].split("\n- ")[1:]:
+            if found := re.search(r"--allow down:\S+|Add (--prune)", problem):
+                options += (found[1] or found[0]).split()
+            elif found := re.search(r"^    (docker service rm \S+)$", problem, re.MULTILINE):
+                commands.append(found[1].split())
+            else:
+                self.edit_as_advised(problem)
+        self.plan()
+        for words in commands:
+            self.command(*words)
+        if commands:
+            removed = {words[-1] for words in commands}
+            lab.wait_for("the removal", lambda: not removed & lab.containers(self.nodes_up).keys())
+        return options
+
+    def edit_as_advised(self, problem):
+        if "Run swarmplan plan again" in problem:
+            return
+        service = self.project.named(re.findall(r"--allow \w+:(\S+)", problem)[-1])
+        if found := re.search(r"under \[stacks\.(\w+)\.services\.(\w+)\].*\n +where = \"(.*)\"", problem):
+            self.project.named(f"{found[1]}_{found[2]}").where = found[3]
+        elif found := re.search(r"placement\.constraints in .*/blog\.yml.*\n +- (.*)", problem):
+            service.constraint = found[1]
+        elif found := re.search(r"Replace the constraint that excludes that node, and plan again: (.*)", problem):
+            service.constraint, service.where = found[1], ""
+        elif found := re.search(r"under that volume.*: name: (\S+)", problem):
+            service.volume_name = found[1]
+        else:
+            raise AssertionError(f"this advice is not known: {problem}")

@@ -1,0 +1,77 @@
+"""The operator's files: a spec, the converted stacks shop and data, and the stack blog, which is deployed as written."""
+import dataclasses
+import pathlib
+
+import yaml
+
+from lab import REGISTRY, WORKERS
+
+FOLDERS = {"postgres": "/var/lib/postgresql/data", "mongo": "/data/db", "files": "/srv/uploads"}
+
+
+@dataclasses.dataclass
+class Service:
+    stack: str
+    key: str
+    image: str  # without the registry; ${TAG} comes from the env file
+    replicas: int = 1
+    mode: str = "first"  # the value of a variable, which an edit changes
+    volume: str = ""  # its key
+    volume_name: str = ""
+    constraint: str = ""  # in its own file
+    where: str = ""  # in the spec
+    mark: str = ""  # that its data must have
+
+    @property
+    def name(self):
+        return f"{self.stack}_{self.key}"
+
+    @property
+    def folder(self):
+        return FOLDERS[self.image.partition(":")[0]]
+
+    def written(self):
+        deploy = {"replicas": self.replicas, "restart_policy": {"delay": "1s"},
+                  "update_config": {"monitor": "3s", "delay": "0s", "failure_action": "rollback"},
+                  "rollback_config": {"monitor": "1s", "delay": "0s"}}
+        if self.constraint:
+            deploy["placement"] = {"constraints": [self.constraint]}
+        service = {"image": f"{REGISTRY}/{self.image}", "environment": {"MODE": self.mode}, "deploy": deploy,
+                   "stop_grace_period": "1s"}
+        return {**service, "volumes": [f"{self.volume}:{self.folder}"]} if self.volume else service
+
+
+class Project:
+    def __init__(self):
+        self.tag, self.labelled = "1", "a"
+        self.web = Service("shop", "web", "web:${TAG}", replicas=2)
+        self.db = Service("shop", "db", "postgres:17", volume="rows", constraint="node.labels.db == true")
+        self.app = Service("blog", "app", "app:latest")
+        self.store = Service("blog", "store", "mongo:8", volume="posts")
+        self.uploads = Service("blog", "uploads", "files:latest", volume="uploads")
+        self.cache = Service("data", "cache", "app:latest")
+        self.services = [self.web, self.db, self.app, self.store, self.uploads, self.cache]
+
+    def image_of(self, service):
+        return f"{REGISTRY}/{service.image}".replace("${TAG}", self.tag)
+
+    def named(self, name):
+        return next(service for service in self.services if service.name == name)
+
+    def write(self):
+        for stack in "shop", "data", "blog":
+            own = [service for service in self.services if service.stack == stack]
+            volumes = {each.volume: {"name": each.volume_name} if each.volume_name else {} for each in own if each.volume}
+            content = {"version": "3.8", "services": {each.key: each.written() for each in own}, "volumes": volumes}
+            pathlib.Path(f"{stack}.yml").write_text(yaml.safe_dump(content))
+        pathlib.Path("prod.env").write_text(f"TAG={self.tag}\n")
+        lines = ["[cluster.labels]", f'"db=true" = ["{self.labelled}"]',
+                 "[stack]", 'env_file = "prod.env"', 'variables = "deploy"',
+                 "[stacks]", 'data.compose = "data.yml"', 'shop.compose = "shop.yml"', 'blog.files = "blog.yml"']
+        for service in self.services:
+            if service.where:
+                lines += [f"[stacks.{service.stack}.services.{service.key}]", f'where = "{service.where}"']
+        lines += ["[fra.m]", 'nodes = [{ hostname = "m", role = "manager", availability = "drain" }]']
+        for node in WORKERS:
+            lines += [f"[fra.{node}]", f'nodes = [{{ hostname = "{node}", role = "worker" }}]']
+        pathlib.Path("cluster.toml").write_text("\n".join(lines) + "\n")

@@ -1,0 +1,16 @@
+# These tests run the scripts over real ssh and with a real registry.
+set(IN_LAB engines/operation/in_lab)
+set(MONTHS ${PYTHON} ${CMAKE_CURRENT_LIST_DIR}/months.py ${SWARMPLAN})
+set(CASES ${PYTHON} ${CMAKE_CURRENT_LIST_DIR}/cases.py ${SWARMPLAN})
+
+# CI runs this one.
+add_script_test(week_of_operation PART engines MINUTES 5 COMMAND ${IN_LAB} system ${MONTHS} 1
+  retry tag_pushed_again bad_image edit_without_plan moved_label split_stack registry_down node_down interrupted_run drift)
+
+add_script_test(operation_cases PART engines MINUTES 8 NEEDS newer_engine COMMAND ${IN_LAB} ${NEWER_ENGINE} ${CASES})
+add_script_test(operation_cases_on_second_engine PART second-engine MINUTES 8 COMMAND ${IN_LAB} system ${CASES})
+foreach(seed 1 2 3 4)
+  add_script_test(months_of_operation_${seed} PART second-engine MINUTES 25 NEEDS newer_engine
+    COMMAND ${IN_LAB} ${NEWER_ENGINE} ${MONTHS} ${seed} 50)
+endforeach()
+add_script_test(months_of_operation_on_second_engine PART second-engine MINUTES 25 COMMAND ${IN_LAB} system ${MONTHS} 5 50)
