@@ -1,6 +1,8 @@
 #include "cli/stacks_in_folder.hpp"
 
 #include <algorithm>
+#include <set>
+#include <algorithm>
 
 #include "cli/default_input.hpp"
 #include "cli/input_files.hpp"
@@ -23,17 +25,23 @@ bool may_hide_stack(const SkippedPath& skipped) {
          path.find(".yaml", name) != std::string::npos;
 }
 
-/// Names the stack files beside a spec that lists none.
+/// Names the stack files beside a spec that it does not list.
 void tell_of_unlisted_stacks(const std::filesystem::path& folder, const std::string& spec, const std::string& root,
                              Streams& streams) {
   planner::text::Sources bases;
   const planner::pipeline::Opened opened =
       planner::pipeline::read_layout(text_if_readable(spec), spec, input_files(bases, {}, {}, bounds_of(root)));
-  if (!opened.cluster || !opened.cluster->compose.empty()) return;
+  if (!opened.cluster) return;
+  std::set<std::string> listed;
+  for (const planner::model::ComposeFile& file : opened.cluster->compose)
+    listed.insert(planner::text::path_from("", file.name));
   std::vector<std::string> files;
   for (const planner::lint::StackFiles& stack : stacks_in_folder(folder).stacks)
-    files.insert(files.end(), stack.files.begin(), stack.files.end());
+    if (std::ranges::none_of(stack.files, [&](const std::string& file) { return listed.contains(file); }))
+      files.insert(files.end(), stack.files.begin(), stack.files.end());
   if (files.empty()) return;
+  if (!listed.empty())
+    return tell(streams, "{} does not list {}, so this report leaves that out.\n", spec, planner::text::folded(files, 3));
   tell(streams,
        "{} lists no stack files, so this report leaves out {}.\nTo judge them on its nodes, run: swarmplan report {} "
        "{}\n",

@@ -153,6 +153,12 @@ struct AskedLabels {
   bool pins = true;                   // false: the tasks may move among these nodes, which are at least two
 };
 
+/// The services that stay in a running Swarm beside the stack files. They have only their names, images and ports.
+struct RunningBeside {
+  std::vector<Service> of_other_stacks = {};
+  std::vector<Service> maybe_replaced = {};  // The files may be an update of their stack.
+};
+
 /// These fields hold whichever services run. derived_cluster.hpp copies them together.
 struct Infrastructure {
   std::vector<EngineGroup> engines;  // of the members of the Swarm, by version
@@ -165,6 +171,7 @@ struct Infrastructure {
   std::optional<double> node_p;            // unavailability of each node alone; nullopt: not stated
   double node_failures_per_year = 0;       // 0: the spec gives no mtbf
   std::optional<double> shared_storage_p = {};  // nullopt: not stated
+  std::optional<RunningBeside> running_beside = {};
   std::vector<StatedRate> rates = {};           // for messages; the analysis reads those of nodes, domains and links
 };
 

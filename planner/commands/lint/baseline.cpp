@@ -96,15 +96,15 @@ Compared compare_with_baseline(std::span<const text::Finding> findings, const te
       compared.fresh.push_back(i);
     }
   }
+  std::set<std::string, std::less<>> judged;
+  for (const auto& [name, text] : sources) judged.insert(text::visible_text(text::path_from("", name)));
   compared.known += static_cast<int>(std::erase_if(compared.fresh, [&](std::size_t i) {
     if (findings[i].services.size() < 2) return false;
     const auto line = std::ranges::find_if(
-        left, [&](const auto& each) { return each.second > 0 && is_for_one_of_its_services(each.first, findings[i]); });
+        left, [&](const auto& each) { return each.second > 0 && judged.contains(file_of(each.first)) && is_for_one_of_its_services(each.first, findings[i]); });
     if (line != left.end()) --line->second;
     return line != left.end();
   }));
-  std::set<std::string, std::less<>> judged;
-  for (const auto& [name, text] : sources) judged.insert(text::visible_text(text::path_from("", name)));
   const auto is_judged = [&](std::string_view file) {
     return judged.contains(file) ||
            std::ranges::any_of(folders, [&](const std::string& folder) { return file.starts_with(folder); });

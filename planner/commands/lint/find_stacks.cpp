@@ -8,6 +8,7 @@
 #include <set>
 
 #include "planner/base/docker/names.hpp"
+#include "planner/base/text/ascii.hpp"
 #include "planner/base/text/path.hpp"
 #include "planner/base/text/word_list.hpp"
 #include "planner/commands/lint/found_files.hpp"
@@ -52,7 +53,8 @@ bool is_for_trials(const std::string& path) {
     const std::vector<std::string> words = stackfile::words_of_name(folder.substr(folder.rfind('/') + 1));
     if (words.size() == 1 && text::is_listed(words.front(), kTrialWords)) return true;
   }
-  const bool has_word = name_has_word(path, stackfile::kOtherEnvironments) || name_has_word(path, " bak copy old ");
+  const bool has_word = name_has_word(path, stackfile::kOtherEnvironments) || name_has_word(path, " bak old ") ||
+                        text::lower_case(stackfile::stem_of(path)).find(" copy") != std::string::npos;
   return has_word && stackfile::words_of_name(stackfile::stem_of(path)).size() > 1;
 }
 

@@ -73,8 +73,7 @@ stackfile::StackReading read_files(const text::Sources& sources, const std::vect
   return pipeline::with_values(std::move(*reading.stack), *inputs.variables, inputs.lacks_values);
 }
 
-/// Docker may accept a stack that swarmplan cannot judge as a whole, so only the rules on files decide whether it
-/// fails.
+/// Docker may accept a stack that swarmplan cannot judge as a whole, so that alone is not an error.
 void excuse_unread(pipeline::Assessed& assessed, Linted& linted) {
   const text::Finding& first = assessed.report->facts.compose_errors.front();
   linted.looked_at.push_back(
@@ -82,14 +81,8 @@ void excuse_unread(pipeline::Assessed& assessed, Linted& linted) {
                                      first.file, first.where.line, first.message)));
   std::vector<text::Finding>& findings = assessed.report->findings;
   std::erase_if(findings, [](const text::Finding& finding) { return finding.rule == "invalid-compose"; });
-  for (text::Finding& finding : findings) {
-    const rules::Rule* rule = rules::find_rule(finding.rule);
-    linted.invalid = linted.invalid || rule == nullptr;
-    if (rule != nullptr && rules::group_of(*rule).name == "goals" && finding.services.empty()) {
-      finding.severity = text::Severity::info;
-      finding.guessed = true;
-    }
-  }
+  for (const text::Finding& finding : findings)
+    linted.invalid = linted.invalid || rules::find_rule(finding.rule) == nullptr;
 }
 
 /// Files that each give one service an image are alternatives, or different stacks.
@@ -150,12 +143,18 @@ struct Reader {
     std::erase_if(stack_names, [&](const std::string& name) { return listed.contains(text::path_from("", name)); });
     return stack_names;
   }
-  /// Checks the files of `loose` without assuming that they are deployed together.
-  void check_loose(const text::Sources& sources, const std::vector<StackFiles>& loose) {
+  /// Checks the files of `loose` without assuming that they are deployed together. They are compared with the stacks
+  /// of `named`, which are checked elsewhere.
+  void check_loose(const text::Sources& sources, const std::vector<StackFiles>& loose,
+                   const std::vector<StackFiles>& named = {}) {
     std::vector<stackfile::StackReading> readings(loose.size());
     on_all_cores(loose.size(), [&](std::size_t i) { readings[i] = read_files(sources, loose[i].files, inputs); });
     std::vector<const StackFiles*> read;
     std::vector<stackfile::StackFile> beside;
+    for (const StackFiles& stack : named)
+      if (stackfile::StackReading reading = read_files(sources, stack.files, inputs); reading.stack)
+        beside.emplace_back(std::move(*reading.stack)).file = stack.files.front();
+    const std::size_t first = beside.size();
     for (std::size_t i = 0; i < loose.size(); ++i) {
       if (!accept(readings[i], loose[i].files)) continue;
       read.push_back(&loose[i]);
@@ -163,13 +162,13 @@ struct Reader {
       if (dump) add_written_services(beside.back());
     }
     std::vector<LooseFile> files;
-    for (std::size_t i = 0; i < beside.size(); ++i) files.push_back({beside[i], read[i]->files, beside});
+    for (std::size_t i = 0; i < read.size(); ++i) files.push_back({beside[first + i], read[i]->files, beside});
     std::vector<rules::Checked> checked = layouts.check(files);
     for (std::size_t i = 0; i < checked.size(); ++i) {
       name_files(read[i]->files, checked[i].findings);
       append(linted, std::move(checked[i]));
     }
-    std::ranges::move(beside, std::back_inserter(stacks));
+    std::ranges::move(std::span(beside).subspan(first), std::back_inserter(stacks));
   }
   /// Checks the stacks of one Swarm together. Only the rules on files apply to one stack without nodes, and to files
   /// that cannot be parsed.
@@ -198,8 +197,8 @@ struct Reader {
     if (!input.merged.empty()) unnamed.push_back({"", input.merged});
     if (unnamed.size() == 1 && input.found.empty())
       certain.insert(certain.begin(), unnamed.front());
-    else
-      check_loose(sources, unnamed);
+    else if (!unnamed.empty())
+      check_loose(sources, unnamed, input.stacks);
     for (const std::vector<StackFiles>& swarm : layouts.by_swarm(certain)) check_swarm(sources, swarm);
     if (unnamed.size() < 2 || !may_be_merged(stacks) || layouts.layout_of(names.front()) == nullptr ||
         layouts.by_swarm(unnamed).size() > 1)

@@ -161,6 +161,7 @@ model::Cluster nodes_for_files(const rules::Facts& facts) {
 
 StackFindings check_single_stacks(const rules::Facts& facts, std::vector<SingleStack>& stacks, const Ask& ask) {
   model::Cluster layout = ask.layout != nullptr ? *ask.layout : nodes_for_files(facts);
+  layout.running_beside = facts.cluster.running_beside;
   SideBySide side_by_side = side_by_side_of(facts, stacks);
   StackFindings all;
   for (std::size_t i = 0; i < stacks.size(); ++i) {

@@ -71,6 +71,7 @@ void mark_zone_parts(model::Cluster& cluster, live::Dump* dump) {
     members.insert(quorum.services.begin(), quorum.services.end());
   const std::vector<std::string> wholes = stackfile::wholes_of(services);
   const stackfile::DataPlaces places(cluster.objects.volumes, cluster.shared);
+  std::set<std::string> aliases;
   for (std::size_t i = 0; i < wholes.size(); ++i) {
     model::Service& service = cluster.services[i];
     if (wholes[i].empty() || members.contains(service.name) || stackfile::is_split(service)) continue;
@@ -78,7 +79,11 @@ void mark_zone_parts(model::Cluster& cluster, live::Dump* dump) {
     service.part_of = wholes[i];
     service.per_place = true;
     if (dump != nullptr) dump->services[i].part_of = wholes[i];
+    aliases.insert(wholes[i]);
   }
+  if (!aliases.empty())
+    cluster.assumed.push_back(fmt::format("Clients reach {} by its alias, and no file names one of its services.",
+                                          text::enumerate({aliases.begin(), aliases.end()})));
 }
 
 }  // namespace

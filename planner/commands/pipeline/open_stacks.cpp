@@ -144,6 +144,16 @@ std::string running_stack(const live::Dump& dump, const std::vector<model::Servi
   return std::ranges::any_of(dump.services, is_written) ? stack : "";
 }
 
+void add_running_beside(const live::DumpedService& service, model::Cluster& cluster) {
+  if (service.ports.empty()) return;
+  const bool may_be_own = std::ranges::any_of(cluster.stacks, [&](const model::StackSource& stack) {
+    return stack.guessed || stack.name == model::kUnknownStack || stack.name == service.stack;
+  });
+  model::RunningBeside& beside = *cluster.running_beside;
+  (may_be_own ? beside.maybe_replaced : beside.of_other_stacks)
+      .push_back({.name = service.name, .image = service.image, .ports = service.ports});
+}
+
 /// The stack gets the capacity that the other tasks have not reserved, as in `lint`.
 void follow_dump(live::Dump& dump, const model::InputFiles& inputs, Opened& opened) {
   model::Cluster& cluster = *opened.cluster;
@@ -155,10 +165,13 @@ void follow_dump(live::Dump& dump, const model::InputFiles& inputs, Opened& open
   if (!stack.empty() && model::implied_stack(cluster) == model::kUnknownStack) cluster.stacks.front().name = stack;
   for (const std::string& name : unnamed)
     if (!stack.empty()) replaced.insert(stackfile::deployed_name(stack, name));
+  cluster.running_beside.emplace();
   for (const live::DumpedService& service : dump.services)
     if (!replaced.contains(service.name) &&
-        !(stack.empty() && unnamed.contains(service.name.substr(service.name.find('_') + 1))))
+        !(stack.empty() && unnamed.contains(service.name.substr(service.name.find('_') + 1)))) {
       opened.left_out.push_back(service.name);
+      add_running_beside(service, cluster);
+    }
   name_hosts(dump, cluster.services);
   if (!dump.tasks.empty()) {
     const live::Dump rest = live::with_free_resources(dump, replaced);

@@ -269,6 +269,8 @@ std::string unknown_part(const rules::Facts& facts, const std::string& option, c
   std::vector<std::string_view> ids;
   for (const application::Part& part : facts.application.parts) ids.emplace_back(part.id);
   if (std::ranges::count(ids, name) > 0) return "";
+  for (const model::Service& service : facts.cluster.services)
+    if (service.name == name && !service.part_of.empty()) return "";
   const std::string_view near = text::nearest(name, ids);
   return fmt::format("{}{}: the application has no such part; {}", option, text::shortened(name),
                      near.empty() ? "name a service or a data quorum" : fmt::format("did you mean {}?", near));

@@ -198,7 +198,8 @@ void report_unknown_key(Decoder& decoder, const Item& item, const std::string& t
   const std::string_view near = text::nearest(item.key, known);
   const std::string where = table.empty() ? "at the top level" : "in " + table;
   const std::string unknown = fmt::format("unknown key {} {}", item.key, where);
-  if (const std::string path = item.value->value_or(std::string()); path.ends_with(".toml"))
+  const bool may_mean_base = table.empty() || table == "cluster" || item.key.starts_with("extend");
+  if (const std::string path = item.value->value_or(std::string()); may_mean_base && path.ends_with(".toml"))
     return decoder.error(
         "unknown-key", item.where, unknown,
         fmt::format("to build on another spec, write extends = \"{}\" as the first line, above all tables",

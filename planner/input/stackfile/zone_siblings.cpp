@@ -7,6 +7,7 @@
 
 #include "planner/base/docker/constraint.hpp"
 #include "planner/base/text/ascii.hpp"
+#include "planner/base/yaml/print_yaml.hpp"
 #include "planner/input/stackfile/stack.hpp"
 
 namespace planner::stackfile {
@@ -27,12 +28,19 @@ std::string alias_everywhere(const model::Service& service) {
 /// Returns what the tasks run and how clients reach them, in a form that can be compared.
 std::set<std::vector<std::string>> settings_to_compare(const model::Service& service) {
   std::set<std::vector<std::string>> settings{model::values_of(service.command), model::values_of(service.entrypoint)};
-  settings.insert({"image", service.image->substr(0, service.image->find('@')), *service.mode});
-  if (const yaml::YamlValue* hostname = service.other_keys.get("hostname"))
-    settings.insert({"hostname", hostname->text});
-  for (const auto& [name, value] : service.env) settings.insert({"variable", *name, *value});
+  settings.insert({"image", *service.image, *service.mode, *service.working_dir});
+  if (service.other_keys.is_mapping()) settings.insert({"other keys", yaml::print_yaml(service.other_keys)});
+  const auto for_this_service = [&](const model::Text& text) {
+    return text->find(".Service.") == std::string::npos ? *text : *text + service.name;
+  };
+  for (const auto& [name, value] : service.env) settings.insert({"variable", *name, for_this_service(value)});
   for (const auto& [name, value] : service.labels) settings.insert({"label", *name, *value});
-  for (const model::Mount& mount : service.volumes) settings.insert({"mount", *mount.source, *mount.target});
+  for (const model::Mount& mount : service.volumes) {
+    settings.insert({"mount", for_this_service(mount.source), *mount.target, *mount.read_only ? "ro" : "rw"});
+    for (const yaml::YamlField& options : mount.other_keys)
+      if (const yaml::YamlValue* subpath = options.value.get("subpath"))
+        settings.insert({"subpath", *mount.target, subpath->text});
+  }
   for (const model::FileGrant& secret : service.secrets) settings.insert({"secret", *secret.source});
   for (const model::FileGrant& config : service.configs) settings.insert({"config", *config.source});
   for (const model::PortMapping& port : service.ports)

@@ -134,6 +134,7 @@ void RoleFinder::mark_turned_off() {
   std::set<std::string_view> used;
   for (std::size_t i = 0; i < services_.size(); ++i) {
     if (has_no_replicas(*services_[i].service)) continue;
+    used.insert(services_[i].service->declared_name());  // A service in several zones runs while one of them does.
     used.insert(roles_.of[i].uses.begin(), roles_.of[i].uses.end());
     used.insert(roles_.of[i].routes.begin(), roles_.of[i].routes.end());
   }

@@ -78,6 +78,7 @@ ReportPair::ReportPair(const ReportSummary& earlier, const ReportSummary& presen
   match_renamed_stacks();
   for (const DataKeysOf keys_of : {sources_on_nodes, sources_of, data_folder_of}) match_services(keys_of);
   match_quorums_by_members();
+  match_services_in_zones();
   match_last_service();
   find_replacements();
   find_better_parts();
@@ -122,6 +123,19 @@ void ReportPair::match_quorums_by_members() {
     if (earlier == before.services.end() || earlier->second.empty()) continue;
     if (!present_parts_.contains({"quorum", earlier->second}) && taken.insert(earlier->second).second)
       earlier_names_[quorum] = earlier->second;
+  }
+}
+
+/// Up to release 0.7.0, a report on stack files had a part for each zone of a service, such as web-a for web.
+void ReportPair::match_services_in_zones() {
+  for (const PartSummary& part : after.parts) {
+    if (part.kind != "service" || before.services.contains(part.id) || earlier_names_.contains(part.id)) continue;
+    std::vector<std::string> gone;
+    const std::string start = part.id + "-";
+    for (auto each = before.services.lower_bound(start); each != before.services.end() && each->first.starts_with(start);
+         ++each)
+      if (!after.services.contains(each->first)) gone.push_back(each->first);
+    if (gone.size() > 1) earlier_names_[part.id] = gone.front();
   }
 }
 

@@ -280,9 +280,12 @@ void add_application_column(const ReportContext& survey, Table& table) {
     State state = !verdict.stopped.empty() ? State::stops : !verdict.unchecked.empty() ? State::unknown : State::works;
     const std::span<const State> fates = table.fates[row];
     for (const State each : fates.subspan(has_managers ? 1 : 0)) state = std::max(state, each);
-    const bool only_managers = has_managers && state == State::works && fates.front() >= State::may_stop;
+    const bool only_managers = has_managers && state <= State::recovers && fates.front() >= State::may_stop;
+    const State of_tasks = state;
     if (has_managers) state = std::max(state, fates.front());
-    table.rows[row].emplace(table.rows[row].begin() + 1, only_managers ? "keeps running" : word_for(state));
+    table.rows[row].emplace(table.rows[row].begin() + 1, !only_managers             ? word_for(state)
+                                                         : of_tasks == State::works ? "keeps running"
+                                                                                    : word_for(of_tasks));
     keeps_running = keeps_running || (row == 0 && only_managers);
     table.fates[row].insert(table.fates[row].begin(), state);
   }

@@ -105,12 +105,18 @@ stackfile::StackFile running_ports(const FileAndLayout& in) {
   stackfile::StackFile running{.file = "the running Swarm"};
   for (const model::Service& service : in.layout.services) {
     const auto replaces = [&](const model::Service& own) { return service.name.ends_with("_" + own.name); };
-    // In a report, the services of the files have taken the place of those that run.
-    if (service.placeholder || in.layout.has_given_stacks() || std::ranges::any_of(in.stack.services, replaces))
-      continue;
+    if (service.placeholder || std::ranges::any_of(in.stack.services, replaces)) continue;
     running.services.push_back({.name = service.name, .image = service.image, .ports = service.ports});
   }
   return running;
+}
+
+std::vector<text::Finding> check_running_beside(const stackfile::StackFile& stack, const model::RunningBeside& beside) {
+  std::vector<text::Finding> findings =
+      ports_taken(stack, {.file = "the running Swarm", .services = beside.of_other_stacks}, is_same, true);
+  std::ranges::move(ports_taken(stack, {.file = "the running Swarm", .services = beside.maybe_replaced}, is_same),
+                    std::back_inserter(findings));
+  return findings;
 }
 
 /// Ports of the running Swarm and of the earlier files.
@@ -118,7 +124,10 @@ std::vector<text::Finding> check_files(const FileAndLayout& in) {
   std::vector<text::Finding> findings;
   const auto has_ports = [](const model::Service& service) { return !service.ports.empty(); };
   if (std::ranges::none_of(in.stack.services, has_ports)) return findings;
-  if (in.layout.live) findings = ports_taken(in.stack, running_ports(in), is_same);
+  if (in.layout.running_beside)
+    findings = check_running_beside(in.stack, *in.layout.running_beside);
+  else if (in.layout.live)
+    findings = ports_taken(in.stack, running_ports(in), is_same);
   for (const stackfile::StackFile& other : in.files) {
     if (&other == &in.stack || in.stack.found) break;
     std::ranges::move(ports_taken(in.stack, other, is_same, in.one_swarm), std::back_inserter(findings));
