@@ -121,11 +121,18 @@ Written differences_in(const std::string& directory, const planner::pipeline::Pl
   Written differences = compare_artifacts(directory, planned.artifacts);
   if (differences.changed.empty()) return differences;
   const std::optional<planner::replan::SavedRecord> last = planner::replan::record_in(read_plan(directory));
+  planner::replan::PlanFiles record_file;
+  for (const planner::model::Artifact& file : planned.artifacts)
+    if (file.path == planner::deployment::kRecordFile) record_file[file.path] = file.content;
+  const std::optional<planner::replan::SavedRecord> next = planner::replan::record_in(record_file);
   std::erase_if(differences.changed, [&](Difference& each) {
     const std::string& now = std::ranges::find(planned.artifacts, each.path, &planner::model::Artifact::path)->content;
     each.was_secret =
         each.was_secret || planner::replan::may_have_had_passwords(last, each.path, each.before.value_or(""), now);
-    return each.before && each.path.starts_with("report.") && planner::replan::differ_only_in_lines(*each.before, now);
+    if (!each.before || *each.before == now) return false;
+    if (each.path.starts_with("deploy."))
+      return last && next && planner::replan::differ_only_in_specs(*last, *next, *each.before, now);
+    return each.path.starts_with("report.") && planner::replan::differ_only_in_lines(*each.before, now);
   });
   return differences;
 }
@@ -136,7 +143,7 @@ std::optional<bool> check_by_record(const PlanArguments& arguments, const std::s
                                     const planner::model::FileLookup& read, Streams& streams) {
   const std::string folder = planner::text::folder_of(spec);
   const std::optional<planner::replan::SavedRecord> record = planner::replan::record_in(read_plan(arguments.directory));
-  if (!record || !record->variables_at_deploy || folder + record->spec != spec) return std::nullopt;
+  if (!record || folder + record->spec != spec) return std::nullopt;
   const planner::replan::SourcesNow sources = planner::replan::compare_sources(
       *record, [&](const std::string& path) { return read(planner::text::path_from(folder, path)); });
   const std::optional<std::vector<std::string>> edited = edited_files_of_plan(arguments.directory);

@@ -131,7 +131,9 @@ std::string spec_behind_link(const std::string& spec) {
   std::error_code failed;
   if (folder.empty() || !spec.ends_with(".toml") || !std::filesystem::is_regular_file(spec, failed)) return spec;
   if (real_path(folder) == std::filesystem::absolute(folder, failed).lexically_normal()) return spec;
-  std::istringstream texts(reading_of(spec).text.value_or(""));
+  std::string content = reading_of(spec).text.value_or("");
+  std::ranges::replace(content, '\'', '"');
+  std::istringstream texts(content);
   for (std::string text; std::getline(texts, text, '"');)
     if (text.starts_with("../") && std::filesystem::exists(folder / text, failed) &&
         !std::filesystem::exists((folder / text).lexically_normal(), failed))

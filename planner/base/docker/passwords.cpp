@@ -95,6 +95,11 @@ bool is_password_name(std::string_view name) {
          !low.ends_with("proxy_pass");
 }
 
+bool may_name_password(std::string_view name) {
+  const std::string low = text::lower_case(name);
+  return is_password_name(name) || text::is_listed(low.substr(low.rfind('_') + 1), " auth cookie dsn key salt ");
+}
+
 bool may_hold_secret(std::string_view path) {
   return std::ranges::any_of(split_template(path, '.'), [](const std::string& key) {
     return text::is_listed(key, " command driver_opts entrypoint environment healthcheck labels logging ");

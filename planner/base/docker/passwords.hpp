@@ -13,6 +13,9 @@ bool holds_password(std::string_view name, std::string_view value);
 /// Whether `name` ends like a password, token or key.
 bool is_password_name(std::string_view name);
 
+/// Also true for endings that name a secret only often, such as _KEY. It serves where a mistake costs little.
+bool may_name_password(std::string_view name);
+
 /// Whether a key on the path, such as "services.web.command", is one in which people write secrets.
 bool may_hold_secret(std::string_view path);
 

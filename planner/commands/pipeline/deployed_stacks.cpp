@@ -1,14 +1,11 @@
 #include "planner/commands/pipeline/deployed_stacks.hpp"
 
 #include <algorithm>
-#include <map>
 #include <set>
 
 #include "planner/base/docker/passwords.hpp"
 #include "planner/base/docker/read_value.hpp"
 #include "planner/base/docker/template.hpp"
-#include "planner/base/graph/forward_order.hpp"
-#include "planner/base/model/stack_order.hpp"
 #include "planner/base/text/checksums.hpp"
 #include "planner/base/text/path.hpp"
 #include "planner/commands/pipeline/merge_stacks.hpp"
@@ -49,7 +46,11 @@ void record_origins(const model::StackSource& source, RecordedStack& stack) {
   for (const model::EnvSource& file : source.input->env_files) relevant.insert(file.used.begin(), file.used.end());
   for (const model::EnvSource& file : source.input->env_files) {
     stack.env_files.push_back({file.path, file.is_option, file.names.value_or(used)});
-    std::erase_if(stack.env_files.back().gives, [&](const std::string& name) { return !relevant.contains(name); });
+    model::VariableNames& gives = stack.env_files.back().gives;
+    std::erase_if(gives, [&](const std::string& name) { return !relevant.contains(name); });
+    // A line may be added without a new plan, so no default may take the place of a file of the spec that is absent.
+    if (!file.is_option) gives.insert(used.begin(), used.end());
+    if (!file.names || !file.names->contains("COMPOSE_PROJECT_NAME")) gives.erase("COMPOSE_PROJECT_NAME");
   }
   // The script cannot read these values again, and a default must not take their place.
   for (const std::string& name : used)
@@ -92,6 +93,9 @@ class StackRecorder {
     else
       record_planned_file(report_, source, stack);
     record_origins(source, stack);
+    if (source.variables_at_deploy && !source.as_written && !source.files.empty())
+      stack.compose_folder =
+          text::folder_of(text::path_from("", report_.facts.cluster.compose[source.files.front()].name));
     if (!source.files.empty() && stack.env_files.empty() && !stack.variables.read.empty())
       stack.ignored_env_file = text::folder_of(report_.facts.cluster.compose[source.files.front()].name) + ".env";
     if (source.input) stack.read_env_files = present_env_files(*source.input);
@@ -136,19 +140,6 @@ class StackRecorder {
   std::vector<model::Artifact>& artifacts_;
 };
 
-/// Maps each stack to the other stacks whose services it uses.
-std::map<std::string, std::set<std::string>> used_stacks(const model::Cluster& cluster) {
-  std::map<std::string, std::string> stack_of;
-  for (std::size_t i = 0; i < cluster.roles.size(); ++i)
-    stack_of[cluster.services[i].declared_name()] = cluster.roles[i].stack;
-  std::map<std::string, std::set<std::string>> used;
-  for (const model::ServiceRole& role : cluster.roles)
-    for (const std::string& name : role.uses)
-      if (stack_of.contains(name) && stack_of.at(name) != role.stack && !role.proxy)
-        used[role.stack].insert(stack_of.at(name));
-  return used;
-}
-
 }  // namespace
 
 model::Artifact file_of_services(const model::Cluster& cluster, std::string path, std::string content) {
@@ -156,7 +147,8 @@ model::Artifact file_of_services(const model::Cluster& cluster, std::string path
   const auto add_passwords = [&](const std::vector<model::Service>& services) {
     for (const model::Service& service : services)
       for (const auto& [name, value] : service.env)
-        if (docker::holds_password(*name, docker::written_text(value))) file.passwords.insert(*name);
+        if (docker::holds_password(docker::may_name_password(*name) ? "password" : "", docker::written_text(value)))
+          file.passwords.insert(*name);
   };
   if (std::ranges::none_of(cluster.stacks, &model::StackSource::variables_at_deploy)) add_passwords(cluster.services);
   for (const model::StackSource& stack : cluster.stacks)
@@ -164,29 +156,6 @@ model::Artifact file_of_services(const model::Cluster& cluster, std::string path
   for (const model::EnvPassword& each : cluster.env_passwords) file.passwords.insert(each.name);
   file.secret = cluster.has_env_values || !file.passwords.empty();
   return file;
-}
-
-// A service may crash until what it uses is there. So its stack comes later, unless the two lie on one cycle.
-std::vector<model::StackSource> stacks_in_order(const model::Cluster& cluster) {
-  std::vector<model::StackSource> stacks = cluster.stacks, ordered;
-  std::map<std::string, std::set<std::string>> used = used_stacks(cluster);
-  std::map<std::string, std::size_t> index;
-  for (std::size_t i = 0; i < stacks.size(); ++i) index[stacks[i].name] = i;
-  graph::Graph waits{static_cast<int>(stacks.size()), {}};
-  for (const model::StackSource& stack : stacks) {
-    std::set<std::string> earlier = used[stack.name];
-    earlier.insert(stack.after.begin(), stack.after.end());
-    earlier.insert(stack.networks_from.begin(), stack.networks_from.end());
-    for (const std::string& name : earlier)
-      if (index.contains(name)) waits.edges.emplace_back(index.at(stack.name), index.at(name));
-  }
-  const std::vector<int> cycle_of = graph::strong_components(waits);
-  for (model::StackSource& stack : stacks)
-    for (const std::string& name : used[stack.name])
-      if (index.contains(name) && cycle_of[index.at(name)] != cycle_of[index.at(stack.name)])
-        stack.after.push_back(name);
-  for (const model::StackSource* stack : model::deploy_order(stacks).stacks) ordered.push_back(*stack);
-  return ordered;
 }
 
 deployment::DeployRecord record_deploy(const report::Report& report, const model::FileLookup& read,
@@ -197,7 +166,7 @@ deployment::DeployRecord record_deploy(const report::Report& report, const model
   recorder.add_source(report.facts.file, record.specs);
   for (const std::string& base : cluster.bases) recorder.add_source(base, record.specs);
   if (cluster.stacks.empty()) record.stacks.push_back(recorder.record({.name = cluster.name, .of_cluster = true}));
-  for (const model::StackSource& source : stacks_in_order(cluster)) record.stacks.push_back(recorder.record(source));
+  for (const model::StackSource& source : deployment::stacks_in_order(cluster)) record.stacks.push_back(recorder.record(source));
   record.labels = recorder.services.labels_in_use();
   for (const model::Artifact& artifact : artifacts)
     if (artifact.secret) record.private_files.push_back(artifact.path);

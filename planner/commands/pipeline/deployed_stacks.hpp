@@ -13,9 +13,6 @@ namespace planner::pipeline {
 /// Returns a file that has the services of the cluster. It is private if they have passwords or values of env files.
 model::Artifact file_of_services(const model::Cluster& cluster, std::string path, std::string content);
 
-/// Returns the stacks in the order of their deploys.
-std::vector<model::StackSource> stacks_in_order(const model::Cluster& cluster);
-
 /// Also adds the stack files that the plan writes to `artifacts`. The paths for `read` begin at the spec.
 deployment::DeployRecord record_deploy(const report::Report& report, const model::FileLookup& read,
                                        std::vector<model::Artifact>& artifacts);

@@ -103,7 +103,7 @@ void record_unresolved_lines(model::Cluster& cluster) {
   for (const model::StackSource& stack : cluster.stacks)
     if (stack.input)
       for (const auto& [name, at] : stack.input->unresolved)
-        lines.insert(fmt::format("{} (line {} of {})", name, at.line, at.file));
+        lines.insert(fmt::format("{} of {}", name, at.file));
   if (!lines.empty())
     cluster.assumed.push_back(fmt::format("The shell that deploys sets the unknown variables in {}.",
                                           text::enumerate({lines.begin(), lines.end()})));

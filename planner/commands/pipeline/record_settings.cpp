@@ -8,19 +8,21 @@
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/checksums.hpp"
+#include "planner/base/text/word_list.hpp"
 
 namespace planner::pipeline {
 namespace {
 
-/// Returns true for a short word or number, such as "test" or "8080", whose names do not suggest a secret.
+/// Returns true for a value that cannot be private, such as "test", or a short number whose names suggest no secret.
 bool is_plainly_public(const std::string& names, std::string_view value) {
-  constexpr std::size_t kLongestWord = 12;
+  constexpr std::size_t kLongestNumber = 5;
   constexpr std::array kSigns{"auth", "code", "cred", "hash", "key", "pass", "pin", "pw", "salt", "secret", "token"};
+  constexpr std::string_view kPublicWords =
+      " true false yes no on off debug info warn warning error dev development local test testing stage staging prod "
+      "production ";
   const std::string lower = text::lower_case(names);
-  const auto is_made_of = [&](std::string_view letters) {
-    return value.find_first_not_of(letters) == std::string_view::npos;
-  };
-  return value.size() <= kLongestWord && (is_made_of("abcdefghijklmnopqrstuvwxyz") || is_made_of("0123456789.")) &&
+  const bool is_number = value.size() <= kLongestNumber && value.find_first_not_of("0123456789.") == value.npos;
+  return (is_number || text::is_listed(text::lower_case(value), kPublicWords)) &&
          std::ranges::none_of(kSigns, [&](const char* sign) { return lower.find(sign) != std::string::npos; });
 }
 

@@ -44,7 +44,7 @@ std::vector<drills::Deployment> deployments_of(const report::Report& report, con
                                                const std::string& unnamed_stack) {
   const model::Cluster& cluster = report.facts.cluster;
   std::vector<drills::Deployment> deployments;
-  for (const model::StackSource& source : stacks_in_order(cluster)) {
+  for (const model::StackSource& source : deployment::stacks_in_order(cluster)) {
     const model::StackSource* stack = &source;
     drills::Deployment& own = deployments.emplace_back();
     own.stack = stack->name == model::kUnknownStack ? unnamed_stack : stack->name;

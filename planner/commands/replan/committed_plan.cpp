@@ -50,6 +50,14 @@ bool differ_only_in_lines(std::string_view before, std::string_view after) {
   return without_line_numbers(before) == without_line_numbers(after);
 }
 
+bool differ_only_in_specs(const SavedRecord& last, const SavedRecord& next, std::string before, std::string_view after) {
+  if (last.specs != next.specs) return false;
+  for (const std::string& spec : last.specs)
+    if (const std::string& old = last.checksums.at(spec); before.find(old) != std::string::npos)
+      before.replace(before.find(old), old.size(), next.checksums.at(spec));
+  return before == after;
+}
+
 bool may_have_had_passwords(const std::optional<SavedRecord>& last, const std::string& path, std::string_view before,
                             std::string_view now) {
   if (!path.ends_with(".yml")) return false;

@@ -20,6 +20,9 @@ SourcesNow compare_sources(const SavedRecord& record, const model::FileLookup& r
 /// Returns true if two reports are the same apart from the lines of their findings, which a new comment moves.
 bool differ_only_in_lines(std::string_view before, std::string_view after);
 
+/// Returns true if a file of the plan differs only in the checksums of the specs, as after `swarmplan fmt`.
+bool differ_only_in_specs(const SavedRecord& last, const SavedRecord& next, std::string before, std::string_view after);
+
 /// Returns true if the file of the last plan may have passwords where `now`, its new text, has variables.
 bool may_have_had_passwords(const std::optional<SavedRecord>& last, const std::string& path, std::string_view before,
                             std::string_view now);

@@ -38,9 +38,9 @@ std::optional<SavedRecord> record_in(const PlanFiles& plan) {
     const nlohmann::json json = nlohmann::json::parse(file->second);
     if (json.at("swarmplan_record") != deployment::kRecordFormat) return std::nullopt;
     SavedRecord record;
-    record.variables_at_deploy = text_at(json, "variables") == "deploy";
     record.private_files = json.at("private_files").get<std::set<std::string>>();
     if (!json.at("specs").empty()) record.spec = text_at(json.at("specs").at(0), "path");
+    for (const nlohmann::json& spec : json.at("specs")) record.specs.push_back(text_at(spec, "path"));
     read_sources(json.at("specs"), record);
     for (const nlohmann::json& stack : json.at("stacks")) {
       record.stacks.push_back(read_saved_stack(stack));

@@ -29,7 +29,6 @@ struct SavedStack {
 };
 
 struct SavedRecord {
-  bool variables_at_deploy = false;
   std::vector<SavedStack> stacks;
   SettingsByName nodes;
   std::set<std::string> private_files;
@@ -37,6 +36,7 @@ struct SavedRecord {
   std::string spec;
   std::map<std::string, std::string> checksums, contents;
   std::set<std::string> env_files;
+  std::vector<std::string> specs;  // `spec` and its bases
 };
 
 /// Returns nullopt if the plan has no record, or one that is damaged or has a later format.

@@ -21,8 +21,16 @@ std::string name_of_setting(const yaml::YamlValue& setting, const std::string& p
   return path.substr(path.rfind('.') + 1);
 }
 
+/// Docker gives an empty entry of `environment` the value of its own variable of that name.
+bool is_empty_variable(const Conversion& conversion, const yaml::YamlValue& setting, const std::string& path) {
+  if (path.find(".environment") == std::string::npos) return false;
+  const std::string value = setting.text.substr(path.ends_with(".environment") ? setting.text.find('=') + 1 : 0);
+  const std::optional<docker::Template> parts = docker::parse_template(value, docker::WordEnd::matching_brace);
+  return parts && docker::evaluate(*parts, conversion.values()).text.empty();
+}
+
 OtherInShell if_shell_differs(const std::string& setting, const std::string& variable, const std::string& value) {
-  const bool is_password = docker::is_password_name(setting) || docker::is_password_name(variable) ||
+  const bool is_password = docker::may_name_password(setting) || docker::may_name_password(variable) ||
                            docker::holds_password("", docker::escape_dollars(value));
   return setting == "image" || is_password ? OtherInShell::refused : OtherInShell::named;
 }
@@ -73,7 +81,6 @@ void fix_variables(Conversion& conversion, const yaml::YamlValue& setting, std::
        docker::parse_template(text, docker::WordEnd::matching_brace).value_or(docker::Template())) {
     if (part.name.empty()) continue;
     const std::string name = name_of_setting(setting, path);
-    const bool is_empty = docker::evaluate({part}, conversion.values()).text.empty();
     const std::string word = docker::print_template(part.word);
     if (part.operation.ends_with('-') && !docker::holds_variable(part.word) &&
         (docker::holds_password(name, word) || docker::holds_password(part.name, word)))
@@ -81,7 +88,7 @@ void fix_variables(Conversion& conversion, const yaml::YamlValue& setting, std::
     const std::string value = docker::evaluate({part}, conversion.values()).text;
     model::FixedValue fixed = fixed_value_of(docker::print_template({part}), value);
     fixed.other = conversion.keeps_variables()    ? OtherInShell::refused
-                  : name == part.name && is_empty ? OtherInShell::passed
+                  : name == part.name && is_empty_variable(conversion, setting, path) ? OtherInShell::passed
                                                   : if_shell_differs(name, part.name, value);
     fixed.from_shell = std::ranges::any_of(docker::names_in({part}), is_from_shell);
     conversion.fixed_settings.push_back({std::move(fixed), path, setting.where});

@@ -31,7 +31,7 @@ void add_addresses(std::string_view all, std::vector<HostWord>& words) {
     for (std::size_t i = 0; i < parts.size(); ++i) {
       const bool port = i + 1 < parts.size() && (text::is_digit(parts[i + 1].front()) || parts[i + 1].front() == '$');
       if (port || (i == 0 && scheme != std::string::npos) || parts[i].starts_with("tasks."))
-        words.push_back({parts[i], true, !port || std::ranges::all_of(parts[i + 1], text::is_digit)});
+        words.push_back({parts[i], true, i == 0 && scheme != std::string::npos});
     }
   }
 }
@@ -50,8 +50,9 @@ void add_value(const Setting& setting, std::vector<HostWord>& words) {
   const bool host = has_listed_word(setting.key, "host hosts hostname pghost dbhost server servers service_name dns");
   if (ends_in_one_of(setting.key, kOtherThings) || (!host && ends_in_one_of(setting.key, " name dbname "))) return;
   const bool certain = host || !ends_in_one_of(setting.key, " db database databases connection backend d ");
+  const bool is_address = ends_in_one_of(setting.key, " host hosts hostname pghost dbhost ");
   for (std::string& word : split_at(setting.value, kBetweenAddresses))
-    words.push_back({word.substr(word.rfind('@') + 1), certain, host});
+    words.push_back({word.substr(word.rfind('@') + 1), certain, is_address});
 }
 
 /// A script that reads $POSTGRES_DB does not name the service db of a stack postgres.

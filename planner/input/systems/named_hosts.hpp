@@ -52,7 +52,7 @@ struct HostWord {
   /// false, it may also be a subcommand or a database name, like "shop" in POSTGRES_DB=shop. It then counts as a host
   /// only if it resolves to a database, a cache or a queue.
   bool certain = false;
-  /// It stands in an address, or its setting is named like a host. Any other word could be a password.
+  /// It is the host of a URL, or the name of its setting ends with "host". Any other word could be a password.
   bool is_address = false;
 };
 

@@ -24,6 +24,36 @@ std::string with_defaults(const docker::Template& parts) {
   return text;
 }
 
+/// Returns the length of the password at the start of `rest`, which follows the colon after the user of a URL, or 0.
+/// People rarely encode a password, so it may have any character.
+std::size_t length_of_password(std::string_view rest) {
+  const std::size_t after_port = rest.find_first_not_of("0123456789");
+  const bool is_port = after_port > 0 && rest.find_first_of("/, ", after_port) == after_port;
+  if (is_port || (rest.starts_with('$') && rest.find('/') < rest.find('@'))) return 0;
+  const std::size_t first = rest.find('@');
+  return first == std::string_view::npos ? 0 : rest.rfind('@', rest.find('/', first));
+}
+
+/// No part of a password may be taken for a host, because reports print hosts. A URL ends at one of `ends`.
+std::string without_url_passwords(std::string text, std::string_view ends) {
+  constexpr std::string_view kMark = "://";
+  std::string kept;
+  std::string_view rest = text;
+  for (std::size_t at = rest.find(kMark); at != std::string_view::npos; at = rest.find(kMark)) {
+    kept += rest.substr(0, at + kMark.size());
+    rest.remove_prefix(at + kMark.size());
+    std::string_view url = rest.substr(0, rest.find(kMark));
+    url = url.substr(0, url.find_first_of(ends));
+    const std::size_t colon = url.find_first_of(":/@[ ");
+    if (colon == std::string_view::npos || url[colon] != ':') continue;
+    if (const std::size_t length = length_of_password(url.substr(colon + 1)); length > 0) {
+      kept += url.substr(0, colon);
+      rest.remove_prefix(colon + 1 + length);
+    }
+  }
+  return kept.empty() ? text : kept.append(rest);
+}
+
 /// Replaces variables by their defaults, and removes the spaces in "{{ .Task.Slot }}", so that a template is one word.
 std::string as_written(const model::Text& text) {
   const auto parts = text.how() == model::Given::at_deploy ? docker::parse_template(*text) : std::nullopt;
@@ -102,13 +132,13 @@ ProgramSettings settings_of(const model::Service& service) {
   result.image = catalogue::plain_image(service);
   if (result.image.starts_with("docker.io/")) result.image.erase(0, result.image.find('/') + 1);
   for (const auto* texts : {&service.entrypoint, &service.command})
-    for (const model::Text& each : *texts) result.text += as_written(each) + " ";
+    for (const model::Text& each : *texts) result.text += without_url_passwords(as_written(each), " \n") + " ";
   result.command = text::lower_case(result.text);
   for (const std::string& word : add_flags(result.text, result.settings))
     if (word.find_first_of(":=") == std::string::npos)
       result.words.push_back(text::lower_case(word.substr(word.rfind('/') + 1, word.find(';') - word.rfind('/') - 1)));
   for (const auto& [name, value] : service.env) {
-    const std::string written = as_written(value), key = key_of(*name);
+    const std::string written = without_url_passwords(as_written(value), "\n"), key = key_of(*name);
     if (has_word(key, {"_flags", "_args", "_opts", "_options"}) ||
         (key.ends_with("_config") && contains_any(written, {"\n"})))
       add_flags(written, result.settings);

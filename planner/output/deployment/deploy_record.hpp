@@ -77,6 +77,7 @@ struct RecordedStack {
   std::string services_table = {};  // The spec has its services here: "stacks.shop.services".
   std::string checksum = {};        // of `files`, without their images
   std::vector<RecordedSource> sources = {};
+  std::string compose_folder = {};  // of a converted stack whose variables stay open, unless it is that of the spec
   std::vector<RecordedEnvFile> env_files = {};
   std::set<std::string> read_env_files = {};  // all that were there for the verdict, also those of services
   std::string ignored_env_file = {};          // the .env that Compose would read, if the stack has no env file

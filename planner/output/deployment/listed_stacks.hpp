@@ -10,6 +10,9 @@ namespace planner::deployment {
 /// Returns the input for the emitters of one stack file. `stack` must have StackSource::content.
 report::Report report_on_stack(const report::Report& all, const model::StackSource& stack);
 
+/// Returns the stacks in the order of their deploys.
+std::vector<model::StackSource> stacks_in_order(const model::Cluster& cluster);
+
 /// Returns the path of the stack's file in the folder of a plan: "stacks/shop.yml".
 std::string planned_file_of(const model::StackSource& stack);
 

@@ -2,7 +2,6 @@
 
 #include <set>
 
-#include "planner/base/model/stack_order.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/output/deployment/listed_stacks.hpp"
@@ -53,14 +52,18 @@ Markdown stacks_step(const report::Report& report, int number) {
   const Shell login = deployment::login_option(facts.stack).empty() ? Shell() : Shell(" --with-registry-auth");
   Shell commands;
   Markdown notes;
-  for (const model::StackSource* stack : model::deploy_order(facts.cluster.stacks).stacks) {
-    Shell files = stack->as_written ? Shell() : Shell(" -c -");
-    for (const std::size_t file : stack->files)
-      if (stack->as_written) files += Shell(" -c {}", facts.cluster.compose[file].name);
-    commands += Shell("(cd {} && docker stack deploy{}{} {})", facts.spec_from_plan, login, files, stack->name);
-    commands += stack->as_written ? Shell("\n") : Shell(" < {}\n", deployment::planned_file_of(*stack));
-    for (const model::ComposeFile& file : stack->env_files)
-      notes += Markdown("   For {} alone, export the variables of {}, whose path begins at the spec.\n\n", stack->name,
+  for (const model::StackSource& stack : deployment::stacks_in_order(facts.cluster)) {
+    Shell files = stack.as_written ? Shell() : Shell(" -c -");
+    for (const std::size_t file : stack.files)
+      if (stack.as_written) files += Shell(" -c {}", facts.cluster.compose[file].name);
+    commands += Shell("(cd {} && docker stack deploy{}{} {})", facts.spec_from_plan, login, files, stack.name);
+    commands += stack.as_written ? Shell("\n") : Shell(" < {}\n", deployment::planned_file_of(stack));
+    if (stack.variables_at_deploy && !stack.as_written)
+      notes += Markdown(
+          "   **{} may get empty values this way,** because only the plan's `deploy.sh` computes all of its variables. "
+          "Move your own `deploy.sh` away, and plan again.\n\n", stack.name);
+    for (const model::ComposeFile& file : stack.env_files)
+      notes += Markdown("   For {} alone, export the variables of {}, whose path begins at the spec.\n\n", stack.name,
                         file.name);
   }
   return Markdown("{}. Deploy the stacks, in this order:\n\n{}{}", number, notes, markdown_commands(commands, 1));

@@ -89,9 +89,23 @@ absolute() {
   path=${path:-/}
 }
 
+# compose_folder PATH: Compose begins a relative path there. The plan has moved those that it knows to the spec.
+compose_folder() { compose_folder=$1; }
+
+# check_open_path TEMPLATE PATH
+check_open_path() {
+  [[ $compose_folder && $1 == '$'* && $2 == [!/~]* ]] || return 0
+  problem "A variable of $stack gives the relative path $2, which Docker would not begin in $compose_folder." \
+    'Give it an absolute path, or set it in an env file and plan again.'
+}
+
 # needs KIND NAME, and creates KIND NAME [FILE]. A name with a variable that is not set is left to that complaint.
 needs() { ! expand "$2" || needed+=("$1$gap$text"); }
-creates() { ! expand "$2$gap${3-}" || created+=("$1$gap$text"); }
+creates() {
+  expand "$2$gap${3-}" || return 0
+  created+=("$1$gap$text")
+  check_open_path "${3-}" "${text#*"$gap"}"
+}
 
 # network_has NAME SETTING...: the stack creates this network with these settings.
 network_has() {
@@ -163,6 +177,7 @@ has_mount() {
   expand "$2$gap$3$gap${4-}" || true
   IFS=$gap read -r target source subpath <<<"$text"
   if [[ $source == [.~]* ]]; then
+    check_open_path "${written_mount:-$3}" "$source"
     absolute "$base" "$source"
     source=$path
   elif [[ $source ]]; then
@@ -175,7 +190,7 @@ has_mount() {
 
 # has_short_mount REACH SOURCE:TARGET[:OPTIONS]: a variable may hold several of these parts.
 has_short_mount() {
-  local source target
+  local source target written_mount=$2
   expand "$2" || true
   IFS=: read -r source target _ <<<"${text//'$'/'$$'}"
   [[ -z $target ]] || has_mount "$1" "$target" "$source"
@@ -187,7 +202,7 @@ declare -A planned_stack_of=() planned_ports=() checked_image=()
 # open_stack NAME: fills the variables that describe it.
 open_stack() {
   local service
-  stack=$1 is_planned='' files=() services=() needed=() created=() own_networks=()
+  stack=$1 is_planned='' compose_folder='' files=() services=() needed=() created=() own_networks=()
   forget_variables
   declare -gA volume_named=() written_image=() new_image=() traits=() new_constraints=() new_mounts=()
   declare -gA new_mode=() new_replicas=() new_limit=() written_pgdata=() planned_settings=()

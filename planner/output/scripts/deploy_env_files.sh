@@ -16,7 +16,7 @@ unescape() {
       [abfnrtv\\]) printf -v letter %b "\\$letter" ;;
       '$') letter='$$' ;;
       '"') ;;
-      0) return 1 ;;
+      0) has_octal_escape=yes ;;
       *) letter=\\$letter ;;
     esac
     text+=$letter
@@ -26,7 +26,7 @@ unescape() {
 
 # read_value START: sets `template` and what `expand` sets. A value in quotes may go on in the next lines.
 read_value() {
-  local value=$1 quote=${1:0:1} more closed
+  local value=$1 quote=${1:0:1} more closed has_octal_escape=''
   if [[ $quote == [\"\'] ]]; then
     closed="^$quote(([^$quote\\]|\\\\.)*)${quote}[[:space:]]*(#.*)?\$"
     until [[ $value =~ $closed ]]; do
@@ -38,14 +38,15 @@ read_value() {
       value=${value//\\$quote/$quote}
       text=${value//'$'/'$$'}
     else
-      unescape "$value" || return 1
+      unescape "$value"
     fi
   else
     value=${value%% #*}
     text=${value%"${value##*[![:space:]]}"}
   fi
   template=$text
-  expand "$template" || (($? == 1))
+  expand "$template" || (($? == 1)) || return 1
+  if [[ $has_octal_escape ]]; then flaw="Line $number of $path cannot be read.${gap}Write the character in place of \\0.$gap"; fi
 }
 
 # keep_line NAME LINE: keeps the value that was just read from `path`.

@@ -61,6 +61,7 @@ Shell stack_lines(const RecordedStack& stack) {
   Shell lines = stack.as_written
                     ? Shell("      own_files {} {}\n", stack.checksum, Shell::join(stack.files, " "))
                     : Shell("      planned_file {} {} {}\n", stack.checksum, stack.files.front(), stack.services_table);
+  if (!stack.compose_folder.empty()) lines += Shell("      compose_folder {}\n", stack.compose_folder);
   lines += env_file_lines(stack);
   lines += line_of_names("reads_variables", stack.variables.read);
   lines += line_of_names("needs_variables", stack.variables.required);

@@ -176,7 +176,7 @@ ignores_env_file() {
 read_stack_files() {
   local file line digest sum=''
   declare -gA planned_digests=() is_stale=()
-  content='' is_edited=''
+  content='' with_open_variables='' is_edited=''
   for file in "${files[@]}"; do
     if [[ ! -r $file ]]; then
       problem "The file $file of $stack cannot be read." 'Keep the plan where it was written, beside the stack files.'
@@ -187,7 +187,11 @@ read_stack_files() {
       case $line in
         '# digests: '*) for digest in ${line#*:}; do planned_digests[$digest]=yes; done ;;
         '#'*) ;;
-        *) content+=$line$'\n' ;;
+        *)
+          content+=$line$'\n'
+          line=${line//'$$'/}
+          if [[ $line == *'$'* ]]; then with_open_variables+=$line$'\n'; fi
+          ;;
       esac
     done <"$file"
     sum+=$(checksum_of "$file" image:)

@@ -120,7 +120,7 @@ can_hide() {
 lacks_variable() { unset_names[$1]=yes; }
 
 # is_used NAME: a stack file may have got a new variable since the plan.
-is_used() { [[ ${for_docker[$1]-} || $content == *'$'?('{')"$1"[!A-Za-z0-9_]* ]]; }
+is_used() { [[ ${for_docker[$1]-} || $with_open_variables == *'$'?('{')"$1"[!A-Za-z0-9_]* ]]; }
 
 report_unset_names() {
   local names

@@ -13,7 +13,7 @@ namespace {
 
 bool has_variable_named(const model::Service& service, std::string_view name) {
   return std::ranges::any_of(service.env,
-                             [&](const model::Pair& each) { return each.name == name && each.value.is_given(); });
+                             [&](const model::Pair& each) { return each.name == name && each.has_value(); });
 }
 
 /// People also give these image names to a plain nginx of their own, which has no access to a Docker Engine.

@@ -18,6 +18,30 @@ def severities(rule):
 
 
 class AtDeploy(InProject):
+    def test_no_report_takes_a_password_for_a_host(self):
+        write("web.env", "SERVER_SECRET_KEY_BASE=planted1\nADMIN_PASSWORD=planted2:2024\n")
+        for password in "P@planted3?", "P@planted4,x y", "k;planted5:12;b":
+            self.project(AT_DEPLOY, f"DB_PASSWORD='{password}'\n", env_file="web.env",
+                         environment={"DATABASE_URL": "postgresql://app:${DB_PASSWORD}@db:5432/app"})
+            self.assertIn("only if db, which", swarmplan("plan", "--force") + " ".join(read("plan/report.txt").split()))
+            self.assertEqual([name for name, text in plan_files().items() if "planted" in text], [])
+
+    def test_a_line_that_is_added_later_needs_no_plan_and_its_file_is_missed(self):
+        self.project(AT_DEPLOY, "DB_PASSWORD=first-secret\n")
+        swarmplan("plan")
+        write("prod.env", "DB_PASSWORD=first-secret\nTAG=2.0\nPROMPT=\"\\033[0m\"\n")
+        self.assertEqual(self.assert_deploys()["TAG"], "2.0")
+        os.remove("prod.env")
+        self.assert_refuses("in the shell: TAG\n", shell={"DB_PASSWORD": "x"})
+
+    def test_a_relative_path_from_the_shell_does_not_begin_in_another_folder(self):
+        self.project(AT_DEPLOY, volumes=["${DATA}:/data"])
+        os.renames("compose.yml", "app/compose.yml")
+        edit("cluster.toml", "compose.yml", "app/compose.yml")
+        swarmplan("plan")
+        self.assert_refuses("would not begin in app/", shell={"DATA": "./rows"})
+        self.assert_deploys(shell={"DATA": "/srv/rows"})
+
     def test_a_release_needs_no_plan_and_no_file_has_a_value(self):
         write("web.env", "API_TOKEN=third-secret\n")
         self.project(AT_DEPLOY, env_file="web.env", command="run ${NONE:-${DB_PASSWORD}}")
@@ -286,6 +310,28 @@ class EnvFiles(InProject):
             self.assertEqual(planned_web()["environment"], ["X=1"])
             self.assert_names("prod.env .* not confirmed")
             self.assert_refuses("Save it as UTF-8", script="open/deploy.sh")
+
+
+class Unchanged(InProject):
+    def test_a_value_of_the_shell_that_docker_does_not_pass_on_is_named(self):
+        self.project(env="TAG=1\nJAVA_OPTS=\n", environment={"JAVA_OPTS": "-Xmx1g ${JAVA_OPTS}"})
+        swarmplan("plan")
+        self.assert_names("another value for JAVA_OPTS", shell={"JAVA_OPTS": "-Dx=1"})
+
+    def test_a_plan_with_all_its_values_needs_no_env_file(self):
+        self.project(healthcheck={"test": ["CMD-SHELL", "check $$DB_PASSWORD"]})
+        swarmplan("plan")
+        os.remove("prod.env")
+        self.assert_deploys()
+        self.assertIn("prod.env is not there", swarmplan("plan", "--check"))
+
+    def test_formatting_the_spec_leaves_the_plan_current(self):
+        self.project()
+        swarmplan("plan")
+        edit("cluster.toml", "managers = 1", "managers=1")
+        swarmplan("plan", "--check")
+        edit("cluster.toml", "workers = 1", "workers = 2")
+        swarmplan("plan", "--check", code=1)
 
 
 unittest.main(argv=sys.argv[:1] + sys.argv[2:])

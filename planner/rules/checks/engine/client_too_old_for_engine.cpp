@@ -48,7 +48,7 @@ bool uses_engine(const model::Service& service) {
   return std::ranges::any_of(service.volumes, [](const auto& m) { return m.source->ends_with("/docker.sock"); }) ||
          std::ranges::any_of(
              service.env,
-             [](const model::Pair& each) { return each.name == "DOCKER_HOST" && each.value.is_given(); }) ||
+             [](const model::Pair& each) { return each.name == "DOCKER_HOST" && each.has_value(); }) ||
          traefik::enables(flags, "providers.swarm") || traefik::enables(flags, "providers.docker");
 }
 

@@ -16,7 +16,7 @@ namespace {
 
 bool keeps_images_in_bucket(const model::Service& registry) {
   return std::ranges::any_of(registry.env, [](const model::Pair& variable) {
-    if (!variable.value.is_given()) return false;
+    if (!variable.has_value()) return false;
     return variable.name == "REGISTRY_STORAGE_S3_BUCKET" || variable.name == "REGISTRY_STORAGE_GCS_BUCKET" ||
            variable.name == "REGISTRY_STORAGE_AZURE_CONTAINER";
   });

@@ -24,7 +24,7 @@ bool is_surely_meant(const model::StackSource& stack, const model::Pair& pair, c
   const bool is_required = pair.value->substr(use.at + 2 + use.name.size()).starts_with(":?");
   const bool is_in_env_file =
       stack.input && !stack.env_files.empty() && stack.input->variables && stack.input->variables->contains(use.name);
-  return is_required || is_in_env_file || docker::is_password_name(*pair.name) || docker::is_password_name(use.name);
+  return is_required || is_in_env_file || docker::may_name_password(*pair.name) || docker::may_name_password(use.name);
 }
 
 std::vector<text::Finding> check(const Facts& facts) {
@@ -46,6 +46,13 @@ std::vector<text::Finding> check(const Facts& facts) {
                           .help = help});
     };
     if (!variables_in(service.image).empty()) add(text::Severity::error, "image", service.image);
+    const auto hint = [&](const std::string& key, const model::Text& text) {
+      if (!variables_in(text).empty()) add(text::Severity::info, key, text);
+    };
+    for (const model::Pair& label : service.labels) hint("labels", label.value);
+    for (const model::Mount& mount : service.volumes) hint("volumes", mount.source);
+    for (const model::FileGrant& secret : service.secrets) hint("secrets", secret.source);
+    for (const model::FileGrant& config : service.configs) hint("configs", config.source);
     for (const model::Pair& pair : service.env) {
       const std::vector<docker::VariableUse> uses = variables_in(pair.value);
       const auto is_meant = [&](const docker::VariableUse& use) {
