@@ -2,12 +2,12 @@
 
 #include <algorithm>
 #include <set>
-#include <algorithm>
 
 #include "cli/default_input.hpp"
 #include "cli/input_files.hpp"
 #include "cli/lint_steps.hpp"
 #include "planner/base/text/ascii.hpp"
+#include "planner/base/text/path.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/commands/lint/found_files.hpp"
 #include "planner/commands/lint/spec_family.hpp"
@@ -41,7 +41,8 @@ void tell_of_unlisted_stacks(const std::filesystem::path& folder, const std::str
       files.insert(files.end(), stack.files.begin(), stack.files.end());
   if (files.empty()) return;
   if (!listed.empty())
-    return tell(streams, "{} does not list {}, so this report leaves that out.\n", spec, planner::text::folded(files, 3));
+    return tell(streams, "{} does not list {}, so this report leaves that out.\n", spec,
+                planner::text::folded(files, 3));
   tell(streams,
        "{} lists no stack files, so this report leaves out {}.\nTo judge them on its nodes, run: swarmplan report {} "
        "{}\n",

@@ -286,6 +286,12 @@ Advice what_it_needs(const ProposalContext& context) {
   const std::vector<model::NodeIndex> nodes = nodes_of(context);
   const auto is_manager = [&](model::NodeIndex node) { return model::role_of(topology, node) == model::Role::manager; };
   const std::string name = application::part_name(context.part);
+  if (context.cause == Cause::free_capacity && context.service) {
+    const model::Service& service = context.cluster().services[*context.service];
+    if (service.is_global() && std::ranges::any_of(service.ports, &model::PortMapping::is_host))
+      return {
+          fmt::format("give {} a host port that no other service on its nodes has, or lower the reservations", name)};
+  }
   if (context.cause == Cause::free_capacity)
     return {
         fmt::format("add nodes for {}, or lower the reservations, because the nodes that are left may be full", name)};

@@ -166,7 +166,8 @@ deployment::DeployRecord record_deploy(const report::Report& report, const model
   recorder.add_source(report.facts.file, record.specs);
   for (const std::string& base : cluster.bases) recorder.add_source(base, record.specs);
   if (cluster.stacks.empty()) record.stacks.push_back(recorder.record({.name = cluster.name, .of_cluster = true}));
-  for (const model::StackSource& source : deployment::stacks_in_order(cluster)) record.stacks.push_back(recorder.record(source));
+  for (const model::StackSource& source : deployment::stacks_in_order(cluster))
+    record.stacks.push_back(recorder.record(source));
   record.labels = recorder.services.labels_in_use();
   for (const model::Artifact& artifact : artifacts)
     if (artifact.secret) record.private_files.push_back(artifact.path);

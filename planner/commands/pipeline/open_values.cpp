@@ -102,8 +102,7 @@ void record_unresolved_lines(model::Cluster& cluster) {
   std::set<std::string> lines;
   for (const model::StackSource& stack : cluster.stacks)
     if (stack.input)
-      for (const auto& [name, at] : stack.input->unresolved)
-        lines.insert(fmt::format("{} of {}", name, at.file));
+      for (const auto& [name, at] : stack.input->unresolved) lines.insert(fmt::format("{} of {}", name, at.file));
   if (!lines.empty())
     cluster.assumed.push_back(fmt::format("The shell that deploys sets the unknown variables in {}.",
                                           text::enumerate({lines.begin(), lines.end()})));

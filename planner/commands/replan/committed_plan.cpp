@@ -50,7 +50,8 @@ bool differ_only_in_lines(std::string_view before, std::string_view after) {
   return without_line_numbers(before) == without_line_numbers(after);
 }
 
-bool differ_only_in_specs(const SavedRecord& last, const SavedRecord& next, std::string before, std::string_view after) {
+bool differ_only_in_specs(const SavedRecord& last, const SavedRecord& next, std::string before,
+                          std::string_view after) {
   if (last.specs != next.specs) return false;
   for (const std::string& spec : last.specs)
     if (const std::string& old = last.checksums.at(spec); before.find(old) != std::string::npos)

@@ -87,9 +87,10 @@ void fix_variables(Conversion& conversion, const yaml::YamlValue& setting, std::
       part.word.clear();  // The default stays out of deploy.sh. The checksum of its file shows a change.
     const std::string value = docker::evaluate({part}, conversion.values()).text;
     model::FixedValue fixed = fixed_value_of(docker::print_template({part}), value);
-    fixed.other = conversion.keeps_variables()    ? OtherInShell::refused
-                  : name == part.name && is_empty_variable(conversion, setting, path) ? OtherInShell::passed
-                                                  : if_shell_differs(name, part.name, value);
+    fixed.other = conversion.keeps_variables() ? OtherInShell::refused
+                  : name == part.name && is_empty_variable(conversion, setting, path)
+                      ? OtherInShell::passed
+                      : if_shell_differs(name, part.name, value);
     fixed.from_shell = std::ranges::any_of(docker::names_in({part}), is_from_shell);
     conversion.fixed_settings.push_back({std::move(fixed), path, setting.where});
   }

@@ -132,8 +132,8 @@ void ReportPair::match_services_in_zones() {
     if (part.kind != "service" || before.services.contains(part.id) || earlier_names_.contains(part.id)) continue;
     std::vector<std::string> gone;
     const std::string start = part.id + "-";
-    for (auto each = before.services.lower_bound(start); each != before.services.end() && each->first.starts_with(start);
-         ++each)
+    for (auto each = before.services.lower_bound(start);
+         each != before.services.end() && each->first.starts_with(start); ++each)
       if (!after.services.contains(each->first)) gone.push_back(each->first);
     if (gone.size() > 1) earlier_names_[part.id] = gone.front();
   }

@@ -61,7 +61,8 @@ Markdown stacks_step(const report::Report& report, int number) {
     if (stack.variables_at_deploy && !stack.as_written)
       notes += Markdown(
           "   **{} may get empty values this way,** because only the plan's `deploy.sh` computes all of its variables. "
-          "Move your own `deploy.sh` away, and plan again.\n\n", stack.name);
+          "Move your own `deploy.sh` away, and plan again.\n\n",
+          stack.name);
     for (const model::ComposeFile& file : stack.env_files)
       notes += Markdown("   For {} alone, export the variables of {}, whose path begins at the spec.\n\n", stack.name,
                         file.name);

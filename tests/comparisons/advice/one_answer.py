@@ -88,7 +88,11 @@ class Fitting(InOwnFolder):
         open_mode = {"image": "a:1", "deploy": {"mode": "${MODE}"}}
         write("cluster.toml", NODES + GOAL)
         stack_file("s.yml", agent=open_mode)
-        self.assertIn("What the stack of s.yml survives was not checked", words("lint", "cluster.toml", "s.yml"))
+        self.assertIn("What the stack of s.yml survives was not checked",
+                      words("lint", "cluster.toml", "s.yml", codes=(1,)))
+        swarmplan("report", "cluster.toml", "s.yml", "--fail-on", "error", codes=(1,))
+        write("cluster.toml", NODES)
+        swarmplan("lint", "cluster.toml", "s.yml")
         many = {"replicas": 30, "placement": {"max_replicas_per_node": 1}}
         stack_file("s.yml", agent=open_mode, web={"image": "a:1", "deploy": many})
         self.assertIn(("replicas-do-not-fit", "error"), rules("cluster.toml", "s.yml", code=1))
@@ -101,6 +105,55 @@ class Fitting(InOwnFolder):
             write("cluster.toml", NODES + GOAL + listed("a", "b", key=key))
             self.assertLessEqual({("port-clash", "error"), ("application-goal-missed", "error")}, rules(".", code=1))
             self.assertIn("port 443/tcp", words("plan", "-o", key, "--fail-on", "error", codes=(1,)))
+
+
+class Neighbours(InOwnFolder):
+    def test_a_port_that_the_running_swarm_has_is_taken(self):
+        def web(image):
+            return {"image": image, "ports": [{"target": 80, "published": 443}], "deploy": {"replicas": 3}}
+        running = dumped_stacks({"shop": {"services": {"web": web("acme/shop:1")}}})
+        write("swarm.json", json.dumps(three_managers() + running))
+        stack_file("new.yml", web=web("acme/blog:1"))
+        self.assertIn(("port-clash", "error"), rules("swarm.json", "--stack=blog=new.yml", code=1))
+        self.assertEqual(report("swarm.json", "--stack=blog=new.yml")["application"]["verdict"]["node"], "stops")
+        self.assertNotIn("port-clash", dict(rules("swarm.json", "--stack=shop=new.yml")))
+
+    def test_loose_files_are_compared_with_named_stacks(self):
+        for name, port in ("a", 443), ("b", 8080), ("c", 443):
+            stack_file(f"{name}.yml", web={"image": f"acme/{name}:1", "ports": [f"{port}:80"]})
+        self.assertIn(("port-clash", "warning"), rules("a.yml", "b.yml", "--stack=c=c.yml"))
+
+    def test_only_the_copy_of_a_file_manager_is_skipped_and_an_unlisted_stack_is_named(self):
+        for name in "db.yml", "db-copy.yml", "db - Copy.yml":
+            stack_file(name, **{name[:-4].replace(" ", ""): {"image": "a:1", "deploy": {"replicas": 2}}})
+        self.assertIn("skipped db - Copy.yml (", words("report", "."))
+        write("cluster.toml", NODES + '[stacks.db]\nfiles = "db.yml"\n')
+        self.assertIn("does not list db-copy.yml", words("report", "."))
+
+    def test_a_table_shows_whether_an_update_has_room(self):
+        write("nodes.txt", table_of(THREE))
+        for replicas, code, found in (1, 0, set()), (3, 1, {"start-first-deadlock"}):
+            stack_file("s.yml", web={"image": "a:1", "ports": [{"target": 80, "published": 80, "mode": "host"}],
+                                     "deploy": {"replicas": replicas, "update_config": {"order": "start-first"}}})
+            self.assertEqual({rule for rule, _ in rules("nodes.txt", "s.yml", code=code) if "start" in rule}, found)
+
+
+class Siblings(InOwnFolder):
+    def zone_verdict(self, replicas=1, **of_b):
+        def web(zone, count):
+            placement = {"constraints": [f"node.labels.zone == fra.{zone}"]}
+            return {"image": "acme/web:1", "networks": {"default": {"aliases": ["web"]}},
+                    "deploy": {"replicas": count, "placement": placement}}
+        write("cluster.toml", NODES)
+        stack_file("s.yml", **{"web-a": web("a", 1), "web-b": {**web("b", replicas), **of_b},
+                               "api": {"image": "acme/api:1", "deploy": {"mode": "global"}}})
+        return report("cluster.toml", "s.yml")["application"]["verdict"]["zone"]
+
+    def test_they_are_one_service_only_if_they_run_the_same(self):
+        self.assertIn(self.zone_verdict(), ("works", "recovers"))
+        self.assertEqual(self.zone_verdict(replicas=0), "stops")
+        for keys in {"working_dir": "/b"}, {"extra_hosts": ["db:192.0.2.1"]}, {"image": "acme/web@sha256:" + "a" * 64}:
+            self.assertEqual(self.zone_verdict(**keys), "stops", keys)
 
 
 class Parts(InOwnFolder):

@@ -5,6 +5,7 @@
 
 #include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
+#include "planner/rules/services/service_constraints.hpp"
 
 namespace planner::rules::start_first_blocked {
 namespace {
@@ -48,6 +49,7 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
     const model::Service& service = in.stack.services[i];
     if (service.update_order() != "start-first" || most_on_a_node(service) <= 0) continue;
     if (on_layout && in.judged->rooms[i].known) continue;  // start-first-deadlock judges the layout
+    if (in.swarm_judged && in.layout.topology.labels_unknown && !is_pinned(service)) continue;  // or a table
     if (has_room(service)) continue;
     findings.push_back({.severity = text::Severity::warning,
                         .message = message_of(service),
