@@ -1,5 +1,5 @@
-"""deploy_over_ssh.py SWARMPLAN: times an unchanged deploy of 3 stacks with 12 services against the three plain commands.
-Run it with tests/engines/operation/in_lab."""
+"""deploy_over_ssh.py SWARMPLAN: times an unchanged deploy of 3 stacks with 12 services against the three plain
+commands. Run it with tests/engines/operation/in_lab."""
 import os
 import pathlib
 import statistics
@@ -37,7 +37,8 @@ def main():
     plain = [["docker", "stack", "deploy", "-c", f"{stack}.yml", stack] for stack in STACKS]
     pairs = [(timed(["plan/deploy.sh"]), timed(*plain)) for _ in range(RUNS)]
     for what, runs in zip(("deploy.sh", "docker stack deploy"), zip(*pairs)):
-        print(f"{what}, 3 unchanged stacks over ssh: {statistics.median(s for s, _ in runs):.2f} s, {runs[-1][1]} logins")
+        seconds = statistics.median(each for each, _ in runs)
+        print(f"{what}, 3 unchanged stacks over ssh: {seconds:.2f} s; logins: {runs[-1][1]}")
     ratio = statistics.median(ours[0] / theirs[0] for ours, theirs in pairs)
     print(f"  {ratio:.1f} times as long (goal: at most 3)")
 

@@ -137,7 +137,7 @@ has_service() {
   expand "$2" || true
   written_image[$service]=$2 new_image[$service]=$text
   traits[$service]=" ${*:3} " new_constraints[$service]='' new_mounts[$service]=''
-  planned_stack_of[$service]=$stack planned_ports[$service]=''
+  planned_stack_of[$service]=$stack planned_image[$service]=$text planned_ports[$service]=''
 }
 
 has_trait() { [[ ${traits[$1]-} == *" $2 "* ]]; }
@@ -196,8 +196,8 @@ has_short_mount() {
   [[ -z $target ]] || has_mount "$1" "$target" "$source"
 }
 
-# The first two keep what every stack that was opened has said, and `checked_image` what Docker makes of the files.
-declare -A planned_stack_of=() planned_ports=() checked_image=()
+# The first three keep what every stack that was opened has said, and `checked_image` what Docker makes of the files.
+declare -A planned_stack_of=() planned_image=() planned_ports=() checked_image=()
 
 # open_stack NAME: fills the variables that describe it.
 open_stack() {
@@ -253,19 +253,22 @@ deploy_stack() {
   return 1
 }
 
+has_waited=''            # Time has passed since the Swarm and the registry were read.
 declare -A is_settled=() # the stacks that ran as deployed, and after which nothing has changed
 
 # Fails if the open stack does not run afterwards, or if a service has lost its data.
 deploy_and_wait() {
   local status=0
+  has_waited=''
   wait_for_earlier_updates
+  if [[ $has_waited ]]; then resolved=(); fi
   if ! deploy_stack; then
     status=1
     read_progress || true
   elif runs_unchanged; then
     is_settled[$stack]=yes
   else
-    is_settled=()
+    is_settled=() has_waited=yes
     wait_for_stack "$short_watch" || status=1
   fi
   data_stayed || status=1
@@ -350,17 +353,39 @@ clean_up() {
   close_connections
 }
 
+deploy_all() {
+  local index rest is_read=''
+  for index in "${!chosen[@]}"; do
+    open_stack "${chosen[index]}"
+    if [[ $has_waited ]]; then resolved=() is_read=''; fi
+    if [[ -z $is_read ]]; then
+      fetch_progress "${chosen[@]:index}" || fail "the Swarm does not answer, so $stack was not deployed: $trouble"
+      is_read=yes
+    fi
+    if deploy_and_wait; then continue; fi
+    rest=${chosen[*]:index+1}
+    fail "the deploy of $stack failed.${rest:+ These stacks were not deployed: $rest}"
+  done
+}
+
 # A later stack can break an earlier one, and some tasks fail late.
 wait_for_all() {
-  local unsettled=() failed=''
+  local unsettled=() waiting=() failed='' is_read=yes
   for stack in "${chosen[@]}"; do
     [[ ${is_settled[$stack]-} ]] || unsettled+=("$stack")
   done
-  for stack in "${unsettled[@]:1}"; do # The time for which a task is watched begins when it is first seen.
-    open_stack "$stack"
-    read_progress || true
-  done
+  ((${#unsettled[@]})) || return 0
+  fetch_progress "${unsettled[@]}" || is_read=''
   for stack in "${unsettled[@]}"; do
+    open_stack "$stack"
+    count_progress # The time for which a task is watched begins when it is first seen.
+    if [[ $is_read && $only != --wait ]] && is_ready_for_long; then
+      data_stayed || failed+=" $stack"
+    else
+      waiting+=("$stack")
+    fi
+  done
+  for stack in "${waiting[@]}"; do
     open_stack "$stack"
     wait_for_stack "$long_watch" && data_stayed || failed+=" $stack"
   done
@@ -368,7 +393,6 @@ wait_for_all() {
 }
 
 main() {
-  local index rest
   plan
   read_arguments "$@"
   find_folders
@@ -387,13 +411,7 @@ main() {
     last_line 'The checks passed. Nothing was changed.'
     return
   fi
-  for index in "${!chosen[@]}"; do
-    [[ $only != --wait ]] || break
-    open_stack "${chosen[index]}"
-    if deploy_and_wait; then continue; fi
-    rest=${chosen[*]:index+1}
-    fail "the deploy of $stack failed.${rest:+ These stacks were not deployed: $rest}"
-  done
+  [[ $only == --wait ]] || deploy_all
   wait_for_all
   remark_on_images
   last_line 'Every service runs what was deployed.'

@@ -1,6 +1,6 @@
 ## This part of deploy.sh lists all that is missing, before anything changes.
 # shellcheck shell=bash
-# shellcheck disable=SC2016,SC2034,SC2154  # the other parts of the script share its variables
+# shellcheck disable=SC2004,SC2016,SC2034,SC2154  # the other parts of the script share its variables
 ## [functions]
 
 # ---- What is missing
@@ -30,6 +30,7 @@ read_objects() {
   local kind list name
   declare -gA exists=()
   for kind in network secret config; do
+    [[ ${uses_kind[$kind]-} ]] || continue
     list=$(swarm "$kind" ls --format '{{.Name}}') || return 1
     for name in $list; do exists[$kind $name]=now; done
   done
@@ -129,21 +130,18 @@ check_paused_updates() {
 }
 
 # Clients before 23 have no `docker stack config`.
-can_print_stacks() {
-  [[ ${client_help+asked} ]] || client_help=$(docker stack config --help 2>&1) || true
-  [[ $client_help == *--skip-interpolation* ]]
-}
+can_print_stacks() { [[ $(docker stack config --help 2>&1) == *--skip-interpolation* ]]; }
 
 # Fails if Docker refuses the files of the open stack. Otherwise it sets the images of its services.
 check_with_client() {
   local config service
-  if ! can_print_stacks; then
-    forget_edited_images
-  elif ask config stack_command config; then
+  if ask config stack_command config && [[ $config == *services:* ]]; then
     take_images_from_client
+  elif ! can_print_stacks; then
+    forget_edited_images
   else
     [[ -z $is_planned || $trouble != *ports*strconv* ]] ||
-      trouble+=$next_line'The variable of this port must be a number. Put any other form into an env file, and plan again.'
+      trouble+=$'\n    The variable of this port must be a number. Put any other form into an env file, and plan again.'
     problem "Docker refuses the files of $stack:" "$trouble"
     return 1
   fi
@@ -189,15 +187,18 @@ check_swarm() {
 
 # ---- All checks
 
-# Opens every stack, so that the checks know the whole plan. Sets `networks_to_compare`.
+# Opens every stack, so that the checks know the whole plan. Sets `networks_to_compare`, `chosen_services`, and
+# `uses_kind` for the kinds of objects that the chosen stacks have.
 read_plan() {
   local entry kind name
-  declare -gA creator=()
-  networks_to_compare=()
+  declare -gA creator=() uses_kind=()
+  networks_to_compare=() chosen_services=()
   for stack in "${stacks[@]}"; do
     open_stack "$stack"
     if [[ " ${chosen[*]} " == *" $stack "* ]]; then
       networks_to_compare+=("${own_networks[@]}")
+      chosen_services+=("${services[@]}")
+      for entry in "${needed[@]}" "${created[@]}"; do uses_kind[${entry%%"$gap"*}]=yes; done
       continue
     fi
     for entry in "${created[@]}"; do
@@ -242,7 +243,7 @@ has_files_of_services() {
 # Compares the open stack with what runs.
 check_changes() {
   if has_files_of_services; then check_with_client || return 0; fi
-  look_up_images
+  look_up_images "${services[@]}"
   check_images
   check_data
   check_paused_updates
@@ -260,6 +261,7 @@ check_all() {
   check_swarm
   find_leaving_services
   if [[ -z $only ]]; then lookups+=("${old_lookups[@]}"); fi
+  look_up_images "${chosen_services[@]}"
   for stack in "${chosen[@]}"; do
     known=${#problems[@]}
     is_checked[$stack]=yes

@@ -1,6 +1,6 @@
 ## This part of deploy.sh finds the changes that Docker would refuse halfway, ignore, or never finish.
 # shellcheck shell=bash
-# shellcheck disable=SC2016,SC2034,SC2154  # the other parts of the script share its variables
+# shellcheck disable=SC2004,SC2016,SC2034,SC2154  # the other parts of the script share its variables
 ## [functions]
 
 # ---- Modes and ports
@@ -8,11 +8,11 @@
 changes_mode() { [[ ${mode_of[$1]-} && ${new_mode[$1]-} && ${mode_of[$1]} != "${new_mode[$1]}" ]]; }
 
 check_modes() {
-  local service
+  local service fix='Fix any other problem of it first. Then remove it, which stops it until the deploy:'
   for service in "${services[@]}"; do
     changes_mode "$service" || continue
     problem "$service is ${mode_of[$service]}, and Swarm cannot change its mode to ${new_mode[$service]}." \
-      "Fix any other problem of it first. Then remove it, which stops it until the deploy:${next_line}docker service rm $service"
+      "$fix${next_line}docker service rm $service"
   done
 }
 
@@ -43,12 +43,17 @@ port_fix() {
   fi
 }
 
-# check_port SERVICE PORT MODE: only ports in host mode can be shared.
+# blocks_port HOLDER PORT MODE: only ports in host mode can be shared.
+blocks_port() {
+  if has_line "${ports_of[$1]}" "$2 ingress"; then return 0; fi
+  [[ $3 == ingress ]] && has_line "${ports_of[$1]}" "$2 host"
+}
+
+# check_port SERVICE PORT MODE
 check_port() {
   local holder
   for holder in ${holders_of[$2]-}; do
-    [[ $holder != "$1" ]] || continue
-    if has_line "${ports_of[$holder]}" "$2 ingress" || { [[ $3 == ingress ]] && has_line "${ports_of[$holder]}" "$2 host"; }; then
+    if [[ $holder != "$1" ]] && blocks_port "$holder" "$2" "$3"; then
       problem "$1 publishes the port $2, which $holder has." "$(port_fix "$holder" "$2")"
     fi
   done
@@ -71,10 +76,12 @@ check_ports() {
 # ---- Networks, which Docker never changes
 
 network_template='{{$name := .Name}}{{$name}}|driver={{.Driver}};{{if .Internal}}{{$name}}|internal;{{end}}'
-network_template+='{{if .Attachable}}{{$name}}|attachable;{{end}}{{range .IPAM.Config}}{{$name}}|subnet={{.Subnet}};{{end}}'
-network_template+='{{range $key, $value := .Options}}{{$name}}|{{$key}}{{if ne $key "encrypted"}}={{$value}}{{end}};{{end}}'
+network_template+='{{if .Attachable}}{{$name}}|attachable;{{end}}'
+network_template+='{{range .IPAM.Config}}{{$name}}|subnet={{.Subnet}};{{end}}'
+network_template+='{{range $key, $value := .Options}}{{$name}}|{{$key}}'
+network_template+='{{if ne $key "encrypted"}}={{$value}}{{end}};{{end}}'
 
-# read_networks NAME...: a network of the manager alone, such as its bridge, may have the same name as one of the Swarm.
+# read_networks NAME...
 read_networks() {
   local list name setting
   declare -gA settings_of=()
@@ -87,7 +94,7 @@ read_networks() {
 
 # check_network NAME
 check_network() {
-  local setting wanted=${planned_settings[$1]} present=${settings_of[$1]-}
+  local setting fix wanted=${planned_settings[$1]} present=${settings_of[$1]-}
   if [[ -z $present ]]; then
     remark "the settings of the network $1 could not be read, and are not confirmed"
     return
@@ -95,9 +102,10 @@ check_network() {
   while IFS= read -r setting; do
     if [[ -z $setting ]] || has_line "$present" "$setting"; then continue; fi
     if [[ $setting == @(encrypted|internal) && -z ${accepted[network:$1]-}${accepted[network:${1#"$stack"_}]-} ]]; then
-      problem "The network $1 is not $setting, as its file asks, and Docker cannot change a network." \
-        "To move the services to a new one, write this under the network in the stack's file, and plan again: name: $1-2
-    The new network needs another subnet, if the file sets one. Or go on without the change with --allow network:$1"
+      fix="To move the services to a new one, write this under the network in the stack's file, and plan again:"
+      fix+="$next_line  name: $1-2${next_line}It needs another subnet too, if the file sets one."
+      fix+=" Or go on without the change with --allow network:$1"
+      problem "The network $1 is not $setting, as its file asks, and Docker cannot change a network." "$fix"
     else
       remark "the network $1 lacks the setting $setting, which Docker cannot add"
     fi
@@ -148,10 +156,12 @@ check_room() {
     takes_tasks "$id" || idle+=" $id"
   done
   if [[ $idle ]]; then
-    cause="$1 needs $(names_of "$idle"), which is down, drained or paused. After a deploy, it would not return with that node."
+    cause="$1 needs $(names_of "$idle"), which is down, drained or paused."
+    cause+=' After a deploy, it would not return with that node.'
     fix='Deploy when the node is Ready and Active'
   elif [[ $fitting ]]; then
-    cause="$1 allows ${new_limit[$1]} of its ${new_replicas[$1]} replicas on each node, and too few nodes meet its constraints."
+    cause="$1 allows ${new_limit[$1]} of its ${new_replicas[$1]} replicas on each node,"
+    cause+=' and too few nodes meet its constraints.'
     fix='Add a node or lower the replicas'
   else
     cause="No node meets the constraints of $1."

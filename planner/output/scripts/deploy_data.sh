@@ -87,14 +87,16 @@ may_get_new_task() {
 
 # check_pin RUNNING SERVICE: the single task may also run on nodes that lack its data.
 check_pin() {
-  local risk_words="It is not pinned, so a new task may start empty on $(names_of "$empty_now")."
+  local risk_words fix
+  risk_words="It is not pinned, so a new task may start empty on $(names_of "$empty_now")."
   [[ -z $earlier ]] || risk_words='It is not pinned, so a new task may start on any node.'
   if is_allowed data "$2"; then return 0; fi
   loose_on[$2]=${homes%%$'\n'*}
   if is_allowed unpinned "$2"; then return 0; fi
   if may_get_new_task "$1" "$2"; then
-    problem "$(data_sentence "$1") $risk_words" \
-      "$(pin_fix "$2")${next_line}A pin to its present node restarts nothing. Or accept the risk with --allow unpinned:$2"
+    fix=$(pin_fix "$2")$next_line
+    fix+="A pin to its present node restarts nothing. Or accept the risk with --allow unpinned:$2"
+    problem "$(data_sentence "$1") $risk_words" "$fix"
     return
   fi
   complain "note: $(data_sentence "$1") $risk_words"
@@ -103,7 +105,7 @@ check_pin() {
 
 # check_nodes RUNNING SERVICE
 check_nodes() {
-  local homes left_behind empty empty_now earlier consequence
+  local homes left_behind empty empty_now earlier consequence pin
   if has_trait "$2" off; then return 0; fi
   judge_placement "$1" "${new_constraints[$2]}"
   find_earlier_homes "$1"
@@ -112,8 +114,9 @@ check_nodes() {
   elif [[ $left_behind ]]; then
     consequence="It could no longer run on $(names_of "$left_behind")"
     consequence+=${empty_now:+, and would start without that data on $(names_of "$empty_now")}
+    pin="node.hostname == $(names_of "${left_behind%%$'\n'*}")"
     risk "$2" "$(data_sentence "$1") $consequence." \
-      "Replace the constraint that excludes that node, and plan again: node.hostname == $(names_of "${left_behind%%$'\n'*}")"
+      "Replace the constraint that excludes that node, and plan again: $pin"
   elif [[ $empty_now && ${replicas_of[$1]} == 1 ]] && ! has_trait "$2" once; then
     check_pin "$1" "$2"
   fi
@@ -159,25 +162,38 @@ is_removed_in_time() { [[ $prune && ${is_checked[${stack_of[$1]}]-} ]]; }
 
 # check_second_writer RUNNING SERVICE SOURCE: once RUNNING is removed, Swarm no longer shows where its data is.
 check_second_writer() {
-  local fix="Fix any other problem of it first. Then remove the old service, which keeps its data:${next_line}docker service rm $1"
+  local fix='Fix any other problem of it first. Then remove the old service, which keeps its data:'
+  fix+="${next_line}docker service rm $1"
   if is_removed_in_time "$1"; then return 0; fi
   [[ -z ${is_checked[${stack_of[$1]}]-} ]] || fix='Add --prune, which removes the old service first.'
   risk "$2" "If the new $2 takes over from $1, they would both write to $(place_words "$3")." "$fix"
 }
 
-# check_successor RUNNING SERVICE: a service that leaves the plan may go on as a new one, also in another stack.
+# has_data_mount SERVICE TARGET [SOURCE]: the plan gives it a mount with data there.
+has_data_mount() {
+  local line_with_data=$'\n@(local|zone|region|shared)' end=${3:+$3$'\n'}
+  [[ $'\n'${new_mounts[$1]} == *$line_with_data"$gap$2$gap$end"* ]]
+}
+
+has_local_mount() {
+  local line_with_local_data=$'\n@(local|zone|region)'
+  [[ $'\n'${new_mounts[$1]} == *$line_with_local_data"$gap"* ]]
+}
+
+# check_successor RUNNING SERVICE: a service that leaves the plan may go on as a new one, also in another stack. That
+# has its volume, or else its image and the target of its local data.
 check_successor() {
-  local target source mounts=$'\n'${new_mounts[$2]}
+  local target source
   while IFS=$gap read -r target source; do
     [[ $source ]] || continue
-    if [[ $mounts != *$'\n'@(local|zone|region|shared)"$gap$target$gap$source"$'\n'* ]]; then
-      [[ $mounts == *$'\n'@(local|zone|region|shared)"$gap$target$gap"* ]] || continue
+    if ! has_data_mount "$2" "$target" "$source"; then
+      has_data_mount "$2" "$target" || continue
       has_line "${data_of[$1]-}" "$target$gap$source" || continue
       has_same_repository "${new_image[$2]}" "${image_of[$1]}" || continue
       check_mounts "$1" "$2"
     fi
     check_postgres "$1" "$2"
-    if [[ ${data_of[$1]-} && $mounts == *$'\n'@(local|zone|region)"$gap"* ]]; then check_nodes "$1" "$2"; fi
+    if [[ ${data_of[$1]-} ]] && has_local_mount "$2"; then check_nodes "$1" "$2"; fi
     check_second_writer "$1" "$2" "$source"
   done <<<"${mounts_of[$1]}"
 }
@@ -224,7 +240,8 @@ check_data() {
   fi
   for running in ${services_in[$stack]-}; do
     if [[ $is_edited && ${data_of[$running]-} ]]; then
-      risk "$running" "$running has local data, and its stack file has changed since the plan." 'Run swarmplan plan again.'
+      risk "$running" "$running has local data, and its stack file has changed since the plan." \
+        'Run swarmplan plan again.'
     elif [[ ${traits[$running]-} ]]; then
       check_postgres "$running" "$running"
       [[ ${data_of[$running]-} ]] || continue

@@ -46,7 +46,9 @@ read_value() {
   fi
   template=$text
   expand "$template" || (($? == 1)) || return 1
-  if [[ $has_octal_escape ]]; then flaw="Line $number of $path cannot be read.${gap}Write the character in place of \\0.$gap"; fi
+  if [[ $has_octal_escape ]]; then
+    flaw="Line $number of $path cannot be read.${gap}Write the character in place of \\0.$gap"
+  fi
 }
 
 # keep_line NAME LINE: keeps the value that was just read from `path`.

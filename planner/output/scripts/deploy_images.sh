@@ -1,17 +1,15 @@
 ## This part of deploy.sh finds out what the tags of the open stack mean now. `docker stack deploy` does the same, but
 ## if a registry fails, it drops the digest. That replaces the tasks, and the nodes may know the image only by digest.
 # shellcheck shell=bash
-# shellcheck disable=SC2016,SC2034,SC2154  # the other parts of the script share its variables
+# shellcheck disable=SC2004,SC2016,SC2034,SC2154  # the other parts of the script share its variables
 ## [functions]
 
 # ---- Images
 
-declare -A resolved=()  # each image that was looked up, as Docker would deploy it: with a digest if a registry has it
-declare -A looked_up=() # when that was, in SECONDS
-lookups=()              # the temporary services that may exist
+declare -A resolved=() # each image that was looked up, as Docker would deploy it: with a digest if a registry has it
+lookups=()             # the temporary services that may exist
 lookups_made=0
-lookup_lifetime=10 # seconds
-lookups_at_once=4  # sshd allows 10 sessions on one connection
+lookup_template='{{.Spec.Name}}|{{.Spec.TaskTemplate.ContainerSpec.Image}}'
 
 has_digest() { [[ $1 == *@* ]]; }
 
@@ -54,36 +52,40 @@ forget_edited_images() {
   done
 }
 
-# Looks up the images of the running services, unless that has just been done. A service without replicas makes the
-# manager ask the registry, which this client may not reach, and starts nothing.
-look_up_images() {
-  local service image name found list
-  local -A image_in=()
-  [[ $resolve_image == always && -z $only ]] || return 0
-  for service in "${services[@]}"; do
-    image=${new_image[$service]}
-    if [[ -z $image ]] || ! is_running "$service"; then continue; fi
-    if [[ ${looked_up[$image]-} ]] && ((SECONDS - ${looked_up[$image]} < lookup_lifetime)); then continue; fi
-    name=$lookup_prefix$$-$RANDOM-$((++lookups_made))
-    lookups+=("$name")
-    image_in[$name]=$image looked_up[$image]=$SECONDS resolved[$image]=$image
-    if ((${#image_in[@]} > lookups_at_once)); then wait -n || true; fi
-    DOCKER_CONTENT_TRUST=0 swarm service create --detach --replicas 0 ${with_login:+--with-registry-auth} \
-      --name "$name" -- "$image" &>/dev/null &
+# print_lookup_stack IMAGE...: the network of the host exists, so Docker creates nothing but the services.
+print_lookup_stack() {
+  local image number=0
+  printf '%s\n' 'version: "3.3"' 'networks: {host: {external: {name: host}}}' 'services:'
+  for image; do
+    say "  s$((++number)): {image: '$image', networks: [host], deploy: {replicas: 0}}"
   done
-  wait
-  ((${#image_in[@]})) || return 0
-  list=$(rows '{{.Spec.Name}}|{{.Spec.TaskTemplate.ContainerSpec.Image}}' service inspect "${!image_in[@]}" 2>/dev/null) ||
-    true
+}
+
+# look_up_images SERVICE...: looks up the new images of those that run, unless that has just been done. A service
+# without replicas starts nothing, and makes the manager ask the registry, which this client may not reach.
+look_up_images() {
+  local service image name found list images=() names=() temporary=$lookup_prefix$$-$RANDOM-$((++lookups_made))
+  [[ $resolve_image == always && -z $only ]] || return 0
+  for service; do
+    image=${checked_image[$service]-${planned_image[$service]}}
+    [[ $image && $image != *[!-./:@_[:alnum:]]* && -z ${resolved[$image]-} ]] || continue
+    is_running "$service" || continue
+    resolved[$image]=$image
+    images+=("$image")
+    names+=("${temporary}_s${#images[@]}")
+  done
+  ((${#images[@]})) || return 0
+  lookups+=("${names[@]}")
+  print_lookup_stack "${images[@]}" |
+    swarm stack deploy -c - ${with_login:+--with-registry-auth} "$temporary" &>/dev/null || true
+  list=$(rows "$lookup_template" service inspect "${names[@]}" 2>/dev/null) || true
   while IFS=$gap read -r name found; do
-    if [[ $name && ${image_in[$name]-} ]]; then resolved[${image_in[$name]}]=$found; fi
+    if [[ $name == "$temporary"_s+([0-9]) ]]; then resolved[${images[${name##*_s} - 1]}]=$found; fi
   done <<<"$list"
-  for image in "${image_in[@]}"; do looked_up[$image]=$SECONDS; done
 }
 
 remove_lookups() {
   ((${#lookups[@]})) || return 0
-  wait # After an interruption, some may still be on their way.
   swarm service rm "${lookups[@]}" &>/dev/null || true
   lookups=()
 }
@@ -119,7 +121,7 @@ login_hint() {
 
 # An image that has come from a registry is not replaced by a tag that neither the registry nor the manager has.
 check_images() {
-  local service image
+  local service image way_out='If the nodes have the image, add --resolve-image changed'
   for service in "${services[@]}"; do
     image=${new_image[$service]}
     [[ $image && ${resolved[$image]-} ]] || continue
@@ -128,7 +130,7 @@ check_images() {
     has_same_repository "$image" "${image_of[$service]}" || continue
     if swarm image inspect -- "$image" &>/dev/null; then continue; fi
     problem "The manager cannot find $image in its registry, so $service may stop and not start again." \
-      "Check the tag and the registry; $(login_hint).${next_line}If the nodes have the image, add --resolve-image changed"
+      "Check the tag and the registry; $(login_hint).$next_line$way_out"
   done
 }
 
@@ -136,26 +138,29 @@ check_images() {
 choose_resolving() {
   local service
   resolving=$resolve_image
-  look_up_images
+  look_up_images "${services[@]}"
   for service in "${services[@]}"; do
     would_lose_digest "$service" || continue
     resolving=changed
     not_confirmed "${new_image[$service]}"
   done
   [[ $resolving != always ]] || return 0
-  remark "$stack was deployed with --resolve-image $resolving, so a new image under an old tag is not deployed"
+  unresolved_stacks+=${unresolved_stacks:+, }$stack unresolved_as=$resolving
 }
 
-unconfirmed_images=''
+unconfirmed_images='' unresolved_stacks=''
 not_confirmed() { has_line "$unconfirmed_images" "$1" || unconfirmed_images+=$1$'\n'; }
 
 remark_on_images() {
   local list=${unconfirmed_images%$'\n'}
+  if [[ $unresolved_stacks ]]; then
+    remark "--resolve-image $unresolved_as was used for $unresolved_stacks, so no new image under an old tag is deployed"
+  fi
   [[ $list ]] || return 0
   remark "these images are not confirmed, because no registry answered for them: ${list//$'\n'/, } ($(login_hint))"
 }
 
-# keep_digests ANSWER: a registry may fail between the lookup and the deploy. Fails if it had to undo an update for that.
+# keep_digests ANSWER: a registry may fail between the lookup and the deploy. Fails if it has undone an update.
 keep_digests() {
   local line service image status=0
   while IFS= read -r line; do

@@ -205,6 +205,7 @@ with_variables() (
     if [[ ${from_shell[$name]+set}${flaw_of[$name]-} || $name == -* ]] || steers_docker "$name"; then continue; fi
     if [[ ${for_docker[$name]-} || -z $is_planned ]]; then pass_on "$name" "${from_files[$name]}"; fi
   done
-  if is_used PATH; then others+=("PATH=${from_shell[PATH]}"); fi # The folder of `share_connections` must not enter a service.
+  # The folder of `share_connections` must not enter a service.
+  if is_used PATH; then others+=("PATH=${from_shell[PATH]}"); fi
   exec env "${withheld[@]}" "${others[@]}" "$@"
 )

@@ -27,7 +27,7 @@ service_template+='{{with .Spec.Mode.ReplicatedJob}}{{.TotalCompletions}}{{end}}
 service_template+='{{with .Spec.UpdateConfig}}{{printf "%.0f|%.0f" .Monitor.Seconds .Delay.Seconds}}{{else}}0|0{{end}}|'
 service_template+='{{with .UpdateStatus}}{{.State}}|{{.Message}}{{else}}|{{end}}|{{if .JobStatus}}job{{end}}'
 service_template+='{{json .Spec.TaskTemplate.RestartPolicy}}|{{json .Spec.Mode}}{{json .Spec.TaskTemplate}}'
-service_template+='{{json .Spec.EndpointSpec}}'
+service_template+='{{json .Spec.EndpointSpec}}|{{index .Spec.Labels "com.docker.stack.namespace"}}'
 
 task_template='{{.CreatedAt.UnixNano}}|{{.ID}}|{{.ServiceID}}|{{.Slot}}|{{.NodeID}}|{{.UpdatedAt.Unix}}|'
 task_template+="{{with .Spec}}$version_template{{end}}{{with .JobIteration}}{{.Index}}{{end}}|"
@@ -110,32 +110,72 @@ gives_up() {
     ($3 == shutdown && ${policy[$1]} == *'"MaxAttempts":'[1-9]*) ]]
 }
 
-# Reads the services and tasks of the stack. Sets `trouble` if Docker fails.
-read_progress() {
-  declare -gA name_of_id=() changed_at=() version=() wanted=() monitor=() delay=() update=() message=() policy=()
-  declare -gA running=() finished=() starting=() outdated=() abandoned=() youngest=() node_of=()
-  declare -gA slot_seen=() slot_ended=() last_error=() own_error=() hindrance=()
-  declare -gA settings=() abandoned_before=() forgotten=()
-  local ids list name field
-  task_ids=()
-  ask ids swarm service ls --quiet --filter "label=com.docker.stack.namespace=$stack" || return 1
-  [[ $ids ]] || return 0
+# Each call of Docker takes its time, so several stacks are read together, and each is counted from its own rows.
+declare -A service_rows=() task_rows=() service_ids=()
+
+# fetch_services IDS STACK...: reads those of the services that belong to these stacks.
+fetch_services() {
+  local list row field owner
+  for owner in "${@:2}"; do service_rows[$owner]='' service_ids[$owner]=''; done
+  [[ $1 ]] || return 0
   # shellcheck disable=SC2086  # each id is a word
-  ask list rows "$service_template" service inspect $ids || return 1
-  while IFS=$gap read -ra field; do
-    name=${field[1]}
-    name_of_id[${field[0]}]=$name changed_at[$name]=${field[2]} version[$name]=${field[3]} wanted[$name]=${field[4]}
-    monitor[$name]=${field[5]} delay[$name]=${field[6]} update[$name]=${field[7]} message[$name]=${field[8]}
-    policy[$name]=${field[9]} settings[$name]=${field[10]-}
+  ask list rows "$service_template" service inspect $1 || return 1
+  while IFS= read -r row; do
+    [[ $row ]] || continue
+    IFS=$gap read -ra field <<<"$row"
+    owner=${field[11]:-$stack}
+    [[ " ${*:2} " == *" $owner "* ]] || continue
+    stack_with_id[${field[0]}]=$owner
+    service_rows[$owner]+=$row$'\n'
+    service_ids[$owner]+=" ${field[0]}"
   done <<<"$list"
-  ask ids swarm service ps --quiet --no-trunc --no-resolve "${!name_of_id[@]}" || return 1
+}
+
+# fetch_progress STACK...: reads their services and tasks. Sets `trouble` if Docker fails.
+fetch_progress() {
+  local name ids list row owner filter=com.docker.stack.namespace
+  local -A stack_with_id=()
+  for name; do task_rows[$name]=''; done
+  if (($# == 1)); then filter+="=$1"; fi
+  ask ids swarm service ls --quiet --filter "label=$filter" || return 1
+  fetch_services "$ids" "$@" || return 1
+  ((${#stack_with_id[@]})) || return 0
+  ask ids swarm service ps --quiet --no-trunc --no-resolve "${!stack_with_id[@]}" || return 1
   [[ $ids ]] || return 0
   # Swarm deletes old tasks at any time.
   # shellcheck disable=SC2086
   ask list rows "$task_template" inspect --type task $ids || [[ ${trouble,,} == *@(no such|not found)* ]] || return 1
+  while IFS= read -r row; do
+    IFS=$gap read -r _ _ owner _ <<<"$row"
+    if [[ $owner && ${stack_with_id[$owner]-} ]]; then task_rows[${stack_with_id[$owner]}]+=$row$'\n'; fi
+  done < <(sort -rn <<<"$list")
+}
+
+# Counts the rows of the open stack.
+count_progress() {
+  declare -gA name_of_id=() changed_at=() version=() wanted=() monitor=() delay=() update=() message=() policy=()
+  declare -gA running=() finished=() starting=() outdated=() abandoned=() youngest=() node_of=()
+  declare -gA slot_seen=() slot_ended=() last_error=() own_error=() hindrance=()
+  declare -gA settings=() abandoned_before=() forgotten=()
+  local name field
+  task_ids=()
+  while IFS=$gap read -ra field; do
+    ((${#field[@]})) || continue
+    name=${field[1]}
+    name_of_id[${field[0]}]=$name changed_at[$name]=${field[2]} version[$name]=${field[3]} wanted[$name]=${field[4]}
+    monitor[$name]=${field[5]} delay[$name]=${field[6]} update[$name]=${field[7]} message[$name]=${field[8]}
+    policy[$name]=${field[9]} settings[$name]=${field[10]-}
+  done <<<"${service_rows[$stack]-}"
   while IFS=$gap read -ra field; do
     ((${#field[@]} != 10)) || note_task "${field[@]}"
-  done < <(sort -rn <<<"$list")
+  done <<<"${task_rows[$stack]-}"
+}
+
+read_progress() {
+  local status=0
+  fetch_progress "$stack" || status=1
+  count_progress
+  return "$status"
 }
 
 # ask VARIABLE COMMAND...: keeps the output, which may have secrets, apart from the errors.
@@ -172,8 +212,8 @@ is_stuck() {
   ((SECONDS - ${has_node_since[$1]} >= stuck_after))
 }
 
-# judge_service NAME LONGEST-WATCH: sets `state` to ready, watched, waiting, looping or failed. `why` has the reason, and
-# `advice` a line to print if the deploy fails.
+# judge_service NAME LONGEST-WATCH: sets `state` to ready, watched, waiting, looping or failed. `why` has the reason,
+# and `advice` a line to print if the deploy fails.
 judge_service() {
   state=failed why='it does not exist' advice=''
   [[ ${version[$1]-} ]] || return 0
@@ -212,7 +252,8 @@ judge_service() {
     ((${failures[$1]-0} < most_failures * all || all == 0)) || state=looping
   elif ((up > 0)) && [[ ${policy[$1]} == job* || ${traits[$1]-} == *' once '* ]]; then
     state=waiting why="it has not finished${own_error[$1]:+; ${own_error[$1]}}"
-    [[ ${policy[$1]} == job* ]] || advice='If it is meant to keep running, add swarmplan.optional=false to its deploy.labels.'
+    [[ ${policy[$1]} == job* ]] ||
+      advice='If it is meant to keep running, add swarmplan.optional=false to its deploy.labels.'
   elif [[ ${update[$1]} == updating ]]; then
     state=watched why='Swarm monitors its update'
     ((up > 0 && age < ${monitor[$1]} + ${delay[$1]} + long_watch)) || state=waiting
@@ -279,30 +320,43 @@ wait_for_stack() {
         fi
         ;;
     esac
-    sleep 1
+    if [[ $outcome == watched ]]; then sleep 2; else sleep 1; fi
   done
   printf %s "$complaints" >&2
   return 1
 }
 
-# The deploy has changed no service of the stack, and all of them have run for long enough.
-runs_unchanged() {
-  local name outcome complaints most_progress=0 deadline=$((SECONDS + patience))
-  read_progress || return 1
-  for name in "${!settings[@]}"; do
-    [[ ${settings[$name]} && ${settings[$name]} == "${settings_before[$name]-}" ]] || return 1
-  done
-  ((${#settings[@]} == ${#settings_before[@]})) || return 1
+# The counted rows show that all services of the stack have run for long enough.
+is_ready_for_long() {
+  local outcome complaints most_progress=0 deadline=$((SECONDS + patience))
   read_stack_files 2>/dev/null || true
   judge_stack "$long_watch"
   [[ $outcome == ready ]]
+}
+
+# The deploy has changed no service of the stack, so the tasks from just before it still count.
+runs_unchanged() {
+  local name
+  local -A stack_with_id=()
+  read_stack_files 2>/dev/null || true
+  [[ ${service_ids[$stack]-} && -z $is_edited ]] || return 1
+  for name in "${services[@]}"; do
+    [[ ${settings_before[$name]-} ]] || return 1
+  done
+  fetch_services "${service_ids[$stack]}" "$stack" || return 1
+  count_progress
+  for name in "${!settings[@]}"; do
+    [[ ${settings[$name]} == "${settings_before[$name]-}" ]] || return 1
+  done
+  is_ready_for_long
 }
 
 # A deploy during an update makes Swarm forget what to roll back to. An update that is stuck may be replaced.
 wait_for_earlier_updates() {
   local name id busy deadline=$((SECONDS + patience))
   local -A first_seen=() # The age of a task is known only after the deploy.
-  while ((SECONDS < deadline)) && read_progress; do
+  count_progress
+  while ((SECONDS < deadline)); do
     busy=''
     for name in "${!update[@]}"; do
       [[ ${update[$name]} == @(updating|rollback_started) && ${hindrance[$name]-} != *'pending: '* ]] || continue
@@ -310,7 +364,9 @@ wait_for_earlier_updates() {
       busy=yes
     done
     [[ $busy ]] || break
+    has_waited=yes
     sleep 1
+    read_progress || break
   done
   for name in "${services[@]}"; do failures[$name]=0 was_running[$name]=${running[$name]-}; done
   for id in "${task_ids[@]}"; do is_old[$id]=yes; done

@@ -115,7 +115,7 @@ judge_placement() {
   done
 }
 
-# find_earlier_homes SERVICE: after `judge_placement`, sets `earlier` to the other nodes on which its single task has run.
+# find_earlier_homes SERVICE: after `judge_placement`, sets `earlier` to the other nodes that its single task had.
 find_earlier_homes() {
   local id place home_place
   earlier=''

@@ -25,13 +25,17 @@ fi
 is_openssh() { "$ssh" -V 2>&1 </dev/null | grep -q OpenSSH; }
 has_control_path() { "$ssh" -G "$@" 2>/dev/null </dev/null | grep -q '^controlpath '; }
 
-# The first value of an option wins, so this one is seen unless the user has said `ControlPath none`.
+# The first value of an option wins, so the last line counts unless the user has said `ControlPath none`.
 is_sharing_allowed() {
   printf '%s\n' 'Include ~/.ssh/config' 'Include /etc/ssh/ssh_config' 'ControlPath unset' >"$folder/config-$$"
-  has_control_path -F "$folder/config-$$" "$@"
+  is_openssh && ! has_control_path "$@" && has_control_path -F "$folder/config-$$" "$@"
 }
 
-if is_openssh && ! has_control_path "$@" && is_sharing_allowed "$@"; then
+# The Docker client always gives the same arguments, so their answer is kept.
+kept=''
+if [ -f "$folder/shared" ]; then read -r kept <"$folder/shared"; fi
+if [ "$*" = "$kept" ] || is_sharing_allowed "$@"; then
+  case $* in *dial-stdio) [ "$kept" ] || printf '%s\n' "$*" >"$folder/shared" ;; esac
   set -- -o ControlMaster=auto -o ControlPath="$folder/socket-%C" -o ControlPersist=600 -o ServerAliveInterval=10 "$@"
 fi
 exec "$ssh" "$@"

@@ -47,7 +47,8 @@ def running(*constraints, image="postgres:17", volume=None, **keys):
 class WithSwarm(InProject):
     def setUp(self):
         super().setUp()
-        self.nodes = {host: {"labels": ["region=fra", f"zone=fra.{zone}", "role=manager"]} for host, zone in ZONES.items()}
+        self.nodes = {host: {"labels": ["region=fra", f"zone=fra.{zone}", "role=manager"]}
+                      for host, zone in ZONES.items()}
         self.services, self.swarm_id = {}, ""
 
     def plan(self, volume=None, spec="", **stacks):
@@ -85,7 +86,8 @@ class LocalData(WithSwarm):
             self.services = {"shop_db": running("node.labels.db == true", volume=volume)}
             for node, is_safe in ("n2", reach == "all"), ("n3", reach != "node"):
                 with self.subTest(volume=volume, node=node):
-                    self.plan(volume, f'cluster.labels."db=true" = ["{node}"]', shop={"db": service(f"node.hostname == {node}")})
+                    self.plan(volume, f'cluster.labels."db=true" = ["{node}"]',
+                              shop={"db": service(f"node.hostname == {node}")})
                     mount = json.loads(read("plan/deploy.json"))["stacks"][0]["services"][0]["mounts"][0]
                     self.assertEqual(mount["reach"], {"node": "local", "zone": "zone", "all": "shared"}[reach])
                     self.assertEqual(self.script("plan/deploy.sh", "--check")[0], 0 if is_safe else 1)
@@ -155,7 +157,7 @@ class OtherRefusals(WithSwarm):
         self.nodes["n1"]["availability"] = "Pause"
         self.passes()
         self.nodes["n1"] = {"state": "Down", "labels": []}
-        self.services["shop_db"]["tasks"] = [["", "Running Pending 1 minute ago"], ["n1", "Shutdown Running 2 days ago"]]
+        self.services["shop_db"]["tasks"] = [["", "Running Pending 1 minute ago"], ["n1", "Shutdown Running 1 day ago"]]
         self.refuses("shop_db needs n1")
         self.assertIn("docker service update --force --detach shop_db", self.passes("--allow", "down:db"))
 

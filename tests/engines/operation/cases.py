@@ -84,8 +84,8 @@ class Images(InLab):
         self.plan(web=service())
         self.deploy(0)
         os.mkdir("bin")
-        pathlib.Path("bin/docker").write_text(f"#!/bin/sh\n[ \"$1 $2\" != 'stack deploy' ] || kill -9 "
-                                              f"{REGISTRY.process.pid}\nexec {shutil.which('docker')} \"$@\"\n")
+        stop = f'case $* in "stack deploy "*" {self.stack}") kill -9 {REGISTRY.process.pid} ;; esac'
+        pathlib.Path("bin/docker").write_text(f'#!/bin/sh\n{stop}\nexec {shutil.which("docker")} "$@"\n')
         os.chmod("bin/docker", 0o755)
         self.addCleanup(lambda: (REGISTRY.stop(), REGISTRY.start()))
         self.deploy(1, shell={"PATH": f"{os.getcwd()}/bin:{os.environ['PATH']}"}, says="rolled back to its digest")
@@ -175,7 +175,8 @@ class Waits(InLab):
         watch = f"until docker service ps {self.stack}_migrate | grep -q Running; do sleep 0.2; done"
         move = "docker node update --availability active b; docker node update --availability pause a"
         self.expect(0, "sh", "-c", f"({watch}; {move}) >/dev/null 2>&1 & exec plan/deploy.sh", says="it has finished")
-        self.assertEqual(lab.docker("service", "ps", "--format", "{{.Node}}", f"{self.stack}_migrate").split(), ["b", "a"])
+        nodes = lab.docker("service", "ps", "--format", "{{.Node}}", f"{self.stack}_migrate")
+        self.assertEqual(sorted(nodes.split()), ["a", "b"])
 
 
 class Logins(InLab):

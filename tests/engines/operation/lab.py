@@ -100,7 +100,8 @@ def containers(nodes=WORKERS):
     """Returns the node and the container of each running task, by service."""
     found = {}
     for node in nodes:
-        for line in docker("ps", "--format", '{{.Label "com.docker.swarm.service.name"}} {{.ID}}', on=node).splitlines():
+        lines = docker("ps", "--format", '{{.Label "com.docker.swarm.service.name"}} {{.ID}}', on=node)
+        for line in lines.splitlines():
             service, container = line.split()
             found.setdefault(service, []).append((node, container))
     return found

@@ -36,6 +36,11 @@ class Steps(Operator):
     def other_node(self, service):
         return self.chance.choice([node for node in lab.WORKERS if node != self.node_of(service)])
 
+    def pin_the_store(self):
+        """A deploy is refused for a store without a pin, which would hide what a step is about."""
+        if not self.project.store.constraint:
+            self.deploy()
+
     def release(self, script=lab.SERVER):
         self.project.tag = self.new_name("v")
         if script:
@@ -52,7 +57,7 @@ class Steps(Operator):
 
     def step_bad_image(self):
         """The tag is absent, or its program crashes. Afterwards the operator goes back."""
-        self.deploy()
+        self.pin_the_store()
         good, is_absent = self.project.tag, self.chance.random() < 0.5
         self.release("" if is_absent else "exit 3")
         code, output = self.try_deploy()
@@ -73,13 +78,13 @@ class Steps(Operator):
         self.deploy()
 
     def step_edit_without_plan(self):
-        self.deploy()  # One round of advice cannot name a pin as well, because it does not trust a stale plan.
+        self.pin_the_store()  # The script does not trust a stale plan, so it could not name the pin as well.
         self.edit()
         self.project.write()
         self.deploy()
 
     def step_moved_constraint(self):
-        self.deploy()
+        self.pin_the_store()
         service = self.chance.choice([self.project.db, self.project.store, self.project.uploads])
         service.constraint, service.where = f"node.hostname == {self.other_node(service)}", ""
         self.plan()
@@ -100,7 +105,7 @@ class Steps(Operator):
         self.deploy()
 
     def step_split_stack(self):
-        self.deploy()
+        self.pin_the_store()
         db = self.project.db
         db.stack = "data" if db.stack == "shop" else "shop"
         self.seen.pop(db.name, None)
@@ -119,7 +124,7 @@ class Steps(Operator):
         self.mark_new_data()
 
     def step_registry_down(self):
-        self.deploy()
+        self.pin_the_store()
         self.registry.stop()
         if self.chance.random() < 0.5:
             self.project.app.mode = self.new_name("mode")
@@ -133,7 +138,7 @@ class Steps(Operator):
 
     def step_node_down(self):
         """Swarm itself would move data without a pin, so such a node stays up."""
-        self.deploy()
+        self.pin_the_store()
         loose = [self.node_of(each) for each in self.project.services
                  if each.volume and not each.constraint and not each.where]
         node = self.chance.choice([node for node in lab.WORKERS if node not in loose])
@@ -146,6 +151,7 @@ class Steps(Operator):
             self.release()
         output = self.deploy()
         assert all(f"--allow down:{each.name}" in output for each in pinned)
+        lab.docker("node", "update", "--label-add", self.new_name("tick="), "m")  # The scheduler looks at its tasks.
         lab.set_power(node, True)
         self.nodes_up.append(node)
         if pinned and self.chance.random() < 0.5:
@@ -156,7 +162,8 @@ class Steps(Operator):
         self.deploy()
 
     def check_that_the_forced_update_is_named(self, service):
-        assert f"docker service update --force {service.name}" in self.command(self.program, "report", "--live")[1]
+        report = self.command(self.program, "report", "--live")[1]
+        assert f"docker service update --force {service.name}" in report, report
         code, output = self.try_deploy(service.stack)
         assert code == 1 and f"docker service update --force --detach {service.name}" in output
 
@@ -169,7 +176,7 @@ class Steps(Operator):
 
     def step_interrupted_run(self):
         """The signal reaches the whole group of processes, as from a terminal, during the lookups or the update."""
-        self.deploy()
+        self.pin_the_store()
         self.release()
         during_lookups = self.chance.random() < 0.5
         with subprocess.Popen(["plan/deploy.sh"], start_new_session=True, stdout=subprocess.PIPE, text=True) as script:
@@ -185,7 +192,7 @@ class Steps(Operator):
         self.deploy()
 
     def step_retry(self):
-        self.deploy()
+        self.pin_the_store()
         assert "it has started" not in self.deploy(), "an unchanged service is watched again"
 
     def mend(self):
@@ -198,7 +205,7 @@ class Steps(Operator):
 
     def step_drift(self):
         """The files ask for another image of a store, which the script of drift must leave alone."""
-        self.deploy()
+        self.pin_the_store()
         self.command(self.program, "drift", "cluster.toml", "--live")
         self.project.store.image = f"mongo:8.{self.new_name('')}"
         self.registry.push(self.project.store.image)

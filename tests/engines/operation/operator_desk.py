@@ -42,7 +42,8 @@ class Operator:
         answers = {}
         for service in self.project.services:
             script = 'echo "$(cat /version)|$MODE|' + (f'$(cat {service.folder}/mark)"' if service.volume else '"')
-            answers[service.name] = {task: lab.inside(task, script).split("|") for task in running.get(service.name, [])}
+            answers[service.name] = {task: lab.inside(task, script).split("|")
+                                     for task in running.get(service.name, [])}
         return answers
 
     def wanted(self, service):

@@ -1,4 +1,4 @@
-"""The operator's files: a spec, the converted stacks shop and data, and the stack blog, which is deployed as written."""
+"""The operator's files: a spec, the converted stacks shop and data, and blog, which is deployed as written."""
 import dataclasses
 import pathlib
 
@@ -61,7 +61,8 @@ class Project:
     def write(self):
         for stack in "shop", "data", "blog":
             own = [service for service in self.services if service.stack == stack]
-            volumes = {each.volume: {"name": each.volume_name} if each.volume_name else {} for each in own if each.volume}
+            volumes = {each.volume: {"name": each.volume_name} if each.volume_name else {}
+                       for each in own if each.volume}
             content = {"version": "3.8", "services": {each.key: each.written() for each in own}, "volumes": volumes}
             pathlib.Path(f"{stack}.yml").write_text(yaml.safe_dump(content))
         pathlib.Path("prod.env").write_text(f"TAG={self.tag}\n")
