@@ -223,7 +223,8 @@ rules::Checked check_written_file(rules::FileAndLayout in, const Ask& ask) {
   std::vector<text::Finding> findings = rules::run_rules({.files = {&in, 1}}, needs_only_names_of_nodes);
   std::erase_if(findings,
                 [](const text::Finding& each) { return each.severity != rules::find_rule(each.rule)->severity; });
-  const model::Cluster engines = model::without_nodes(layout);
+  model::Cluster engines = model::without_nodes(layout);
+  engines.topology.labels_unknown = true;
   return run_on_written_file(
       {in.stack, nullptr, engines, in.files, in.swarm_judged, in.traefiks, in.one_swarm, in.stack_name}, ask,
       std::move(findings));

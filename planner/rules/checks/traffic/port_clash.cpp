@@ -114,6 +114,8 @@ stackfile::StackFile running_ports(const FileAndLayout& in) {
 std::vector<text::Finding> check_running_beside(const stackfile::StackFile& stack, const model::RunningBeside& beside) {
   std::vector<text::Finding> findings =
       ports_taken(stack, {.file = "the running Swarm", .services = beside.of_other_stacks}, is_same, true);
+  for (text::Finding& finding : findings)
+    if (finding.severity == text::Severity::error) finding.bearing.kind = text::Bearing::Kind::certain;
   std::ranges::move(ports_taken(stack, {.file = "the running Swarm", .services = beside.maybe_replaced}, is_same),
                     std::back_inserter(findings));
   return findings;
