@@ -41,8 +41,11 @@ class Clones(InProject):
         self.project()
         swarmplan("plan")
         clone(ignored="*.env")
-        for step in (lambda: None, lambda: edit("cluster.toml", "[stack]\n", "[stack]\n" + AT_DEPLOY),
-                     lambda: os.remove("plan/deploy.json")):
+        self.assertNotIn("first-secret", swarmplan("plan", "--check", "--diff"))
+        edit("cluster.toml", "[stack]\n", "[stack]\n" + AT_DEPLOY)
+        self.assertNotIn("first-secret", swarmplan("plan", "--check", "--diff", code=1))
+        for step in (lambda: write("prod.env", "TAG=1.0\n"),
+                     lambda: [os.remove("prod.env"), os.remove("plan/deploy.json")]):
             step()
             said = swarmplan("plan", "--check", "--diff", code=1)
             self.assertIn("stack.yml differs; its lines are not shown", said)

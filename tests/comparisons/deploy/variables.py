@@ -23,7 +23,7 @@ class AtDeploy(InProject):
         for password in "P@planted3?", "P@planted4,x y", "k;planted5:12;b":
             self.project(AT_DEPLOY, f"DB_PASSWORD='{password}'\n", env_file="web.env",
                          environment={"DATABASE_URL": "postgresql://app:${DB_PASSWORD}@db:5432/app"})
-            self.assertIn("only if db, which", swarmplan("plan", "--force") + " ".join(read("plan/report.txt").split()))
+            self.assertIn("db, which these files name", swarmplan("plan", "--force") + " ".join(read("plan/report.txt").split()))
             self.assertEqual([name for name, text in plan_files().items() if "planted" in text], [])
 
     def test_a_line_that_is_added_later_needs_no_plan_and_its_file_is_missed(self):
@@ -84,7 +84,7 @@ class AtDeploy(InProject):
         edit("cluster.toml", '"prod.env"', '["private.env", "prod.env"]')
         swarmplan("plan")
         os.remove("private.env")
-        self.assert_refuses("in the shell: PRIVATE\n")
+        self.assert_refuses("in the shell: PRIVATE TAG\n")
 
     def test_the_project_name_and_a_forgotten_option(self):
         self.project(AT_DEPLOY, command="run ${COMPOSE_PROJECT_NAME}")
@@ -308,7 +308,8 @@ class EnvFiles(InProject):
             write("prod.env", content)
             swarmplan("plan", "fixed.toml")
             self.assertEqual(planned_web()["environment"], ["X=1"])
-            self.assert_names("prod.env .* not confirmed")
+            self.assert_refuses("Save it as UTF-8")
+            self.assert_names("prod.env .* not confirmed", shell={"TAG": "1"})
             self.assert_refuses("Save it as UTF-8", script="open/deploy.sh")
 
 
