@@ -244,7 +244,8 @@ ExitCode command(const PlanArguments& arguments, Streams& streams) {
   if (!difference.text.empty() &&
       std::ranges::count(planned.findings, planner::text::Severity::error, &planner::text::Finding::severity) > 0)
     notes += Message("Fix the errors of this plan before you deploy: swarmplan lint {}\n", file);
-  if (!planned.relabel.empty())
+  const auto is_new_labels_script = [](const Difference& each) { return each.path == "labels.sh" && each.before; };
+  if (!planned.relabel.empty() && std::ranges::any_of(written.changed, is_new_labels_script))
     notes += Message("note: {}.\nRun {}/labels.sh again before the deploy.\n", planned.relabel, arguments.directory);
   print_outcome(arguments, planned, written, difference, notes, streams);
   tell_of_merged_applications(planned.findings, streams);

@@ -28,7 +28,8 @@ SharedSsh::SharedSsh(std::vector<std::string>& environment) {
   }
   wrapper_ = folder + "/ssh";
   std::filesystem::permissions(wrapper_, std::filesystem::perms::owner_all, ignored);
-  path_ = path->insert(kPath.size(), folder + ":");
+  if (!find_program(folder, "ssh").empty()) path->insert(kPath.size(), folder + ":");  // /tmp may have noexec.
+  path_ = *path;
 }
 
 SharedSsh::~SharedSsh() {

@@ -12,6 +12,7 @@
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/word_list.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/input/live/node_attributes.hpp"
 #include "planner/input/stackfile/kept_data.hpp"
 
 namespace planner::drift {
@@ -35,10 +36,14 @@ class LocalData {
       if (is_cleared || !running_places.of(service).may_stay_behind()) continue;
       service_with_id[service.id] = service.name;
       add(service.name, service);
+      if (dump.tasks.empty()) add_to_fitting_nodes(service.name, service, dump, matched);
     }
     if (dump.services.empty() || !dump.not_shown.empty())
       for (const auto& [name, service] : in_plan)
-        if (planned_places.of(*service).may_stay_behind()) add(name, *service);
+        if (planned_places.of(*service).may_stay_behind()) {
+          add(name, *service);
+          add_to_fitting_nodes(name, *service, dump, matched);
+        }
     for (const RunningNode& node : matched.running) node_with_id[dump.nodes[node.number].id] = node.name;
     for (const live::DumpedTask& task : dump.tasks)
       if (service_with_id.contains(task.service) && node_with_id.contains(task.node))
@@ -66,6 +71,15 @@ class LocalData {
     for (const model::Text& text : service.constraints)
       if (const std::optional<docker::Constraint> constraint = docker::parse_constraint(*text))
         asking_[text::lower_case(constraint->key + "=" + constraint->value)].insert(name);
+  }
+
+  /// The dump does not show where the service runs.
+  void add_to_fitting_nodes(const std::string& name, const model::Service& service, const live::Dump& dump,
+                            const MatchedNodes& matched) {
+    const docker::Placement placement = docker::read_placement(service.constraints);
+    for (const RunningNode& node : matched.running)
+      if (docker::may_run(live::attributes_of(dump.nodes[node.number]), placement.constraints))
+        on_node_[node.name].insert(name);
   }
 
   Names services_;

@@ -139,7 +139,8 @@ deployment::RecordedMount reach_of(const stackfile::DataPlaces& places, const mo
   const stackfile::MountData data = places.of(judged, mount);
   if (data.reach == DataReach::none) return {word_of(data.reach)};
   if (const std::optional<DataReach> stated = stackfile::stated_reach(judged)) return {word_of(*stated)};
-  return {.reach = word_of(data.reach), .is_shared_by_driver = data.reach == DataReach::all && data.path.empty()};
+  const std::string reach = word_of(data.reach);
+  return {.reach = reach, .is_by_driver = reach != "local" && data.path.empty()};
 }
 
 void record_texts(const model::Mount& mount, const stackfile::DataPlaces& places, deployment::RecordedMount& recorded) {

@@ -33,7 +33,7 @@ struct RecordedMount {
   std::string target = {}, source = {}, subpath = {};
   std::string short_form = {};  // It takes the place of the other texts, if only the deploy can split it.
   /// Only the driver or the type of its volume says so. A volume that exists on a node may have been made without them.
-  bool is_shared_by_driver = false;
+  bool is_by_driver = false;
 };
 
 /// A range of published ports.

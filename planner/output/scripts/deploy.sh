@@ -42,173 +42,6 @@ Exit code: 0 if every service runs what was deployed, 1 if the script refused or
 a service failed or was rolled back, and 2 for wrong arguments.
 END
 }
-## [words] follows the plan and the first part of remote.sh.
-
-# ---- The words of the plan
-
-declare -A from_shell=()
-for exported_name in $(compgen -e); do from_shell[$exported_name]=${!exported_name-}; done
-export LC_ALL=C
-set -f # lists of names are split into words, and are never patterns
-
-swarm() { docker "$@"; }
-
-planned_hosts=() planned_zones=()
-hosts_are() { planned_hosts=("$@"); }
-zones_are() { planned_zones=("$@"); }
-
-# planned_file CHECKSUM FILE TABLE: the stack is in this folder. Its paths begin at the spec, which has its services in
-# this table.
-planned_file() {
-  checksum=$1 files=("$here/$2") base=$spec_folder is_planned=yes services_table=$3
-  [[ $variables_at == plan ]] || computes COMPOSE_PROJECT_NAME "$stack"
-}
-
-# own_files CHECKSUM FILE...: the paths of the stack begin at its first file.
-own_files() {
-  local file
-  for file in "${@:2}"; do
-    absolute "$spec_folder" "$file"
-    files+=("$path")
-  done
-  checksum=$1 base=${files[0]%/*}
-}
-
-# absolute FOLDER PATH: sets `path` as Docker would, without following links.
-absolute() {
-  local part whole=${2/#\~/"${HOME-}"} IFS=/
-  [[ $whole == /* ]] || whole=$1/$whole
-  path=''
-  for part in $whole; do
-    case $part in
-      '' | .) ;;
-      ..) path=${path%/*} ;;
-      *) path+=/$part ;;
-    esac
-  done
-  path=${path:-/}
-}
-
-# compose_folder PATH: Compose begins a relative path there. The plan has moved those that it knows to the spec.
-compose_folder() { compose_folder=$1; }
-
-# check_open_path TEMPLATE PATH
-check_open_path() {
-  [[ $compose_folder && $1 == '$'* && $2 == [!/~]* ]] || return 0
-  problem "A variable of $stack gives the relative path $2, which Docker would not begin in $compose_folder." \
-    'Give it an absolute path, or set it in an env file and plan again.'
-}
-
-# needs KIND NAME, and creates KIND NAME [FILE]. A name with a variable that is not set is left to that complaint.
-needs() { ! expand "$2" || needed+=("$1$gap$text"); }
-creates() {
-  expand "$2$gap${3-}" || return 0
-  created+=("$1$gap$text")
-  check_open_path "${3-}" "${text#*"$gap"}"
-}
-
-# network_has NAME SETTING...: the stack creates this network with these settings.
-network_has() {
-  local name setting
-  expand "$1" || return 0
-  name=$text
-  own_networks+=("$name")
-  planned_settings[$name]=''
-  for setting in "${@:2}"; do
-    expand "$setting" || continue
-    case ${text,,} in
-      internal=true | attachable=true) planned_settings[$name]+=${text%=*}$'\n' ;;
-      internal=* | attachable=*) ;;
-      *) planned_settings[$name]+=$text$'\n' ;;
-    esac
-  done
-}
-
-# has_volume KEY NAME: NAME is the path if the volume has a device.
-has_volume() {
-  expand "$2" || true
-  volume_named[$1]=$text
-}
-
-# has_service KEY IMAGE [once|server] [store] [postgres] [pinned] [part]: the lines that follow describe it.
-has_service() {
-  service=${stack}_$1
-  services+=("$service")
-  expand "$2" || true
-  written_image[$service]=$2 new_image[$service]=$text
-  traits[$service]=" ${*:3} " new_constraints[$service]='' new_mounts[$service]=''
-  planned_stack_of[$service]=$stack planned_image[$service]=$text planned_ports[$service]=''
-}
-
-has_trait() { [[ ${traits[$1]-} == *" $2 "* ]]; }
-is_running() { [[ ${stack_of[$1]+listed} ]]; }
-
-# expand_number TEMPLATE: sets `text`, or fails if that is not a number.
-expand_number() { expand "$1" && [[ $text =~ ^(0|[1-9][0-9]{0,8})$ ]]; }
-
-# runs_as MODE REPLICAS MOST-ON-A-NODE
-runs_as() {
-  if expand "$1"; then new_mode[$service]=${text:-replicated}; fi
-  if [[ $text == global* ]]; then
-    traits[$service]+='global '
-    return
-  fi
-  if expand_number "$2"; then new_replicas[$service]=$text; fi
-  if [[ $text == 0 ]]; then traits[$service]+='off '; fi
-  if expand_number "$3"; then new_limit[$service]=$text; fi
-}
-
-# has_ports FIRST COUNT PROTOCOL MODE: it publishes these.
-has_ports() {
-  local port kind
-  expand "$3 $4" || return 0
-  kind=${text,,}
-  expand_number "$1" || return 0
-  for ((port = text; port > 0 && port < text + $2; port++)); do planned_ports[$service]+=$port/$kind$'\n'; done
-}
-
-has_pgdata() { written_pgdata[$service]=$1; }
-
-has_constraint() { ! expand "$1" || new_constraints[$service]+=$text$'\n'; }
-
-# has_mount REACH TARGET SOURCE [SUBPATH]: with by-driver, the options of the running volume decide its reach.
-has_mount() {
-  local target source subpath mount
-  expand "$2$gap$3$gap${4-}" || true
-  IFS=$gap read -r target source subpath <<<"$text"
-  if [[ $source == [.~]* ]]; then
-    check_open_path "${written_mount:-$3}" "$source"
-    absolute "$base" "$source"
-    source=$path
-  elif [[ $source ]]; then
-    source=${volume_named[$source]-$source}
-  fi
-  mount=${target%/}$gap${source%/}${subpath:+/${subpath%/}}
-  new_mounts[$service]+=${1/by-driver/shared}$gap$mount$'\n'
-  [[ $1 == by-driver ]] || planned_reach[$service$gap$mount]=$1
-}
-
-# has_short_mount REACH SOURCE:TARGET[:OPTIONS]: a variable may hold several of these parts.
-has_short_mount() {
-  local source target written_mount=$2
-  expand "$2" || true
-  IFS=: read -r source target _ <<<"${text//'$'/'$$'}"
-  [[ -z $target ]] || has_mount "$1" "$target" "$source"
-}
-
-# The first three keep what every stack that was opened has said, and `checked_image` what Docker makes of the files.
-declare -A planned_stack_of=() planned_image=() planned_ports=() checked_image=()
-
-# open_stack NAME: fills the variables that describe it.
-open_stack() {
-  local service
-  stack=$1 is_planned='' compose_folder='' files=() services=() needed=() created=() own_networks=()
-  forget_variables
-  declare -gA volume_named=() written_image=() new_image=() traits=() new_constraints=() new_mounts=()
-  declare -gA new_mode=() new_replicas=() new_limit=() written_pgdata=() planned_settings=()
-  describe_stack "$stack"
-  for service in "${services[@]}"; do new_image[$service]=${checked_image[$service]-${new_image[$service]}}; done
-}
 ## [main]
 
 # ---- The deploy
@@ -271,6 +104,7 @@ deploy_and_wait() {
     is_settled=() has_waited=yes
     wait_for_stack "$short_watch" || status=1
   fi
+  note_images_without_digest
   data_stayed || status=1
   return "$status"
 }
@@ -349,6 +183,7 @@ has_specs() {
 
 clean_up() {
   trap '' INT TERM
+  if [[ -z $only ]]; then lookups+=("${old_lookups[@]}"); fi # A run that was killed has left these.
   remove_lookups
   close_connections
 }

@@ -148,43 +148,6 @@ check_with_client() {
   for service in "${services[@]}"; do checked_image[$service]=${new_image[$service]}; done
 }
 
-# ---- Which Swarm is this?
-
-name_manager() {
-  ask_for_swarm_id
-  if [[ $reached_id ]]; then say "Connected to the manager $reached_manager."; fi
-}
-
-# has_labels_of_a_plan ID: labels.sh gives a node its role, its region, and a zone whose name begins with the region's.
-has_labels_of_a_plan() {
-  local region=${node_label[$1/region]-}
-  [[ ${node_label[$1/role]-} && $region && ${node_label[$1/zone]-}. == "$region".* ]]
-}
-
-is_of_another_plan() {
-  local id name zone found=''
-  local -A is_in_plan=()
-  for name in "${planned_hosts[@]}"; do is_in_plan[host=$name]=yes; done
-  for name in "${planned_zones[@]}"; do is_in_plan[zone=$name]=yes; done
-  for id in "${!host_name[@]}"; do
-    zone=zone${node_label[$id/zone]-}
-    if [[ ${is_in_plan[host=${host_name[$id]}]-}${is_in_plan[$zone]-} ]]; then return 1; fi
-    if has_labels_of_a_plan "$id"; then found=yes; fi
-  done
-  [[ $found ]]
-}
-
-check_swarm() {
-  if [[ ${accepted[swarm]-} ]]; then return 0; fi
-  has_planned_id '--allow swarm' || exit 1
-  if [[ -z $swarm_id ]] && is_of_another_plan; then
-    complain "nothing was changed: the nodes of this Swarm have the labels of a plan, but none has a host name or a" \
-      "zone of this one, such as ${planned_hosts[0]-${planned_zones[0]-}}."
-    die 'Connect to the right Swarm, or add --allow swarm.'
-  fi
-  suggest_swarm_id
-}
-
 # ---- All checks
 
 # Opens every stack, so that the checks know the whole plan. Sets `networks_to_compare`, `chosen_services`, and
@@ -247,7 +210,10 @@ check_changes() {
   check_images
   check_data
   check_paused_updates
-  [[ -z $is_edited ]] || return 0
+  if [[ $is_edited ]]; then
+    remark "the files of $stack have changed since the plan, so its networks and nodes are not confirmed"
+    return
+  fi
   check_modes
   check_ports
   check_networks
@@ -260,7 +226,6 @@ check_all() {
     die 'nothing was changed, because the Swarm could not be read. Run this again where docker reaches a manager.'
   check_swarm
   find_leaving_services
-  if [[ -z $only ]]; then lookups+=("${old_lookups[@]}"); fi
   look_up_images "${chosen_services[@]}"
   for stack in "${chosen[@]}"; do
     known=${#problems[@]}

@@ -103,20 +103,34 @@ check_pin() {
   [[ -z $earlier ]] || remark "$2 is not pinned, and may have data on $(names_of "$earlier$homes")"
 }
 
+# refuse_to_leave_data RUNNING SERVICE
+refuse_to_leave_data() {
+  local id home consequence fix chosen=''
+  home=$(names_of "${left_behind%%$'\n'*}")
+  consequence="It could no longer run on $(names_of "$left_behind")"
+  fix="Replace the constraint that excludes that node, and plan again: node.hostname == $home"
+  for id in $earlier; do
+    if has_line "$fitting" "$id"; then chosen+=" $id"; fi
+  done
+  if [[ $chosen ]]; then
+    is_allowed data "$2" || problem "$(data_sentence "$1") $consequence." \
+      "If the data on $(names_of "$chosen") counts, add --allow data:$2${next_line}If that on $home counts: $fix"
+    return
+  fi
+  consequence+=${empty_now:+, and would start without that data on $(names_of "$empty_now")}
+  risk "$2" "$(data_sentence "$1") $consequence." "$fix"
+}
+
 # check_nodes RUNNING SERVICE
 check_nodes() {
-  local homes left_behind empty empty_now earlier consequence pin
+  local homes left_behind empty empty_now earlier
   if has_trait "$2" off; then return 0; fi
   judge_placement "$1" "${new_constraints[$2]}"
   find_earlier_homes "$1"
   if [[ -z $homes ]]; then
     check_unknown_home "$1" "$2"
   elif [[ $left_behind ]]; then
-    consequence="It could no longer run on $(names_of "$left_behind")"
-    consequence+=${empty_now:+, and would start without that data on $(names_of "$empty_now")}
-    pin="node.hostname == $(names_of "${left_behind%%$'\n'*}")"
-    risk "$2" "$(data_sentence "$1") $consequence." \
-      "Replace the constraint that excludes that node, and plan again: $pin"
+    refuse_to_leave_data "$1" "$2"
   elif [[ $empty_now && ${replicas_of[$1]} == 1 ]] && ! has_trait "$2" once; then
     check_pin "$1" "$2"
   fi
@@ -132,11 +146,27 @@ postgres_major() {
   if [[ ${BASH_REMATCH[1]} == @([89]|[12][0-9]|30) ]]; then major=${BASH_REMATCH[1]}; fi
 }
 
-is_usual_pgdata() { [[ -z $1 || ${1%/} == /var/lib/postgresql/@(data|+([0-9])/docker) ]]; }
+# folder_of_postgres PGDATA MAJOR: prints the folder with the data. It is not known if both are empty.
+folder_of_postgres() {
+  if [[ $1 || -z $2 ]]; then
+    say "${1%/}"
+  elif (($2 < 18)); then
+    say /var/lib/postgresql/data
+  else
+    say "/var/lib/postgresql/$2/docker"
+  fi
+}
+
+# is_same_pgdata FOLDER FOLDER: a folder that is not known may be any default.
+is_same_pgdata() {
+  local default='/var/lib/postgresql/@(data|+([0-9])/docker)'
+  # shellcheck disable=SC2053  # the default is a pattern
+  [[ $1 == "$2" || ((-z $1 || -z $2) && $1$2 == $default) ]]
+}
 
 # check_postgres RUNNING SERVICE: a database that does not run may have been upgraded by hand.
 check_postgres() {
-  local major old_major old_folder=${pgdata_of[$1]-}
+  local fix major old_major old_folder=${pgdata_of[$1]-}
   [[ ${runs_on[$1]-} && ${mounts_of[$1]-} ]] || return 0
   postgres_major "${exact_image_of[$1]-${image_of[$1]}}"
   old_major=$major
@@ -147,14 +177,11 @@ check_postgres() {
   fi
   [[ ${written_pgdata[$2]+given} ]] || return 0
   expand "${written_pgdata[$2]}" || return 0
-  if [[ ${text%/} == "${old_folder%/}" ]]; then return 0; fi
-  if is_usual_pgdata "$text" && is_usual_pgdata "$old_folder"; then return 0; fi
-  if is_usual_pgdata "$old_folder"; then
-    risk "$2" "$1 has its data in the default folder, and would start empty in $text." 'Remove PGDATA, and plan again.'
-  else
-    risk "$2" "$1 has its data in $old_folder, and would start empty in another folder." \
-      "Set this variable, and plan again: PGDATA=$old_folder"
-  fi
+  fix="Set this variable, and plan again: PGDATA=$old_folder"
+  [[ $old_folder ]] || fix='Remove PGDATA, and plan again.'
+  old_folder=$(folder_of_postgres "$old_folder" "$old_major")
+  if is_same_pgdata "$old_folder" "$(folder_of_postgres "$text" "$old_major")"; then return 0; fi
+  risk "$2" "$1 has its data in ${old_folder:-the default folder}, and would start empty in another one." "$fix"
 }
 
 # is_removed_in_time RUNNING: Docker removes the old services of a stack before it creates the new ones.
@@ -221,15 +248,42 @@ check_new_stack() {
   done
 }
 
-# Sets `leaving` to the services with data that run in a stack of the plan, although the plan does not have them.
+# Sets `leaving` to the services with data that run in a stack of the plan, although the plan does not have them, and
+# `outside` to those of other stacks that have local data.
 find_leaving_services() {
-  local name running
-  leaving=()
-  for name in "${stacks[@]}"; do
-    for running in ${services_in[$name]-}; do
-      if [[ ${mounts_of[$running]-} && -z ${planned_stack_of[$running]-} ]]; then leaving+=("$running"); fi
-    done
+  local running
+  local -A is_in_plan=()
+  leaving=() outside=()
+  for running in "${stacks[@]}"; do is_in_plan[$running]=yes; done
+  for running in "${!mounts_of[@]}"; do
+    [[ ${stack_of[$running]} && -z ${planned_stack_of[$running]-} ]] || continue
+    if [[ ${is_in_plan[${stack_of[$running]}]-} ]]; then
+      leaving+=("$running")
+    elif [[ ${data_of[$running]-} ]]; then
+      outside+=("$running")
+    fi
   done
+}
+
+# is_merged STACK: most services of this running stack are new in the open one.
+is_merged() {
+  local running own all=0 new=0
+  for running in ${services_in[$1]}; do
+    all=$((all + 1)) own=${stack}_${running#"$1"_}
+    if [[ ${traits[$own]-} ]] && ! is_running "$own"; then new=$((new + 1)); fi
+  done
+  ((2 * new > all))
+}
+
+# takes_over RUNNING SERVICE: another project may run the same database, so an image and a target are not enough here.
+takes_over() {
+  local other=${stack_of[$1]} target source
+  if [[ ${1#"$other"_} == "${2#"$stack"_}" && ${services_in[$stack]-} ]] && is_merged "$other"; then return 0; fi
+  has_trait "$2" store || return 1
+  while IFS=$gap read -r target source; do
+    if [[ $source == [!/]* ]] && has_data_mount "$2" "$target" "$source"; then return 0; fi
+  done <<<"${data_of[$1]}"
+  return 1
 }
 
 check_data() {
@@ -254,6 +308,9 @@ check_data() {
   for service in "${services[@]}"; do
     if is_running "$service"; then continue; fi
     for running in "${leaving[@]}"; do check_successor "$running" "$service"; done
+    for running in "${outside[@]}"; do
+      if takes_over "$running" "$service"; then check_successor "$running" "$service"; fi
+    done
   done
 }
 

@@ -128,6 +128,11 @@ check_images() {
     if has_digest "${resolved[$image]}" || keeps_image_name "$service" || has_trait "$service" off; then continue; fi
     has_digest "${exact_image_of[$service]-}" || continue
     has_same_repository "$image" "${image_of[$service]}" || continue
+    if [[ ${exact_image_of[$service]} == "$image"@* ]]; then
+      problem "$service was given $image by hand, and would lose its digest, because the registry does not answer." \
+        "docker service update --detach --label-add com.docker.stack.image=$image $service"
+      continue
+    fi
     if swarm image inspect -- "$image" &>/dev/null; then continue; fi
     problem "The manager cannot find $image in its registry, so $service may stop and not start again." \
       "Check the tag and the registry; $(login_hint).$next_line$way_out"
@@ -151,6 +156,15 @@ choose_resolving() {
 unconfirmed_images='' unresolved_stacks=''
 not_confirmed() { has_line "$unconfirmed_images" "$1" || unconfirmed_images+=$1$'\n'; }
 
+# Docker does not say if a registry has not answered for a new service. It follows `count_progress`.
+note_images_without_digest() {
+  local image
+  [[ $resolve_image != never ]] || return 0
+  for image in "${deployed_image[@]}"; do
+    if [[ $image ]] && ! has_digest "$image"; then not_confirmed "$image"; fi
+  done
+}
+
 remark_on_images() {
   local list=${unconfirmed_images%$'\n'}
   if [[ $unresolved_stacks ]]; then
@@ -160,21 +174,29 @@ remark_on_images() {
   remark "these images are not confirmed, because no registry answered for them: ${list//$'\n'/, } ($(login_hint))"
 }
 
+# has_just_lost_digest SERVICE: a rollback would give it the image with which it ran before this deploy.
+has_just_lost_digest() {
+  local before=${exact_image_of[$1]-} template='{{.Spec.TaskTemplate.ContainerSpec.Image}} '
+  template+='{{with .PreviousSpec}}{{.TaskTemplate.ContainerSpec.Image}}{{end}}'
+  [[ $(swarm service inspect --format "$template" "$1") == "${before%@*} $before" ]]
+}
+
 # keep_digests ANSWER: a registry may fail between the lookup and the deploy. Fails if it has undone an update.
 keep_digests() {
-  local line service image status=0
-  while IFS= read -r line; do
-    [[ $line == 'image '*' could not be accessed'* ]] || continue
-    image=${line#image }
-    image=${image%% *}
-    not_confirmed "$image"
-    for service in "${services[@]}"; do
-      [[ ${exact_image_of[$service]-} == "$image"@* && $resolving == always ]] || continue
-      complain "the registry of $image has failed during the deploy, so $service is rolled back to its digest."
-      swarm service rollback --detach "$service" >/dev/null || true
-      unset "exact_image_of[$service]"
-      status=1
-    done
-  done <<<"$1"
+  local service image status=0
+  [[ $resolving == always ]] || return 0
+  for service in "${services[@]}"; do
+    image=${exact_image_of[$service]-}
+    has_digest "$image" || continue
+    [[ $1 == *"image ${image%@*} could not be accessed"* ]] || continue
+    status=1
+    complain "the registry of ${image%@*} has failed during the deploy."
+    if has_just_lost_digest "$service" && swarm service rollback --detach "$service" >/dev/null; then
+      complain "$service is rolled back to its digest."
+    else
+      complain "If $service does not start, this gives it its digest again:"
+      say "    docker service update --detach --no-resolve-image --image $image $service" >&2
+    fi
+  done
   return "$status"
 }

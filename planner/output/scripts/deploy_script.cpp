@@ -8,9 +8,12 @@
 #include "embedded/deploy_data.sh.hpp"
 #include "embedded/deploy_env_files.sh.hpp"
 #include "embedded/deploy_images.sh.hpp"
+#include "embedded/deploy_progress.sh.hpp"
 #include "embedded/deploy_sources.sh.hpp"
+#include "embedded/deploy_target.sh.hpp"
 #include "embedded/deploy_variables.sh.hpp"
 #include "embedded/deploy_wait.sh.hpp"
+#include "embedded/deploy_words.sh.hpp"
 #include "planner/output/deployment/service_files.hpp"
 #include "planner/output/scripts/connection.hpp"
 #include "planner/output/scripts/data_guard.hpp"
@@ -49,7 +52,7 @@ Shell service_lines(const deployment::RecordedService& service) {
   if (service.pgdata) lines += Shell("        has_pgdata {}\n", *service.pgdata);
   for (const std::string& constraint : service.constraints) lines += Shell("        has_constraint {}\n", constraint);
   for (const deployment::RecordedMount& mount : service.mounts) {
-    const std::string reach = mount.is_shared_by_driver ? "by-driver" : mount.reach;
+    const std::string reach = mount.is_by_driver ? mount.reach + "-by-driver" : mount.reach;
     lines += mount.short_form.empty() ? Shell("        has_mount {} {} {}", reach, mount.target, mount.source)
                                       : Shell("        has_short_mount {} {}", reach, mount.short_form);
     lines += mount.subpath.empty() ? Shell("\n") : Shell(" {}\n", mount.subpath);
@@ -157,15 +160,17 @@ Shell emit_deploy_script(const report::Report& report, const deployment::DeployR
   script += plan_of_deploy(report.facts, record);
   script += connection_functions();
   script += swarm_id_functions(report.facts.cluster.swarm_id);
-  script += embedded::deploy_sh::words;
+  script += embedded::deploy_words_sh::functions;
   script += embedded::deploy_variables_sh::functions;
   script += embedded::deploy_env_files_sh::functions;
   script += embedded::deploy_sources_sh::functions;
   script += data_guard_functions();
+  script += embedded::deploy_target_sh::functions;
   script += embedded::deploy_checks_sh::functions;
   script += embedded::deploy_images_sh::functions;
   script += embedded::deploy_conflicts_sh::functions;
   script += embedded::deploy_data_sh::functions;
+  script += embedded::deploy_progress_sh::functions;
   script += embedded::deploy_wait_sh::functions;
   script += embedded::deploy_sh::main;
   return script;

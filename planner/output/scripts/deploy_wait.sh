@@ -11,186 +11,9 @@
 short_watch=10 long_watch=30
 most_failures=10 # for each replica; then the script does not wait for the timeout
 stuck_after=10   # seconds for which a task may stay pending although a node for it takes tasks
-tasks_replaced=0 # by the rolling updates that were seen
-declare -A first_seen=() failure_seen=() failures=() was_running=() is_left_down=() has_node_since=()
-declare -A stack_of=() # It stays empty with --wait.
-declare -A is_old=() settings_before=() # the tasks and the services of a stack before its deploy
-
-# A task has the same values here as its service, unless it is from before the update.
-version_template='{{.ForceUpdate}}{{with .ContainerSpec}}{{.Image}}{{json .Command}}{{json .Args}}{{json .Env}}'
-version_template+='{{json .Labels}}{{json .Mounts}}{{json .Configs}}{{json .Secrets}}{{json .Healthcheck}}{{end}}'
-
-service_template="{{.ID}}|{{.Spec.Name}}|{{.UpdatedAt.Unix}}|{{with .Spec.TaskTemplate}}$version_template{{end}}"
-service_template+='{{with .JobStatus}}{{.JobIteration.Index}}{{end}}|'
-service_template+='{{with .Spec.Mode.Replicated}}{{.Replicas}}{{end}}'
-service_template+='{{with .Spec.Mode.ReplicatedJob}}{{.TotalCompletions}}{{end}}|'
-service_template+='{{with .Spec.UpdateConfig}}{{printf "%.0f|%.0f" .Monitor.Seconds .Delay.Seconds}}{{else}}0|0{{end}}|'
-service_template+='{{with .UpdateStatus}}{{.State}}|{{.Message}}{{else}}|{{end}}|{{if .JobStatus}}job{{end}}'
-service_template+='{{json .Spec.TaskTemplate.RestartPolicy}}|{{json .Spec.Mode}}{{json .Spec.TaskTemplate}}'
-service_template+='{{json .Spec.EndpointSpec}}|{{index .Spec.Labels "com.docker.stack.namespace"}}'
-
-task_template='{{.CreatedAt.UnixNano}}|{{.ID}}|{{.ServiceID}}|{{.Slot}}|{{.NodeID}}|{{.UpdatedAt.Unix}}|'
-task_template+="{{with .Spec}}$version_template{{end}}{{with .JobIteration}}{{.Index}}{{end}}|"
-task_template+='{{.DesiredState}}|{{.Status.State}}|{{printf "%q" .Status.Err}}'
-
-# note_task FIELD...: counts a line of task_template. The newest task comes first.
-note_task() {
-  local id=$2 name=${name_of_id[$3]-} slot=$3/$4 node=$5 since=$6 desired=$8 state=$9 error=${10:1:-1} age=0
-  [[ $name && $desired != remove ]] || return 0
-  [[ ${wanted[$name]} ]] || slot=$3/$node # A global service has no slots.
-  task_ids+=("$id")
-  local newer=${slot_seen[$slot]-} is_current=''
-  slot_seen[$slot]=yes error=${error//\\\"/\"}
-  [[ $7 != "${version[$name]}" ]] || is_current=yes
-  [[ $state != complete ]] || error='the task ended with exit code 0'
-
-  if [[ $state == @(failed|rejected|complete) ]]; then
-    [[ $error != *'no longer meets constraints'* ]] || return 0
-    : "${last_error[$name]:=$error}"
-    [[ $is_current ]] || return 0
-    local was_ended=${slot_ended[$slot]-}
-    slot_ended[$slot]=yes
-    if [[ $state == complete ]] && may_finish "$name" "$newer"; then
-      [[ $was_ended ]] || add_one finished
-      return 0
-    fi
-    : "${own_error[$name]:=$error}"
-    [[ ${failure_seen[$id]-} ]] || add_one failures
-    failure_seen[$id]=yes
-    if [[ -z $newer ]] && gives_up "$name" "$state" "$desired"; then
-      add_one abandoned
-      if [[ ${is_old[$id]-} ]]; then add_one abandoned_before; fi
-    fi
-  elif [[ $desired == shutdown || $state == @(shutdown|orphaned) ]]; then
-    return 0
-  elif [[ -z $is_current ]]; then
-    add_one outdated
-  elif [[ $state == running ]]; then
-    add_one running
-    # Both times come from the clock of the managers.
-    ((since >= ${changed_at[$name]})) || age=$((${changed_at[$name]} - since))
-    if [[ -z ${first_seen[$id]-} && ${update[$name]} == updating ]]; then tasks_replaced=$((tasks_replaced + 1)); fi
-    : "${first_seen[$id]:=$((SECONDS - age))}"
-    age=$((SECONDS - ${first_seen[$id]})) node_of[$name]=$node
-    ((age > ${youngest[$name]-$age})) || youngest[$name]=$age
-  elif [[ $desired != ready ]] || ! is_periodic "$name"; then
-    add_one starting
-    hindrance[$name]="a task is ${state/ready/starting}${error:+: $error}"
-    # Swarm no longer tries to place a pending task once its service has been updated.
-    if [[ $state == pending && (${is_old[$id]-} || $since -lt ${changed_at[$name]}) ]]; then forgotten[$name]=$error; fi
-  fi
-}
-
-# add_one TABLE: counts for the service `name`.
-add_one() {
-  local -n table=$1
-  table["$name"]=$((${table[$name]-0} + 1))
-}
-
-is_periodic() {
-  [[ ${policy[$1]} =~ \"Condition\":\"any\",\"Delay\":([0-9]+) ]] && ((BASH_REMATCH[1] >= 60 * 10 ** 9))
-}
-
-# may_finish SERVICE HAS-NEWER-TASK: a task that ends with exit code 0 has done its work.
-may_finish() {
-  if [[ ${policy[$1]} == job* || ${traits[$1]-} == *' once '* ]]; then
-    [[ -z $2 ]]
-  elif [[ ${traits[$1]-} == *' server '* ]]; then
-    return 1
-  elif [[ ${policy[$1]} == *'"any"'* ]]; then
-    is_periodic "$1"
-  else
-    [[ -z $2 && (${policy[$1]} == *'"none"'* || -z ${was_running[$1]-}) ]]
-  fi
-}
-
-# gives_up SERVICE STATE DESIRED-STATE: Swarm starts no further task after this one.
-gives_up() {
-  [[ ${policy[$1]} == *'"none"'* || ($2 == complete && ${policy[$1]} != *'"any"'*) ||
-    ($3 == shutdown && ${policy[$1]} == *'"MaxAttempts":'[1-9]*) ]]
-}
-
-# Each call of Docker takes its time, so several stacks are read together, and each is counted from its own rows.
-declare -A service_rows=() task_rows=() service_ids=()
-
-# fetch_services IDS STACK...: reads those of the services that belong to these stacks.
-fetch_services() {
-  local list row field owner
-  for owner in "${@:2}"; do service_rows[$owner]='' service_ids[$owner]=''; done
-  [[ $1 ]] || return 0
-  # shellcheck disable=SC2086  # each id is a word
-  ask list rows "$service_template" service inspect $1 || return 1
-  while IFS= read -r row; do
-    [[ $row ]] || continue
-    IFS=$gap read -ra field <<<"$row"
-    owner=${field[11]:-$stack}
-    [[ " ${*:2} " == *" $owner "* ]] || continue
-    stack_with_id[${field[0]}]=$owner
-    service_rows[$owner]+=$row$'\n'
-    service_ids[$owner]+=" ${field[0]}"
-  done <<<"$list"
-}
-
-# fetch_progress STACK...: reads their services and tasks. Sets `trouble` if Docker fails.
-fetch_progress() {
-  local name ids list row owner filter=com.docker.stack.namespace
-  local -A stack_with_id=()
-  for name; do task_rows[$name]=''; done
-  if (($# == 1)); then filter+="=$1"; fi
-  ask ids swarm service ls --quiet --filter "label=$filter" || return 1
-  fetch_services "$ids" "$@" || return 1
-  ((${#stack_with_id[@]})) || return 0
-  ask ids swarm service ps --quiet --no-trunc --no-resolve "${!stack_with_id[@]}" || return 1
-  [[ $ids ]] || return 0
-  # Swarm deletes old tasks at any time.
-  # shellcheck disable=SC2086
-  ask list rows "$task_template" inspect --type task $ids || [[ ${trouble,,} == *@(no such|not found)* ]] || return 1
-  while IFS= read -r row; do
-    IFS=$gap read -r _ _ owner _ <<<"$row"
-    if [[ $owner && ${stack_with_id[$owner]-} ]]; then task_rows[${stack_with_id[$owner]}]+=$row$'\n'; fi
-  done < <(sort -rn <<<"$list")
-}
-
-# Counts the rows of the open stack.
-count_progress() {
-  declare -gA name_of_id=() changed_at=() version=() wanted=() monitor=() delay=() update=() message=() policy=()
-  declare -gA running=() finished=() starting=() outdated=() abandoned=() youngest=() node_of=()
-  declare -gA slot_seen=() slot_ended=() last_error=() own_error=() hindrance=()
-  declare -gA settings=() abandoned_before=() forgotten=()
-  local name field
-  task_ids=()
-  while IFS=$gap read -ra field; do
-    ((${#field[@]})) || continue
-    name=${field[1]}
-    name_of_id[${field[0]}]=$name changed_at[$name]=${field[2]} version[$name]=${field[3]} wanted[$name]=${field[4]}
-    monitor[$name]=${field[5]} delay[$name]=${field[6]} update[$name]=${field[7]} message[$name]=${field[8]}
-    policy[$name]=${field[9]} settings[$name]=${field[10]-}
-  done <<<"${service_rows[$stack]-}"
-  while IFS=$gap read -ra field; do
-    ((${#field[@]} != 10)) || note_task "${field[@]}"
-  done <<<"${task_rows[$stack]-}"
-}
-
-read_progress() {
-  local status=0
-  fetch_progress "$stack" || status=1
-  count_progress
-  return "$status"
-}
-
-# ask VARIABLE COMMAND...: keeps the output, which may have secrets, apart from the errors.
-ask() {
-  local both status=0
-  both=$(
-    exec 3>&1
-    errors=$("${@:2}" 2>&1 >&3) || status=1
-    printf '\x1e%s' "$errors"
-    exit "$status"
-  ) || status=1
-  trouble=${both##*$'\x1e'} both=${both%$'\x1e'*}
-  printf -v "$1" %s "${both%$'\n'}"
-  return "$status"
-}
+declare -A is_left_down=() has_node_since=()
+declare -A settings_before=() # of the services of a stack before its deploy
+declare -A stack_of=()        # It stays empty with --wait.
 
 # has_node_again SERVICE: its pending task waits only for a node that meets its constraints, and one takes tasks now.
 has_node_again() {
@@ -336,7 +159,7 @@ is_ready_for_long() {
 
 # The deploy has changed no service of the stack, so the tasks from just before it still count.
 runs_unchanged() {
-  local name
+  local name rows_behind
   local -A stack_with_id=()
   read_stack_files 2>/dev/null || true
   [[ ${service_ids[$stack]-} && -z $is_edited ]] || return 1
@@ -344,6 +167,8 @@ runs_unchanged() {
     [[ ${settings_before[$name]-} ]] || return 1
   done
   fetch_services "${service_ids[$stack]}" "$stack" || return 1
+  rows_behind=$((SECONDS - ${tasks_read_at[$stack]} + 1))
+  ((rows_behind <= long_watch)) || return 1
   count_progress
   for name in "${!settings[@]}"; do
     [[ ${settings[$name]} == "${settings_before[$name]-}" ]] || return 1

@@ -7,6 +7,7 @@
 
 gap=$'\x1f'                     # stands between the fields of a line
 lookup_prefix=swarmplan-lookup- # deploy.sh looks up images through services with such a name
+old_lookups=()
 
 # rows TEMPLATE ARGUMENT...: runs docker with a template in which | ends a field and ; ends a line.
 rows() {

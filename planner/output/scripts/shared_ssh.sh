@@ -51,7 +51,7 @@ share_connections() {
   trap close_connections EXIT
   print_ssh_wrapper >"$ssh_folder/ssh"
   chmod +x "$ssh_folder/ssh"
-  PATH=$ssh_folder:$PATH
+  if [[ -x $ssh_folder/ssh ]]; then PATH=$ssh_folder:$PATH; fi # /tmp may be mounted with noexec.
 }
 
 close_connections() {

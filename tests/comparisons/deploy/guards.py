@@ -3,12 +3,16 @@ local. Docker is a stand-in; engines/operation shows the same on engines."""
 import json
 import os
 import pathlib
+import re
 import sys
 import unittest
 
 import yaml
 
-from deploy_runs import InProject, read, run, swarmplan, write
+from deploy_runs import SWARMPLAN, InProject, read, run, swarmplan, write
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "advice"))
+from random_swarms import dumped_nodes, dumped_stacks  # noqa: E402
 
 STAND_IN = pathlib.Path(__file__).resolve().parent / "running_swarm"
 ZONES = {"n1": "a", "n2": "b", "n3": "a"}
@@ -95,8 +99,9 @@ class LocalData(WithSwarm):
 
     def test_a_new_driver_does_not_make_the_old_volume_shared(self):
         self.services = {"shop_db": running("node.hostname == n1")}
-        self.plan({"driver": "glusterfs"}, shop={"db": service("node.hostname == n2")})
-        self.refuses("has its data on n1")
+        for driver in "glusterfs", "rexray/ebs":
+            self.plan({"driver": driver}, shop={"db": service("node.hostname == n3")})
+            self.refuses("has its data on n1")
 
     def test_a_store_needs_a_pin(self):
         self.services = {"shop_db": running()}
@@ -120,6 +125,33 @@ class LocalData(WithSwarm):
         self.services = {"shop_db": running(tasks=[["n1", RUNS], ["n2", "Shutdown Shutdown 1 hour ago"]])}
         self.plan(shop={"db": service()})
         self.refuses(r"(?s)has run on n2 and then on n1, so each of them may have data.*== n1.*== n2")
+        self.plan(shop={"db": service("node.hostname == n2")})
+        self.refuses("If the data on n2 counts, add --allow data:shop_db\n +If that on n1 counts")
+
+    def test_a_stack_that_is_merged_into_another(self):
+        pin, web = "node.hostname == n1", {"image": "web:1", "tasks": [["n1", RUNS]]}
+        self.services = {"blog_web": web, "shop_db": running(pin)}
+        self.plan(blog={"web": service(image="web:1", volume=""), "db": service(pin)})
+        self.refuses("name: shop_data")
+        self.services.update(shop_web=web, shop_worker=web)  # Now shop is another project.
+        self.passes()
+        self.plan({"name": "shop_data"}, blog={"web": service(image="web:1", volume=""), "db": service(pin)})
+        self.refuses("would both write")
+
+    def test_drift_leaves_the_data_to_the_operator(self):
+        stack = {"services": {"db": service("node.labels.db == true")}}
+        stack["services"]["db"]["volumes"] = [{"type": "volume", "source": "data", "target": FOLDER}]
+        nodes = [{"hostname": host, "labels": {"role": "manager", "region": "fra", "zone": f"fra.{zone}"}}
+                 for host, zone in ZONES.items()]
+        nodes[0]["labels"]["db"] = "true"
+        write("swarm.json", json.dumps(dumped_nodes({"nodes": nodes}) + dumped_stacks({"shop": stack})))
+        self.plan(spec='cluster.labels."db=true" = ["n2"]\ndefaults.managers.availability = "drain"',
+                  shop={"db": service("node.labels.db == true", image="postgres:18")})
+        steps = run([SWARMPLAN, "drift", "cluster.toml", "swarm.json", "--format", "sh"]).stdout
+        steps = steps.partition("\nplan() {")[2]
+        self.assertEqual(re.findall("^  ((?:node|service) .*)", steps, re.MULTILINE),
+                         ["node n2 --availability drain", "node n3 --availability drain"])
+        self.assertIn("shop_db has local data", steps)
 
     def test_a_service_that_moves_to_another_stack(self):
         self.services = {"shop_db": running("node.hostname == n1")}
@@ -146,6 +178,9 @@ class LocalData(WithSwarm):
         self.refuses("Remove PGDATA")
         self.services["shop_db"]["pgdata"] = [[f"PGDATA={FOLDER}/new"]]
         self.passes()
+        self.services = {"shop_db": running(pin, image="postgres:18", pgdata=[[f"PGDATA={FOLDER}"]])}
+        self.plan(shop={"db": service(pin, image="postgres:18")})
+        self.refuses(f"plan again: PGDATA={FOLDER}")
 
 
 class OtherRefusals(WithSwarm):

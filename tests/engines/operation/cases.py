@@ -16,6 +16,7 @@ import lab
 PROGRAM = os.path.abspath(sys.argv[1])
 REGISTRY = lab.Registry()
 IMAGE = REGISTRY.push("web:latest")
+IMAGE_OF_SERVICE = "{{.Spec.TaskTemplate.ContainerSpec.Image}}"
 LAYOUT = '[fra.m]\nnodes = [{ hostname = "m", role = "manager", availability = "drain" }]\n' + "".join(
     f'[fra.{node}]\nnodes = [{{ hostname = "{node}", role = "worker" }}]\n' for node in lab.WORKERS)
 
@@ -89,10 +90,22 @@ class Images(InLab):
         os.chmod("bin/docker", 0o755)
         self.addCleanup(lambda: (REGISTRY.stop(), REGISTRY.start()))
         self.deploy(1, shell={"PATH": f"{os.getcwd()}/bin:{os.environ['PATH']}"}, says="rolled back to its digest")
-        self.assertIn("@sha256:", lab.docker("service", "inspect", "--format",
-                                             "{{.Spec.TaskTemplate.ContainerSpec.Image}}", f"{self.stack}_web"))
+        self.assertIn("@sha256:", lab.docker("service", "inspect", "--format", IMAGE_OF_SERVICE, f"{self.stack}_web"))
         lab.wait_for("the task", self.tasks)
         self.deploy(0)
+
+    def test_image_that_was_set_by_hand(self):
+        self.plan(web=service())
+        self.deploy(0)
+        second = REGISTRY.push("web:2")
+        lab.docker("service", "update", "--image", second, f"{self.stack}_web")
+        self.plan(web=service(second))
+        REGISTRY.stop()
+        self.addCleanup(REGISTRY.start)
+        self.follow(self.deploy(1, says="by hand"), "docker service update")
+        self.deploy(0, says="not confirmed")
+        self.assertEqual(lab.inside(self.tasks()[0], "cat /version"), REGISTRY.versions[second])
+        self.assertIn("@sha256:", lab.docker("service", "inspect", "--format", IMAGE_OF_SERVICE, f"{self.stack}_web"))
 
 
 class Refusals(InLab):

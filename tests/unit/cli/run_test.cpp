@@ -223,9 +223,12 @@ TEST_CASE("stack and plan ask for labels.sh where the stack spreads over a label
       {even + four + "spread = [\"row-of-racks\"]\n", ""}};
   for (const auto& [text, label] : cases) {
     const TemporaryFolder folder;
+    run({"plan", folder.write("c.toml", zones), "-o", folder.file("plan")});
     const std::string spec = folder.write("c.toml", text);
     const Outcome stack = run({"stack", spec}), plan = run({"plan", spec, "-o", folder.file("plan")});
     CAPTURE(stack.err);
+    for (const char* same_or_first : {"plan", "first"})
+      CHECK_FALSE(contains(run({"plan", spec, "-o", folder.file(same_or_first)}).err, "labels.sh again"));
     CHECK(stack.code == 0);
     CHECK(plan.code == 0);
     CHECK(stack.out == read_file(folder.file("plan/stack.yml")));
