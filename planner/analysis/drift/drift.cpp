@@ -105,6 +105,25 @@ std::string_view name_of(Kind kind) {
   return names[static_cast<std::size_t>(kind)];
 }
 
+std::string mend_text(const Difference& difference) {
+  const std::string node = text::shell_word(difference.node);
+  std::string options;
+  for (const std::string& option : difference.mend.options) options += " " + text::shell_word(option);
+  switch (difference.mend.act) {
+    case Mend::Act::by_hand: return difference.mend.words;
+    case Mend::Act::update_node: return fmt::format("docker node update{} {}", options, node);
+    case Mend::Act::promote: return fmt::format("docker node promote {}", node);
+    case Mend::Act::demote:
+    case Mend::Act::demote_lost: return fmt::format("docker node demote {}", node);
+    case Mend::Act::remove_node: return fmt::format("docker node rm {}", node);
+    case Mend::Act::remove_lost:
+      return fmt::format("docker node demote {0} && docker node rm --force {0}", node);
+    case Mend::Act::update_service:
+      return fmt::format("docker service update{} {}", options, text::shell_word(difference.service));
+  }
+  return {};
+}
+
 Drift find_drift(const model::Cluster& planned, const stackfile::Stack& stack, const live::Dump& dump,
                  const std::string& spec) {
   const MatchedNodes matched = match_nodes(planned.topology, dump);

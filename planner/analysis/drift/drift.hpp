@@ -50,6 +50,9 @@ struct Difference {
   Mend mend{};
 };
 
+/// The command that mends a difference, quoted for a shell; for what only a person can do, a sentence.
+std::string mend_text(const Difference& difference);
+
 struct Drift {
   std::vector<Difference> differences;    // in the order in which to mend them; by hand last
   std::vector<std::string> not_compared;  // whole sentences

@@ -9,7 +9,6 @@
 #include "planner/analysis/drift/differences.hpp"
 #include "planner/base/docker/constraint.hpp"
 #include "planner/base/text/ascii.hpp"
-#include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/word_list.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/live/node_attributes.hpp"
@@ -108,17 +107,6 @@ Names endangered_by(const LocalData& data, const Difference& difference) {
   return names;
 }
 
-std::string command_of(const Difference& difference) {
-  const std::string node = text::shell_word(difference.node);
-  if (difference.mend.act == Mend::Act::promote) return "docker node promote " + node;
-  if (difference.mend.act == Mend::Act::demote) return "docker node demote " + node;
-  if (difference.mend.act == Mend::Act::remove_node) return "docker node rm " + node;
-  std::vector<std::string> words{"docker", "node", "update"};
-  words.insert(words.end(), difference.mend.options.begin(), difference.mend.options.end());
-  words.push_back(difference.node);
-  return text::shell_command(words);
-}
-
 }  // namespace
 
 void leave_data_to_operator(std::vector<Difference>& differences, const model::Cluster& planned,
@@ -131,13 +119,14 @@ void leave_data_to_operator(std::vector<Difference>& differences, const model::C
     if (act == Mend::Act::update_service) {
       if (data.has(difference.service))
         difference.mend = {.words =
-                               "it has local data, and an update may start it without that. Deploy it with "
-                               "deploy.sh of the plan, which checks this first"};
+                               "it has local data, and an update may start it without that data. Run deploy.sh "
+                               "of the plan, which checks this first. Without that check: " +
+                               mend_text(difference)};
     } else if (const Names names = endangered_by(data, difference); !names.empty()) {
       difference.mend = {.words = fmt::format("{} {} local data, and may start without it after this change. Move "
                                               "the data first, or correct the spec. Then run: {}",
                                               text::enumerate({names.begin(), names.end()}),
-                                              names.size() == 1 ? "has" : "have", command_of(difference))};
+                                              names.size() == 1 ? "has" : "have", mend_text(difference))};
     }
   }
 }

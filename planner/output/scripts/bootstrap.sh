@@ -247,7 +247,7 @@ check_machines() {
   explain_failed_logins "${unreachable[*]}"
   if [[ $control ]]; then
     read_swarm || die "docker node ls failed on $control: the Swarm has no leader; bring its managers back first"
-    is_planned_swarm || exit 1
+    is_planned_swarm '' || exit 1
     compare_network
   fi
   for name in "${machines[@]}"; do judge "$name"; done

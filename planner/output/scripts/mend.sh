@@ -141,7 +141,7 @@ main() {
   done
   share_connections
   swarm node ls -q >/dev/null || die 'docker must reach a manager of a Swarm that has a leader'
-  is_planned_swarm || exit 1
+  is_planned_swarm '' || exit 1
   plan
   if [[ $dry_run ]]; then say 'nothing was changed'; else say 'done'; fi
 }

@@ -40,6 +40,7 @@ running_template+='{{range .Mounts}}{{if not .ReadOnly}}'
 running_template+='{{.Type}}|{{$name}}|{{.Target}}|{{.Source}}|{{json .VolumeOptions}};{{end}}{{end}}{{end}}'
 
 # `image_of` has an image as its stack file names it, and `exact_image_of` as it runs, often with a digest.
+# shellcheck disable=SC2034  # not every script uses all of them
 read_running_services() {
   declare -gA service_named=() stack_of=() services_in=() image_of=() exact_image_of=() constraints_of=()
   declare -gA replicas_of=() update_of=() mode_of=() ports_of=() pgdata_of=() stated_reach=()
@@ -73,6 +74,7 @@ read_running_services() {
 has_run() { [[ $1 == *' '@(Running|Shutdown|Failed|Complete|Orphaned)* || $2 == *'no longer meets'* ]]; }
 
 # read_tasks SERVICE...: sets `runs_on` to their nodes, and `ran_on` to those of ended tasks, the latest first.
+# shellcheck disable=SC2034  # not every script uses all of them
 read_tasks() {
   declare -gA runs_on=() ran_on=() errors_of=() has_pending_task=()
   local list task node state error name

@@ -26,7 +26,7 @@ has_planned_id() {
   return 1
 }
 
-# is_planned_swarm [WAY-OUT]
+# is_planned_swarm WAY-OUT: it is empty if no option skips the check.
 is_planned_swarm() {
   [[ $swarm_id ]] || return 0
   ask_for_swarm_id

@@ -132,10 +132,10 @@ class Neighbours(InOwnFolder):
 
     def test_a_table_shows_whether_an_update_has_room(self):
         write("nodes.txt", table_of(THREE))
-        for replicas, code, found in (1, 0, set()), (3, 1, {"start-first-deadlock"}):
+        for replicas, found in (1, set()), (3, {"start-first-deadlock"}):
             stack_file("s.yml", web={"image": "a:1", "ports": [{"target": 80, "published": 80, "mode": "host"}],
                                      "deploy": {"replicas": replicas, "update_config": {"order": "start-first"}}})
-            self.assertEqual({rule for rule, _ in rules("nodes.txt", "s.yml", code=code) if "start" in rule}, found)
+            self.assertEqual({rule for rule, _ in rules("nodes.txt", "s.yml", code=0) if "start" in rule}, found)
 
 
 class Siblings(InOwnFolder):

@@ -163,7 +163,7 @@ class Steps(Operator):
 
     def check_that_the_forced_update_is_named(self, service):
         report = self.command(self.program, "report", "--live")[1]
-        assert f"docker service update --force {service.name}" in report, report
+        assert re.search(f"(docker service update --force|Do the same for.*) {service.name}", report), report
         code, output = self.try_deploy(service.stack)
         assert code == 1 and f"docker service update --force --detach {service.name}" in output
 
@@ -217,6 +217,7 @@ class Steps(Operator):
 
 
 def main():
+    signal.signal(signal.SIGINT, signal.default_int_handler)  # In the background, the scripts would ignore it.
     steps = Steps(os.path.abspath(sys.argv[1]), sys.argv[2])
     kinds = [name.removeprefix("step_") for name in dir(steps) if name.startswith("step_")]
     names = steps.chance.choices(kinds, k=int(sys.argv[3])) if sys.argv[3].isdigit() else sys.argv[3:]

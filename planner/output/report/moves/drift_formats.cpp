@@ -7,7 +7,6 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/terminal_text.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/output/languages/json_text.hpp"
@@ -47,7 +46,7 @@ report::Section difference_list(std::string title, const drift::Drift& drift, bo
     const std::string marker = by_hand ? "-" : fmt::format("{}.", count);
     section.blocks.emplace_back(report::Paragraph{
         difference_words(difference) + (by_hand ? "; " + difference.mend.words + "." : ""), "", marker, 0});
-    if (!by_hand) section.blocks.emplace_back(report::Command{mend_text(difference), 0});
+    if (!by_hand) section.blocks.emplace_back(report::Command{drift::mend_text(difference), 0});
   }
   if (count > kShownAtMost)
     section.blocks.emplace_back(report::plain(fmt::format("and {} more: --format json", count - kShownAtMost)));
@@ -70,25 +69,6 @@ std::vector<std::string> down_nodes(const drift::Drift& drift) {
 std::string subject_of(const drift::Difference& difference) {
   if (!difference.node.empty()) return difference.node;
   return difference.service.empty() ? "the Swarm" : difference.service;
-}
-
-std::string mend_text(const drift::Difference& difference) {
-  const std::string node = text::shell_word(difference.node);
-  std::string options;
-  for (const std::string& option : difference.mend.options) options += " " + text::shell_word(option);
-  switch (difference.mend.act) {
-    case drift::Mend::Act::by_hand: return difference.mend.words;
-    case drift::Mend::Act::update_node: return fmt::format("docker node update{} {}", options, node);
-    case drift::Mend::Act::promote: return fmt::format("docker node promote {}", node);
-    case drift::Mend::Act::demote:
-    case drift::Mend::Act::demote_lost: return fmt::format("docker node demote {}", node);
-    case drift::Mend::Act::remove_node: return fmt::format("docker node rm {}", node);
-    case drift::Mend::Act::remove_lost:
-      return fmt::format("docker node demote {0} && docker node rm --force {0}", node);
-    case drift::Mend::Act::update_service:
-      return fmt::format("docker service update{} {}", options, text::shell_word(difference.service));
-  }
-  return {};
 }
 
 /// `drift`: each difference with the command that mends it.
@@ -137,7 +117,7 @@ JsonText emit_drift_json(const drift::Drift& drift) {
     if (!difference.what.empty()) entry["what"] = difference.what;
     entry["planned"] = or_null(difference.planned);
     entry["live"] = or_null(difference.live);
-    entry["mend"] = mend_text(difference);
+    entry["mend"] = drift::mend_text(difference);
     entry["by_hand"] = difference.mend.act == drift::Mend::Act::by_hand;
     differences.push_back(std::move(entry));
   }

@@ -21,7 +21,4 @@ JsonText emit_drift_json(const drift::Drift& drift);
 /// The node, else the service, else the Swarm.
 std::string subject_of(const drift::Difference& difference);
 
-/// The command that mends a difference, quoted for a shell; for what only a person can do, a sentence.
-std::string mend_text(const drift::Difference& difference);
-
 }  // namespace planner::report

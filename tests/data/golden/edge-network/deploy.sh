@@ -3,7 +3,7 @@
 #
 # Needs bash 4.4 or later and a docker client that reaches a manager: run it there, or set DOCKER_HOST or the context.
 # `deploy.sh --help` explains more. Printed by swarmplan: to change it, change the spec and plan again.
-# Only the function `deploy_stack`, near the end, changes the Swarm.
+# Only `deploy_stack`, near the end, changes your services. `look_up_images` creates temporary ones without replicas.
 #
 # Variables of the stacks and Docker templates are in single quotes on purpose:
 # shellcheck disable=SC1003,SC2016,SC2088
@@ -17,14 +17,19 @@ usage: deploy.sh [OPTION...] [STACK...]
 Checks that nothing is missing and that no service would lose its local data.
 Then deploys each stack, or those that you name, and waits until it runs.
 
-  --check                only check, and change nothing; also --dry-run
-  --wait                 only wait, after a deploy of your own
-  --timeout SECONDS      give up after so long without progress (default: 300)
-  --prune                remove the services that a stack no longer has
-  --with-registry-auth   pass your registry login on to the nodes
-  --allow stale          deploy the plan although its sources have changed
-  --allow data:SERVICE   let this service start without its data
-  --allow new:STACK      create this stack, although one like it runs
+  --check                   only check, and change nothing; also --dry-run
+  --wait                    only wait, after a deploy of your own
+  --timeout SECONDS         give up after so long without progress (default: 300)
+  --prune                   remove the services that a stack no longer has
+  --with-registry-auth      pass your registry login on to the nodes
+  --resolve-image WHEN      look up tags always (default), if changed, or never
+  --allow stale             deploy the plan although its sources have changed
+  --allow swarm             deploy although this seems to be another Swarm
+  --allow data:SERVICE      let this service start without its data
+  --allow unpinned:SERVICE  deploy this service although it has no pin
+  --allow down:SERVICE      go on although no node takes this service now
+  --allow new:STACK         create this stack, although one like it runs
+  --allow network:NAME      use this network although it lacks protection
 
 Variables come from your shell, or else from the env files of the plan.
 Unless the spec says variables = "deploy", a converted stack has the values that
@@ -43,6 +48,12 @@ plan() {
   variables_at=plan
   planned_labels=(data=accounts region=ap.sgp region=ap.syd region=ca.tor region=eu.fra region=us.nyc region=us.sfo role=loadbalancer role=manager role=worker zone=ap.sgp.a zone=ap.sgp.b zone=ap.syd.a zone=ap.syd.b zone=ca.tor.a zone=ca.tor.b zone=eu.fra.a zone=eu.fra.b zone=us.nyc.a zone=us.nyc.b zone=us.sfo.a zone=us.sfo.b)
   shared_paths=()
+  whole_swarm=()
+  hosts_are fra-1 fra-2 fra-3 fra-4 fra-5 nyc-1 nyc-2 nyc-3 nyc-4 nyc-5 sfo-1 sfo-2 sfo-3 sfo-4 sfo-5 tor-1 tor-2 \
+    tor-3 tor-4 sgp-1 sgp-2 sgp-3 sgp-4 sgp-5 syd-1 syd-2 syd-3 syd-4 syd-5 lon-1 lon-2 ams-1 ams-2 gru-1 gru-2 \
+    blr-1 blr-2 nrt-1 nrt-2
+  zones_are eu.fra.a eu.fra.b us.nyc.a us.nyc.b us.sfo.a us.sfo.b ca.tor.a ca.tor.b ap.sgp.a ap.sgp.b ap.syd.a ap.syd.b \
+    edge.lon.a edge.ams.a edge.gru.a edge.blr.a edge.nrt.a
   network_options='--opt com.docker.network.driver.mtu=1420 '
   with_login=''
 }
@@ -50,19 +61,26 @@ plan() {
 describe_stack() {
   case $1 in
     (network)
-      planned_file f0a06f42 stack.yml
+      planned_file f0a06f42 stack.yml services
       creates network network_default
+      network_has network_default driver=overlay com.docker.network.driver.mtu=1420
       needs secret accounts_password
       needs label region
       needs label zone
       has_volume accounts network_accounts
       has_service api registry.example/api:1.4 server
+        runs_as replicated 12 0
+        has_ports 8080 1 tcp ingress
         has_constraint 'node.labels.role == worker'
-      has_service accounts postgres:16 server pinned
+      has_service accounts postgres:16 server store postgres pinned
+        runs_as replicated 1 0
+        has_pgdata ''
         has_constraint 'node.labels.role == worker'
         has_constraint 'node.labels.data == accounts'
         has_mount local /var/lib/postgresql/data accounts
       has_service cache varnish:7.6 server
+        runs_as global 1 0
+        has_ports 80 1 tcp ingress
         has_constraint 'node.labels.role == loadbalancer'
       ;;
   esac
@@ -84,6 +102,97 @@ if ((BASH_VERSINFO[0] * 100 + BASH_VERSINFO[1] < 404)); then
   exit 2
 fi
 
+# ---- One login for each host
+
+ssh_folder=''
+
+print_ssh_wrapper() {
+  cat <<'END'
+#!/bin/sh
+# Runs ssh over one connection for each host. With --close, it ends these connections and removes its folder.
+folder=${0%/*}
+ssh=$(PATH=${PATH#*"$folder":} && command -v ssh)
+
+if [ "${1-}" = --close ]; then
+  for socket in "$folder"/socket-*; do
+    if [ -S "$socket" ]; then "$ssh" -S "$socket" -O exit host 2>/dev/null; fi
+  done
+  exec rm -rf -- "$folder"
+fi
+
+is_openssh() { "$ssh" -V 2>&1 </dev/null | grep -q OpenSSH; }
+has_control_path() { "$ssh" -G "$@" 2>/dev/null </dev/null | grep -q '^controlpath '; }
+
+# The first value of an option wins, so the last line counts unless the user has said `ControlPath none`.
+is_sharing_allowed() {
+  printf '%s\n' 'Include ~/.ssh/config' 'Include /etc/ssh/ssh_config' 'ControlPath unset' >"$folder/config-$$"
+  is_openssh && ! has_control_path "$@" && has_control_path -F "$folder/config-$$" "$@"
+}
+
+# The Docker client always gives the same arguments, so their answer is kept.
+kept=''
+if [ -f "$folder/shared" ]; then read -r kept <"$folder/shared"; fi
+if [ "$*" = "$kept" ] || is_sharing_allowed "$@"; then
+  case $* in *dial-stdio) [ "$kept" ] || printf '%s\n' "$*" >"$folder/shared" ;; esac
+  set -- -o ControlMaster=auto -o ControlPath="$folder/socket-%C" -o ControlPersist=600 -o ServerAliveInterval=10 "$@"
+fi
+exec "$ssh" "$@"
+END
+}
+
+# A script that sets another trap on EXIT must call `close_connections` in it.
+share_connections() {
+  command -v ssh >/dev/null || return 0
+  # The path of a socket must be short, so TMPDIR is not used.
+  ssh_folder=$(mktemp -d /tmp/swarmplan.XXXXXX 2>/dev/null) || return 0
+  trap close_connections EXIT
+  print_ssh_wrapper >"$ssh_folder/ssh"
+  chmod +x "$ssh_folder/ssh"
+  if [[ -x $ssh_folder/ssh ]]; then PATH=$ssh_folder:$PATH; fi # /tmp may be mounted with noexec.
+}
+
+close_connections() {
+  if [[ $ssh_folder ]]; then sh "$ssh_folder/ssh" --close || true; fi
+}
+
+swarm_id=''
+
+# Sets `reached_manager` to the host name of the manager that answers, and `reached_id` to the ID of its Swarm.
+ask_for_swarm_id() {
+  local answer
+  answer=$(swarm info --format '{{with .Swarm.Cluster}}{{.ID}}{{end}}|{{.Name}}' 2>/dev/null) || answer='|'
+  answer=${answer##*$'\n'}
+  reached_id=${answer%%|*}
+  reached_manager=${answer#*|}
+  reached_manager=${reached_manager//[^[:print:]]/?}
+}
+
+# has_planned_id [WAY-OUT]: fails with a message if the spec names another Swarm. It follows `ask_for_swarm_id`.
+has_planned_id() {
+  if [[ -z $swarm_id || $reached_id == "$swarm_id" ]]; then return 0; fi
+  if [[ $reached_id ]]; then
+    complain "nothing was changed: $reached_manager is a manager of the Swarm $reached_id," \
+      "but the spec has swarm_id = \"$swarm_id\"."
+  else
+    complain "nothing was changed: docker info shows no Swarm, so it is not known to be $swarm_id of the spec."
+  fi
+  complain "Connect to the right Swarm, or correct swarm_id${1:+, or add $1}."
+  return 1
+}
+
+# is_planned_swarm [WAY-OUT]
+is_planned_swarm() {
+  [[ $swarm_id ]] || return 0
+  ask_for_swarm_id
+  has_planned_id "$@"
+}
+
+suggest_swarm_id() {
+  if [[ $reached_id && $reached_id != "$swarm_id" ]]; then
+    say "To keep the scripts from changing another Swarm, write swarm_id = \"$reached_id\" under [cluster]."
+  fi
+}
+
 # ---- The words of the plan
 
 declare -A from_shell=()
@@ -93,9 +202,14 @@ set -f # lists of names are split into words, and are never patterns
 
 swarm() { docker "$@"; }
 
-# planned_file CHECKSUM FILE: the stack is in this folder, and its paths begin at the spec.
+planned_hosts=() planned_zones=()
+hosts_are() { planned_hosts=("$@"); }
+zones_are() { planned_zones=("$@"); }
+
+# planned_file CHECKSUM FILE TABLE: the stack is in this folder. Its paths begin at the spec, which has its services in
+# this table.
 planned_file() {
-  checksum=$1 files=("$here/$2") base=$spec_folder is_planned=yes
+  checksum=$1 files=("$here/$2") base=$spec_folder is_planned=yes services_table=$3
   [[ $variables_at == plan ]] || computes COMPOSE_PROJECT_NAME "$stack"
 }
 
@@ -124,9 +238,40 @@ absolute() {
   path=${path:-/}
 }
 
+# compose_folder PATH: Compose begins a relative path there. The plan has moved those that it knows to the spec.
+compose_folder() { compose_folder=$1; }
+
+# check_open_path TEMPLATE PATH
+check_open_path() {
+  [[ $compose_folder && $1 == '$'* && $2 == [!/~]* ]] || return 0
+  problem "A variable of $stack gives the relative path $2, which Docker would not begin in $compose_folder." \
+    'Give it an absolute path, or set it in an env file and plan again.'
+}
+
 # needs KIND NAME, and creates KIND NAME [FILE]. A name with a variable that is not set is left to that complaint.
 needs() { ! expand "$2" || needed+=("$1$gap$text"); }
-creates() { ! expand "$2$gap${3-}" || created+=("$1$gap$text"); }
+creates() {
+  expand "$2$gap${3-}" || return 0
+  created+=("$1$gap$text")
+  check_open_path "${3-}" "${text#*"$gap"}"
+}
+
+# network_has NAME SETTING...: the stack creates this network with these settings.
+network_has() {
+  local name setting
+  expand "$1" || return 0
+  name=$text
+  own_networks+=("$name")
+  planned_settings[$name]=''
+  for setting in "${@:2}"; do
+    expand "$setting" || continue
+    case ${text,,} in
+      internal=true | attachable=true) planned_settings[$name]+=${text%=*}$'\n' ;;
+      internal=* | attachable=*) ;;
+      *) planned_settings[$name]+=$text$'\n' ;;
+    esac
+  done
+}
 
 # has_volume KEY NAME: NAME is the path if the volume has a device.
 has_volume() {
@@ -134,45 +279,84 @@ has_volume() {
   volume_named[$1]=$text
 }
 
-# has_service KEY IMAGE [once|server] [pinned] [off]: the lines that follow describe it.
+# has_service KEY IMAGE [once|server] [store] [postgres] [pinned] [part]: the lines that follow describe it.
 has_service() {
   service=${stack}_$1
   services+=("$service")
   expand "$2" || true
   written_image[$service]=$2 new_image[$service]=$text
   traits[$service]=" ${*:3} " new_constraints[$service]='' new_mounts[$service]=''
+  planned_stack_of[$service]=$stack planned_image[$service]=$text planned_ports[$service]=''
 }
+
+has_trait() { [[ ${traits[$1]-} == *" $2 "* ]]; }
+is_running() { [[ ${stack_of[$1]+listed} ]]; }
+
+# expand_number TEMPLATE: sets `text`, or fails if that is not a number.
+expand_number() { expand "$1" && [[ $text =~ ^(0|[1-9][0-9]{0,8})$ ]]; }
+
+# runs_as MODE REPLICAS MOST-ON-A-NODE
+runs_as() {
+  if expand "$1"; then new_mode[$service]=${text:-replicated}; fi
+  if [[ $text == global* ]]; then
+    traits[$service]+='global '
+    return
+  fi
+  if expand_number "$2"; then new_replicas[$service]=$text; fi
+  if [[ $text == 0 ]]; then traits[$service]+='off '; fi
+  if expand_number "$3"; then new_limit[$service]=$text; fi
+}
+
+# has_ports FIRST COUNT PROTOCOL MODE: it publishes these.
+has_ports() {
+  local port kind
+  expand "$3 $4" || return 0
+  kind=${text,,}
+  expand_number "$1" || return 0
+  for ((port = text; port > 0 && port < text + $2; port++)); do planned_ports[$service]+=$port/$kind$'\n'; done
+}
+
+has_pgdata() { written_pgdata[$service]=$1; }
 
 has_constraint() { ! expand "$1" || new_constraints[$service]+=$text$'\n'; }
 
-# has_mount local|shared|no-data TARGET SOURCE [SUBPATH]
+# has_mount REACH TARGET SOURCE [SUBPATH]: with an ending -by-driver, the options of the running volume decide its reach.
 has_mount() {
-  local target source subpath
+  local target source subpath mount
   expand "$2$gap$3$gap${4-}" || true
   IFS=$gap read -r target source subpath <<<"$text"
   if [[ $source == [.~]* ]]; then
+    check_open_path "${written_mount:-$3}" "$source"
     absolute "$base" "$source"
     source=$path
   elif [[ $source ]]; then
     source=${volume_named[$source]-$source}
   fi
-  new_mounts[$service]+=$1$gap${target%/}$gap${source%/}${subpath:+/${subpath%/}}$'\n'
+  mount=${target%/}$gap${source%/}${subpath:+/${subpath%/}}
+  new_mounts[$service]+=${1%-by-driver}$gap$mount$'\n'
+  [[ $1 == *-by-driver ]] || planned_reach[$service$gap$mount]=$1
 }
 
-# has_short_mount local|shared|no-data SOURCE:TARGET[:OPTIONS]: a variable may hold several of these parts.
+# has_short_mount REACH SOURCE:TARGET[:OPTIONS]: a variable may hold several of these parts.
 has_short_mount() {
-  local source target
+  local source target written_mount=$2
   expand "$2" || true
   IFS=: read -r source target _ <<<"${text//'$'/'$$'}"
   [[ -z $target ]] || has_mount "$1" "$target" "$source"
 }
 
+# The first three keep what every stack that was opened has said, and `checked_image` what Docker makes of the files.
+declare -A planned_stack_of=() planned_image=() planned_ports=() checked_image=()
+
 # open_stack NAME: fills the variables that describe it.
 open_stack() {
-  stack=$1 is_planned='' files=() services=() needed=() created=()
+  local service
+  stack=$1 is_planned='' compose_folder='' files=() services=() needed=() created=() own_networks=()
   forget_variables
   declare -gA volume_named=() written_image=() new_image=() traits=() new_constraints=() new_mounts=()
+  declare -gA new_mode=() new_replicas=() new_limit=() written_pgdata=() planned_settings=()
   describe_stack "$stack"
+  for service in "${services[@]}"; do new_image[$service]=${checked_image[$service]-${new_image[$service]}}; done
 }
 
 # ---- Variables. They mean what they mean to Docker Compose, and no value is printed.
@@ -292,7 +476,7 @@ can_hide() {
 lacks_variable() { unset_names[$1]=yes; }
 
 # is_used NAME: a stack file may have got a new variable since the plan.
-is_used() { [[ ${for_docker[$1]-} || $content == *'$'?('{')"$1"[!A-Za-z0-9_]* ]]; }
+is_used() { [[ ${for_docker[$1]-} || $with_open_variables == *'$'?('{')"$1"[!A-Za-z0-9_]* ]]; }
 
 report_unset_names() {
   local names
@@ -377,6 +561,8 @@ with_variables() (
     if [[ ${from_shell[$name]+set}${flaw_of[$name]-} || $name == -* ]] || steers_docker "$name"; then continue; fi
     if [[ ${for_docker[$name]-} || -z $is_planned ]]; then pass_on "$name" "${from_files[$name]}"; fi
   done
+  # The folder of `share_connections` must not enter a service.
+  if is_used PATH; then others+=("PATH=${from_shell[PATH]}"); fi
   exec env "${withheld[@]}" "${others[@]}" "$@"
 )
 
@@ -393,7 +579,7 @@ unescape() {
       [abfnrtv\\]) printf -v letter %b "\\$letter" ;;
       '$') letter='$$' ;;
       '"') ;;
-      0) return 1 ;;
+      0) has_octal_escape=yes ;;
       *) letter=\\$letter ;;
     esac
     text+=$letter
@@ -403,7 +589,7 @@ unescape() {
 
 # read_value START: sets `template` and what `expand` sets. A value in quotes may go on in the next lines.
 read_value() {
-  local value=$1 quote=${1:0:1} more closed
+  local value=$1 quote=${1:0:1} more closed has_octal_escape=''
   if [[ $quote == [\"\'] ]]; then
     closed="^$quote(([^$quote\\]|\\\\.)*)${quote}[[:space:]]*(#.*)?\$"
     until [[ $value =~ $closed ]]; do
@@ -415,14 +601,17 @@ read_value() {
       value=${value//\\$quote/$quote}
       text=${value//'$'/'$$'}
     else
-      unescape "$value" || return 1
+      unescape "$value"
     fi
   else
     value=${value%% #*}
     text=${value%"${value##*[![:space:]]}"}
   fi
   template=$text
-  expand "$template" || (($? == 1))
+  expand "$template" || (($? == 1)) || return 1
+  if [[ $has_octal_escape ]]; then
+    flaw="Line $number of $path cannot be read.${gap}Write the character in place of \\0.$gap"
+  fi
 }
 
 # keep_line NAME LINE: keeps the value that was just read from `path`.
@@ -736,7 +925,7 @@ ignores_env_file() {
 read_stack_files() {
   local file line digest sum=''
   declare -gA planned_digests=() is_stale=()
-  content='' is_edited=''
+  content='' with_open_variables='' is_edited=''
   for file in "${files[@]}"; do
     if [[ ! -r $file ]]; then
       problem "The file $file of $stack cannot be read." 'Keep the plan where it was written, beside the stack files.'
@@ -747,7 +936,11 @@ read_stack_files() {
       case $line in
         '# digests: '*) for digest in ${line#*:}; do planned_digests[$digest]=yes; done ;;
         '#'*) ;;
-        *) content+=$line$'\n' ;;
+        *)
+          content+=$line$'\n'
+          line=${line//'$$'/}
+          if [[ $line == *'$'* ]]; then with_open_variables+=$line$'\n'; fi
+          ;;
       esac
     done <"$file"
     sum+=$(checksum_of "$file" image:)
@@ -818,9 +1011,11 @@ inspect() {
   done < <(swarm node inspect --format "$format" "$@")
 }
 
-# ---- The running services and their data. A value that is a list has one entry on each line.
+# ---- The running services. A value that is a list has one entry on each line.
 
-gap=$'\x1f' # stands between the fields of a line
+gap=$'\x1f'                     # stands between the fields of a line
+lookup_prefix=swarmplan-lookup- # deploy.sh looks up images through services with such a name
+old_lookups=()
 
 # rows TEMPLATE ARGUMENT...: runs docker with a template in which | ends a field and ; ends a line.
 rows() {
@@ -839,81 +1034,92 @@ names_of() {
   printf %s "${list# or }"
 }
 
-is_of_system() {
-  [[ $1/ == @(/dev|/proc|/run|/sys|/var/log|/var/run)/* ]] ||
-    [[ $1 == @(/|*.sock|/etc/localtime|/etc/timezone|/var/lib/docker?(/volumes|/containers)) ]]
-}
+running_template='{{$name := .Spec.Name}}service|{{$name}}|{{.ID}}|{{with .Spec.Mode.Replicated}}{{.Replicas}}{{end}}|'
+running_template+='{{with .UpdateStatus}}{{.State}}{{end}} {{with .Spec.UpdateConfig}}{{.Order}}{{end}};'
+running_template+='labels|{{$name}}|{{index .Spec.Labels "com.docker.stack.namespace"}}|'
+running_template+='{{index .Spec.Labels "com.docker.stack.image"}}|{{index .Spec.Labels "swarmplan.data"}};'
+running_template+='mode|{{$name}}|{{with .Spec.Mode}}{{if .Global}}global{{else if .GlobalJob}}global-job'
+running_template+='{{else if .ReplicatedJob}}replicated-job{{else}}replicated{{end}}{{end}};'
+running_template+='{{range .Endpoint.Ports}}port|{{$name}}|{{.PublishedPort}}/{{.Protocol}}|{{.PublishMode}};{{end}}'
+running_template+='{{with .Spec.TaskTemplate.Placement}}{{range .Constraints}}constraint|{{$name}}|{{.}};{{end}}{{end}}'
+running_template+='{{with .Spec.TaskTemplate.ContainerSpec}}image|{{$name}}|{{.Image}};'
+running_template+='{{range .Env}}{{if eq (index (split . "=") 0) "PGDATA"}}pgdata|{{$name}}|{{.}};{{end}}{{end}}'
+running_template+='{{range .Mounts}}{{if not .ReadOnly}}'
+running_template+='{{.Type}}|{{$name}}|{{.Target}}|{{.Source}}|{{json .VolumeOptions}};{{end}}{{end}}{{end}}'
 
-# note_mount SERVICE TARGET SOURCE OPTIONS: adds a writable mount to `mounts_of`, and to `data_of` if it is local.
-note_mount() {
-  local source=$3 root
-  if [[ $4 =~ \"device\":\"([^\"]+) && ${BASH_REMATCH[1]} != *:*@* ]]; then source=${BASH_REMATCH[1]}; fi
-  [[ $source && $2/ != @(/run|/var/run|/var/log)/* && $stated != disposable ]] || return 0
-  ! is_of_system "$source" || return 0
-  source=${source%/}
-  if [[ $4 =~ \"Subpath\":\"([^\"]+) ]]; then source+=/${BASH_REMATCH[1]%/}; fi
-  mounts_of[$1]+=${2%/}$gap$source$'\n'
-
-  if [[ $4 =~ \"DriverConfig\":\{\"Name\":\"([^\"]+) && ${BASH_REMATCH[1]} != local ]]; then return 0; fi
-  if [[ $4 =~ \"type\":\"(nfs|cifs|smb|ceph|gluster|tmpfs) || $stated == all ]]; then return 0; fi
-  for root in "${shared_paths[@]}"; do [[ $source/ != "${root%/}"/* ]] || return 0; done
-  data_of[$1]+=${2%/}$gap$source$'\n'
-}
-
-# shellcheck disable=SC2034  # only deploy.sh reads image_of and update_of
+# `image_of` has an image as its stack file names it, and `exact_image_of` as it runs, often with a digest.
 read_running_services() {
-  declare -gA service_named=() stack_of=() services_in=() image_of=() constraints_of=()
-  declare -gA mounts_of=() data_of=() replicas_of=() update_of=()
-  local ids list kind name first second third stated='' template
-  ids=$(swarm service ls --quiet) || return 1
-  [[ $ids ]] || return 0
-  template='{{$name := .Spec.Name}}service|{{$name}}|{{.ID}}|{{with .Spec.Mode.Replicated}}{{.Replicas}}{{end}}|'
-  template+='{{with .UpdateStatus}}{{.State}}{{end}} {{with .Spec.UpdateConfig}}{{.Order}}{{end}};'
-  template+='labels|{{$name}}|{{index .Spec.Labels "com.docker.stack.namespace"}}|'
-  template+='{{index .Spec.Labels "com.docker.stack.image"}}|{{index .Spec.Labels "swarmplan.data"}};'
-  template+='{{with .Spec.TaskTemplate.Placement}}{{range .Constraints}}constraint|{{$name}}|{{.}};{{end}}{{end}}'
-  template+='{{with .Spec.TaskTemplate.ContainerSpec}}{{range .Mounts}}{{if not .ReadOnly}}'
-  template+='{{.Type}}|{{$name}}|{{.Target}}|{{.Source}}|{{json .VolumeOptions}};{{end}}{{end}}{{end}}'
-  # shellcheck disable=SC2086  # each id is a word
-  list=$(rows "$template" service inspect $ids) || return 1
+  declare -gA service_named=() stack_of=() services_in=() image_of=() exact_image_of=() constraints_of=()
+  declare -gA replicas_of=() update_of=() mode_of=() ports_of=() pgdata_of=() stated_reach=()
+  declare -gA mounts_of=() data_of=() reach_of=()
+  local list kind name first second third names=()
+  old_lookups=()
+  list=$(swarm service ls --format '{{.Name}}') || return 1
+  for name in $list; do
+    if [[ $name == "$lookup_prefix"* ]]; then old_lookups+=("$name"); else names+=("$name"); fi
+  done
+  ((${#names[@]})) || return 0
+  list=$(rows "$running_template" service inspect "${names[@]}") || return 1
   while IFS=$gap read -r kind name first second third; do
     case $kind in
       service) service_named[$first]=$name replicas_of[$name]=$second update_of[$name]=$third ;;
       labels)
-        stack_of[$name]=$first image_of[$name]=$second stated=$third
-        [[ -z $first ]] || services_in[$first]+=$name$'\n'
+        stack_of[$name]=$first image_of[$name]=$second stated_reach[$name]=${third,,}
+        if [[ $first ]]; then services_in[$first]+=$name$'\n'; fi
         ;;
+      mode) mode_of[$name]=$first ;;
+      port) ports_of[$name]+="$first $second"$'\n' ;;
       constraint) constraints_of[$name]+=$first$'\n' ;;
+      image) exact_image_of[$name]=$first ;;
+      pgdata) pgdata_of[$name]=${first#*=} ;;
       volume | bind) note_mount "$name" "$first" "$second" "$third" ;;
     esac
   done <<<"$list"
 }
 
-# Finds the nodes on which each service with local data runs, and the one on which it ran last.
-read_data_nodes() {
-  declare -gA runs_on=() ran_on=() errors_of=() platform=()
+# has_run STATE ERROR: the task has been started on its node.
+has_run() { [[ $1 == *' '@(Running|Shutdown|Failed|Complete|Orphaned)* || $2 == *'no longer meets'* ]]; }
+
+# read_tasks SERVICE...: sets `runs_on` to their nodes, and `ran_on` to those of ended tasks, the latest first.
+read_tasks() {
+  declare -gA runs_on=() ran_on=() errors_of=() has_pending_task=()
   local list task node state error name
-  ((${#data_of[@]})) || return 0
+  (($#)) || return 0
   list=$(rows '{{.Name}}|{{.Node}}|{{.DesiredState}} {{.CurrentState}}|{{.Error}}' \
-    service ps --no-resolve --no-trunc "${!data_of[@]}") || return 1
+    service ps --no-resolve --no-trunc "$@") || return 1
   while IFS=$gap read -r task node state error; do
-    [[ $node && ${host_name[$node]-} ]] || continue
+    [[ $task ]] || continue
     name=${service_named[${task%%.*}]}
+    if [[ $state == @(Running|Complete)' Pending'* ]]; then has_pending_task[$name]=yes; fi
+    [[ $node && ${host_name[$node]-} ]] || continue
     errors_of[$name]+=$error$'\n'
     if [[ $state == 'Running Running'* ]]; then
       runs_on[$name]+=$node$'\n'
-    elif [[ $state == *' '@(Running|Shutdown|Failed|Complete|Orphaned)* || $error == *'no longer meets'* ]]; then
-      : "${ran_on[$name]:=$node}"
+    elif has_run "$state" "$error" && ! has_line "${ran_on[$name]-}" "$node"; then
+      ran_on[$name]+=$node$'\n'
     fi
   done <<<"$list"
-  list=$(rows '{{.ID}}|{{.Description.Platform.OS}}/{{.Description.Platform.Architecture}}' \
-    node inspect "${!host_name[@]}") || return 1
-  while IFS=$gap read -r node name; do platform[$node]=$name; done <<<"$list"
+}
+
+# ---- The nodes that meet constraints
+
+declare -A platform=()
+
+# Few constraints need the platforms, so they are read on demand.
+read_platforms() {
+  local id both
+  ((${#platform[@]} == 0)) || return 0
+  while IFS=$gap read -r id both; do
+    platform[$id]=$both
+  done < <(rows '{{.ID}}|{{.Description.Platform.OS}}/{{.Description.Platform.Architecture}}' \
+    node inspect "${!host_name[@]}")
+  ((${#platform[@]} == ${#host_name[@]})) || die 'docker node inspect failed, so it is not known where tasks may run.'
 }
 
 # split_constraint TEXT: sets `key`, `sign` and `value`.
 split_constraint() {
-  [[ $1 =~ ^\ *([^\ =!]+)\ *(==|!=)\ *(.*[^\ ])\ *$ ]] || return 1
+  local constraint_form='^ *([^ =!]+) *(==|!=) *(.*[^ ]) *$'
+  [[ $1 =~ $constraint_form ]] || return 1
   key=${BASH_REMATCH[1]} sign=${BASH_REMATCH[2]} value=${BASH_REMATCH[3]}
 }
 
@@ -934,32 +1140,226 @@ meets() {
   if [[ ${own,,} == "${value,,}" ]]; then [[ $sign == '==' ]]; else [[ $sign == '!=' ]]; fi
 }
 
+takes_tasks() { [[ ${availability[$1]} == active && ${ready_list[${host_name[$1]}]-} == *" $1"* ]]; }
+
 # find_nodes CONSTRAINTS: sets `fitting` to the nodes that meet them, and `usable` to those that take tasks now.
 find_nodes() {
   local id constraint key sign value left=${!host_name[*]}
+  if [[ ${1,,} == *node.platform.* ]]; then read_platforms; fi
   while IFS= read -r constraint; do
     split_constraint "$constraint" || continue
     fitting=''
-    for id in $left; do ! meets "$id" || fitting+=" $id"; done
+    for id in $left; do
+      if meets "$id"; then fitting+=" $id"; fi
+    done
     left=$fitting
   done <<<"$1"
   fitting='' usable=''
   for id in $left; do
     fitting+=$id$'\n'
-    [[ ${availability[$id]} != active || ${ready_list[${host_name[$id]}]-} != *" $id"* ]] || usable+=$id$'\n'
+    if takes_tasks "$id"; then usable+=$id$'\n'; fi
   done
+}
+
+# ---- What the options and the paths of a mount say about its data
+
+shared_driver='(^|[^a-z])(nfs|cifs|smb|smbfs|ceph|cephfs|gluster|glusterfs|efs|juicefs|seaweedfs|moosefs|lizardfs|lustre|beegfs)($|[^a-z])|(^|[^a-z])(rbd|azurefile|filestore|netshare|sshfs|rclone|gcsfuse)($|[^a-z])|s3fs'
+zone_driver='(^|[^a-z])(ebs|gce|gcepd|cinder|dobs|azureud|azuredisk|hetzner|hcloud|linode|scaleway)($|[^a-z])'
+shared_type='(^|[^a-z])(nfs|cifs|smb|smbfs|ceph|cephfs|gluster|glusterfs|efs|juicefs|seaweedfs|moosefs|lizardfs|lustre|beegfs)($|[^a-z])'
+system_path='^(/proc|/sys|/boot|/lib/modules|/usr/share/zoneinfo|/usr/bin|/usr/local/bin|/usr/lib/modules|/etc/ssl/certs|/var/lib/docker/containers|/var/lib/containerd)(/|$)|^(/|/etc|/usr|/tmp|/var/tmp|/var/lib/docker|/var/lib/docker/volumes|/etc/localtime|/etc/timezone|/etc/hostname|/etc/hosts|/etc/machine-id|/etc/os-release|/etc/passwd|/etc/group)/?$|^(/dev|/run|/var/run|/var/log)(/|$)|[.]sock$'
+disk_path='^/dev/(.*[^a-z])?(sd|vd|xvd|nvme|disk|mapper|md|loop)|^(/var)?/run/(.*[^a-z])?(media|mnt|mount)'
+settings_file='[^/][.](conf|cnf|cfg|config|ini|toml|yml|yaml|xml|properties|env|hcl|template|tmpl|sh|py|js|lua|php|html|sql|vcl|rules|pem|crt|cer|key|pub|sock|socket|log)$'
+no_data_target='^/var/log(/|$)'
+
+# ---- Local data. The reach of a mount says which nodes have its data: local, zone, region, shared or no-data.
+
+declare -A accepted=()      # the values of --allow
+declare -A planned_reach=() # of the mounts that the plan has judged, by service, target and source
+
+# is_allowed KIND SERVICE: the user may leave out the name of the stack.
+is_allowed() {
+  local own_stack=${stack_of[$2]-${stack-}}
+  [[ ${accepted[$1:$2]-}${accepted[$1:${2#"$own_stack"_}]-} ]]
+}
+
+# json_value KEY: sets `value` from the `options` of a volume.
+json_value() {
+  local pair="\"$1\":\"([^\"]*)"
+  value=''
+  if [[ $options =~ $pair ]]; then value=${BASH_REMATCH[1]}; fi
+}
+
+# holds_no_data PATH TARGET: PATH is empty for a volume.
+holds_no_data() {
+  if [[ $2 =~ $no_data_target ]]; then return 0; fi
+  if [[ $1 =~ $system_path && ! $1 =~ $disk_path ]]; then return 0; fi
+  [[ $1 =~ $settings_file && $2 =~ $settings_file ]]
+}
+
+is_under_shared_path() {
+  local root
+  for root in "${shared_paths[@]}"; do
+    if [[ $1 && $1/ == "${root%/}"/* ]]; then return 0; fi
+  done
+  return 1
+}
+
+# find_reach SERVICE TARGET PATH DRIVER TYPE: sets `reach`. What no pattern knows is local.
+find_reach() {
+  local stated=${stated_reach[$1]-}
+  if holds_no_data "$3" "$2" || [[ $stated == disposable || $5 == tmpfs ]]; then
+    reach=no-data
+  elif [[ $stated == all ]]; then
+    reach=shared
+  elif [[ $stated == @(zone|region) ]]; then
+    reach=$stated
+  elif [[ $stated ]]; then
+    reach=local
+  elif [[ ${4,,} =~ $shared_driver || ${5,,} =~ $shared_type ]] || is_under_shared_path "$3"; then
+    reach=shared
+  elif [[ ${4,,} =~ $zone_driver ]]; then
+    reach=zone
+  else
+    reach=local
+  fi
+}
+
+# note_mount SERVICE TARGET SOURCE OPTIONS: adds a mount with data to `mounts_of`. Unless all nodes reach it, it is also
+# added to `data_of`, and `reach_of` has the narrowest reach of these.
+note_mount() {
+  local target=${2%/} source=$3 options=$4 path='' driver type reach value
+  [[ $source ]] || return 0
+  if [[ $source == /* ]]; then path=$source; fi
+  json_value Name && driver=$value
+  json_value type && type=$value
+  json_value device
+  if [[ $value && $value != *:*@* ]]; then source=$value; fi # The other form has a password.
+  json_value o
+  if [[ ,$value, == *,?(r)bind,* ]]; then path=$source; fi
+  json_value Subpath
+  source=${source%/}${value:+/${value%/}}
+
+  find_reach "$1" "$target" "$path" "$driver" "$type"
+  reach=${planned_reach[$1$gap$target$gap$source]-$reach}
+  [[ $reach != no-data ]] || return 0
+  mounts_of[$1]+=$target$gap$source$'\n'
+  [[ " shared ${whole_swarm[*]} " != *" $reach "* ]] || return 0
+  data_of[$1]+=$target$gap$source$'\n'
+  if [[ ${reach_of[$1]-region} == region || $reach == local ]]; then reach_of[$1]=$reach; fi
+}
+
+# find_place SERVICE NODE: sets `place` to a name that is the same for all nodes that reach the data on this one.
+find_place() {
+  place=$2
+  if [[ ${reach_of[$1]-local} != local ]]; then place=${node_label[$2/${reach_of[$1]}]:-$2}; fi
+}
+
+# judge_placement SERVICE CONSTRAINTS: says what becomes of the data of a running service under these constraints.
+#   homes        the nodes on which it runs, or else the one on which it ran last
+#   left_behind  those of them whose data it could no longer reach
+#   empty        the nodes that meet the constraints and lack its data
+#   empty_now    those of them that take tasks now
+judge_placement() {
+  local id place last=${ran_on[$1]-}
+  local -A has_data=() is_reached=()
+  homes=${runs_on[$1]-${last%%$'\n'*}}
+  left_behind='' empty='' empty_now=''
+  find_nodes "$2"
+  for id in $homes; do
+    find_place "$1" "$id"
+    has_data[$place]=yes
+  done
+  for id in $fitting; do
+    find_place "$1" "$id"
+    is_reached[$place]=yes
+    [[ -z ${has_data[$place]-} ]] || continue
+    empty+=$id$'\n'
+    if takes_tasks "$id"; then empty_now+=$id$'\n'; fi
+  done
+  for id in $homes; do
+    find_place "$1" "$id"
+    [[ ${is_reached[$place]-} ]] || left_behind+=$id$'\n'
+  done
+}
+
+# find_earlier_homes SERVICE: after `judge_placement`, sets `earlier` to the other nodes that its single task had.
+find_earlier_homes() {
+  local id place home_place
+  earlier=''
+  [[ $homes && ${replicas_of[$1]} == 1 ]] || return 0
+  find_place "$1" "${homes%%$'\n'*}"
+  home_place=$place
+  for id in ${ran_on[$1]-}; do
+    find_place "$1" "$id"
+    [[ $place == "$home_place" ]] || earlier+=$id$'\n'
+  done
+}
+
+# data_sentence SERVICE: prints where its data is. Only the owner knows which of two copies counts.
+data_sentence() {
+  if [[ $earlier ]]; then
+    say "$1 has run on $(names_of "$earlier") and then on $(names_of "$homes"), so each of them may have data."
+  else
+    say "$1 has its data on $(names_of "$homes")."
+  fi
+}
+
+# ---- Which Swarm is this?
+
+name_manager() {
+  ask_for_swarm_id
+  if [[ $reached_id ]]; then say "Connected to the manager $reached_manager."; fi
+}
+
+# has_labels_of_a_plan ID: labels.sh gives a node its role, its region, and a zone whose name begins with the region's.
+has_labels_of_a_plan() {
+  local region=${node_label[$1/region]-}
+  [[ ${node_label[$1/role]-} && $region && ${node_label[$1/zone]-}. == "$region".* ]]
+}
+
+is_of_another_plan() {
+  local id name zone found=''
+  local -A is_in_plan=()
+  for name in "${planned_hosts[@]}"; do is_in_plan[host=$name]=yes; done
+  for name in "${planned_zones[@]}"; do is_in_plan[zone=$name]=yes; done
+  for id in "${!host_name[@]}"; do
+    zone=zone${node_label[$id/zone]-}
+    if [[ ${is_in_plan[host=${host_name[$id]}]-}${is_in_plan[$zone]-} ]]; then return 1; fi
+    if has_labels_of_a_plan "$id"; then found=yes; fi
+  done
+  [[ $found ]]
+}
+
+check_swarm() {
+  if [[ ${accepted[swarm]-} ]]; then return 0; fi
+  has_planned_id '--allow swarm' || exit 1
+  if [[ -z $swarm_id ]] && is_of_another_plan; then
+    complain "nothing was changed: the nodes of this Swarm have the labels of a plan, but none has a host name or a" \
+      "zone of this one, such as ${planned_hosts[0]-${planned_zones[0]-}}."
+    die 'Connect to the right Swarm, or add --allow swarm.'
+  fi
+  suggest_swarm_id
 }
 
 # ---- What is missing
 
 problems=()
 declare -A told=()
-on_changed_content='Swarm cannot change a config or a secret. Give it a new `name:` in the stack file, and plan again.'
+declare -A is_checked=() # the chosen stacks up to the open one
+next_line=$'\n    '
 
 # problem SENTENCE FIX
 problem() {
   [[ ${told[$1]-} ]] || problems+=("- $1"$'\n'"    $2")
   told[$1]=yes
+}
+
+changed_content_fix() {
+  if [[ $is_planned ]]; then
+    say 'Swarm cannot change a config or a secret. Plan again, and give it a new `name:` if its file sets one.'
+  else
+    say 'Swarm cannot change a config or a secret. Give it a new `name:` in the stack file, and plan again.'
+  fi
 }
 
 quoted() { printf %q "$1"; }
@@ -968,6 +1368,7 @@ read_objects() {
   local kind list name
   declare -gA exists=()
   for kind in network secret config; do
+    [[ ${uses_kind[$kind]-} ]] || continue
     list=$(swarm "$kind" ls --format '{{.Name}}') || return 1
     for name in $list; do exists[$kind $name]=now; done
   done
@@ -988,13 +1389,21 @@ check_object() {
   problem "The $1 $2 does not exist." "$fix"
 }
 
+is_planned_label() { [[ " ${planned_labels[*]} " == *" $1"[\ =]* ]]; }
+
+# has_label KEY[=VALUE]: some node has it.
+has_label() {
+  local label=$1 value=${1#*=}
+  [[ $1 != *=* ]] || label=${1%%=*}=${value,,}
+  [[ ${labels_in_swarm[$label]-} ]]
+}
+
 # check_label KEY[=VALUE]
 check_label() {
-  local label=$1 value=${1#*=} fix
-  [[ $1 != *=* ]] || label=${1%%=*}=${value,,}
-  [[ -z ${labels_in_swarm[$label]-} ]] || return 0
+  local fix
+  if has_label "$1"; then return 0; fi
   fix="docker node update --label-add $(quoted "$1") NODE"
-  [[ " ${planned_labels[*]} " != *" $1"[\ =]* ]] || fix=$(quoted "$(dirname -- "$0")/labels.sh")
+  if is_planned_label "$1"; then fix=$(quoted "$(dirname -- "$0")/labels.sh"); fi
   problem "No node has the label $1." "$fix"
 }
 
@@ -1014,20 +1423,36 @@ check_needs() {
     if [[ $kind == config && $file && -r $path && ${exists[config $name]-} == now && -z $is_edited ]] &&
       [[ -z ${is_stale[$path]-} ]] &&
       [[ $(swarm config inspect --format '{{printf "%s" .Spec.Data}}.' "$name") != "$(cat "$path" && echo .)" ]]; then
-      problem "The config $name has other content than $path." "$on_changed_content"
+      problem "The config $name has other content than $path." "$(changed_content_fix)"
     fi 2>/dev/null
     : "${exists[$kind $name]:=soon}"
   done
 }
 
+# check_labels_of SERVICE: fails if a label is missing. A global service may be meant to wait for one.
+check_labels_of() {
+  local constraint key sign value label status=0
+  while IFS= read -r constraint; do
+    split_constraint "$constraint" || continue
+    [[ $key == node.labels.* && $sign == '==' ]] || continue
+    label=${key#node.labels.}=$value
+    if has_label "$label" || is_allowed down "$1"; then continue; fi
+    if has_trait "$1" global && ! has_trait "$1" server && ! is_planned_label "$label"; then
+      remark "$1 has no task, because no node has the label $label"
+      continue
+    fi
+    check_label "$label"
+    status=1
+  done <<<"${new_constraints[$1]}"
+  return "$status"
+}
+
 check_constraints() {
-  local service constraint key sign value
+  local service
   for service in "${services[@]}"; do
-    [[ ${traits[$service]} != *' off '* ]] || continue
-    while IFS= read -r constraint; do
-      split_constraint "$constraint" || continue
-      [[ $key != node.labels.* || $sign != '==' ]] || check_label "${key#node.labels.}=$value"
-    done <<<"${new_constraints[$service]}"
+    if has_trait "$service" off; then continue; fi
+    check_labels_of "$service" || continue
+    if [[ -z $is_edited ]] && ! has_trait "$service" global; then check_room "$service"; fi
   done
 }
 
@@ -1035,39 +1460,48 @@ check_constraints() {
 check_paused_updates() {
   local service
   for service in "${services[@]}"; do
-    if [[ ${update_of[$service]-} == 'paused start-first' && ${traits[$service]} != *' once '* ]] &&
-      keeps_image "$service"; then
-      problem "The update of $service is paused, and the same deploy would stop the old task that still works." \
-        "docker service rollback --detach $service"
-    fi
+    [[ ${update_of[$service]-} == 'paused start-first' ]] || continue
+    if has_trait "$service" once || changes_image "$service"; then continue; fi
+    problem "The update of $service is paused, and the same deploy would stop the old task that still works." \
+      "docker service rollback --detach $service"
   done
 }
 
 # Clients before 23 have no `docker stack config`.
+can_print_stacks() { [[ $(docker stack config --help 2>&1) == *--skip-interpolation* ]]; }
+
+# Fails if Docker refuses the files of the open stack. Otherwise it sets the images of its services.
 check_with_client() {
-  local answer
-  [[ $(docker stack config --help 2>&1) == *--skip-interpolation* ]] || return 0
-  for stack in "${chosen[@]}"; do
-    open_stack "$stack"
-    answer=$(stack_command config 2>&1 >/dev/null) && continue
-    [[ -z $is_planned || $answer != *ports*strconv* ]] ||
-      answer+=$'\n    The variable of this port must be a number. Put any other form into an env file, and plan again.'
-    problem "Docker refuses the files of $stack:" "$answer"
-  done
+  local config service
+  if ask config stack_command config && [[ $config == *services:* ]]; then
+    take_images_from_client
+  elif ! can_print_stacks; then
+    forget_edited_images
+  else
+    [[ -z $is_planned || $trouble != *ports*strconv* ]] ||
+      trouble+=$'\n    The variable of this port must be a number. Put any other form into an env file, and plan again.'
+    problem "Docker refuses the files of $stack:" "$trouble"
+    return 1
+  fi
+  for service in "${services[@]}"; do checked_image[$service]=${new_image[$service]}; done
 }
 
-read_all() {
-  local label entry kind name
-  declare -gA address_of=() engine_label=() node_label=() labels_in_swarm=() creator=()
-  read_swarm && read_objects && read_running_services && read_data_nodes || return 1
-  inspect "${!host_name[@]}"
-  ((${#address_of[@]} == ${#host_name[@]})) || return 1
-  for label in "${!node_label[@]}"; do
-    labels_in_swarm[${label#*/}]=yes labels_in_swarm[${label#*/}${node_label[$label],,}]=yes
-  done
+# ---- All checks
+
+# Opens every stack, so that the checks know the whole plan. Sets `networks_to_compare`, `chosen_services`, and
+# `uses_kind` for the kinds of objects that the chosen stacks have.
+read_plan() {
+  local entry kind name
+  declare -gA creator=() uses_kind=()
+  networks_to_compare=() chosen_services=()
   for stack in "${stacks[@]}"; do
-    [[ " ${chosen[*]} " != *" $stack "* ]] || continue
     open_stack "$stack"
+    if [[ " ${chosen[*]} " == *" $stack "* ]]; then
+      networks_to_compare+=("${own_networks[@]}")
+      chosen_services+=("${services[@]}")
+      for entry in "${needed[@]}" "${created[@]}"; do uses_kind[${entry%%"$gap"*}]=yes; done
+      continue
+    fi
     for entry in "${created[@]}"; do
       IFS=$gap read -r kind name _ <<<"$entry"
       creator[$kind $name]=$stack
@@ -1076,115 +1510,661 @@ read_all() {
   problems=() remarks=() told=() # The stacks that are not chosen may lack their env files.
 }
 
+read_all() {
+  local label name watched=() networks=()
+  declare -gA address_of=() engine_label=() node_label=() labels_in_swarm=()
+  read_swarm || return 1
+  inspect "${!host_name[@]}"
+  ((${#address_of[@]} == ${#host_name[@]})) || return 1
+  for label in "${!node_label[@]}"; do
+    labels_in_swarm[${label#*/}]=yes labels_in_swarm[${label#*/}${node_label[$label],,}]=yes
+  done
+  read_objects || return 1
+  read_running_services || return 1
+  for name in "${!stack_of[@]}"; do
+    if [[ ${mounts_of[$name]-}${planned_stack_of[$name]-} ]]; then watched+=("$name"); fi
+    holds_ports "$name" "${ports_of[$name]-}"
+  done
+  for name in "${networks_to_compare[@]}"; do
+    if [[ ${exists[network $name]-} ]]; then networks+=("$name"); fi
+  done
+  read_networks "${networks[@]}"
+  read_tasks "${watched[@]}"
+}
+
+has_files_of_services() {
+  local entry
+  for entry in "${needed[@]}"; do
+    [[ $entry == file"$gap"* ]] || continue
+    absolute "$base" "${entry#*"$gap"}"
+    [[ -r $path ]] || return 1
+  done
+}
+
+# Compares the open stack with what runs.
+check_changes() {
+  if has_files_of_services; then check_with_client || return 0; fi
+  look_up_images "${services[@]}"
+  check_images
+  check_data
+  check_paused_updates
+  if [[ $is_edited ]]; then
+    remark "the files of $stack have changed since the plan, so its networks and nodes are not confirmed"
+    return
+  fi
+  check_modes
+  check_ports
+  check_networks
+}
+
 check_all() {
   local known
+  read_plan
   read_all ||
     die 'nothing was changed, because the Swarm could not be read. Run this again where docker reaches a manager.'
+  check_swarm
+  find_leaving_services
+  look_up_images "${chosen_services[@]}"
   for stack in "${chosen[@]}"; do
     known=${#problems[@]}
+    is_checked[$stack]=yes
     check_sources "$stack" || continue
     check_variables
-    # Without its variables, it is not known where a service would have its data.
-    ((${#problems[@]} > known)) || check_data
+    # Without its variables, it is not known what a service would be.
+    ((${#problems[@]} > known)) || check_changes
     check_needs
     check_constraints
-    check_paused_updates
   done
-  ((${#problems[@]})) || check_with_client
   ((${#problems[@]})) || return 0
   complain 'nothing was changed. Fix this first:'
   printf '%s\n' "${problems[@]}" >&2
   exit 1
 }
 
-# ---- Data that the deploy would leave behind
+# ---- Images
+
+declare -A resolved=() # each image that was looked up, as Docker would deploy it: with a digest if a registry has it
+lookups=()             # the temporary services that may exist
+lookups_made=0
+lookup_template='{{.Spec.Name}}|{{.Spec.TaskTemplate.ContainerSpec.Image}}'
+
+has_digest() { [[ $1 == *@* ]]; }
+
+# repository_of IMAGE: sets `repository` to its name without the tag and the digest.
+repository_of() {
+  repository=${1%@*}
+  if [[ ${repository##*/} == *:* ]]; then repository=${repository%:*}; fi
+}
+
+has_same_repository() {
+  local repository first
+  repository_of "$1"
+  first=$repository
+  repository_of "$2"
+  [[ $repository == "$first" ]]
+}
+
+# The user may edit the image lines of a stack file without a new plan. Docker has printed the result as `config`.
+take_images_from_client() {
+  local line service='' section=''
+  while IFS= read -r line; do
+    case $line in
+      [!\ ]*) section=$line ;;
+      '  '[!\ ]*) service=${stack}_${line//[ :\"\']/} ;;
+      '    image: '*) if [[ $section == services: ]]; then new_image[$service]=${line#*: }; fi ;;
+    esac
+  done <<<"$config"
+  for service in "${services[@]}"; do new_image[$service]=${new_image[$service]//[\"\']/}; done
+}
+
+is_in_files() { [[ $1 && $content == *"$1"[!-.@_[:alnum:]]* ]]; }
+
+# A client before 23 cannot print a stack. An image that has left the files is then the running one, or is not known.
+forget_edited_images() {
+  local service
+  for service in "${services[@]}"; do
+    if [[ ${written_image[$service]} == *'$'* ]] || is_in_files "${new_image[$service]}"; then continue; fi
+    new_image[$service]=''
+    if is_in_files "${image_of[$service]-}"; then new_image[$service]=${image_of[$service]}; fi
+  done
+}
+
+# print_lookup_stack IMAGE...: the network of the host exists, so Docker creates nothing but the services.
+print_lookup_stack() {
+  local image number=0
+  printf '%s\n' 'version: "3.3"' 'networks: {host: {external: {name: host}}}' 'services:'
+  for image; do
+    say "  s$((++number)): {image: '$image', networks: [host], deploy: {replicas: 0}}"
+  done
+}
+
+# look_up_images SERVICE...: looks up the new images of those that run, unless that has just been done. A service
+# without replicas starts nothing, and makes the manager ask the registry, which this client may not reach.
+look_up_images() {
+  local service image name found list images=() names=() temporary=$lookup_prefix$$-$RANDOM-$((++lookups_made))
+  [[ $resolve_image == always && -z $only ]] || return 0
+  for service; do
+    image=${checked_image[$service]-${planned_image[$service]}}
+    [[ $image && $image != *[!-./:@_[:alnum:]]* && -z ${resolved[$image]-} ]] || continue
+    is_running "$service" || continue
+    resolved[$image]=$image
+    images+=("$image")
+    names+=("${temporary}_s${#images[@]}")
+  done
+  ((${#images[@]})) || return 0
+  lookups+=("${names[@]}")
+  print_lookup_stack "${images[@]}" |
+    swarm stack deploy -c - ${with_login:+--with-registry-auth} "$temporary" &>/dev/null || true
+  list=$(rows "$lookup_template" service inspect "${names[@]}" 2>/dev/null) || true
+  while IFS=$gap read -r name found; do
+    if [[ $name == "$temporary"_s+([0-9]) ]]; then resolved[${images[${name##*_s} - 1]}]=$found; fi
+  done <<<"$list"
+}
+
+remove_lookups() {
+  ((${#lookups[@]})) || return 0
+  swarm service rm "${lookups[@]}" &>/dev/null || true
+  lookups=()
+}
+
+keeps_image_name() { [[ ${new_image[$1]} && ${new_image[$1]} == "${image_of[$1]-}" ]]; }
+
+# would_lose_digest SERVICE: its tag stays, and the registry no longer answers for it.
+would_lose_digest() {
+  has_digest "${exact_image_of[$1]-}" || return 1
+  keeps_image_name "$1" || return 1
+  [[ ${resolved[${new_image[$1]}]-} ]] && ! has_digest "${resolved[${new_image[$1]}]}"
+}
+
+# has_other_image SERVICE: its tag stays, but was pushed again, or somebody has changed the running service.
+has_other_image() {
+  local now running=${exact_image_of[$1]-}
+  keeps_image_name "$1" || return 1
+  now=${resolved[${new_image[$1]}]-}
+  [[ $now && $running ]] || return 1
+  has_digest "$now" || running=${running%@*}
+  [[ $running != "$now" && $running != "$now:latest" ]]
+}
+
+changes_image() { ! keeps_image_name "$1" || has_other_image "$1"; }
+
+login_hint() {
+  if [[ $with_login ]]; then
+    say 'if the registry needs a login, run docker login'
+  else
+    say 'if the registry needs a login, add --with-registry-auth'
+  fi
+}
+
+# An image that has come from a registry is not replaced by a tag that neither the registry nor the manager has.
+check_images() {
+  local service image way_out='If the nodes have the image, add --resolve-image changed'
+  for service in "${services[@]}"; do
+    image=${new_image[$service]}
+    [[ $image && ${resolved[$image]-} ]] || continue
+    if has_digest "${resolved[$image]}" || keeps_image_name "$service" || has_trait "$service" off; then continue; fi
+    has_digest "${exact_image_of[$service]-}" || continue
+    has_same_repository "$image" "${image_of[$service]}" || continue
+    if [[ ${exact_image_of[$service]} == "$image"@* ]]; then
+      problem "$service was given $image by hand, and would lose its digest, because the registry does not answer." \
+        "docker service update --detach --label-add com.docker.stack.image=$image $service"
+      continue
+    fi
+    if swarm image inspect -- "$image" &>/dev/null; then continue; fi
+    problem "The manager cannot find $image in its registry, so $service may stop and not start again." \
+      "Check the tag and the registry; $(login_hint).$next_line$way_out"
+  done
+}
+
+# Sets `resolving` to the value of --resolve-image with which no service of the stack loses its digest.
+choose_resolving() {
+  local service
+  resolving=$resolve_image
+  look_up_images "${services[@]}"
+  for service in "${services[@]}"; do
+    would_lose_digest "$service" || continue
+    resolving=changed
+    not_confirmed "${new_image[$service]}"
+  done
+  [[ $resolving != always ]] || return 0
+  unresolved_stacks+=${unresolved_stacks:+, }$stack unresolved_as=$resolving
+}
+
+unconfirmed_images='' unresolved_stacks=''
+not_confirmed() { has_line "$unconfirmed_images" "$1" || unconfirmed_images+=$1$'\n'; }
+
+# Docker does not say if a registry has not answered for a new service. It follows `count_progress`.
+note_images_without_digest() {
+  local image
+  [[ $resolve_image != never ]] || return 0
+  for image in "${deployed_image[@]}"; do
+    if [[ $image ]] && ! has_digest "$image"; then not_confirmed "$image"; fi
+  done
+}
+
+remark_on_images() {
+  local list=${unconfirmed_images%$'\n'}
+  if [[ $unresolved_stacks ]]; then
+    remark "--resolve-image $unresolved_as was used for $unresolved_stacks, so no new image under an old tag is deployed"
+  fi
+  [[ $list ]] || return 0
+  remark "these images are not confirmed, because no registry answered for them: ${list//$'\n'/, } ($(login_hint))"
+}
+
+# has_just_lost_digest SERVICE: a rollback would give it the image with which it ran before this deploy.
+has_just_lost_digest() {
+  local before=${exact_image_of[$1]-} template='{{.Spec.TaskTemplate.ContainerSpec.Image}} '
+  template+='{{with .PreviousSpec}}{{.TaskTemplate.ContainerSpec.Image}}{{end}}'
+  [[ $(swarm service inspect --format "$template" "$1") == "${before%@*} $before" ]]
+}
+
+# keep_digests ANSWER: a registry may fail between the lookup and the deploy. Fails if it has undone an update.
+keep_digests() {
+  local service image status=0
+  [[ $resolving == always ]] || return 0
+  for service in "${services[@]}"; do
+    image=${exact_image_of[$service]-}
+    has_digest "$image" || continue
+    [[ $1 == *"image ${image%@*} could not be accessed"* ]] || continue
+    status=1
+    complain "the registry of ${image%@*} has failed during the deploy."
+    if has_just_lost_digest "$service" && swarm service rollback --detach "$service" >/dev/null; then
+      complain "$service is rolled back to its digest."
+    else
+      complain "If $service does not start, this gives it its digest again:"
+      say "    docker service update --detach --no-resolve-image --image $image $service" >&2
+    fi
+  done
+  return "$status"
+}
+
+# ---- Modes and ports
+
+changes_mode() { [[ ${mode_of[$1]-} && ${new_mode[$1]-} && ${mode_of[$1]} != "${new_mode[$1]}" ]]; }
+
+check_modes() {
+  local service fix='Fix any other problem of it first. Then remove it, which stops it until the deploy:'
+  for service in "${services[@]}"; do
+    changes_mode "$service" || continue
+    problem "$service is ${mode_of[$service]}, and Swarm cannot change its mode to ${new_mode[$service]}." \
+      "$fix${next_line}docker service rm $service"
+  done
+}
+
+declare -A holders_of=() # the services that have, or had, each port such as 80/tcp
+
+# holds_ports SERVICE LIST: the service has these ports at this point of the run.
+holds_ports() {
+  local port
+  ports_of[$1]=$2
+  while read -r port _; do
+    if [[ $port ]]; then holders_of[$port]+=" $1"; fi
+  done <<<"$2"
+}
+
+# port_fix HOLDER PORT
+port_fix() {
+  local own_stack=${planned_stack_of[$1]-}
+  if [[ -z $own_stack && ${is_checked[${stack_of[$1]:-.}]-} ]]; then
+    say "Add --prune, which removes $1 first."
+  elif [[ -z $own_stack ]]; then
+    say "Publish another port, or remove the service that has this one: docker service rm $1"
+  elif [[ $'\n'${planned_ports[$1]-} == *$'\n'"$2 "* ]]; then
+    say 'Publish another port in one of them, and plan again.'
+  elif [[ $own_stack == "$stack" ]]; then
+    say 'Docker updates the services of a stack in any order. Deploy once while neither has the port, and then add it.'
+  else
+    say "Free the port first: $(quoted "$0") $own_stack"
+  fi
+}
+
+# blocks_port HOLDER PORT MODE: only ports in host mode can be shared.
+blocks_port() {
+  if has_line "${ports_of[$1]}" "$2 ingress"; then return 0; fi
+  [[ $3 == ingress ]] && has_line "${ports_of[$1]}" "$2 host"
+}
+
+# check_port SERVICE PORT MODE
+check_port() {
+  local holder
+  for holder in ${holders_of[$2]-}; do
+    if [[ $holder != "$1" ]] && blocks_port "$holder" "$2" "$3"; then
+      problem "$1 publishes the port $2, which $holder has." "$(port_fix "$holder" "$2")"
+    fi
+  done
+}
+
+check_ports() {
+  local service port mode
+  for service in ${services_in[$stack]-}; do
+    if [[ $prune && -z ${traits[$service]-} ]]; then ports_of[$service]=''; fi
+  done
+  for service in "${services[@]}"; do
+    while read -r port mode; do
+      if [[ $port ]]; then check_port "$service" "$port" "$mode"; fi
+    done <<<"${planned_ports[$service]}"
+    holds_ports "$service" "${ports_of[$service]-}${planned_ports[$service]}"
+  done
+  for service in "${services[@]}"; do ports_of[$service]=${planned_ports[$service]}; done
+}
+
+# ---- Networks, which Docker never changes
+
+network_template='{{$name := .Name}}{{$name}}|driver={{.Driver}};{{if .Internal}}{{$name}}|internal;{{end}}'
+network_template+='{{if .Attachable}}{{$name}}|attachable;{{end}}'
+network_template+='{{range .IPAM.Config}}{{$name}}|subnet={{.Subnet}};{{end}}'
+network_template+='{{range $key, $value := .Options}}{{$name}}|{{$key}}'
+network_template+='{{if ne $key "encrypted"}}={{$value}}{{end}};{{end}}'
+
+# read_networks NAME...
+read_networks() {
+  local list name setting
+  declare -gA settings_of=()
+  (($#)) || return 0
+  list=$(rows "$network_template" network inspect "$@" 2>/dev/null) || true
+  while IFS=$gap read -r name setting; do
+    if [[ $name ]]; then settings_of[$name]+=$setting$'\n'; fi
+  done <<<"$list"
+}
+
+# check_network NAME
+check_network() {
+  local setting fix wanted=${planned_settings[$1]} present=${settings_of[$1]-}
+  if [[ -z $present ]]; then
+    remark "the settings of the network $1 could not be read, and are not confirmed"
+    return
+  fi
+  while IFS= read -r setting; do
+    if [[ -z $setting ]] || has_line "$present" "$setting"; then continue; fi
+    if [[ $setting == @(encrypted|internal) && -z ${accepted[network:$1]-}${accepted[network:${1#"$stack"_}]-} ]]; then
+      fix="To move the services to a new one, write this under the network in the stack's file, and plan again:"
+      fix+="$next_line  name: $1-2${next_line}It needs another subnet too, if the file sets one."
+      fix+=" Or go on without the change with --allow network:$1"
+      problem "The network $1 is not $setting, as its file asks, and Docker cannot change a network." "$fix"
+    else
+      remark "the network $1 lacks the setting $setting, which Docker cannot add"
+    fi
+  done <<<"$wanted"
+  for setting in encrypted internal attachable; do
+    if has_line "$present" "$setting" && ! has_line "$wanted" "$setting"; then
+      remark "the network $1 is still $setting, which Docker cannot change"
+    fi
+  done
+}
+
+check_networks() {
+  local name
+  for name in "${own_networks[@]}"; do
+    if [[ ${exists[network $name]-} == now ]]; then check_network "$name"; fi
+  done
+}
+
+# ---- Services that have no node. Swarm forgets a pending task if its service is updated, even without a change.
+
+forced_update() { say "docker service update --force --detach $1"; }
+
+# needs_new_task SERVICE: a task on a paused node keeps running, and a finished one needs no node.
+needs_new_task() {
+  if ! is_running "$1" || [[ ${has_pending_task[$1]-} ]]; then return 0; fi
+  if changes_image "$1" || ! keeps_constraints "$1" "$1"; then return 0; fi
+  [[ -z ${runs_on[$1]-} ]] && ! has_trait "$1" once
+}
+
+# has_room SERVICE: it follows `find_nodes`.
+has_room() {
+  local nodes=${usable//[!$'\n']/} limit=${new_limit[$1]-0}
+  [[ $usable ]] && ((limit == 0 || limit * ${#nodes} >= ${new_replicas[$1]-1}))
+}
+
+# check_room SERVICE
+check_room() {
+  local id idle='' cause fix
+  find_nodes "${new_constraints[$1]}"
+  if has_room "$1" || ! needs_new_task "$1"; then return 0; fi
+  if is_allowed down "$1"; then
+    is_left_down[$1]=yes
+    complain "note: when a node for $1 is back, run: $(forced_update "$1")"
+    remark "$1 has too few nodes, and is not confirmed"
+    return
+  fi
+  for id in $fitting; do
+    takes_tasks "$id" || idle+=" $id"
+  done
+  if [[ $idle ]]; then
+    cause="$1 needs $(names_of "$idle"), which is down, drained or paused."
+    cause+=' After a deploy, it would not return with that node.'
+    fix='Deploy when the node is Ready and Active'
+  elif [[ $fitting ]]; then
+    cause="$1 allows ${new_limit[$1]} of its ${new_replicas[$1]} replicas on each node,"
+    cause+=' and too few nodes meet its constraints.'
+    fix='Add a node or lower the replicas'
+  else
+    cause="No node meets the constraints of $1."
+    fix='Correct them and plan again'
+  fi
+  problem "$cause" "$fix, or go on without this service with --allow down:$1"
+}
+
+# ---- Data that the deploy would leave behind. In these functions, SERVICE takes the place of the service RUNNING.
 
 declare -A loose_on=() # the node of each single task that has local data and no pin
 
-is_accepted() { [[ ${accepted[data:$1]-}${accepted[data:${1#"$stack"_}]-} ]]; }
-
 # risk SERVICE SENTENCE FIX
-risk() { is_accepted "$1" || problem "$2" "$3, or accept the risk with --allow data:$1"; }
+risk() { is_allowed data "$1" || problem "$2" "$3${next_line}Or accept the risk with --allow data:$1"; }
 
 place_words() { if [[ $1 == /* ]]; then say "the folder $1"; else say "the volume $1"; fi; }
 
-# check_mounts RUNNING SERVICE: SERVICE takes the place of the service RUNNING.
+# failed_for_lack_of RUNNING SOURCE: the service has never started, because this folder does not exist.
+failed_for_lack_of() {
+  [[ -z ${runs_on[$1]-}${ran_on[$1]-} && ${errors_of[$1]-} == *"does not exist: $2"[\"$'\n']* ]]
+}
+
+# check_mounts RUNNING SERVICE
 check_mounts() {
-  local target source new mounts=$'\n'${new_mounts[$2]}
+  local target source new fix mounts=$'\n'${new_mounts[$2]}
   while IFS=$gap read -r target source; do
     [[ $source && $mounts != *$'\n'"no-data$gap$target$gap"* ]] || continue
     [[ $mounts != *"$gap$target$gap$source"$'\n'* ]] || continue
-    [[ ${runs_on[$1]-}${ran_on[$1]-} || ${errors_of[$1]-} != *"does not exist: $source"[\"$'\n']* ]] || continue
+    if failed_for_lack_of "$1" "$source"; then continue; fi
+    fix="Mount $(place_words "$source") at $target, and plan again."
     if [[ $mounts == *"$gap$target$gap"?* ]]; then
       new=${mounts#*"$gap$target$gap"}
-      new="would get $(place_words "${new%%$'\n'*}") in its place"
+      new=${new%%$'\n'*}
+      [[ $source$new == */* ]] || fix="Write this under that volume in the stack's file, and plan again: name: $source"
+      new="would get $(place_words "$new") in its place"
     elif [[ $mounts == *"$gap$source"$'\n'* ]]; then
       new="would no longer have it at $target"
     else
       new='would no longer mount it'
     fi
-    risk "$2" "$1 has its data in $(place_words "$source"), and $new." 'Keep the mount'
+    [[ $1 == "$2" ]] || new="$2 $new"
+    risk "$2" "$1 has its data in $(place_words "$source"), and $new." "$fix"
   done <<<"${data_of[$1]-}"
 }
 
-# An image without variables may have been edited since the plan.
-keeps_image() {
-  if [[ ${written_image[$1]} == *'$'* || $content == *"${new_image[$1]}"[!-.@_[:alnum:]]* ]]; then
-    [[ ${new_image[$1]} == "${image_of[$1]}" ]]
+# pin_fix SERVICE: prints how to pin it to the node on which it runs, or to one on which it ran before.
+pin_fix() {
+  local id key=${1#"$stack"_} before='node.hostname == ' after=''
+  if has_trait "$1" part; then
+    printf %s "Give one node in each zone a label under [cluster.labels], here $(names_of "$homes$earlier")."
+    printf %s "${next_line}Ask for that label in \`where\` of the service, and run swarmplan plan and labels.sh again."
+    return
+  elif [[ $is_planned ]]; then
+    before="where = \"$before" after='"'
+    printf %s "Write this under [$services_table.$key] in the spec, and plan again:"
   else
-    [[ $content == *"${image_of[$1]}"[!-.@_[:alnum:]]* ]]
+    before="- $before"
+    printf %s "Add this under services.$key.deploy.placement.constraints in ${files[-1]}, and plan again:"
   fi
+  printf %s "$next_line  $before$(names_of "$homes")$after"
+  for id in $earlier; do
+    printf %s "${next_line}To go on with the data on $(names_of "$id") instead, add --allow data:$1 and write:"
+    printf %s "$next_line  $before$(names_of "$id")$after"
+  done
+}
+
+# Swarm deletes the tasks of a service that is scaled to 0, and keeps only the last few of the others.
+has_lost_history() { [[ ${errors_of[$1]-$'\n\n'} == *$'\n'*$'\n' ]]; }
+
+keeps_constraints() { [[ ${new_constraints[$2]} == "${constraints_of[$1]-}" ]]; }
+has_several_lines() { [[ $1 == *$'\n'?* ]]; }
+
+# check_unknown_home RUNNING SERVICE
+check_unknown_home() {
+  has_lost_history "$1" || return 0
+  if keeps_constraints "$1" "$2"; then
+    has_trait "$2" pinned || return 0
+    has_several_lines "$usable" || return 0
+  fi
+  risk "$2" "Swarm no longer shows where $1 has its data, and it may now start on $(names_of "$usable")." \
+    'Keep its constraints, with their labels on that node alone.'
+}
+
+# may_get_new_task RUNNING SERVICE: only Docker knows all that replaces a task, so a store is never assumed to stay.
+may_get_new_task() {
+  if [[ $1 != "$2" ]] || has_trait "$2" store || has_trait "$2" pinned; then return 0; fi
+  if changes_mode "$2" || changes_image "$2"; then return 0; fi
+  ! keeps_constraints "$1" "$2"
+}
+
+# check_pin RUNNING SERVICE: the single task may also run on nodes that lack its data.
+check_pin() {
+  local risk_words fix
+  risk_words="It is not pinned, so a new task may start empty on $(names_of "$empty_now")."
+  [[ -z $earlier ]] || risk_words='It is not pinned, so a new task may start on any node.'
+  if is_allowed data "$2"; then return 0; fi
+  loose_on[$2]=${homes%%$'\n'*}
+  if is_allowed unpinned "$2"; then return 0; fi
+  if may_get_new_task "$1" "$2"; then
+    fix=$(pin_fix "$2")$next_line
+    fix+="A pin to its present node restarts nothing. Or accept the risk with --allow unpinned:$2"
+    problem "$(data_sentence "$1") $risk_words" "$fix"
+    return
+  fi
+  complain "note: $(data_sentence "$1") $risk_words"
+  [[ -z $earlier ]] || remark "$2 is not pinned, and may have data on $(names_of "$earlier$homes")"
+}
+
+# refuse_to_leave_data RUNNING SERVICE
+refuse_to_leave_data() {
+  local id home consequence fix chosen=''
+  home=$(names_of "${left_behind%%$'\n'*}")
+  consequence="It could no longer run on $(names_of "$left_behind")"
+  fix="Replace the constraint that excludes that node, and plan again: node.hostname == $home"
+  for id in $earlier; do
+    if has_line "$fitting" "$id"; then chosen+=" $id"; fi
+  done
+  if [[ $chosen ]]; then
+    is_allowed data "$2" || problem "$(data_sentence "$1") $consequence." \
+      "If the data on $(names_of "$chosen") counts, add --allow data:$2${next_line}If that on $home counts: $fix"
+    return
+  fi
+  consequence+=${empty_now:+, and would start without that data on $(names_of "$empty_now")}
+  risk "$2" "$(data_sentence "$1") $consequence." "$fix"
 }
 
 # check_nodes RUNNING SERVICE
 check_nodes() {
-  local home homes=${runs_on[$1]-${ran_on[$1]-}} others has_data
-  [[ $'\n'${new_mounts[$2]} == *$'\n'local* && ${traits[$2]} != *' off '* ]] || return 0
-  find_nodes "${new_constraints[$2]}"
-  # Swarm deletes the tasks of a service that is scaled to 0, and keeps only the last few of the others.
-  if [[ -z $homes && ${errors_of[$1]-$'\n\n'} == *$'\n'*$'\n' ]] &&
-    [[ ${new_constraints[$2]} != "${constraints_of[$1]-}" ||
-      (${traits[$2]} == *' pinned '* && $usable == *$'\n'?*) ]]; then
-    risk "$2" "Swarm no longer shows where $1 has its data, and it may now start on $(names_of "$usable")." \
-      'Keep its constraints, with their labels on that node alone'
+  local homes left_behind empty empty_now earlier
+  if has_trait "$2" off; then return 0; fi
+  judge_placement "$1" "${new_constraints[$2]}"
+  find_earlier_homes "$1"
+  if [[ -z $homes ]]; then
+    check_unknown_home "$1" "$2"
+  elif [[ $left_behind ]]; then
+    refuse_to_leave_data "$1" "$2"
+  elif [[ $empty_now && ${replicas_of[$1]} == 1 ]] && ! has_trait "$2" once; then
+    check_pin "$1" "$2"
   fi
-  for home in $homes; do
-    others=${usable/$home$'\n'/} has_data="$1 has its data on $(names_of "$home")"
-    if [[ ${ran_on[$1]-$home} != "$home" && ${replicas_of[$1]} == 1 ]]; then
-      has_data="$1 ran on $(names_of "${ran_on[$1]}") before, which may have older data."
-      has_data+=" It now writes on $(names_of "$home")"
-    fi
-    if ! has_line "$fitting" "$home"; then
-      others=${others:+ It would start without that data on $(names_of "$others").}
-      risk "$2" "$has_data, where it could no longer run.$others" 'Keep its constraints and labels'
-    elif [[ -z $others || ${replicas_of[$1]} != 1 || ${traits[$2]} == *' once '* ]]; then
-      continue
-    elif [[ $1 != "$2" || ${traits[$2]} == *' pinned '* || ${new_constraints[$2]} != "${constraints_of[$1]-}" ]] ||
-      ! keeps_image "$2"; then
-      risk "$2" "$has_data, and a new task may start empty on $(names_of "$others")." 'Pin it to that node alone'
-    elif ! is_accepted "$2"; then
-      loose_on[$2]=$home
-      complain "note: $has_data, and is not pinned. If this deploy changes it, it may start empty on another node."
-    fi
-  done
 }
 
-# check_successor RUNNING: a service that the stack no longer has may go on under another name.
+# postgres_major IMAGE: sets `major` as planner/input/stackfile/data_folder.cpp does, or to nothing.
+postgres_major() {
+  local tag=${1%@*} marked='.*pg([0-9]+)' leading='^([0-9]+)'
+  tag=${tag##*/} major=''
+  [[ $tag == *:* ]] || return 0
+  tag=${tag#*:}
+  [[ $tag =~ $marked || $tag =~ $leading ]] || return 0
+  if [[ ${BASH_REMATCH[1]} == @([89]|[12][0-9]|30) ]]; then major=${BASH_REMATCH[1]}; fi
+}
+
+# folder_of_postgres PGDATA MAJOR: prints the folder with the data. It is not known if both are empty.
+folder_of_postgres() {
+  if [[ $1 || -z $2 ]]; then
+    say "${1%/}"
+  elif (($2 < 18)); then
+    say /var/lib/postgresql/data
+  else
+    say "/var/lib/postgresql/$2/docker"
+  fi
+}
+
+# is_same_pgdata FOLDER FOLDER: a folder that is not known may be any default.
+is_same_pgdata() {
+  local default='/var/lib/postgresql/@(data|+([0-9])/docker)'
+  # shellcheck disable=SC2053  # the default is a pattern
+  [[ $1 == "$2" || ((-z $1 || -z $2) && $1$2 == $default) ]]
+}
+
+# check_postgres RUNNING SERVICE: a database that does not run may have been upgraded by hand.
+check_postgres() {
+  local fix major old_major old_folder=${pgdata_of[$1]-}
+  [[ ${runs_on[$1]-} && ${mounts_of[$1]-} ]] || return 0
+  postgres_major "${exact_image_of[$1]-${image_of[$1]}}"
+  old_major=$major
+  postgres_major "${new_image[$2]}"
+  if [[ $old_major && $major && $major != "$old_major" ]] && has_trait "$2" postgres; then
+    risk "$2" "$1 has the data of PostgreSQL $old_major, which PostgreSQL $major cannot open." \
+      "Keep the image ${image_of[$1]} until you have moved the data with pg_dump or pg_upgrade."
+  fi
+  [[ ${written_pgdata[$2]+given} ]] || return 0
+  expand "${written_pgdata[$2]}" || return 0
+  fix="Set this variable, and plan again: PGDATA=$old_folder"
+  [[ $old_folder ]] || fix='Remove PGDATA, and plan again.'
+  old_folder=$(folder_of_postgres "$old_folder" "$old_major")
+  if is_same_pgdata "$old_folder" "$(folder_of_postgres "$text" "$old_major")"; then return 0; fi
+  risk "$2" "$1 has its data in ${old_folder:-the default folder}, and would start empty in another one." "$fix"
+}
+
+# is_removed_in_time RUNNING: Docker removes the old services of a stack before it creates the new ones.
+is_removed_in_time() { [[ $prune && ${is_checked[${stack_of[$1]}]-} ]]; }
+
+# check_second_writer RUNNING SERVICE SOURCE: once RUNNING is removed, Swarm no longer shows where its data is.
+check_second_writer() {
+  local fix='Fix any other problem of it first. Then remove the old service, which keeps its data:'
+  fix+="${next_line}docker service rm $1"
+  if is_removed_in_time "$1"; then return 0; fi
+  [[ -z ${is_checked[${stack_of[$1]}]-} ]] || fix='Add --prune, which removes the old service first.'
+  risk "$2" "If the new $2 takes over from $1, they would both write to $(place_words "$3")." "$fix"
+}
+
+# has_data_mount SERVICE TARGET [SOURCE]: the plan gives it a mount with data there.
+has_data_mount() {
+  local line_with_data=$'\n@(local|zone|region|shared)' end=${3:+$3$'\n'}
+  [[ $'\n'${new_mounts[$1]} == *$line_with_data"$gap$2$gap$end"* ]]
+}
+
+has_local_mount() {
+  local line_with_local_data=$'\n@(local|zone|region)'
+  [[ $'\n'${new_mounts[$1]} == *$line_with_local_data"$gap"* ]]
+}
+
+# check_successor RUNNING SERVICE: a service that leaves the plan may go on as a new one, also in another stack. That
+# has its volume, or else its image and the target of its local data.
 check_successor() {
-  local service target source
+  local target source
   while IFS=$gap read -r target source; do
-    for service in "${services[@]}"; do
-      [[ $source && -z ${stack_of[$service]-} ]] || continue
-      if [[ ${new_mounts[$service]} == *@(local|shared)"$gap$target$gap$source"$'\n'* ]]; then
-        check_nodes "$1" "$service"
-        [[ $prune ]] ||
-          risk "$service" "$1 and the new $service would both write to $(place_words "$source")." 'Add --prune'
-      elif [[ ${new_mounts[$service]} == *"$gap$target$gap"* &&
-        ${new_image[$service]%:*} == "${image_of[$1]%:*}" ]]; then
-        check_mounts "$1" "$service"
-      fi
-    done
-  done <<<"${mounts_of[$1]-}"
+    [[ $source ]] || continue
+    if ! has_data_mount "$2" "$target" "$source"; then
+      has_data_mount "$2" "$target" || continue
+      has_line "${data_of[$1]-}" "$target$gap$source" || continue
+      has_same_repository "${new_image[$2]}" "${image_of[$1]}" || continue
+      check_mounts "$1" "$2"
+    fi
+    check_postgres "$1" "$2"
+    if [[ ${data_of[$1]-} ]] && has_local_mount "$2"; then check_nodes "$1" "$2"; fi
+    check_second_writer "$1" "$2" "$source"
+  done <<<"${mounts_of[$1]}"
 }
 
 # is_like STACK: most services of the smaller stack are in both, and one has the same volume or folder.
@@ -1203,7 +2183,6 @@ is_like() {
 
 check_new_stack() {
   local other
-  [[ -z ${accepted[new:$stack]-} ]] || return 0
   for other in "${!services_in[@]}"; do
     if [[ " ${stacks[*]} " == *" $other "* ]] || ! is_like "$other"; then continue; fi
     problem "The stack $stack is new, but $other runs with the same services and volumes." \
@@ -1211,43 +2190,101 @@ check_new_stack() {
   done
 }
 
-check_data() {
+# Sets `leaving` to the services with data that run in a stack of the plan, although the plan does not have them, and
+# `outside` to those of other stacks that have local data.
+find_leaving_services() {
   local running
-  [[ ${services_in[$stack]-} ]] || check_new_stack
-  for running in ${services_in[$stack]-}; do
-    if [[ $is_edited && ${data_of[$running]-} ]]; then
-      risk "$running" "$running has local data, and its stack file has changed since the plan." 'Plan again'
-    elif [[ -z ${traits[$running]-} ]]; then
-      [[ $prune ]] || complain "note: the plan does not have $running. It keeps running, unless you add --prune."
-      check_successor "$running"
+  local -A is_in_plan=()
+  leaving=() outside=()
+  for running in "${stacks[@]}"; do is_in_plan[$running]=yes; done
+  for running in "${!mounts_of[@]}"; do
+    [[ ${stack_of[$running]} && -z ${planned_stack_of[$running]-} ]] || continue
+    if [[ ${is_in_plan[${stack_of[$running]}]-} ]]; then
+      leaving+=("$running")
     elif [[ ${data_of[$running]-} ]]; then
-      check_mounts "$running" "$running"
-      check_nodes "$running" "$running"
+      outside+=("$running")
     fi
   done
 }
 
-# Fails if the deploy has moved a task without a pin.
+# is_merged STACK: most services of this running stack are new in the open one.
+is_merged() {
+  local running own all=0 new=0
+  for running in ${services_in[$1]}; do
+    all=$((all + 1)) own=${stack}_${running#"$1"_}
+    if [[ ${traits[$own]-} ]] && ! is_running "$own"; then new=$((new + 1)); fi
+  done
+  ((2 * new > all))
+}
+
+# takes_over RUNNING SERVICE: another project may run the same database, so an image and a target are not enough here.
+takes_over() {
+  local other=${stack_of[$1]} target source
+  if [[ ${1#"$other"_} == "${2#"$stack"_}" && ${services_in[$stack]-} ]] && is_merged "$other"; then return 0; fi
+  has_trait "$2" store || return 1
+  while IFS=$gap read -r target source; do
+    if [[ $source == [!/]* ]] && has_data_mount "$2" "$target" "$source"; then return 0; fi
+  done <<<"${data_of[$1]}"
+  return 1
+}
+
+check_data() {
+  local running service
+  if [[ -z ${services_in[$stack]-} ]]; then
+    if [[ ${accepted[new:$stack]-} ]]; then return 0; fi
+    check_new_stack
+  fi
+  for running in ${services_in[$stack]-}; do
+    if [[ $is_edited && ${data_of[$running]-} ]]; then
+      risk "$running" "$running has local data, and its stack file has changed since the plan." \
+        'Run swarmplan plan again.'
+    elif [[ ${traits[$running]-} ]]; then
+      check_postgres "$running" "$running"
+      [[ ${data_of[$running]-} ]] || continue
+      check_mounts "$running" "$running"
+      check_nodes "$running" "$running"
+    elif [[ -z $prune ]]; then
+      complain "note: the plan does not have $running. It keeps running, unless you add --prune."
+    fi
+  done
+  for service in "${services[@]}"; do
+    if is_running "$service"; then continue; fi
+    for running in "${leaving[@]}"; do check_successor "$running" "$service"; done
+    for running in "${outside[@]}"; do
+      if takes_over "$running" "$service"; then check_successor "$running" "$service"; fi
+    done
+  done
+}
+
+# Fails if the deploy has moved a task without a pin, unless the user has accepted that. It follows `read_progress`.
 data_stayed() {
-  local service home status=0
+  local service home place home_place status=0
   for service in "${services[@]}"; do
     home=${loose_on[$service]-}
-    [[ $home && ${node_of[$service]-$home} != "$home" ]] || continue
+    [[ $home && ${node_of[$service]-} ]] || continue
+    find_place "$service" "$home"
+    home_place=$place
+    find_place "$service" "${node_of[$service]}"
+    [[ $place != "$home_place" ]] || continue
+    loose_on[$service]=''
     complain "$service now runs on $(names_of "${node_of[$service]}")," \
-      "but its data is on $(names_of "$home"). Move it back:"
+      "without the data that it had on $(names_of "$home"). This moves it back:"
     say "    docker service update --constraint-add node.id==$home $service" >&2
-    status=1
+    if is_allowed unpinned "$service"; then
+      remark "$service has moved away from its data on $(names_of "$home")"
+    else
+      status=1
+    fi
   done
   return "$status"
 }
 
-# ---- Waiting
+# ---- The progress of a deploy
 
-# A new task counts once it has run for the `monitor` time of its service, within these bounds in seconds. The next
-# stack is deployed after the shorter time.
-short_watch=10 long_watch=30
-most_failures=10 # for each replica; then the script does not wait for the timeout
+rows_behind=0    # seconds by which the rows of the tasks are older than those of the services
+tasks_replaced=0 # by the rolling updates that were seen
 declare -A first_seen=() failure_seen=() failures=() was_running=()
+declare -A is_old=() # the tasks of a stack before its deploy
 
 # A task has the same values here as its service, unless it is from before the update.
 version_template='{{.ForceUpdate}}{{with .ContainerSpec}}{{.Image}}{{json .Command}}{{json .Args}}{{json .Env}}'
@@ -1259,7 +2296,9 @@ service_template+='{{with .Spec.Mode.Replicated}}{{.Replicas}}{{end}}'
 service_template+='{{with .Spec.Mode.ReplicatedJob}}{{.TotalCompletions}}{{end}}|'
 service_template+='{{with .Spec.UpdateConfig}}{{printf "%.0f|%.0f" .Monitor.Seconds .Delay.Seconds}}{{else}}0|0{{end}}|'
 service_template+='{{with .UpdateStatus}}{{.State}}|{{.Message}}{{else}}|{{end}}|{{if .JobStatus}}job{{end}}'
-service_template+='{{json .Spec.TaskTemplate.RestartPolicy}}'
+service_template+='{{json .Spec.TaskTemplate.RestartPolicy}}|{{json .Spec.Mode}}{{json .Spec.TaskTemplate}}'
+service_template+='{{json .Spec.EndpointSpec}}|{{index .Spec.Labels "com.docker.stack.namespace"}}|'
+service_template+='{{with .Spec.TaskTemplate.ContainerSpec}}{{.Image}}{{end}}'
 
 task_template='{{.CreatedAt.UnixNano}}|{{.ID}}|{{.ServiceID}}|{{.Slot}}|{{.NodeID}}|{{.UpdatedAt.Unix}}|'
 task_template+="{{with .Spec}}$version_template{{end}}{{with .JobIteration}}{{.Index}}{{end}}|"
@@ -1269,7 +2308,8 @@ task_template+='{{.DesiredState}}|{{.Status.State}}|{{printf "%q" .Status.Err}}'
 note_task() {
   local id=$2 name=${name_of_id[$3]-} slot=$3/$4 node=$5 since=$6 desired=$8 state=$9 error=${10:1:-1} age=0
   [[ $name && $desired != remove ]] || return 0
-  [[ $4 != 0 ]] || slot=$3/$node
+  [[ ${wanted[$name]} ]] || slot=$3/$node # A global service has no slots.
+  task_ids+=("$id")
   local newer=${slot_seen[$slot]-} is_current=''
   slot_seen[$slot]=yes error=${error//\\\"/\"}
   [[ $7 != "${version[$name]}" ]] || is_current=yes
@@ -1288,7 +2328,10 @@ note_task() {
     : "${own_error[$name]:=$error}"
     [[ ${failure_seen[$id]-} ]] || add_one failures
     failure_seen[$id]=yes
-    [[ $newer ]] || ! gives_up "$name" "$state" "$desired" || add_one abandoned
+    if [[ -z $newer ]] && gives_up "$name" "$state" "$desired"; then
+      add_one abandoned
+      if [[ ${is_old[$id]-} ]]; then add_one abandoned_before; fi
+    fi
   elif [[ $desired == shutdown || $state == @(shutdown|orphaned) ]]; then
     return 0
   elif [[ -z $is_current ]]; then
@@ -1296,13 +2339,17 @@ note_task() {
   elif [[ $state == running ]]; then
     add_one running
     # Both times come from the clock of the managers.
-    ((since >= ${changed_at[$name]})) || age=$((${changed_at[$name]} - since))
+    age=$((${changed_at[$name]} - since - rows_behind))
+    ((age > 0)) || age=0
+    if [[ -z ${first_seen[$id]-} && ${update[$name]} == updating ]]; then tasks_replaced=$((tasks_replaced + 1)); fi
     : "${first_seen[$id]:=$((SECONDS - age))}"
     age=$((SECONDS - ${first_seen[$id]})) node_of[$name]=$node
     ((age > ${youngest[$name]-$age})) || youngest[$name]=$age
   elif [[ $desired != ready ]] || ! is_periodic "$name"; then
     add_one starting
     hindrance[$name]="a task is ${state/ready/starting}${error:+: $error}"
+    # Swarm no longer tries to place a pending task once its service has been updated.
+    if [[ $state == pending && (${is_old[$id]-} || $since -lt ${changed_at[$name]}) ]]; then forgotten[$name]=$error; fi
   fi
 }
 
@@ -1335,30 +2382,72 @@ gives_up() {
     ($3 == shutdown && ${policy[$1]} == *'"MaxAttempts":'[1-9]*) ]]
 }
 
-# Reads the services and tasks of the stack. Sets `trouble` if Docker fails.
-read_progress() {
-  declare -gA name_of_id=() changed_at=() version=() wanted=() monitor=() delay=() update=() message=() policy=()
-  declare -gA running=() finished=() starting=() outdated=() abandoned=() youngest=() node_of=()
-  declare -gA slot_seen=() slot_ended=() last_error=() own_error=() hindrance=()
-  local ids list name field
-  ask ids swarm service ls --quiet --filter "label=com.docker.stack.namespace=$stack" || return 1
-  [[ $ids ]] || return 0
+# Each call of Docker takes its time, so several stacks are read together, and each is counted from its own rows.
+declare -A service_rows=() task_rows=() service_ids=() tasks_read_at=()
+
+# fetch_services IDS STACK...: reads those of the services that belong to these stacks.
+fetch_services() {
+  local list row field owner
+  for owner in "${@:2}"; do service_rows[$owner]='' service_ids[$owner]=''; done
+  [[ $1 ]] || return 0
   # shellcheck disable=SC2086  # each id is a word
-  ask list rows "$service_template" service inspect $ids || return 1
-  while IFS=$gap read -ra field; do
-    name=${field[1]}
-    name_of_id[${field[0]}]=$name changed_at[$name]=${field[2]} version[$name]=${field[3]} wanted[$name]=${field[4]}
-    monitor[$name]=${field[5]} delay[$name]=${field[6]} update[$name]=${field[7]} message[$name]=${field[8]}
-    policy[$name]=${field[9]}
+  ask list rows "$service_template" service inspect $1 || return 1
+  while IFS= read -r row; do
+    [[ $row ]] || continue
+    IFS=$gap read -ra field <<<"$row"
+    owner=${field[11]:-$stack}
+    [[ " ${*:2} " == *" $owner "* ]] || continue
+    stack_with_id[${field[0]}]=$owner
+    service_rows[$owner]+=$row$'\n'
+    service_ids[$owner]+=" ${field[0]}"
   done <<<"$list"
-  ask ids swarm service ps --quiet --no-trunc --no-resolve "${!name_of_id[@]}" || return 1
+}
+
+# fetch_progress STACK...: reads their services and tasks. Sets `trouble` if Docker fails.
+fetch_progress() {
+  local name ids list row owner filter=com.docker.stack.namespace
+  local -A stack_with_id=()
+  for name; do task_rows[$name]='' tasks_read_at[$name]=$SECONDS; done
+  if (($# == 1)); then filter+="=$1"; fi
+  ask ids swarm service ls --quiet --filter "label=$filter" || return 1
+  fetch_services "$ids" "$@" || return 1
+  ((${#stack_with_id[@]})) || return 0
+  ask ids swarm service ps --quiet --no-trunc --no-resolve "${!stack_with_id[@]}" || return 1
   [[ $ids ]] || return 0
   # Swarm deletes old tasks at any time.
   # shellcheck disable=SC2086
   ask list rows "$task_template" inspect --type task $ids || [[ ${trouble,,} == *@(no such|not found)* ]] || return 1
+  while IFS= read -r row; do
+    IFS=$gap read -r _ _ owner _ <<<"$row"
+    if [[ $owner && ${stack_with_id[$owner]-} ]]; then task_rows[${stack_with_id[$owner]}]+=$row$'\n'; fi
+  done < <(sort -rn <<<"$list")
+}
+
+# Counts the rows of the open stack.
+count_progress() {
+  declare -gA name_of_id=() changed_at=() version=() wanted=() monitor=() delay=() update=() message=() policy=()
+  declare -gA running=() finished=() starting=() outdated=() abandoned=() youngest=() node_of=()
+  declare -gA slot_seen=() slot_ended=() last_error=() own_error=() hindrance=()
+  declare -gA settings=() deployed_image=() abandoned_before=() forgotten=()
+  local name field
+  task_ids=()
+  while IFS=$gap read -ra field; do
+    ((${#field[@]})) || continue
+    name=${field[1]}
+    name_of_id[${field[0]}]=$name changed_at[$name]=${field[2]} version[$name]=${field[3]} wanted[$name]=${field[4]}
+    monitor[$name]=${field[5]} delay[$name]=${field[6]} update[$name]=${field[7]} message[$name]=${field[8]}
+    policy[$name]=${field[9]} settings[$name]=${field[10]-} deployed_image[$name]=${field[12]-}
+  done <<<"${service_rows[$stack]-}"
   while IFS=$gap read -ra field; do
     ((${#field[@]} != 10)) || note_task "${field[@]}"
-  done < <(sort -rn <<<"$list")
+  done <<<"${task_rows[$stack]-}"
+}
+
+read_progress() {
+  local status=0
+  fetch_progress "$stack" || status=1
+  count_progress
+  return "$status"
 }
 
 # ask VARIABLE COMMAND...: keeps the output, which may have secrets, apart from the errors.
@@ -1375,9 +2464,41 @@ ask() {
   return "$status"
 }
 
-# judge_service NAME LONGEST-WATCH: sets `why`, and `state` to ready, watched, waiting, looping or failed.
+# ---- Waiting
+
+# A new task counts once it has run for the `monitor` time of its service, within these bounds in seconds. The next
+# stack is deployed after the shorter time.
+short_watch=10 long_watch=30
+most_failures=10 # for each replica; then the script does not wait for the timeout
+stuck_after=10   # seconds for which a task may stay pending although a node for it takes tasks
+declare -A is_left_down=() has_node_since=()
+declare -A settings_before=() # of the services of a stack before its deploy
+declare -A stack_of=()        # It stays empty with --wait.
+
+# has_node_again SERVICE: its pending task waits only for a node that meets its constraints, and one takes tasks now.
+has_node_again() {
+  local other_causes='insufficient|max replicas|host-mode|platform|plugin|volume'
+  [[ ${forgotten[$1]-} == 'no suitable node'* && ! ${forgotten[$1]} =~ $other_causes ]] || return 1
+  declare -gA address_of=() engine_label=() node_label=()
+  read_swarm 2>/dev/null || return 1
+  inspect "${!host_name[@]}" 2>/dev/null
+  find_nodes "${new_constraints[$1]-}"
+  [[ $usable ]]
+}
+
+is_stuck() {
+  if [[ $is_edited ]] || ! has_node_again "$1"; then
+    has_node_since[$1]=''
+    return 1
+  fi
+  : "${has_node_since[$1]:=$SECONDS}"
+  ((SECONDS - ${has_node_since[$1]} >= stuck_after))
+}
+
+# judge_service NAME LONGEST-WATCH: sets `state` to ready, watched, waiting, looping or failed. `why` has the reason,
+# and `advice` a line to print if the deploy fails.
 judge_service() {
-  state=failed why='it does not exist'
+  state=failed why='it does not exist' advice=''
   [[ ${version[$1]-} ]] || return 0
   local up=${running[$1]-0} ended=${finished[$1]-0} lost=${abandoned[$1]-0} age=${youngest[$1]-0} watch=${monitor[$1]}
   local open=$((${starting[$1]-0} + ${outdated[$1]-0})) reason=${last_error[$1]-${message[$1]}}
@@ -1393,9 +2514,16 @@ judge_service() {
   elif ((ended > 0 && ended >= all && open == 0)); then
     state=ready why='it has finished' # Swarm pauses an update even if the task ends well.
   elif [[ ${update[$1]} == paused ]]; then
-    why="its update is paused: $reason"
+    why="its update is paused: $reason" advice="docker service rollback --detach $1"
   elif ((lost > 0 && up + ended < all)); then
     why="its restart policy allows no further attempt: ${own_error[$1]}"
+    if ((lost == ${abandoned_before[$1]-0})); then
+      why="it failed earlier, and this deploy has not run it again, because it has not changed: ${own_error[$1]}"
+    fi
+    advice="$(forced_update "$1")  # runs it again"
+  elif is_stuck "$1"; then
+    why="its task stays pending although $(names_of "$usable") can take it, because the service was updated meanwhile"
+    advice="$(forced_update "$1")  # starts a new task"
   elif ((all == 0)) && [[ -z ${wanted[$1]} ]]; then
     why='it has no task, because no active node meets its constraints'
     [[ ${traits[$1]-} == *' server '* ]] || state=ready
@@ -1403,9 +2531,12 @@ judge_service() {
     state=waiting reason=${own_error[$1]-${hindrance[$1]-}}
     [[ ${hindrance[$1]-} != *:* ]] || reason=${hindrance[$1]}
     why="$((up + ended)) of $all tasks are ready${reason:+; $reason}"
+    if [[ ${forgotten[$1]+pending} ]]; then advice="$(forced_update "$1")  # when a node can take its task"; fi
     ((${failures[$1]-0} < most_failures * all || all == 0)) || state=looping
   elif ((up > 0)) && [[ ${policy[$1]} == job* || ${traits[$1]-} == *' once '* ]]; then
     state=waiting why="it has not finished${own_error[$1]:+; ${own_error[$1]}}"
+    [[ ${policy[$1]} == job* ]] ||
+      advice='If it is meant to keep running, add swarmplan.optional=false to its deploy.labels.'
   elif [[ ${update[$1]} == updating ]]; then
     state=watched why='Swarm monitors its update'
     ((up > 0 && age < ${monitor[$1]} + ${delay[$1]} + long_watch)) || state=waiting
@@ -1425,10 +2556,15 @@ show() {
 
 # judge_stack LONGEST-WATCH: sets `outcome` to the state that decides, and `complaints`. Progress moves the deadline.
 judge_stack() {
-  local name state why states=' ready ' progress=0 pause=0 names=("${services[@]}")
+  local name state why advice states=' ready ' progress=$tasks_replaced pause=0 names=("${services[@]}")
   complaints=''
   [[ -z $is_edited ]] || ((${#version[@]} == 0)) || names=("${!version[@]}")
   for name in "${names[@]}"; do
+    if [[ ${is_left_down[$name]-} ]]; then continue; fi
+    if [[ $only == --wait ]] && is_allowed down "$name"; then
+      remark "$name is not confirmed"
+      continue
+    fi
     judge_service "$name" "$1"
     states+="$state " progress=$((progress + ${running[$name]-0} + ${finished[$name]-0}))
     if [[ ${update[$name]-} == updating ]] && ((${delay[$name]} > pause && ${starting[$name]-0} == 0)); then
@@ -1437,11 +2573,7 @@ judge_stack() {
     [[ $state == failed ]] || show "$name" "$why"
     [[ $state != @(ready|watched) ]] || continue
     complaints+="- $name: $why"$'\n'"    docker service logs --tail 50 $name"$'\n'
-    [[ $why != 'its update is paused'* ]] || complaints+="    docker service rollback --detach $name"$'\n'
-    [[ $why != 'its restart policy'* ]] ||
-      complaints+="    docker service update --force --detach $name  # runs it again"$'\n'
-    [[ $why != 'it has not finished' || ${policy[$name]} == job* ]] ||
-      complaints+=$'  If it is meant to keep running, add swarmplan.optional=false to its deploy.labels.\n'
+    complaints+=${advice:+    $advice$'\n'}
   done
   ((progress <= most_progress)) || most_progress=$progress deadline=$((SECONDS + pause + patience))
   for outcome in failed waiting looping watched ready; do
@@ -1471,16 +2603,45 @@ wait_for_stack() {
         fi
         ;;
     esac
-    sleep 1
+    if [[ $outcome == watched ]]; then sleep 2; else sleep 1; fi
   done
   printf %s "$complaints" >&2
   return 1
 }
 
+# The counted rows show that all services of the stack have run for long enough.
+is_ready_for_long() {
+  local outcome complaints most_progress=0 deadline=$((SECONDS + patience))
+  read_stack_files 2>/dev/null || true
+  judge_stack "$long_watch"
+  [[ $outcome == ready ]]
+}
+
+# The deploy has changed no service of the stack, so the tasks from just before it still count.
+runs_unchanged() {
+  local name rows_behind
+  local -A stack_with_id=()
+  read_stack_files 2>/dev/null || true
+  [[ ${service_ids[$stack]-} && -z $is_edited ]] || return 1
+  for name in "${services[@]}"; do
+    [[ ${settings_before[$name]-} ]] || return 1
+  done
+  fetch_services "${service_ids[$stack]}" "$stack" || return 1
+  rows_behind=$((SECONDS - ${tasks_read_at[$stack]} + 1))
+  ((rows_behind <= long_watch)) || return 1
+  count_progress
+  for name in "${!settings[@]}"; do
+    [[ ${settings[$name]} == "${settings_before[$name]-}" ]] || return 1
+  done
+  is_ready_for_long
+}
+
 # A deploy during an update makes Swarm forget what to roll back to. An update that is stuck may be replaced.
 wait_for_earlier_updates() {
-  local name busy deadline=$((SECONDS + patience))
-  while ((SECONDS < deadline)) && read_progress; do
+  local name id busy deadline=$((SECONDS + patience))
+  local -A first_seen=() # The age of a task is known only after the deploy.
+  count_progress
+  while ((SECONDS < deadline)); do
     busy=''
     for name in "${!update[@]}"; do
       [[ ${update[$name]} == @(updating|rollback_started) && ${hindrance[$name]-} != *'pending: '* ]] || continue
@@ -1488,9 +2649,14 @@ wait_for_earlier_updates() {
       busy=yes
     done
     [[ $busy ]] || break
+    has_waited=yes
     sleep 1
+    read_progress || break
   done
   for name in "${services[@]}"; do failures[$name]=0 was_running[$name]=${running[$name]-}; done
+  for id in "${task_ids[@]}"; do is_old[$id]=yes; done
+  settings_before=()
+  for name in "${!settings[@]}"; do settings_before[$name]=${settings[$name]}; done
 }
 
 # ---- The deploy
@@ -1512,21 +2678,57 @@ stack_command() {
 
 # Docker refuses an update if Swarm changes the service at that moment, so this tries again.
 deploy_stack() {
-  local attempt answer
+  local attempt answer line resolving options=()
+  choose_resolving
+  remove_lookups
+  if [[ $prune ]]; then options+=(--prune); fi
+  if [[ $with_login ]]; then options+=(--with-registry-auth); fi
+  if [[ $resolving != always ]]; then options+=("--resolve-image=$resolving"); fi
   say "$stack: deploying"
   for attempt in 1 2 3; do
-    if answer=$(stack_command deploy ${prune:+--prune} ${with_login:+--with-registry-auth} "$stack" 2>&1); then
+    if answer=$(stack_command deploy "${options[@]}" "$stack" 2>&1); then
       while IFS= read -r line; do
         [[ $line != @(Creating|Removing|Ignoring|Failed)* ]] || say "  $line"
-        [[ $line != 'image '*' could not be accessed'* ]] || say "  No registry answered for the ${line%% could not*}"
       done <<<"$answer"
+      keep_digests "$answer" || return 1
       return 0
     fi
     [[ $answer == *'out of sequence'* && $attempt != 3 ]] || break
   done
   complain "docker stack deploy of $stack failed, and may have changed some of its services:"$'\n'"$answer"
-  [[ $answer != *'only updates to Labels'* ]] || complain "$on_changed_content"
+  [[ $answer != *'only updates to Labels'* ]] || complain "$(changed_content_fix)"
+  keep_digests "$answer" || true
   return 1
+}
+
+has_waited=''            # Time has passed since the Swarm and the registry were read.
+declare -A is_settled=() # the stacks that ran as deployed, and after which nothing has changed
+
+# Fails if the open stack does not run afterwards, or if a service has lost its data.
+deploy_and_wait() {
+  local status=0
+  has_waited=''
+  wait_for_earlier_updates
+  if [[ $has_waited ]]; then resolved=(); fi
+  if ! deploy_stack; then
+    status=1
+    read_progress || true
+  elif runs_unchanged; then
+    is_settled[$stack]=yes
+  else
+    is_settled=() has_waited=yes
+    wait_for_stack "$short_watch" || status=1
+  fi
+  note_images_without_digest
+  data_stayed || status=1
+  return "$status"
+}
+
+# fail SENTENCE
+fail() {
+  remark_on_images
+  if [[ $unconfirmed_images ]]; then complain "note: ${remarks[-1]}."; fi
+  die "$1"
 }
 
 refuse() {
@@ -1536,10 +2738,9 @@ refuse() {
 
 read_arguments() {
   local name named=''
-  only='' patience=300 prune='' chosen=()
-  declare -gA accepted=()
+  only='' patience=300 prune='' resolve_image=always chosen=()
   while (($#)); do
-    if [[ $1 == --@(timeout|allow)=* ]]; then set -- "${1%%=*}" "${1#*=}" "${@:2}"; fi
+    if [[ $1 == --@(timeout|allow|resolve-image)=* ]]; then set -- "${1%%=*}" "${1#*=}" "${@:2}"; fi
     [[ $1 != --dry-run ]] || set -- --check "${@:2}"
     case $1 in
       -h | --help) usage && exit 0 ;;
@@ -1553,8 +2754,13 @@ read_arguments() {
         [[ ${2-} =~ ^[1-9][0-9]{0,5}$ ]] || refuse '--timeout takes a number of seconds'
         patience=$2 && shift
         ;;
+      --resolve-image)
+        [[ ${2-} == @(always|changed|never) ]] || refuse '--resolve-image takes always, changed or never'
+        resolve_image=$2 && shift
+        ;;
       --allow)
-        [[ ${2-} == @(stale|data:?*|new:?*) ]] || refuse '--allow takes stale, data:SERVICE or new:STACK'
+        [[ ${2-} == @(stale|swarm|@(data|unpinned|down|new|network):?*) ]] ||
+          refuse '--allow takes stale, swarm, data:SERVICE, unpinned:SERVICE, down:SERVICE, new:STACK or network:NAME'
         accepted[$2]=yes && shift
         ;;
       -*) refuse "$1 is not an option" ;;
@@ -1590,13 +2796,61 @@ has_specs() {
   for entry in "${specs[@]}"; do find_source "${entry#*:}" || return 1; done
 }
 
+clean_up() {
+  trap '' INT TERM
+  if [[ -z $only ]]; then lookups+=("${old_lookups[@]}"); fi # A run that was killed has left these.
+  remove_lookups
+  close_connections
+}
+
+deploy_all() {
+  local index rest is_read=''
+  for index in "${!chosen[@]}"; do
+    open_stack "${chosen[index]}"
+    if [[ $has_waited ]]; then resolved=() is_read=''; fi
+    if [[ -z $is_read ]]; then
+      fetch_progress "${chosen[@]:index}" || fail "the Swarm does not answer, so $stack was not deployed: $trouble"
+      is_read=yes
+    fi
+    if deploy_and_wait; then continue; fi
+    rest=${chosen[*]:index+1}
+    fail "the deploy of $stack failed.${rest:+ These stacks were not deployed: $rest}"
+  done
+}
+
+# A later stack can break an earlier one, and some tasks fail late.
+wait_for_all() {
+  local unsettled=() waiting=() failed='' is_read=yes
+  for stack in "${chosen[@]}"; do
+    [[ ${is_settled[$stack]-} ]] || unsettled+=("$stack")
+  done
+  ((${#unsettled[@]})) || return 0
+  fetch_progress "${unsettled[@]}" || is_read=''
+  for stack in "${unsettled[@]}"; do
+    open_stack "$stack"
+    count_progress # The time for which a task is watched begins when it is first seen.
+    if [[ $is_read && $only != --wait ]] && is_ready_for_long; then
+      data_stayed || failed+=" $stack"
+    else
+      waiting+=("$stack")
+    fi
+  done
+  for stack in "${waiting[@]}"; do
+    open_stack "$stack"
+    wait_for_stack "$long_watch" && data_stayed || failed+=" $stack"
+  done
+  [[ -z $failed ]] || fail "these stacks do not run what was deployed:$failed"
+}
+
 main() {
-  local index rest failed=''
   plan
   read_arguments "$@"
   find_folders
+  share_connections
+  trap clean_up EXIT
   trap 'die "interrupted. Swarm goes on with what it has got. Run deploy.sh again to finish."' INT TERM
 
+  name_manager
   if [[ $only == --wait ]]; then
     for stack in "${chosen[@]}"; do check_sources "$stack" || true; done
   else
@@ -1607,24 +2861,9 @@ main() {
     last_line 'The checks passed. Nothing was changed.'
     return
   fi
-  for index in "${!chosen[@]}"; do
-    [[ $only != --wait ]] || break
-    open_stack "${chosen[index]}"
-    wait_for_earlier_updates
-    if deploy_stack && wait_for_stack "$short_watch" && data_stayed; then continue; fi
-    rest=${chosen[*]:index+1}
-    die "the deploy of $stack failed.${rest:+ These stacks were not deployed: $rest}"
-  done
-  # A later stack can break an earlier one, and some tasks fail late.
-  for stack in "${chosen[@]}"; do
-    open_stack "$stack"
-    read_progress || true
-  done
-  for stack in "${chosen[@]}"; do
-    open_stack "$stack"
-    wait_for_stack "$long_watch" || failed+=" $stack"
-  done
-  [[ -z $failed ]] || die "these stacks do not run what was deployed:$failed"
+  [[ $only == --wait ]] || deploy_all
+  wait_for_all
+  remark_on_images
   last_line 'Every service runs what was deployed.'
 }
 

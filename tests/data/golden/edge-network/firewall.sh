@@ -50,6 +50,59 @@ if ((BASH_VERSINFO[0] * 100 + BASH_VERSINFO[1] < 404)); then
   exit 2
 fi
 
+# ---- One login for each host
+
+ssh_folder=''
+
+print_ssh_wrapper() {
+  cat <<'END'
+#!/bin/sh
+# Runs ssh over one connection for each host. With --close, it ends these connections and removes its folder.
+folder=${0%/*}
+ssh=$(PATH=${PATH#*"$folder":} && command -v ssh)
+
+if [ "${1-}" = --close ]; then
+  for socket in "$folder"/socket-*; do
+    if [ -S "$socket" ]; then "$ssh" -S "$socket" -O exit host 2>/dev/null; fi
+  done
+  exec rm -rf -- "$folder"
+fi
+
+is_openssh() { "$ssh" -V 2>&1 </dev/null | grep -q OpenSSH; }
+has_control_path() { "$ssh" -G "$@" 2>/dev/null </dev/null | grep -q '^controlpath '; }
+
+# The first value of an option wins, so the last line counts unless the user has said `ControlPath none`.
+is_sharing_allowed() {
+  printf '%s\n' 'Include ~/.ssh/config' 'Include /etc/ssh/ssh_config' 'ControlPath unset' >"$folder/config-$$"
+  is_openssh && ! has_control_path "$@" && has_control_path -F "$folder/config-$$" "$@"
+}
+
+# The Docker client always gives the same arguments, so their answer is kept.
+kept=''
+if [ -f "$folder/shared" ]; then read -r kept <"$folder/shared"; fi
+if [ "$*" = "$kept" ] || is_sharing_allowed "$@"; then
+  case $* in *dial-stdio) [ "$kept" ] || printf '%s\n' "$*" >"$folder/shared" ;; esac
+  set -- -o ControlMaster=auto -o ControlPath="$folder/socket-%C" -o ControlPersist=600 -o ServerAliveInterval=10 "$@"
+fi
+exec "$ssh" "$@"
+END
+}
+
+# A script that sets another trap on EXIT must call `close_connections` in it.
+share_connections() {
+  command -v ssh >/dev/null || return 0
+  # The path of a socket must be short, so TMPDIR is not used.
+  ssh_folder=$(mktemp -d /tmp/swarmplan.XXXXXX 2>/dev/null) || return 0
+  trap close_connections EXIT
+  print_ssh_wrapper >"$ssh_folder/ssh"
+  chmod +x "$ssh_folder/ssh"
+  if [[ -x $ssh_folder/ssh ]]; then PATH=$ssh_folder:$PATH; fi # /tmp may be mounted with noexec.
+}
+
+close_connections() {
+  if [[ $ssh_folder ]]; then sh "$ssh_folder/ssh" --close || true; fi
+}
+
 ssh_options=()
 on() {
   local host=$1 word line='' quote="'\\''"
@@ -474,6 +527,8 @@ find_ways() {
   for name; do [[ -z ${listed_address[$name]+listed} ]] || in_files+=("$name"); done
   refuse_shared way_of "${in_files[@]}"
   add_ssh_options
+  # Only a new connection shows that the new rules of a firewall let ssh in.
+  [[ $self == firewall.sh || ${SWARMPLAN_ON-} ]] || share_connections
   ((${#wrong[@]})) || while IFS='=' read -r name address; do way_of[$name]=$address; done < <(not_public "${doubtful[@]}")
 }
 

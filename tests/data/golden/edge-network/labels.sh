@@ -11,32 +11,129 @@ export LC_ALL=C
 
 usage() {
   cat <<'END'
-usage: labels.sh [--dry-run] [--allow data:SERVICE]...
+usage: labels.sh [--dry-run] [--allow WHAT]...
 
 Labels the nodes of a Swarm with their places, their role and the spec's own labels.
 
   --dry-run              say what would change, change nothing
   --allow data:SERVICE   label the nodes, although this service may then start without its data
+  --allow swarm          label the nodes, although the Swarm is not that of swarm_id in the spec
 
 Every host name of the plan must be that of exactly one Ready node; otherwise all that are missing, not Ready or
 ambiguous are listed and nothing is changed. Nodes that come and go are found by their pool's `match`.
 Run again, it changes only what is not right: a second run changes nothing. It adds and corrects labels; it never
 removes one, so a label that the spec has dropped stays until `docker node update --label-rm KEY NODE`.
 A label that changes can move running tasks, where a constraint speaks of it. So the script stops before it moves
-or repeats a label that keeps a single task with its local data.
+or repeats a label that keeps a service with its local data.
 
 Exit code: 0 done, 1 refused or failed, 2 unknown arguments.
 END
 }
 
-say() { printf '%s\n' "$*"; }
-complain() { printf 'labels.sh: %s\n' "$*" >&2; }
+self=labels.sh
 swarm() { docker "$@"; }
+say() { printf '%s\n' "$*"; }
+complain() { printf '%s: %s\n' "$self" "$*" >&2; }
+die() {
+  complain "$@"
+  exit 1
+}
 
 if ((BASH_VERSINFO[0] * 100 + BASH_VERSINFO[1] < 404)); then
   complain "this is bash $BASH_VERSION, 4.4 or later is needed"
   exit 2
 fi
+
+# ---- One login for each host
+
+ssh_folder=''
+
+print_ssh_wrapper() {
+  cat <<'END'
+#!/bin/sh
+# Runs ssh over one connection for each host. With --close, it ends these connections and removes its folder.
+folder=${0%/*}
+ssh=$(PATH=${PATH#*"$folder":} && command -v ssh)
+
+if [ "${1-}" = --close ]; then
+  for socket in "$folder"/socket-*; do
+    if [ -S "$socket" ]; then "$ssh" -S "$socket" -O exit host 2>/dev/null; fi
+  done
+  exec rm -rf -- "$folder"
+fi
+
+is_openssh() { "$ssh" -V 2>&1 </dev/null | grep -q OpenSSH; }
+has_control_path() { "$ssh" -G "$@" 2>/dev/null </dev/null | grep -q '^controlpath '; }
+
+# The first value of an option wins, so the last line counts unless the user has said `ControlPath none`.
+is_sharing_allowed() {
+  printf '%s\n' 'Include ~/.ssh/config' 'Include /etc/ssh/ssh_config' 'ControlPath unset' >"$folder/config-$$"
+  is_openssh && ! has_control_path "$@" && has_control_path -F "$folder/config-$$" "$@"
+}
+
+# The Docker client always gives the same arguments, so their answer is kept.
+kept=''
+if [ -f "$folder/shared" ]; then read -r kept <"$folder/shared"; fi
+if [ "$*" = "$kept" ] || is_sharing_allowed "$@"; then
+  case $* in *dial-stdio) [ "$kept" ] || printf '%s\n' "$*" >"$folder/shared" ;; esac
+  set -- -o ControlMaster=auto -o ControlPath="$folder/socket-%C" -o ControlPersist=600 -o ServerAliveInterval=10 "$@"
+fi
+exec "$ssh" "$@"
+END
+}
+
+# A script that sets another trap on EXIT must call `close_connections` in it.
+share_connections() {
+  command -v ssh >/dev/null || return 0
+  # The path of a socket must be short, so TMPDIR is not used.
+  ssh_folder=$(mktemp -d /tmp/swarmplan.XXXXXX 2>/dev/null) || return 0
+  trap close_connections EXIT
+  print_ssh_wrapper >"$ssh_folder/ssh"
+  chmod +x "$ssh_folder/ssh"
+  if [[ -x $ssh_folder/ssh ]]; then PATH=$ssh_folder:$PATH; fi # /tmp may be mounted with noexec.
+}
+
+close_connections() {
+  if [[ $ssh_folder ]]; then sh "$ssh_folder/ssh" --close || true; fi
+}
+
+swarm_id=''
+
+# Sets `reached_manager` to the host name of the manager that answers, and `reached_id` to the ID of its Swarm.
+ask_for_swarm_id() {
+  local answer
+  answer=$(swarm info --format '{{with .Swarm.Cluster}}{{.ID}}{{end}}|{{.Name}}' 2>/dev/null) || answer='|'
+  answer=${answer##*$'\n'}
+  reached_id=${answer%%|*}
+  reached_manager=${answer#*|}
+  reached_manager=${reached_manager//[^[:print:]]/?}
+}
+
+# has_planned_id [WAY-OUT]: fails with a message if the spec names another Swarm. It follows `ask_for_swarm_id`.
+has_planned_id() {
+  if [[ -z $swarm_id || $reached_id == "$swarm_id" ]]; then return 0; fi
+  if [[ $reached_id ]]; then
+    complain "nothing was changed: $reached_manager is a manager of the Swarm $reached_id," \
+      "but the spec has swarm_id = \"$swarm_id\"."
+  else
+    complain "nothing was changed: docker info shows no Swarm, so it is not known to be $swarm_id of the spec."
+  fi
+  complain "Connect to the right Swarm, or correct swarm_id${1:+, or add $1}."
+  return 1
+}
+
+# is_planned_swarm [WAY-OUT]
+is_planned_swarm() {
+  [[ $swarm_id ]] || return 0
+  ask_for_swarm_id
+  has_planned_id "$@"
+}
+
+suggest_swarm_id() {
+  if [[ $reached_id && $reached_id != "$swarm_id" ]]; then
+    say "To keep the scripts from changing another Swarm, write swarm_id = \"$reached_id\" under [cluster]."
+  fi
+}
 
 # The nodes of the Swarm: Ready ones by host name, the others as text, their properties by node id.
 # shellcheck disable=SC2034  # not every script reads all of these
@@ -80,9 +177,11 @@ inspect() {
   done < <(swarm node inspect --format "$format" "$@")
 }
 
-# ---- The running services and their data. A value that is a list has one entry on each line.
+# ---- The running services. A value that is a list has one entry on each line.
 
-gap=$'\x1f' # stands between the fields of a line
+gap=$'\x1f'                     # stands between the fields of a line
+lookup_prefix=swarmplan-lookup- # deploy.sh looks up images through services with such a name
+old_lookups=()
 
 # rows TEMPLATE ARGUMENT...: runs docker with a template in which | ends a field and ; ends a line.
 rows() {
@@ -101,81 +200,92 @@ names_of() {
   printf %s "${list# or }"
 }
 
-is_of_system() {
-  [[ $1/ == @(/dev|/proc|/run|/sys|/var/log|/var/run)/* ]] ||
-    [[ $1 == @(/|*.sock|/etc/localtime|/etc/timezone|/var/lib/docker?(/volumes|/containers)) ]]
-}
+running_template='{{$name := .Spec.Name}}service|{{$name}}|{{.ID}}|{{with .Spec.Mode.Replicated}}{{.Replicas}}{{end}}|'
+running_template+='{{with .UpdateStatus}}{{.State}}{{end}} {{with .Spec.UpdateConfig}}{{.Order}}{{end}};'
+running_template+='labels|{{$name}}|{{index .Spec.Labels "com.docker.stack.namespace"}}|'
+running_template+='{{index .Spec.Labels "com.docker.stack.image"}}|{{index .Spec.Labels "swarmplan.data"}};'
+running_template+='mode|{{$name}}|{{with .Spec.Mode}}{{if .Global}}global{{else if .GlobalJob}}global-job'
+running_template+='{{else if .ReplicatedJob}}replicated-job{{else}}replicated{{end}}{{end}};'
+running_template+='{{range .Endpoint.Ports}}port|{{$name}}|{{.PublishedPort}}/{{.Protocol}}|{{.PublishMode}};{{end}}'
+running_template+='{{with .Spec.TaskTemplate.Placement}}{{range .Constraints}}constraint|{{$name}}|{{.}};{{end}}{{end}}'
+running_template+='{{with .Spec.TaskTemplate.ContainerSpec}}image|{{$name}}|{{.Image}};'
+running_template+='{{range .Env}}{{if eq (index (split . "=") 0) "PGDATA"}}pgdata|{{$name}}|{{.}};{{end}}{{end}}'
+running_template+='{{range .Mounts}}{{if not .ReadOnly}}'
+running_template+='{{.Type}}|{{$name}}|{{.Target}}|{{.Source}}|{{json .VolumeOptions}};{{end}}{{end}}{{end}}'
 
-# note_mount SERVICE TARGET SOURCE OPTIONS: adds a writable mount to `mounts_of`, and to `data_of` if it is local.
-note_mount() {
-  local source=$3 root
-  if [[ $4 =~ \"device\":\"([^\"]+) && ${BASH_REMATCH[1]} != *:*@* ]]; then source=${BASH_REMATCH[1]}; fi
-  [[ $source && $2/ != @(/run|/var/run|/var/log)/* && $stated != disposable ]] || return 0
-  ! is_of_system "$source" || return 0
-  source=${source%/}
-  if [[ $4 =~ \"Subpath\":\"([^\"]+) ]]; then source+=/${BASH_REMATCH[1]%/}; fi
-  mounts_of[$1]+=${2%/}$gap$source$'\n'
-
-  if [[ $4 =~ \"DriverConfig\":\{\"Name\":\"([^\"]+) && ${BASH_REMATCH[1]} != local ]]; then return 0; fi
-  if [[ $4 =~ \"type\":\"(nfs|cifs|smb|ceph|gluster|tmpfs) || $stated == all ]]; then return 0; fi
-  for root in "${shared_paths[@]}"; do [[ $source/ != "${root%/}"/* ]] || return 0; done
-  data_of[$1]+=${2%/}$gap$source$'\n'
-}
-
-# shellcheck disable=SC2034  # only deploy.sh reads image_of and update_of
+# `image_of` has an image as its stack file names it, and `exact_image_of` as it runs, often with a digest.
 read_running_services() {
-  declare -gA service_named=() stack_of=() services_in=() image_of=() constraints_of=()
-  declare -gA mounts_of=() data_of=() replicas_of=() update_of=()
-  local ids list kind name first second third stated='' template
-  ids=$(swarm service ls --quiet) || return 1
-  [[ $ids ]] || return 0
-  template='{{$name := .Spec.Name}}service|{{$name}}|{{.ID}}|{{with .Spec.Mode.Replicated}}{{.Replicas}}{{end}}|'
-  template+='{{with .UpdateStatus}}{{.State}}{{end}} {{with .Spec.UpdateConfig}}{{.Order}}{{end}};'
-  template+='labels|{{$name}}|{{index .Spec.Labels "com.docker.stack.namespace"}}|'
-  template+='{{index .Spec.Labels "com.docker.stack.image"}}|{{index .Spec.Labels "swarmplan.data"}};'
-  template+='{{with .Spec.TaskTemplate.Placement}}{{range .Constraints}}constraint|{{$name}}|{{.}};{{end}}{{end}}'
-  template+='{{with .Spec.TaskTemplate.ContainerSpec}}{{range .Mounts}}{{if not .ReadOnly}}'
-  template+='{{.Type}}|{{$name}}|{{.Target}}|{{.Source}}|{{json .VolumeOptions}};{{end}}{{end}}{{end}}'
-  # shellcheck disable=SC2086  # each id is a word
-  list=$(rows "$template" service inspect $ids) || return 1
+  declare -gA service_named=() stack_of=() services_in=() image_of=() exact_image_of=() constraints_of=()
+  declare -gA replicas_of=() update_of=() mode_of=() ports_of=() pgdata_of=() stated_reach=()
+  declare -gA mounts_of=() data_of=() reach_of=()
+  local list kind name first second third names=()
+  old_lookups=()
+  list=$(swarm service ls --format '{{.Name}}') || return 1
+  for name in $list; do
+    if [[ $name == "$lookup_prefix"* ]]; then old_lookups+=("$name"); else names+=("$name"); fi
+  done
+  ((${#names[@]})) || return 0
+  list=$(rows "$running_template" service inspect "${names[@]}") || return 1
   while IFS=$gap read -r kind name first second third; do
     case $kind in
       service) service_named[$first]=$name replicas_of[$name]=$second update_of[$name]=$third ;;
       labels)
-        stack_of[$name]=$first image_of[$name]=$second stated=$third
-        [[ -z $first ]] || services_in[$first]+=$name$'\n'
+        stack_of[$name]=$first image_of[$name]=$second stated_reach[$name]=${third,,}
+        if [[ $first ]]; then services_in[$first]+=$name$'\n'; fi
         ;;
+      mode) mode_of[$name]=$first ;;
+      port) ports_of[$name]+="$first $second"$'\n' ;;
       constraint) constraints_of[$name]+=$first$'\n' ;;
+      image) exact_image_of[$name]=$first ;;
+      pgdata) pgdata_of[$name]=${first#*=} ;;
       volume | bind) note_mount "$name" "$first" "$second" "$third" ;;
     esac
   done <<<"$list"
 }
 
-# Finds the nodes on which each service with local data runs, and the one on which it ran last.
-read_data_nodes() {
-  declare -gA runs_on=() ran_on=() errors_of=() platform=()
+# has_run STATE ERROR: the task has been started on its node.
+has_run() { [[ $1 == *' '@(Running|Shutdown|Failed|Complete|Orphaned)* || $2 == *'no longer meets'* ]]; }
+
+# read_tasks SERVICE...: sets `runs_on` to their nodes, and `ran_on` to those of ended tasks, the latest first.
+read_tasks() {
+  declare -gA runs_on=() ran_on=() errors_of=() has_pending_task=()
   local list task node state error name
-  ((${#data_of[@]})) || return 0
+  (($#)) || return 0
   list=$(rows '{{.Name}}|{{.Node}}|{{.DesiredState}} {{.CurrentState}}|{{.Error}}' \
-    service ps --no-resolve --no-trunc "${!data_of[@]}") || return 1
+    service ps --no-resolve --no-trunc "$@") || return 1
   while IFS=$gap read -r task node state error; do
-    [[ $node && ${host_name[$node]-} ]] || continue
+    [[ $task ]] || continue
     name=${service_named[${task%%.*}]}
+    if [[ $state == @(Running|Complete)' Pending'* ]]; then has_pending_task[$name]=yes; fi
+    [[ $node && ${host_name[$node]-} ]] || continue
     errors_of[$name]+=$error$'\n'
     if [[ $state == 'Running Running'* ]]; then
       runs_on[$name]+=$node$'\n'
-    elif [[ $state == *' '@(Running|Shutdown|Failed|Complete|Orphaned)* || $error == *'no longer meets'* ]]; then
-      : "${ran_on[$name]:=$node}"
+    elif has_run "$state" "$error" && ! has_line "${ran_on[$name]-}" "$node"; then
+      ran_on[$name]+=$node$'\n'
     fi
   done <<<"$list"
-  list=$(rows '{{.ID}}|{{.Description.Platform.OS}}/{{.Description.Platform.Architecture}}' \
-    node inspect "${!host_name[@]}") || return 1
-  while IFS=$gap read -r node name; do platform[$node]=$name; done <<<"$list"
+}
+
+# ---- The nodes that meet constraints
+
+declare -A platform=()
+
+# Few constraints need the platforms, so they are read on demand.
+read_platforms() {
+  local id both
+  ((${#platform[@]} == 0)) || return 0
+  while IFS=$gap read -r id both; do
+    platform[$id]=$both
+  done < <(rows '{{.ID}}|{{.Description.Platform.OS}}/{{.Description.Platform.Architecture}}' \
+    node inspect "${!host_name[@]}")
+  ((${#platform[@]} == ${#host_name[@]})) || die 'docker node inspect failed, so it is not known where tasks may run.'
 }
 
 # split_constraint TEXT: sets `key`, `sign` and `value`.
 split_constraint() {
-  [[ $1 =~ ^\ *([^\ =!]+)\ *(==|!=)\ *(.*[^\ ])\ *$ ]] || return 1
+  local constraint_form='^ *([^ =!]+) *(==|!=) *(.*[^ ]) *$'
+  [[ $1 =~ $constraint_form ]] || return 1
   key=${BASH_REMATCH[1]} sign=${BASH_REMATCH[2]} value=${BASH_REMATCH[3]}
 }
 
@@ -196,25 +306,171 @@ meets() {
   if [[ ${own,,} == "${value,,}" ]]; then [[ $sign == '==' ]]; else [[ $sign == '!=' ]]; fi
 }
 
+takes_tasks() { [[ ${availability[$1]} == active && ${ready_list[${host_name[$1]}]-} == *" $1"* ]]; }
+
 # find_nodes CONSTRAINTS: sets `fitting` to the nodes that meet them, and `usable` to those that take tasks now.
 find_nodes() {
   local id constraint key sign value left=${!host_name[*]}
+  if [[ ${1,,} == *node.platform.* ]]; then read_platforms; fi
   while IFS= read -r constraint; do
     split_constraint "$constraint" || continue
     fitting=''
-    for id in $left; do ! meets "$id" || fitting+=" $id"; done
+    for id in $left; do
+      if meets "$id"; then fitting+=" $id"; fi
+    done
     left=$fitting
   done <<<"$1"
   fitting='' usable=''
   for id in $left; do
     fitting+=$id$'\n'
-    [[ ${availability[$id]} != active || ${ready_list[${host_name[$id]}]-} != *" $id"* ]] || usable+=$id$'\n'
+    if takes_tasks "$id"; then usable+=$id$'\n'; fi
   done
 }
 
-# ---- Labels that pin a service to its data
+# ---- What the options and the paths of a mount say about its data
 
-declare -A accepted=() # the values of --allow
+shared_driver='(^|[^a-z])(nfs|cifs|smb|smbfs|ceph|cephfs|gluster|glusterfs|efs|juicefs|seaweedfs|moosefs|lizardfs|lustre|beegfs)($|[^a-z])|(^|[^a-z])(rbd|azurefile|filestore|netshare|sshfs|rclone|gcsfuse)($|[^a-z])|s3fs'
+zone_driver='(^|[^a-z])(ebs|gce|gcepd|cinder|dobs|azureud|azuredisk|hetzner|hcloud|linode|scaleway)($|[^a-z])'
+shared_type='(^|[^a-z])(nfs|cifs|smb|smbfs|ceph|cephfs|gluster|glusterfs|efs|juicefs|seaweedfs|moosefs|lizardfs|lustre|beegfs)($|[^a-z])'
+system_path='^(/proc|/sys|/boot|/lib/modules|/usr/share/zoneinfo|/usr/bin|/usr/local/bin|/usr/lib/modules|/etc/ssl/certs|/var/lib/docker/containers|/var/lib/containerd)(/|$)|^(/|/etc|/usr|/tmp|/var/tmp|/var/lib/docker|/var/lib/docker/volumes|/etc/localtime|/etc/timezone|/etc/hostname|/etc/hosts|/etc/machine-id|/etc/os-release|/etc/passwd|/etc/group)/?$|^(/dev|/run|/var/run|/var/log)(/|$)|[.]sock$'
+disk_path='^/dev/(.*[^a-z])?(sd|vd|xvd|nvme|disk|mapper|md|loop)|^(/var)?/run/(.*[^a-z])?(media|mnt|mount)'
+settings_file='[^/][.](conf|cnf|cfg|config|ini|toml|yml|yaml|xml|properties|env|hcl|template|tmpl|sh|py|js|lua|php|html|sql|vcl|rules|pem|crt|cer|key|pub|sock|socket|log)$'
+no_data_target='^/var/log(/|$)'
+
+# ---- Local data. The reach of a mount says which nodes have its data: local, zone, region, shared or no-data.
+
+declare -A accepted=()      # the values of --allow
+declare -A planned_reach=() # of the mounts that the plan has judged, by service, target and source
+
+# is_allowed KIND SERVICE: the user may leave out the name of the stack.
+is_allowed() {
+  local own_stack=${stack_of[$2]-${stack-}}
+  [[ ${accepted[$1:$2]-}${accepted[$1:${2#"$own_stack"_}]-} ]]
+}
+
+# json_value KEY: sets `value` from the `options` of a volume.
+json_value() {
+  local pair="\"$1\":\"([^\"]*)"
+  value=''
+  if [[ $options =~ $pair ]]; then value=${BASH_REMATCH[1]}; fi
+}
+
+# holds_no_data PATH TARGET: PATH is empty for a volume.
+holds_no_data() {
+  if [[ $2 =~ $no_data_target ]]; then return 0; fi
+  if [[ $1 =~ $system_path && ! $1 =~ $disk_path ]]; then return 0; fi
+  [[ $1 =~ $settings_file && $2 =~ $settings_file ]]
+}
+
+is_under_shared_path() {
+  local root
+  for root in "${shared_paths[@]}"; do
+    if [[ $1 && $1/ == "${root%/}"/* ]]; then return 0; fi
+  done
+  return 1
+}
+
+# find_reach SERVICE TARGET PATH DRIVER TYPE: sets `reach`. What no pattern knows is local.
+find_reach() {
+  local stated=${stated_reach[$1]-}
+  if holds_no_data "$3" "$2" || [[ $stated == disposable || $5 == tmpfs ]]; then
+    reach=no-data
+  elif [[ $stated == all ]]; then
+    reach=shared
+  elif [[ $stated == @(zone|region) ]]; then
+    reach=$stated
+  elif [[ $stated ]]; then
+    reach=local
+  elif [[ ${4,,} =~ $shared_driver || ${5,,} =~ $shared_type ]] || is_under_shared_path "$3"; then
+    reach=shared
+  elif [[ ${4,,} =~ $zone_driver ]]; then
+    reach=zone
+  else
+    reach=local
+  fi
+}
+
+# note_mount SERVICE TARGET SOURCE OPTIONS: adds a mount with data to `mounts_of`. Unless all nodes reach it, it is also
+# added to `data_of`, and `reach_of` has the narrowest reach of these.
+note_mount() {
+  local target=${2%/} source=$3 options=$4 path='' driver type reach value
+  [[ $source ]] || return 0
+  if [[ $source == /* ]]; then path=$source; fi
+  json_value Name && driver=$value
+  json_value type && type=$value
+  json_value device
+  if [[ $value && $value != *:*@* ]]; then source=$value; fi # The other form has a password.
+  json_value o
+  if [[ ,$value, == *,?(r)bind,* ]]; then path=$source; fi
+  json_value Subpath
+  source=${source%/}${value:+/${value%/}}
+
+  find_reach "$1" "$target" "$path" "$driver" "$type"
+  reach=${planned_reach[$1$gap$target$gap$source]-$reach}
+  [[ $reach != no-data ]] || return 0
+  mounts_of[$1]+=$target$gap$source$'\n'
+  [[ " shared ${whole_swarm[*]} " != *" $reach "* ]] || return 0
+  data_of[$1]+=$target$gap$source$'\n'
+  if [[ ${reach_of[$1]-region} == region || $reach == local ]]; then reach_of[$1]=$reach; fi
+}
+
+# find_place SERVICE NODE: sets `place` to a name that is the same for all nodes that reach the data on this one.
+find_place() {
+  place=$2
+  if [[ ${reach_of[$1]-local} != local ]]; then place=${node_label[$2/${reach_of[$1]}]:-$2}; fi
+}
+
+# judge_placement SERVICE CONSTRAINTS: says what becomes of the data of a running service under these constraints.
+#   homes        the nodes on which it runs, or else the one on which it ran last
+#   left_behind  those of them whose data it could no longer reach
+#   empty        the nodes that meet the constraints and lack its data
+#   empty_now    those of them that take tasks now
+judge_placement() {
+  local id place last=${ran_on[$1]-}
+  local -A has_data=() is_reached=()
+  homes=${runs_on[$1]-${last%%$'\n'*}}
+  left_behind='' empty='' empty_now=''
+  find_nodes "$2"
+  for id in $homes; do
+    find_place "$1" "$id"
+    has_data[$place]=yes
+  done
+  for id in $fitting; do
+    find_place "$1" "$id"
+    is_reached[$place]=yes
+    [[ -z ${has_data[$place]-} ]] || continue
+    empty+=$id$'\n'
+    if takes_tasks "$id"; then empty_now+=$id$'\n'; fi
+  done
+  for id in $homes; do
+    find_place "$1" "$id"
+    [[ ${is_reached[$place]-} ]] || left_behind+=$id$'\n'
+  done
+}
+
+# find_earlier_homes SERVICE: after `judge_placement`, sets `earlier` to the other nodes that its single task had.
+find_earlier_homes() {
+  local id place home_place
+  earlier=''
+  [[ $homes && ${replicas_of[$1]} == 1 ]] || return 0
+  find_place "$1" "${homes%%$'\n'*}"
+  home_place=$place
+  for id in ${ran_on[$1]-}; do
+    find_place "$1" "$id"
+    [[ $place == "$home_place" ]] || earlier+=$id$'\n'
+  done
+}
+
+# data_sentence SERVICE: prints where its data is. Only the owner knows which of two copies counts.
+data_sentence() {
+  if [[ $earlier ]]; then
+    say "$1 has run on $(names_of "$earlier") and then on $(names_of "$homes"), so each of them may have data."
+  else
+    say "$1 has its data on $(names_of "$homes")."
+  fi
+}
+
+# ---- Labels that pin a service to its data
 
 # Sets `coming` to the new labels of each node, and `touched` to the keys of those that change a value or repeat one.
 find_touched_labels() {
@@ -233,27 +489,32 @@ find_touched_labels() {
   done
 }
 
+# is_pinned_by_label SERVICE: it follows `judge_placement`. To be on the only worker is not a pin.
+is_pinned_by_label() {
+  local pins=${constraints_of[$1]-}
+  [[ ${replicas_of[$1]} == 1 && -z $empty_now && ${pins//node.labels.role/} == *node.labels.* ]]
+}
+
 # Prints a line for each service that is in danger. It runs in a subshell, because it gives the nodes their new labels.
 endangered_pins() (
-  declare -A before=() pinned=()
-  for name in "${!runs_on[@]}"; do
-    [[ ${replicas_of[$name]} == 1 && -z ${accepted[data:$name]-}${accepted[data:${name#"${stack_of[$name]}"_}]-} ]] ||
-      continue
-    find_nodes "${constraints_of[$name]-}"
-    before[$name]=$fitting
-    # To be on the only worker is not a pin.
-    pins=${constraints_of[$name]-}
-    [[ ${usable/"${runs_on[$name]}"/} || ${pins//node.labels.role/} != *node.labels.* ]] || pinned[$name]=yes
+  declare -A fitted=() was_pinned=()
+  for name in "${!data_of[@]}"; do
+    if is_allowed data "$name"; then continue; fi
+    judge_placement "$name" "${constraints_of[$name]-}"
+    if [[ $homes && -z $left_behind ]]; then fitted[$name]=$fitting; fi
+    if is_pinned_by_label "$name"; then was_pinned[$name]=yes; fi
   done
   for label in "${!coming[@]}"; do node_label["$label"]=${coming[$label]}; done
-  for name in "${!before[@]}"; do
-    home=${runs_on[$name]%%$'\n'*} gained=''
-    find_nodes "${constraints_of[$name]-}"
-    for id in $fitting; do has_line "${before[$name]}" "$id" || gained+=" $id"; done
-    if ! has_line "$fitting" "$home"; then
-      say "$name has its data on $(names_of "$home"), and the new labels would make Swarm take it off that node."
-    elif [[ $gained && ${pinned[$name]-} ]]; then
-      say "$name has its data on $(names_of "$home"). With the new labels it may start empty on $(names_of "$gained")."
+  for name in "${!fitted[@]}"; do
+    judge_placement "$name" "${constraints_of[$name]-}"
+    gained=''
+    for id in $empty; do
+      has_line "${fitted[$name]}" "$id" || gained+=" $id"
+    done
+    if [[ $left_behind ]]; then
+      say "$name has its data on $(names_of "$left_behind"), and the new labels would make Swarm take it off that node."
+    elif [[ $gained && ${was_pinned[$name]-} ]]; then
+      say "$name has its data on $(names_of "$homes"). With the new labels it may start empty on $(names_of "$gained")."
     else
       continue
     fi
@@ -261,12 +522,14 @@ endangered_pins() (
   done
 )
 
+read_local_data() { read_running_services && read_tasks "${!data_of[@]}"; }
+
 guard_pins() {
   local -A touched=() coming=()
   local key value dangers
   find_touched_labels
   ((${#coming[@]})) || return 0
-  if ! { read_running_services && read_data_nodes; } 2>/dev/null; then
+  if ! read_local_data 2>/dev/null; then
     ((${#touched[@]})) || return 0
     # A socket proxy may allow only the calls for nodes, which are enough for the labels of places.
     complain 'docker service ls, inspect or ps failed,' \
@@ -480,6 +743,7 @@ label_all() {
 # The plan: each set of labels, followed by the nodes and pools that have it.
 plan() {
   shared_paths=()
+  whole_swarm=()
   labelled group=eu region=eu.fra role=manager zone=eu.fra.a
   nodes fra-1
   labelled group=eu region=eu.fra role=loadbalancer zone=eu.fra.a
@@ -546,7 +810,7 @@ main() {
     if [[ $1 == --allow=* ]]; then set -- --allow "${1#*=}" "${@:2}"; fi
     case $1 in
       --allow)
-        [[ ${2-} == data:?* ]] || { complain '--allow takes data:SERVICE' && exit 2; }
+        [[ ${2-} == @(data:?*|swarm) ]] || { complain '--allow takes data:SERVICE or swarm' && exit 2; }
         accepted["$2"]=yes && shift
         ;;
       --dry-run) dry_run=yes ;;
@@ -556,6 +820,8 @@ main() {
     shift
   done
   plan
+  share_connections
+  [[ ${accepted[swarm]-} ]] || is_planned_swarm '--allow swarm' || exit 1
   label_all || exit 1
 }
 

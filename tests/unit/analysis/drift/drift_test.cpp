@@ -33,7 +33,7 @@ workers = { min = 1, match = "10.9.0.0/16" }
 image = "nginx:1.27"
 replicas = 4
 [services.db]
-image = "postgres:17"
+image = "example/query-router:17"
 replicas = 1
 where = "node.labels.disk == ssd"
 )";

@@ -80,6 +80,13 @@ Asked written_back() {
   return asked;
 }
 
+/// The service has a local volume, so its update is left to the operator.
+std::string left_to_operator(const std::string& options) {
+  return "it has local data, and an update may start it without that data. Run deploy.sh of the plan, which checks "
+         "this first. Without that check: docker service update " +
+         options + " shop_api";
+}
+
 Json& service_in(Json& dump) { return dump.back()["Spec"]; }
 Json& container_in(Json& dump) { return service_in(dump)["TaskTemplate"]["ContainerSpec"]; }
 
@@ -167,7 +174,7 @@ TEST_CASE("each setting that differs is found alone, with the options that mend 
     CAPTURE(found.dump());
     REQUIRE(found.size() == 1);
     CHECK(found[0]["what"] == change.what);
-    CHECK(found[0]["mend"] == std::string("docker service update ") + change.mend + " shop_api");
+    CHECK(found[0]["mend"] == left_to_operator(change.mend));
   }
 }
 
@@ -208,7 +215,7 @@ TEST_CASE("where a compose file says nothing of updates, Swarm's defaults and th
                {{"Parallelism", 1}, {"FailureAction", "pause"}, {"Monitor", 30000000000}}) == Json::array());
   const Json found = policy({{"Parallelism", 5}}, none);
   REQUIRE(found.size() == 1);
-  CHECK(found[0]["mend"] == "docker service update --update-parallelism 1 shop_api");
+  CHECK(found[0]["mend"] == left_to_operator("--update-parallelism 1"));
 }
 
 TEST_CASE("a stack whose services have more than the spec says is not deployed from the spec") {
@@ -253,8 +260,8 @@ ports = ["8080:80", { target = 53, published = 53, protocol = "udp", mode = "hos
   const Json found = differences(asked, dump);
   CAPTURE(found.dump());
   REQUIRE(found.size() == 2);
-  CHECK(found[0]["mend"] == "docker service update --env-add PRICE=7 shop_api");
-  CHECK(found[1]["mend"] == "docker service update --limit-cpu 1 shop_api");
+  CHECK(found[0]["mend"] == left_to_operator("--env-add PRICE=7"));
+  CHECK(found[1]["mend"] == left_to_operator("--limit-cpu 1"));
   asked.spec.erase(asked.spec.find("ports ="));
   const Json without = differences(asked, dump);
   REQUIRE(without.size() == 1);
