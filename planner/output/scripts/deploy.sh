@@ -249,7 +249,11 @@ main() {
   [[ $only == --wait ]] || deploy_all
   wait_for_all
   remark_on_images
-  last_line 'Every service runs what was deployed.'
+  if ((${#is_left_down[@]})); then
+    last_line 'Every service that has its nodes runs what was deployed.'
+  else
+    last_line 'Every service runs what was deployed.'
+  fi
 }
 
 main "$@"

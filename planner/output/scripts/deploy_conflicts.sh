@@ -156,7 +156,7 @@ check_room() {
     takes_tasks "$id" || idle+=" $id"
   done
   if [[ $idle ]]; then
-    cause="$1 needs $(names_of "$idle"), which is down, drained or paused."
+    cause="$1 needs the node $(names_of "$idle"), which is down, drained or paused."
     cause+=' After a deploy, it would not return with that node.'
     fix='Deploy when the node is Ready and Active'
   elif [[ $fitting ]]; then

@@ -78,10 +78,27 @@ check_unknown_home() {
     'Keep its constraints, with their labels on that node alone.'
 }
 
+# reorders_mounts SERVICE: `docker service update` sorts the mounts, so the next deploy replaces the tasks to undo that.
+reorders_mounts() {
+  local target rest=$'\n'${targets_of[$1]-}
+  while IFS=$gap read -r _ target _; do
+    [[ $target ]] || continue
+    has_line "${targets_of[$1]-}" "$target" || continue
+    if [[ $rest == *$'\n'"$target"$'\n'* ]]; then
+      rest=$'\n'${rest#*$'\n'"$target"$'\n'}
+    elif ((${#files[@]} > 1)) && printf %s "${targets_of[$1]}" | LC_ALL=C sort -C; then
+      return 1 # Docker may sort them by their targets when it merges files.
+    else
+      return 0
+    fi
+  done <<<"${new_mounts[$1]}"
+  return 1
+}
+
 # may_get_new_task RUNNING SERVICE: only Docker knows all that replaces a task, so a store is never assumed to stay.
 may_get_new_task() {
   if [[ $1 != "$2" ]] || has_trait "$2" store || has_trait "$2" pinned; then return 0; fi
-  if changes_mode "$2" || changes_image "$2"; then return 0; fi
+  if changes_mode "$2" || changes_image "$2" || reorders_mounts "$2"; then return 0; fi
   ! keeps_constraints "$1" "$2"
 }
 
@@ -174,6 +191,8 @@ check_postgres() {
   if [[ $old_major && $major && $major != "$old_major" ]] && has_trait "$2" postgres; then
     risk "$2" "$1 has the data of PostgreSQL $old_major, which PostgreSQL $major cannot open." \
       "Keep the image ${image_of[$1]} until you have moved the data with pg_dump or pg_upgrade."
+  elif [[ $old_major && -z $major ]] && has_trait "$2" postgres && changes_image "$2"; then
+    complain "note: $1 has the data of PostgreSQL $old_major, and the tag of ${new_image[$2]} does not show its version."
   fi
   [[ ${written_pgdata[$2]+given} ]] || return 0
   expand "${written_pgdata[$2]}" || return 0
@@ -210,7 +229,7 @@ has_local_mount() {
 # check_successor RUNNING SERVICE: a service that leaves the plan may go on as a new one, also in another stack. That
 # has its volume, or else its image and the target of its local data.
 check_successor() {
-  local target source
+  local target source common=''
   while IFS=$gap read -r target source; do
     [[ $source ]] || continue
     if ! has_data_mount "$2" "$target" "$source"; then
@@ -221,8 +240,9 @@ check_successor() {
     fi
     check_postgres "$1" "$2"
     if [[ ${data_of[$1]-} ]] && has_local_mount "$2"; then check_nodes "$1" "$2"; fi
-    check_second_writer "$1" "$2" "$source"
+    common=${common:-$source}
   done <<<"${mounts_of[$1]}"
+  if [[ $common ]]; then check_second_writer "$1" "$2" "$common"; fi
 }
 
 # is_like STACK: most services of the smaller stack are in both, and one has the same volume or folder.
@@ -297,6 +317,9 @@ check_data() {
       risk "$running" "$running has local data, and its stack file has changed since the plan." \
         'Run swarmplan plan again.'
     elif [[ ${traits[$running]-} ]]; then
+      if reorders_mounts "$running"; then
+        complain "note: a deploy restarts $running to change the order of its mounts, which docker service update sorts."
+      fi
       check_postgres "$running" "$running"
       [[ ${data_of[$running]-} ]] || continue
       check_mounts "$running" "$running"
@@ -328,6 +351,7 @@ data_stayed() {
     complain "$service now runs on $(names_of "${node_of[$service]}")," \
       "without the data that it had on $(names_of "$home"). This moves it back:"
     say "    docker service update --constraint-add node.id==$home $service" >&2
+    say "    Then pin it to $(names_of "$home") in its file too, and plan again." >&2
     if is_allowed unpinned "$service"; then
       remark "$service has moved away from its data on $(names_of "$home")"
     else

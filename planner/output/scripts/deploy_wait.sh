@@ -1,7 +1,7 @@
 ## This part of deploy.sh waits until a stack runs what was deployed. tests/engines/swarm/deploy_on_engines shows the
 ## behaviour of Swarm on which it relies.
 # shellcheck shell=bash
-# shellcheck disable=SC2016,SC2034,SC2154  # the other parts of the script share its variables
+# shellcheck disable=SC2004,SC2016,SC2034,SC2154  # the other parts of the script share its variables
 ## [functions]
 
 # ---- Waiting

@@ -36,7 +36,7 @@ running_template+='{{range .Endpoint.Ports}}port|{{$name}}|{{.PublishedPort}}/{{
 running_template+='{{with .Spec.TaskTemplate.Placement}}{{range .Constraints}}constraint|{{$name}}|{{.}};{{end}}{{end}}'
 running_template+='{{with .Spec.TaskTemplate.ContainerSpec}}image|{{$name}}|{{.Image}};'
 running_template+='{{range .Env}}{{if eq (index (split . "=") 0) "PGDATA"}}pgdata|{{$name}}|{{.}};{{end}}{{end}}'
-running_template+='{{range .Mounts}}{{if not .ReadOnly}}'
+running_template+='{{range .Mounts}}target|{{$name}}|{{.Target}};{{if not .ReadOnly}}'
 running_template+='{{.Type}}|{{$name}}|{{.Target}}|{{.Source}}|{{json .VolumeOptions}};{{end}}{{end}}{{end}}'
 
 # `image_of` has an image as its stack file names it, and `exact_image_of` as it runs, often with a digest.
@@ -44,7 +44,7 @@ running_template+='{{.Type}}|{{$name}}|{{.Target}}|{{.Source}}|{{json .VolumeOpt
 read_running_services() {
   declare -gA service_named=() stack_of=() services_in=() image_of=() exact_image_of=() constraints_of=()
   declare -gA replicas_of=() update_of=() mode_of=() ports_of=() pgdata_of=() stated_reach=()
-  declare -gA mounts_of=() data_of=() reach_of=()
+  declare -gA targets_of=() mounts_of=() data_of=() reach_of=()
   local list kind name first second third names=()
   old_lookups=()
   list=$(swarm service ls --format '{{.Name}}') || return 1
@@ -65,6 +65,7 @@ read_running_services() {
       constraint) constraints_of[$name]+=$first$'\n' ;;
       image) exact_image_of[$name]=$first ;;
       pgdata) pgdata_of[$name]=${first#*=} ;;
+      target) targets_of[$name]+=${first%/}$'\n' ;;
       volume | bind) note_mount "$name" "$first" "$second" "$third" ;;
     esac
   done <<<"$list"

@@ -84,6 +84,18 @@ class WithSwarm(InProject):
 
 
 class LocalData(WithSwarm):
+    def test_mounts_in_another_order_replace_the_task(self):
+        self.plan(shop={"files": service(image="app:1", volumes=[f"data:{FOLDER}", "/etc/localtime:/time:ro"])})
+        self.services = {"shop_files": running(image="app:1", target=[[FOLDER], ["/time"]])}
+        self.assertNotIn("order of its mounts", self.passes())
+        self.services["shop_files"]["target"].reverse()
+        self.refuses("(?s)order of its mounts.*--allow unpinned:shop_files")
+
+    def test_a_tag_without_a_version_is_named(self):
+        self.plan(shop={"db": service("node.hostname == n1", image="postgres")})
+        self.services = {"shop_db": running("node.hostname == n1")}
+        self.assertIn("does not show its version", self.passes())
+
     def test_the_scripts_and_the_report_agree_on_each_volume(self):
         self.nodes["n1"]["labels"].append("db=true")
         for volume, reach in VOLUMES:

@@ -23,7 +23,8 @@ class AtDeploy(InProject):
         for password in "P@planted3?", "P@planted4,x y", "k;planted5:12;b":
             self.project(AT_DEPLOY, f"DB_PASSWORD='{password}'\n", env_file="web.env",
                          environment={"DATABASE_URL": "postgresql://app:${DB_PASSWORD}@db:5432/app"})
-            self.assertIn("db, which these files name", swarmplan("plan", "--force") + " ".join(read("plan/report.txt").split()))
+            said = swarmplan("plan", "--force") + " ".join(read("plan/report.txt").split())
+            self.assertIn("db, which these files name", said)
             self.assertEqual([name for name, text in plan_files().items() if "planted" in text], [])
 
     def test_a_line_that_is_added_later_needs_no_plan_and_its_file_is_missed(self):

@@ -33,7 +33,7 @@ class InLab(unittest.TestCase):
         self.addCleanup(lab.docker, "stack", "rm", self.stack, check=False)
 
     def plan(self, spec="", networks=None, **services):
-        content = {"version": "3.8", "services": services, "networks": networks or {}}
+        content = {"version": "3.8", "services": services, "networks": networks or {}, "volumes": {"data": {}}}
         pathlib.Path("stack.yml").write_text(yaml.safe_dump(content))
         pathlib.Path("cluster.toml").write_text(f'stacks.{self.stack}.files = "stack.yml"\n{spec}\n{LAYOUT}')
         self.expect(0, PROGRAM, "plan")
@@ -109,6 +109,22 @@ class Images(InLab):
 
 
 class Refusals(InLab):
+    def test_mounts_that_an_update_has_sorted(self):
+        name, mounts = f"{self.stack}_web", ["data:/data", "/etc/passwd:/users:ro"]
+        self.plan(web=service(volumes=mounts))
+        self.deploy(0)
+        self.assertNotIn("order of its mounts", self.deploy(0))
+        lab.docker("service", "update", "--quiet", "--label-add", "by=hand", name)
+        self.deploy(0, "--wait")
+        before = self.tasks()
+        self.deploy(1, says="(?s)order of its mounts.*--allow unpinned")
+        self.assertEqual(self.tasks(), before)
+        pin = {"placement": {"constraints": [f"node.hostname == {before[0][0]}"]}}
+        self.plan(web=service(volumes=mounts, deploy=pin))
+        self.deploy(0, says="a deploy restarts")
+        self.assertNotEqual(self.tasks(), before)
+        self.assertNotIn("order of its mounts", self.deploy(0))
+
     def test_mode(self):
         self.plan(web=service())
         self.deploy(0)
