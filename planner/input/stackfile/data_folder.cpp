@@ -270,8 +270,7 @@ int postgres_major(std::string_view tag) {
 
 bool needs_same_postgres_major(const model::Service& service) {
   const bool upgrades_itself = service.image->find("upgrade") != std::string::npos;
-  return catalogue::database_served(service) == "PostgreSQL" && !upgrades_itself &&
-         (!catalogue::release_tag(service).empty() || service.image.has_variable());
+  return catalogue::database_served(service) == "PostgreSQL" && !upgrades_itself;
 }
 
 int postgres_major_of(const model::Service& service) {

@@ -43,7 +43,7 @@ bool is_folder_of_store(std::string_view path);
 /// the tag does not show one.
 int postgres_major(std::string_view tag);
 
-/// Returns true if the service runs PostgreSQL, and can open only the files of the major version in its tag.
+/// Returns true if the service runs PostgreSQL, and can open only the files of its own major version.
 bool needs_same_postgres_major(const model::Service& service);
 
 /// Returns the only major version of PostgreSQL whose files the service can open, or 0 if none is known.

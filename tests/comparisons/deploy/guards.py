@@ -205,7 +205,7 @@ class OtherRefusals(WithSwarm):
         self.passes()
         self.nodes["n1"] = {"state": "Down", "labels": []}
         self.services["shop_db"]["tasks"] = [["", "Running Pending 1 minute ago"], ["n1", "Shutdown Running 1 day ago"]]
-        self.refuses("shop_db needs n1")
+        self.refuses("shop_db needs the node n1")
         self.assertIn("docker service update --force --detach shop_db", self.passes("--allow", "down:db"))
 
     def test_ports(self):

@@ -109,6 +109,7 @@ share_connections() {
   if [[ -x $ssh_folder/ssh ]]; then PATH=$ssh_folder:$PATH; fi # /tmp may be mounted with noexec.
 }
 
+# shellcheck disable=SC2317  # a trap calls it
 close_connections() {
   if [[ $ssh_folder ]]; then sh "$ssh_folder/ssh" --close || true; fi
 }
@@ -604,7 +605,7 @@ has_planned_id() {
   return 1
 }
 
-# is_planned_swarm [WAY-OUT]
+# is_planned_swarm WAY-OUT: it is empty if no option skips the check.
 is_planned_swarm() {
   [[ $swarm_id ]] || return 0
   ask_for_swarm_id
@@ -692,14 +693,15 @@ running_template+='{{range .Endpoint.Ports}}port|{{$name}}|{{.PublishedPort}}/{{
 running_template+='{{with .Spec.TaskTemplate.Placement}}{{range .Constraints}}constraint|{{$name}}|{{.}};{{end}}{{end}}'
 running_template+='{{with .Spec.TaskTemplate.ContainerSpec}}image|{{$name}}|{{.Image}};'
 running_template+='{{range .Env}}{{if eq (index (split . "=") 0) "PGDATA"}}pgdata|{{$name}}|{{.}};{{end}}{{end}}'
-running_template+='{{range .Mounts}}{{if not .ReadOnly}}'
+running_template+='{{range .Mounts}}target|{{$name}}|{{.Target}};{{if not .ReadOnly}}'
 running_template+='{{.Type}}|{{$name}}|{{.Target}}|{{.Source}}|{{json .VolumeOptions}};{{end}}{{end}}{{end}}'
 
 # `image_of` has an image as its stack file names it, and `exact_image_of` as it runs, often with a digest.
+# shellcheck disable=SC2034  # not every script uses all of them
 read_running_services() {
   declare -gA service_named=() stack_of=() services_in=() image_of=() exact_image_of=() constraints_of=()
   declare -gA replicas_of=() update_of=() mode_of=() ports_of=() pgdata_of=() stated_reach=()
-  declare -gA mounts_of=() data_of=() reach_of=()
+  declare -gA targets_of=() mounts_of=() data_of=() reach_of=()
   local list kind name first second third names=()
   old_lookups=()
   list=$(swarm service ls --format '{{.Name}}') || return 1
@@ -720,6 +722,7 @@ read_running_services() {
       constraint) constraints_of[$name]+=$first$'\n' ;;
       image) exact_image_of[$name]=$first ;;
       pgdata) pgdata_of[$name]=${first#*=} ;;
+      target) targets_of[$name]+=${first%/}$'\n' ;;
       volume | bind) note_mount "$name" "$first" "$second" "$third" ;;
     esac
   done <<<"$list"
@@ -729,6 +732,7 @@ read_running_services() {
 has_run() { [[ $1 == *' '@(Running|Shutdown|Failed|Complete|Orphaned)* || $2 == *'no longer meets'* ]]; }
 
 # read_tasks SERVICE...: sets `runs_on` to their nodes, and `ran_on` to those of ended tasks, the latest first.
+# shellcheck disable=SC2034  # not every script uses all of them
 read_tasks() {
   declare -gA runs_on=() ran_on=() errors_of=() has_pending_task=()
   local list task node state error name
@@ -1486,7 +1490,7 @@ check_machines() {
   explain_failed_logins "${unreachable[*]}"
   if [[ $control ]]; then
     read_swarm || die "docker node ls failed on $control: the Swarm has no leader; bring its managers back first"
-    is_planned_swarm || exit 1
+    is_planned_swarm '' || exit 1
     compare_network
   fi
   for name in "${machines[@]}"; do judge "$name"; done

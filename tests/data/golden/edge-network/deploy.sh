@@ -151,6 +151,7 @@ share_connections() {
   if [[ -x $ssh_folder/ssh ]]; then PATH=$ssh_folder:$PATH; fi # /tmp may be mounted with noexec.
 }
 
+# shellcheck disable=SC2317  # a trap calls it
 close_connections() {
   if [[ $ssh_folder ]]; then sh "$ssh_folder/ssh" --close || true; fi
 }
@@ -180,7 +181,7 @@ has_planned_id() {
   return 1
 }
 
-# is_planned_swarm [WAY-OUT]
+# is_planned_swarm WAY-OUT: it is empty if no option skips the check.
 is_planned_swarm() {
   [[ $swarm_id ]] || return 0
   ask_for_swarm_id
@@ -1044,14 +1045,15 @@ running_template+='{{range .Endpoint.Ports}}port|{{$name}}|{{.PublishedPort}}/{{
 running_template+='{{with .Spec.TaskTemplate.Placement}}{{range .Constraints}}constraint|{{$name}}|{{.}};{{end}}{{end}}'
 running_template+='{{with .Spec.TaskTemplate.ContainerSpec}}image|{{$name}}|{{.Image}};'
 running_template+='{{range .Env}}{{if eq (index (split . "=") 0) "PGDATA"}}pgdata|{{$name}}|{{.}};{{end}}{{end}}'
-running_template+='{{range .Mounts}}{{if not .ReadOnly}}'
+running_template+='{{range .Mounts}}target|{{$name}}|{{.Target}};{{if not .ReadOnly}}'
 running_template+='{{.Type}}|{{$name}}|{{.Target}}|{{.Source}}|{{json .VolumeOptions}};{{end}}{{end}}{{end}}'
 
 # `image_of` has an image as its stack file names it, and `exact_image_of` as it runs, often with a digest.
+# shellcheck disable=SC2034  # not every script uses all of them
 read_running_services() {
   declare -gA service_named=() stack_of=() services_in=() image_of=() exact_image_of=() constraints_of=()
   declare -gA replicas_of=() update_of=() mode_of=() ports_of=() pgdata_of=() stated_reach=()
-  declare -gA mounts_of=() data_of=() reach_of=()
+  declare -gA targets_of=() mounts_of=() data_of=() reach_of=()
   local list kind name first second third names=()
   old_lookups=()
   list=$(swarm service ls --format '{{.Name}}') || return 1
@@ -1072,6 +1074,7 @@ read_running_services() {
       constraint) constraints_of[$name]+=$first$'\n' ;;
       image) exact_image_of[$name]=$first ;;
       pgdata) pgdata_of[$name]=${first#*=} ;;
+      target) targets_of[$name]+=${first%/}$'\n' ;;
       volume | bind) note_mount "$name" "$first" "$second" "$third" ;;
     esac
   done <<<"$list"
@@ -1081,6 +1084,7 @@ read_running_services() {
 has_run() { [[ $1 == *' '@(Running|Shutdown|Failed|Complete|Orphaned)* || $2 == *'no longer meets'* ]]; }
 
 # read_tasks SERVICE...: sets `runs_on` to their nodes, and `ran_on` to those of ended tasks, the latest first.
+# shellcheck disable=SC2034  # not every script uses all of them
 read_tasks() {
   declare -gA runs_on=() ran_on=() errors_of=() has_pending_task=()
   local list task node state error name
@@ -1931,7 +1935,7 @@ check_room() {
     takes_tasks "$id" || idle+=" $id"
   done
   if [[ $idle ]]; then
-    cause="$1 needs $(names_of "$idle"), which is down, drained or paused."
+    cause="$1 needs the node $(names_of "$idle"), which is down, drained or paused."
     cause+=' After a deploy, it would not return with that node.'
     fix='Deploy when the node is Ready and Active'
   elif [[ $fitting ]]; then
@@ -2020,10 +2024,27 @@ check_unknown_home() {
     'Keep its constraints, with their labels on that node alone.'
 }
 
+# reorders_mounts SERVICE: `docker service update` sorts the mounts, so the next deploy replaces the tasks to undo that.
+reorders_mounts() {
+  local target rest=$'\n'${targets_of[$1]-}
+  while IFS=$gap read -r _ target _; do
+    [[ $target ]] || continue
+    has_line "${targets_of[$1]-}" "$target" || continue
+    if [[ $rest == *$'\n'"$target"$'\n'* ]]; then
+      rest=$'\n'${rest#*$'\n'"$target"$'\n'}
+    elif ((${#files[@]} > 1)) && printf %s "${targets_of[$1]}" | LC_ALL=C sort -C; then
+      return 1 # Docker may sort them by their targets when it merges files.
+    else
+      return 0
+    fi
+  done <<<"${new_mounts[$1]}"
+  return 1
+}
+
 # may_get_new_task RUNNING SERVICE: only Docker knows all that replaces a task, so a store is never assumed to stay.
 may_get_new_task() {
   if [[ $1 != "$2" ]] || has_trait "$2" store || has_trait "$2" pinned; then return 0; fi
-  if changes_mode "$2" || changes_image "$2"; then return 0; fi
+  if changes_mode "$2" || changes_image "$2" || reorders_mounts "$2"; then return 0; fi
   ! keeps_constraints "$1" "$2"
 }
 
@@ -2116,6 +2137,8 @@ check_postgres() {
   if [[ $old_major && $major && $major != "$old_major" ]] && has_trait "$2" postgres; then
     risk "$2" "$1 has the data of PostgreSQL $old_major, which PostgreSQL $major cannot open." \
       "Keep the image ${image_of[$1]} until you have moved the data with pg_dump or pg_upgrade."
+  elif [[ $old_major && -z $major ]] && has_trait "$2" postgres && changes_image "$2"; then
+    complain "note: $1 has the data of PostgreSQL $old_major, and the tag of ${new_image[$2]} does not show its version."
   fi
   [[ ${written_pgdata[$2]+given} ]] || return 0
   expand "${written_pgdata[$2]}" || return 0
@@ -2152,7 +2175,7 @@ has_local_mount() {
 # check_successor RUNNING SERVICE: a service that leaves the plan may go on as a new one, also in another stack. That
 # has its volume, or else its image and the target of its local data.
 check_successor() {
-  local target source
+  local target source common=''
   while IFS=$gap read -r target source; do
     [[ $source ]] || continue
     if ! has_data_mount "$2" "$target" "$source"; then
@@ -2163,8 +2186,9 @@ check_successor() {
     fi
     check_postgres "$1" "$2"
     if [[ ${data_of[$1]-} ]] && has_local_mount "$2"; then check_nodes "$1" "$2"; fi
-    check_second_writer "$1" "$2" "$source"
+    common=${common:-$source}
   done <<<"${mounts_of[$1]}"
+  if [[ $common ]]; then check_second_writer "$1" "$2" "$common"; fi
 }
 
 # is_like STACK: most services of the smaller stack are in both, and one has the same volume or folder.
@@ -2239,6 +2263,9 @@ check_data() {
       risk "$running" "$running has local data, and its stack file has changed since the plan." \
         'Run swarmplan plan again.'
     elif [[ ${traits[$running]-} ]]; then
+      if reorders_mounts "$running"; then
+        complain "note: a deploy restarts $running to change the order of its mounts, which docker service update sorts."
+      fi
       check_postgres "$running" "$running"
       [[ ${data_of[$running]-} ]] || continue
       check_mounts "$running" "$running"
@@ -2270,6 +2297,7 @@ data_stayed() {
     complain "$service now runs on $(names_of "${node_of[$service]}")," \
       "without the data that it had on $(names_of "$home"). This moves it back:"
     say "    docker service update --constraint-add node.id==$home $service" >&2
+    say "    Then pin it to $(names_of "$home") in its file too, and plan again." >&2
     if is_allowed unpinned "$service"; then
       remark "$service has moved away from its data on $(names_of "$home")"
     else
@@ -2864,7 +2892,11 @@ main() {
   [[ $only == --wait ]] || deploy_all
   wait_for_all
   remark_on_images
-  last_line 'Every service runs what was deployed.'
+  if ((${#is_left_down[@]})); then
+    last_line 'Every service that has its nodes runs what was deployed.'
+  else
+    last_line 'Every service runs what was deployed.'
+  fi
 }
 
 main "$@"

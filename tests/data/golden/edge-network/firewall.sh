@@ -99,6 +99,7 @@ share_connections() {
   if [[ -x $ssh_folder/ssh ]]; then PATH=$ssh_folder:$PATH; fi # /tmp may be mounted with noexec.
 }
 
+# shellcheck disable=SC2317  # a trap calls it
 close_connections() {
   if [[ $ssh_folder ]]; then sh "$ssh_folder/ssh" --close || true; fi
 }
