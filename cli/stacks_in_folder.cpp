@@ -3,11 +3,13 @@
 #include <algorithm>
 #include <set>
 
+#include "cli/console/colours.hpp"
 #include "cli/default_input.hpp"
 #include "cli/input_files.hpp"
 #include "cli/lint_steps.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/path.hpp"
+#include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/commands/lint/found_files.hpp"
 #include "planner/commands/lint/spec_family.hpp"
