@@ -6,6 +6,7 @@
 #include "planner/base/text/wording.hpp"
 #include "planner/output/deployment/listed_stacks.hpp"
 #include "planner/output/deployment/service_files.hpp"
+#include "planner/output/languages/markdown_text.hpp"
 #include "planner/output/scripts/deploy_script.hpp"
 
 namespace planner::emit {
