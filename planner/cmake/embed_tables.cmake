@@ -9,7 +9,7 @@
 # the result with what toml++ reads.
 cmake_minimum_required(VERSION 3.25)
 
-set(enumerations Role Twice Network Sqlite)  # Each is the type of the key of its name.
+set(enumerations Role Twice Network Sqlite Holds)  # Each is the type of the key of its name.
 set(item_of_layouts Layout)                  # Any other array holds strings.
 set(item_of_passwords Passwords)
 

@@ -34,7 +34,7 @@ std::string release_words(const application::Part& part) {
 /// Returns what a store needs at once because it loses data even if it is pinned, or an empty string.
 std::string first_aid(const application::Part& part) {
   if (part.members.total > 1) return "until then, run one replica of it, because each task has different data";
-  if (part.basis.hazard) return "";  // The finding has the fix.
+  if (part.basis.hazard && !part.in_doubt()) return "";  // The finding has the fix.
   if (!part.service.data.refusal.empty()) return "first " + release_words(part);
   if (!part.service.data.missing_mount.empty())
     return "until then, save its data, and mount its volume at " + part.service.data.missing_mount;
@@ -93,7 +93,8 @@ Advice on_store(const ProposalContext& context, const std::string& volume, Fix& 
 /// Advises on a service that stops because its data stays behind. There is no advice if its tasks may be a cluster.
 Advice on_data(const ProposalContext& context, Fix& fix) {
   const application::Part& part = context.part;
-  if (part.basis.hazard && part.service.data.staying.empty()) return {};  // The finding has the fix.
+  if (part.basis.hazard && !part.in_doubt() && part.service.data.staying.empty())
+    return {};  // The finding has the fix.
   if (part.members.total > 1 && part.members.needs == 1) return {};
   if (!part.dependencies.supplies.empty())
     return {.action = "keep the images in a registry outside the Swarm",
@@ -326,7 +327,8 @@ Advice advice_to_share(const model::Cluster& cluster, const std::vector<std::str
 
 std::string volume_words(const application::Part& part) {
   const std::string& path = part.service.data.missing_mount;
-  if (path.empty()) return fmt::format("give {} a named volume for its data", part.id);
+  if (const std::string& folder = part.service.data.folder; path.empty())
+    return fmt::format("give {} a named volume {}", part.id, folder.empty() ? "for its data" : "at " + folder);
   if (!part.service.data.refusal.empty()) return release_words(part);
   return fmt::format("save the data of {} if it runs, and mount its volume at {}", part.id, path);
 }

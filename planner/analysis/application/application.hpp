@@ -225,6 +225,7 @@ struct PartService {
   bool restarts_empty = false;  // After the loss of its node, a new task runs without the data.
   bool pinned = false;          // The constraints allow one node, or only nodes that the input does not show.
   bool separate_data = false;   // There are several tasks, and each has data that the others lack.
+  bool agent = false;           // See ServiceRole::agent.
 };
 
 /// The indices refer to Application::parts, and the lists are sorted. If the services etcd1 to etcd3 form a quorum, the
@@ -288,13 +289,19 @@ struct Part {
     return required || (!is_member() && (optional == model::Optional::tool ||
                                          (kind == PartKind::quorum && optional != model::Optional::no)));
   }
-  /// Returns true for a cache, a queue or a known application without a volume, unless the user has declared that it
-  /// may start empty.
+  /// Returns true if a lint finding says that the part works only while Swarm happens to place its tasks well.
+  bool in_doubt() const {
+    return basis.hazard && basis.hazard->harm != model::Harm::comeback &&
+           basis.hazard->kind == text::Bearing::Kind::doubt;
+  }
+  /// Returns true for a cache, a queue or a similar server without a volume, unless the user has declared that it may
+  /// start empty.
   bool keeps_data_in_memory() const {
-    return kind == PartKind::service &&
-           (service.store || importance == Importance::store || service.data.in_container) &&
+    return kind == PartKind::service && (service.store || importance == Importance::store) &&
            service.data.reach == stackfile::DataReach::none && service.data.what.empty();
   }
+  /// Returns true for an agent with local state, which is assumed to be of no use once its node is lost.
+  bool has_state_of_node() const { return service.agent && !uncertainties.suspected && service.data.may_stay_behind(); }
   /// Returns true if the part is the hosts of a decentralized plan, each of which runs all services without a Swarm.
   bool is_hosts() const { return stands_for_all && service.restart_blocker == RestartBlocker::no_swarm; }
   /// Returns true for a database with automatic failover. The loss of any member interrupts it for an unknown time,

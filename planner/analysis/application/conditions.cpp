@@ -22,6 +22,14 @@ std::vector<model::Condition> conditions_of(const Part& part) {
                           part.service.data.storage, part.service.data.systems});
   if (!part.service.data.condition.empty())
     conditions.push_back({"major-version", part.service.data.condition, {}, {part.id}});
+  if (const stackfile::KeptData& data = part.service.data; data.may_lose_folder && !part.is_member())
+    conditions.push_back({model::kFolderCondition,
+                          data.folder.empty()
+                              ? "no data of {} has to last, because no mount covers it"
+                              : fmt::format("no data of {{}} has to last in {}, which has no mount", data.folder),
+                          {part.id}});
+  if (part.service.data.has_unknown_folder && !part.is_member())
+    conditions.push_back({model::kFolderCondition, "a mount covers the data folder of {}", {part.id}});
   if (part.is_member() && !part.service.data.missing_mount.empty())
     conditions.push_back({"data-folder-not-mounted",
                           "the members can start empty, because no mount covers the data folder of {}",
@@ -89,6 +97,9 @@ std::vector<OnlyIf> conditions_of(const model::Cluster& cluster, const Applicati
   for (const Part& part : application.parts)
     if (counts_for_verdict(part, quorums) || (on_hosts && part.kind == PartKind::service))
       for (const model::Condition& condition : conditions_of(part)) add(part.id, condition);
+  for (const Part& part : application.parts)
+    for (const model::Condition& condition : part.basis.conditions)
+      if (condition.kind == model::kWaitingCondition && part.optional == model::Optional::no) add("", condition);
   // The address of a store is often in a file or a secret, so its users may not be known.
   for (std::size_t i = 0; i < cluster.roles.size(); ++i)
     if (cluster.roles[i].optional == model::Optional::off && cluster.roles[i].store)

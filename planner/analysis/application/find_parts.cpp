@@ -361,6 +361,11 @@ void PartFinder::add_service(const model::Service& declared) {
   // A global service for another platform, such as an agent for Windows, waits for such nodes.
   const auto names_platform = [](const model::Text& each) { return each->starts_with("node.platform."); };
   if (part.members.total == 0 && std::ranges::any_of(declared.constraints, names_platform)) part.required = false;
+  part.service.agent =
+      !on_hosts() && !cluster_.roles.empty() && cluster_.roles[at(&declared - cluster_.services.data())].agent;
+  if (part.required && part.members.total == 0 && part.service.agent && part.checked() && !may_grow_ &&
+      declared.label(model::kOptionalLabel).empty())
+    wait_for_node(part);
   finish(std::move(part), "tasks");
 }
 

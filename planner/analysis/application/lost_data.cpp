@@ -121,7 +121,7 @@ std::string_view name_of(DataLost lost) {
 }
 
 bool has_data(const model::Cluster& cluster, const Part& part) {
-  if (!part.checked() || part.is_member() || part.dependencies.primary) return false;
+  if (!part.checked() || part.is_member() || part.dependencies.primary || part.has_state_of_node()) return false;
   if (part.kind == PartKind::quorum) return cluster.quorums[*part.quorum].replication != Replication::no_data;
   if (part.kind == PartKind::database || part.kind == PartKind::storage || part.service.data.reach != DataReach::none)
     return true;

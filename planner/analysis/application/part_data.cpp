@@ -86,6 +86,12 @@ void flag_empty_primaries(const model::Cluster& cluster, Application& applicatio
   }
 }
 
+void wait_for_node(Part& part) {
+  part.required = false;
+  part.basis.conditions = {
+      {model::kWaitingCondition, "the application works without {}, which no node may run", {part.id}}};
+}
+
 void add_exclusive_volume(const std::optional<stackfile::ExclusiveVolume>& volume, Tasks& tasks) {
   if (!volume) return;
   Group& group = tasks.group;

@@ -36,6 +36,10 @@ bool may_start_empty(const Part& part);
 /// adds the condition that the user can afford to lose its data.
 void flag_empty_primaries(const model::Cluster& cluster, Application& application);
 
+/// An agent that no node fits has no task, and may be meant to wait for such a node. The verdict then leaves it out, on
+/// the condition that the application works without it.
+void wait_for_node(Part& part);
+
 /// Records that the tasks use a cluster volume (CSI) that only one node may use at a time, if `volume` is set. Tasks
 /// that share one such volume are all on the same node.
 void add_exclusive_volume(const std::optional<stackfile::ExclusiveVolume>& volume, Tasks& tasks);

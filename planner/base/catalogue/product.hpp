@@ -10,7 +10,7 @@ namespace planner::catalogue {
 using Names = std::span<const std::string_view>;
 
 enum class Role {
-  /// A database that is also recognised in a custom image, and that is a mistake without a volume.
+  /// A database that is also recognised in a custom image.
   database,
   /// Any other database, or a search index.
   store,
@@ -64,6 +64,16 @@ enum class Sqlite {
   if_named,
 };
 
+/// Says what the data folder of a product holds.
+enum class Holds {
+  /// That of a database, a store or an object store holds data that must last. That of an application may.
+  by_role,
+  /// It holds data that must last, whichever database the product uses.
+  data,
+  /// The product keeps its data in memory, as a cache does.
+  nothing,
+};
+
 /// Says where some images of a product keep their data. An image takes the first row that fits it.
 struct Layout {
   /// The row fits these image names. Without any, it fits all images of the product.
@@ -76,6 +86,8 @@ struct Layout {
   int since = 0, until = 0;
   /// "{major}" stands for the major release. Without a folder, only one that a setting shows is checked.
   std::string_view folder = {};
+  /// This folder needs a mount too, unless a setting chooses another folder.
+  std::string_view also = {};
   /// The image declares a VOLUME here, at or above the folder. It hides a mount that is further up.
   std::string_view volume = {};
   /// The image has a symbolic link from here to the volume, so a mount here covers it too.
@@ -84,7 +96,7 @@ struct Layout {
   std::string_view refuses = {};
   /// These options and variables choose another folder. "working_dir" stands for that key of the service.
   Names settings = {};
-  /// A custom image is not assumed to be built on this one.
+  /// Neither a custom image nor a tag without a release is assumed to be this one.
   bool rare = false;
 };
 
@@ -117,7 +129,11 @@ struct Product {
   std::span<const Layout> layouts = {};
   /// If a store has no layouts, this clause says why.
   std::string_view no_layout = {};
+  Holds holds = Holds::by_role;
+  /// With one of these options or variables, the data is not in the folder. Each is NAME, NAME* or NAME=VALUE.
+  Names holds_nothing_with = {};
   Sqlite sqlite = Sqlite::never;
+  /// SQLite is in one of these folders. Without any, it is in the folder of a layout.
   Names sqlite_folders = {};
   /// The official image creates a database only with one of these variables.
   std::span<const Passwords> passwords = {};

@@ -55,14 +55,14 @@ bool is_in_home_of(const Product& database, std::string_view path) {
   });
 }
 
-/// Returns true if the service writes to the database's folder, and its image or a variable names that database too.
-bool keeps_files_of(const Product& database, const model::Service& service, const NameWords& image) {
+/// Counts how many of the image's name and the variables suggest the database, if the service writes to its folder.
+int signs_beside_folder(const Product& database, const model::Service& service, const NameWords& image) {
   const auto is_folder = [&](const model::Mount& mount) {
     return !*mount.read_only && is_in_home_of(database, *mount.target);
   };
   const auto is_sign = [&](const model::Pair& variable) { return has_name(database.signs, *variable.name); };
-  return std::ranges::any_of(service.volumes, is_folder) &&
-         (has_word_of(database, image) || std::ranges::any_of(service.env, is_sign));
+  if (std::ranges::none_of(service.volumes, is_folder)) return 0;
+  return (has_word_of(database, image) ? 1 : 0) + (std::ranges::any_of(service.env, is_sign) ? 1 : 0);
 }
 
 /// Returns true for "shop-postgres" and "postgres-custom", but not for "postgres-meta".
@@ -102,11 +102,11 @@ const Product* database_in_custom_image(const model::Service& service, const std
   const NameWords image = name.starts_with('$') ? NameWords() : words_in_name(name);
   for (const Product& database : products()) {
     if (database.role != Role::database) continue;
-    if (keeps_files_of(database, service, image) ||
-        (is_named_after(database, image) && !looks_like_application(service)))
-      return any_among(image, kBesideDatabase) || any_among(words_in_name(service.declared_key()), kBesideDatabase)
-                 ? nullptr
-                 : &database;
+    const int signs = signs_beside_folder(database, service, image);
+    if (signs == 0 && (!is_named_after(database, image) || looks_like_application(service))) continue;
+    // The name of a service does not outweigh its image, its folder and its variables together.
+    const bool is_named_as_helper = signs < 2 && any_among(words_in_name(service.declared_key()), kBesideDatabase);
+    return is_named_as_helper || any_among(image, kBesideDatabase) ? nullptr : &database;
   }
   return nullptr;
 }

@@ -68,6 +68,7 @@ struct ComposeChange {
   text::SourceRange where;
   std::string path;         // services.api.restart
   std::string explanation;  // what changed and why; no capital, no full stop
+  bool drops_port = false;  // The port was only for a loopback address, and is not published.
 };
 
 }  // namespace planner::model

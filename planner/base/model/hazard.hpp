@@ -41,6 +41,9 @@ struct Condition {
 inline constexpr const char* kHeartbeatCondition = "heartbeat";
 inline constexpr const char* kStorageCondition = "shared-storage";
 inline constexpr const char* kVariablesCondition = "required-variables";
+/// These require that a folder without a mount holds no data, and that a global service without a node is not needed.
+inline constexpr const char* kFolderCondition = "folder-without-data";
+inline constexpr const char* kWaitingCondition = "global-without-node";
 
 struct Hazard {
   /// This lint rule found the hazard. The name is empty if the analysis found it without a rule.

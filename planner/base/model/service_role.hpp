@@ -61,6 +61,9 @@ struct ServiceRole {
   /// lists the service.
   bool routed = false;
   bool makes_backups = false;
+  /// The service is global, is not a store, has no port or route, and no other service uses it. Each task needs its
+  /// state only while its node lives.
+  bool agent = false;
   Sealed sealed = Sealed::no;
   /// If not empty, this clause says why the dependencies that the service's labels declare cannot be resolved.
   std::string uncertainty = {};

@@ -86,6 +86,17 @@ void mark_zone_parts(model::Cluster& cluster, live::Dump* dump) {
                                           text::enumerate({aliases.begin(), aliases.end()})));
 }
 
+/// The tasks of an agent keep data side by side, and are not a cluster for that.
+void drop_suspected_agents(model::Cluster& cluster) {
+  std::set<std::string_view> agents;
+  for (std::size_t i = 0; i < cluster.roles.size(); ++i)
+    if (cluster.roles[i].agent) agents.insert(cluster.services[i].name);
+  const auto is_agent = [&](const std::string& name) { return agents.contains(name); };
+  std::erase_if(cluster.quorums, [&](const model::DataQuorum& quorum) {
+    return quorum.suspected && quorum.by_data && std::ranges::all_of(quorum.services, is_agent);
+  });
+}
+
 }  // namespace
 
 void use_names_of_stacks(model::Cluster& cluster) {
@@ -140,6 +151,7 @@ std::vector<text::Finding> add_quorums_and_roles(model::Cluster& cluster, std::s
     move_to_compose_file(cluster.quorums[i], cluster.compose_source);
   systems::Roles roles = systems::find_roles(services, cluster.quorums);
   cluster.roles = std::move(roles.of);
+  if (!on_hosts) drop_suspected_agents(cluster);
   for (std::size_t i = 0; i < cluster.roles.size(); ++i)
     cluster.services[i].runs_once = cluster.roles[i].optional == model::Optional::job;
   systems::link_stacks(services, cluster.stacks, cluster.roles);

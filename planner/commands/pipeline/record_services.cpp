@@ -11,6 +11,7 @@
 #include "planner/base/text/word_list.hpp"
 #include "planner/input/stackfile/data_folder.hpp"
 #include "planner/output/scripts/label_groups.hpp"
+#include "planner/rules/services/passed_files.hpp"
 
 namespace planner::pipeline {
 namespace {
@@ -171,6 +172,15 @@ void record_scale_and_ports(const model::Service& service, deployment::RecordedS
           {template_of_number(port.published), port.count, template_of(port.protocol), template_of(port.mode)});
 }
 
+void record_passed_files(const stackfile::StackFile& written, std::span<deployment::RecordedService> services) {
+  const yaml::YamlValue* volumes = written.root.get("volumes");
+  if (volumes == nullptr) return;
+  for (const rules::PassedFiles& files : rules::find_passed_files(written, {volumes->entries, {}}))
+    if (!files.is_external)
+      services[files.user].needed_files.push_back(
+          {services[files.supplier].key, *files.mount->source, *files.mount->read_only});
+}
+
 }  // namespace
 
 ServiceRecorder::ServiceRecorder(const rules::Facts& facts) : places_(facts.stack) {
@@ -208,6 +218,7 @@ void ServiceRecorder::add(const stackfile::StackFile& written, const model::Vari
     }
     stack.services.push_back(std::move(recorded));
   }
+  record_passed_files(written, std::span(stack.services).last(written.services.size()));
 }
 
 std::vector<std::string> ServiceRecorder::labels_in_use() const {

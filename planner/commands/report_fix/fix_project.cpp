@@ -46,9 +46,11 @@ bool has_same_texts(const Project& one, const Project& other) {
          one.inputs.places.to_be_set == other.inputs.places.to_be_set;
 }
 
+/// --only asks for the recipe of a part, unless the user asks for its pin.
 bool has_answer(const FixOptions& options, const std::string& answer) {
-  const bool is_chosen_recipe =
-      answer.starts_with("recipe:") && std::ranges::count(options.only, answer.substr(answer.find(':') + 1)) > 0;
+  const std::string part = answer.substr(answer.find(':') + 1);
+  const bool is_chosen_recipe = answer.starts_with("recipe:") && std::ranges::count(options.only, part) > 0 &&
+                                std::ranges::count(options.allowed, "pin:" + part) == 0;
   return is_chosen_recipe || std::ranges::count(options.allowed, answer) > 0;
 }
 

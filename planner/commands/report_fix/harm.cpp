@@ -4,8 +4,11 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <set>
 
+#include "planner/base/yaml/print_yaml.hpp"
+#include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/commands/report_fix/kept.hpp"
 #include "planner/rules/rule.hpp"
 
@@ -77,6 +80,34 @@ std::string data_left_behind(const rules::Facts& after, std::span<const file_edi
   return "";
 }
 
+/// Maps each of the named services to the settings whose change makes Swarm replace its tasks.
+std::map<std::string, std::string> task_settings(const stackfile::Stack& stack, const std::set<std::string>& names) {
+  std::map<std::string, std::string> all;
+  const yaml::YamlValue* services = stack.tree.get("services");
+  for (const yaml::YamlField& service : services == nullptr ? std::span<const yaml::YamlField>() : services->entries) {
+    if (!names.contains(service.key)) continue;
+    yaml::YamlValue settings = service.value;
+    yaml::YamlValue deploy = yaml::take(settings, "deploy").value_or(yaml::new_mapping());
+    for (const char* key : {"restart_policy", "resources"})
+      if (std::optional<yaml::YamlValue> value = yaml::take(deploy, key)) yaml::set(settings, key, std::move(*value));
+    all.emplace(service.key, yaml::print_yaml(settings));
+  }
+  return all;
+}
+
+/// A new task may start on any node, so a service with local data must keep its task until it has a pin.
+std::string replaced_without_pin(const rules::Facts& before, const rules::Facts& after) {
+  std::set<std::string> unpinned;
+  for (const application::Part& part : after.application.parts)
+    if (part.service.leaves_data && !part.service.data.staying.empty()) unpinned.insert(part.id);
+  if (unpinned.empty()) return "";
+  const std::map<std::string, std::string> old = task_settings(before.stack, unpinned);
+  for (const auto& [name, settings] : task_settings(after.stack, unpinned))
+    if (const auto found = old.find(name); found != old.end() && found->second != settings)
+      return fmt::format("a deploy replaces the tasks of {}, whose local data has no pin", name);
+  return "";
+}
+
 }  // namespace
 
 std::string harm_of(const report::Report& before, const pipeline::Assessed& after,
@@ -93,6 +124,7 @@ std::string harm_of(const report::Report& before, const pipeline::Assessed& afte
   if (harm.empty()) harm = new_hindrance(before.facts, after.report->facts);
   if (harm.empty()) harm = harm_to_parts(before.facts, after.report->facts, std::ranges::all_of(auto_fixes, is_pin));
   if (harm.empty()) harm = data_left_behind(after.report->facts, auto_fixes);
+  if (harm.empty()) harm = replaced_without_pin(before.facts, after.report->facts);
   return harm.empty() ? "" : "after that, " + harm;
 }
 

@@ -45,9 +45,9 @@ model::FileReading Conversion::read_env(const std::string& shown) {
 }
 
 void Conversion::change(model::ComposeChange::Kind kind, text::SourceRange where, std::string path,
-                        std::string explanation) {
+                        std::string explanation, bool drops_port) {
   if (changes.size() < kMostTold && has_room(where, path.size() + explanation.size()))
-    changes.push_back({kind, file_of(where), where, std::move(path), std::move(explanation)});
+    changes.push_back({kind, file_of(where), where, std::move(path), std::move(explanation), drops_port});
 }
 
 void Conversion::use_default(yaml::YamlValue& value, const std::string& path, docker::Form form) {

@@ -53,10 +53,11 @@ void judge_address(Conversion& conversion, const yaml::YamlValue& at, const std:
     return;
   }
   if (published)
-    conversion.left_out(at, path + ".host_ip",
-                        fmt::format("Swarm cannot publish on {} only, so the port is not published at all, rather "
-                                    "than to everybody",
-                                    address));
+    conversion.change(model::ComposeChange::Kind::left_out, at.where, path + ".host_ip",
+                      fmt::format("Swarm cannot publish on {} only, so the port is not published at all, rather "
+                                  "than to everybody",
+                                  address),
+                      true);
   published.reset();
 }
 

@@ -21,6 +21,7 @@
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/word_list.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/input/stackfile/sqlite_file.hpp"
 
 namespace planner::stackfile {
 namespace {
@@ -36,7 +37,7 @@ struct PossibleFolder {
   std::string_view volume;
 };
 
-/// The image of a cache or a queue also has clients and Sentinels, which keep no data.
+/// The image of a store also has clients and Sentinels, which keep no data.
 bool starts_server(const std::vector<std::string>& words) {
   const auto is_other = [](const std::string& word) {
     return word.find("sentinel") != std::string::npos || word.ends_with("-cli") || word.ends_with("rabbitmqctl") ||
@@ -102,6 +103,7 @@ std::vector<const Layout*> layouts_of_public_image(const Product& product, const
   for (const Layout* layout : layouts_of_owner(product, catalogue::image_owner(service))) {
     const bool of_image = layout->images.empty() || catalogue::has_name(layout->images, catalogue::image_word(service));
     if (!of_image || !is_variant(*layout, service, words) || !is_of_release(*layout, major)) continue;
+    if (layout->rare && layout->until > 0 && !major) continue;
     layouts.push_back(layout);
     const bool has_releases = layout->since > 0 || layout->until > 0;
     if (!has_releases || is_newest_postgres(service)) break;
@@ -126,10 +128,10 @@ std::vector<const Layout*> layouts_of_custom_image(const Product& product, const
 std::vector<const Layout*> layouts_of(const Product& product, const model::Service& service,
                                       const std::vector<std::string>& words, std::optional<int> major) {
   const std::string name = catalogue::image_word(service);
-  const bool has_patroni = name.find("patroni") != std::string::npos || name.starts_with("spilo");
-  if (has_patroni || !starts_server(words) || saves_nothing(words)) return {};
   const bool is_public = catalogue::is_public_image(service) &&
                          catalogue::product_of_image(catalogue::image_owner(service), name) != nullptr;
+  const bool has_patroni = name.find("patroni") != std::string::npos || (name.starts_with("spilo") && !is_public);
+  if (has_patroni || saves_nothing(words)) return {};
   return (is_public ? layouts_of_public_image : layouts_of_custom_image)(product, service, words, major);
 }
 
@@ -173,6 +175,21 @@ bool is_covered(const model::Service& service, const PossibleFolder& folder) {
          (!in_volume || catalogue::lies_under(*innermost->target, folder.volume));
 }
 
+/// A word such as http://minio{1...4}/data{1...2} stands for several drives. Returns one that has no mount, or else
+/// the last.
+std::string weakest_drive_in(const model::Service& service, std::string word) {
+  if (const std::size_t scheme = word.find("://"); scheme != std::string::npos)
+    word.erase(0, std::min(word.find('/', scheme + 3), word.size()));
+  const std::size_t open = word.find('{'), dots = word.find("...", open), close = word.find('}', dots);
+  if (close == std::string::npos || word[open + 1] == '0') return word;
+  const int last = leading_number(std::string_view(word).substr(dots + 3));
+  for (int number = leading_number(std::string_view(word).substr(open + 1));; ++number) {
+    std::string drive = fmt::format("{}{}{}", word.substr(0, open), number, word.substr(close + 1));
+    constexpr int kMostDrives = 1000;
+    if (number >= std::min(last, kMostDrives) || !is_covered(service, {drive, ""})) return drive;
+  }
+}
+
 /// MinIO's drives are the paths after `server` and its options. Returns one that has no mount, or else the last.
 std::optional<std::string> weakest_minio_drive(const model::Service& service, const std::vector<std::string>& words) {
   const auto values_of = [](const std::string& option) -> std::size_t {
@@ -188,9 +205,11 @@ std::optional<std::string> weakest_minio_drive(const model::Service& service, co
     return text->find_first_of(";\n", text->find("server")) < text->size() - 1;
   };
   if (std::ranges::any_of(service.command, is_script) || std::ranges::any_of(service.entrypoint, is_script))
-    return words[at];
-  while (at + 1 < words.size() && words[at + 1].starts_with('/') && is_covered(service, {words[at], ""})) ++at;
-  return words[at];
+    return weakest_drive_in(service, words[at]);
+  std::string drive = weakest_drive_in(service, words[at]);
+  while (++at < words.size() && words[at].starts_with('/') && is_covered(service, {drive, ""}))
+    drive = weakest_drive_in(service, words[at]);
+  return drive;
 }
 
 /// Returns a clause for messages, or an empty string if nothing outside the input can choose another folder.
@@ -245,6 +264,64 @@ bool has_mount_at(const model::Service& service, std::string_view path) {
   });
 }
 
+/// People often mount only those folders of an application that matter to them.
+bool has_mount_inside(const model::Service& service, std::string_view path) {
+  return std::ranges::any_of(service.volumes, [&](const model::Mount& mount) {
+    return mount.type != "tmpfs" && !*mount.read_only && catalogue::lies_under(*mount.target, path);
+  });
+}
+
+/// `elsewhere` is the result of why_it_may_be_elsewhere. The content is lasting if the mounts show that the owner wants
+/// to keep the folder, and fail to.
+DataFolder compare_with_mounts(const Product& product, const model::Service& service,
+                               const std::vector<std::string>& words, std::string elsewhere) {
+  const std::optional<int> major = major_of(product, service);
+  const std::vector<const Layout*> layouts = layouts_of(product, service, words, major);
+  std::optional<PossibleFolder> first;
+  bool is_refused = false, is_meant = false;
+  for (const Layout* layout : layouts) {
+    const std::optional<std::string> chosen =
+        product.id == "minio" ? weakest_minio_drive(service, words) : chosen_folder(service, words, *layout);
+    const bool shown = chosen && chosen->starts_with('/') && chosen->find_first_of("${") == std::string::npos;
+    if (!shown && layout->folder.empty()) return {};
+    if (chosen && !shown) elsewhere = "the input does not show the folder that its settings choose";
+    PossibleFolder folder{shown ? *chosen : usual_folder(*layout, major), layout->volume};
+    const bool has_first = is_covered(service, folder) || (!chosen && has_mount_at(service, layout->link));
+    const PossibleFolder second{std::string(layout->also), layout->volume};
+    if (has_first && (chosen || second.path.empty() || is_covered(service, second)))
+      return {.path = folder.path, .condition = major || chosen ? "" : condition_on_major(product, service, *layout)};
+    if (first) continue;
+    is_meant = is_covered(service, {folder.path, ""}) || (!second.path.empty() && is_covered(service, second));
+    first = has_first ? second : folder;
+    is_refused = !chosen && elsewhere.empty() && has_mount_at(service, layout->refuses);
+  }
+  if (!first) return {};
+  if (!product.is_store() && elsewhere.empty() && has_mount_inside(service, first->path))
+    elsewhere = "its mounts inside that folder may not have all its data";
+  DataFolder result = not_covered(service, *first, elsewhere);
+  if (is_meant && elsewhere.empty()) result.content = FolderContent::lasting;
+  if (is_refused)
+    result.refusal = fmt::format("{} {} and later refuse to start with a mount at {}", product.name,
+                                 layouts.front()->since, layouts.front()->refuses);
+  return result;
+}
+
+/// Of a program that the catalogue lacks, two things are known: that its settings name SQLite, and where WordPress
+/// keeps its uploads. Sources: github.com/docker-library/wordpress and github.com/bitnami/containers.
+DataFolder folder_of_other_program(const model::Service& service) {
+  DataFolder result;
+  if (catalogue::image_word(service) == "wordpress" && !catalogue::image_tag(service).starts_with("cli")) {
+    const bool of_bitnami = catalogue::image_owner(service).starts_with("bitnami");
+    const PossibleFolder uploads = of_bitnami ? PossibleFolder{"/bitnami/wordpress/wp-content/uploads", ""}
+                                              : PossibleFolder{"/var/www/html/wp-content/uploads", "/var/www/html"};
+    if (!is_covered(service, uploads)) result = not_covered(service, {uploads.path, ""}, "");
+  } else if (const std::optional<SqliteFile> file = find_sqlite(service); file && file->mount == nullptr) {
+    result.mounted = DataFolder::Mounted::no;
+  }
+  if (result.mounted == DataFolder::Mounted::no) result.content = FolderContent::possible;
+  return result;
+}
+
 }  // namespace
 
 bool is_folder_of_store(std::string_view path) {
@@ -279,32 +356,17 @@ int postgres_major_of(const model::Service& service) {
 
 DataFolder data_folder_of(const model::Service& service) {
   const Product* product = catalogue::product_served(service);
-  if (product == nullptr || product->layouts.empty()) return {};
+  if (product == nullptr) return folder_of_other_program(service);
+  if (product->layouts.empty() && !product->is_store()) return {};
   const std::vector<std::string> words = server_words_of(service);
-  const std::optional<int> major = major_of(*product, service);
-  const std::vector<const Layout*> layouts = layouts_of(*product, service, words, major);
-  if (layouts.empty()) return {};
+  if (product->role != catalogue::Role::database && !starts_server(words)) return {};
   std::string elsewhere = why_it_may_be_elsewhere(service, words);
-  std::optional<PossibleFolder> first;
-  bool is_refused = false;
-  for (const Layout* layout : layouts) {
-    const std::optional<std::string> chosen =
-        product->id == "minio" ? weakest_minio_drive(service, words) : chosen_folder(service, words, *layout);
-    const bool shown = chosen && chosen->starts_with('/') && chosen->find_first_of("${") == std::string::npos;
-    if (!shown && layout->folder.empty()) return {};
-    if (chosen && !shown) elsewhere = "the input does not show the folder that its settings choose";
-    const PossibleFolder folder{shown ? *chosen : usual_folder(*layout, major), layout->volume};
-    if (is_covered(service, folder) || (!chosen && has_mount_at(service, layout->link)))
-      return {.path = folder.path, .condition = major || chosen ? "" : condition_on_major(*product, service, *layout)};
-    if (first) continue;
-    first = folder;
-    is_refused = !chosen && elsewhere.empty() && has_mount_at(service, layout->refuses);
-  }
-  DataFolder result = not_covered(service, *first, elsewhere);
-  if (is_refused)
-    result.refusal = fmt::format("{} {} and later refuse to start with a mount at {}", product->name,
-                                 layouts.front()->since, layouts.front()->refuses);
-  return result;
+  if (!product->is_store() && elsewhere.empty() && service.other_keys.get("env_file") != nullptr)
+    elsewhere = "its env file may choose another";
+  const FolderContent content = content_of(*product, service, words, !elsewhere.empty());
+  DataFolder folder = compare_with_mounts(*product, service, words, std::move(elsewhere));
+  folder.content = content == FolderContent::replaceable ? content : std::max(content, folder.content);
+  return folder;
 }
 
 }  // namespace planner::stackfile

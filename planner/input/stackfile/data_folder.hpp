@@ -1,12 +1,12 @@
 #pragma once
-// Checks whether a mount covers the folder in which a database, a cache or a queue keeps its data. A mount covers the
-// folder if it is at or above that path and no VOLUME of the image hides it. Without such a mount, each new task starts
-// with no data.
+// Checks whether a mount covers the folder in which a known product keeps its data. A mount covers the folder if it is
+// at or above that path and no VOLUME of the image hides it. Without such a mount, each new task starts with no data.
 #include <cstdint>
 #include <string>
 #include <string_view>
 
 #include "planner/base/model/service.hpp"
+#include "planner/input/stackfile/folder_content.hpp"
 
 namespace planner::stackfile {
 
@@ -31,6 +31,7 @@ struct DataFolder {
   /// The data folder can differ between major versions. If the image tag shows no version, and `mounted` is `yes` only
   /// for some versions, this clause states the assumption: "db runs PostgreSQL 17 or older, …".
   std::string condition = {};
+  FolderContent content = FolderContent::replaceable;
 };
 
 /// Finds the data folder from the image, command and environment of the service, and compares it with the mounts.

@@ -6,7 +6,6 @@
 
 #include <algorithm>
 
-#include "planner/base/catalogue/served_product.hpp"
 #include "planner/base/catalogue/service_product.hpp"
 #include "planner/base/docker/docker_values.hpp"
 #include "planner/base/text/ascii.hpp"
@@ -115,9 +114,8 @@ bool allows_second_task(const yaml::YamlValue& access_mode, bool read_only) {
   return setting("scope") == "multi" && (sharing == "all" || may_read);
 }
 
-/// The mounts of a store keep its data only if one of them covers its data folder. Returns true if one does.
-bool follow_data_folder(const model::Service& service, KeptData& kept) {
-  DataFolder folder = data_folder_of(service);
+/// The mounts keep the data of a product only if one of them covers its data folder.
+void compare_with_folder(DataFolder folder, KeptData& kept) {
   kept.condition = std::move(folder.condition);
   if (folder.mounted == DataFolder::Mounted::no) {
     kept.reach = DataReach::node;
@@ -132,15 +130,29 @@ bool follow_data_folder(const model::Service& service, KeptData& kept) {
     kept.reach = DataReach::unknown;
     kept.uncertainty = std::move(folder.why);
   }
-  return folder.mounted == DataFolder::Mounted::yes && !folder.path.empty();
 }
 
-/// A cache or a queue may be meant to keep nothing, and have a mount for another purpose.
-bool has_lasting_data(const model::Service& service) {
-  using catalogue::Role;
+/// `has_place` says that some mount could hold the files of the product. A cache or a queue may be meant to keep
+/// nothing, and have a mount for another purpose.
+void follow_data_folder(const model::Service& service, bool has_place, KeptData& kept) {
+  const DataFolder folder = data_folder_of(service);
+  const bool has_mounts = kept.reach != DataReach::none;
+  const bool is_covered = has_mounts && folder.mounted == DataFolder::Mounted::yes && !folder.path.empty();
   const catalogue::Product* product = catalogue::product_of(service);
-  return product != nullptr &&
-         (product->role == Role::store || product->role == Role::object_store || product->role == Role::application);
+  const bool is_store = product != nullptr && product->is_store();
+  const bool lacks_place = !is_covered && !(is_store ? has_place : has_mounts);
+  kept.folder = folder.mount_at;
+  kept.must_last = folder.content == FolderContent::lasting;
+  kept.may_lose_folder =
+      folder.content == FolderContent::possible && (lacks_place || folder.mounted != DataFolder::Mounted::yes);
+  if (kept.must_last ? has_mounts : is_store && has_place && !kept.may_lose_folder) compare_with_folder(folder, kept);
+  kept.has_unknown_folder = kept.must_last && !lacks_place && folder.path.empty() && !kept.may_stay_behind();
+  if (!kept.must_last || !lacks_place || kept.reach == DataReach::node) return;
+  kept.reach = DataReach::node;
+  kept.unmounted = true;
+  kept.what = product->role == catalogue::Role::database ? fmt::format("its image is the database {}", product->name)
+              : folder.path.empty()                      ? fmt::format("it runs {}", product->name)
+                                                         : "it keeps its data in " + folder.path;
 }
 
 }  // namespace
@@ -300,10 +312,7 @@ KeptData DataPlaces::shown_by(const model::Service& service) const {
   bool has_place = false;  // The flag is set if some mount could hold the files of a database.
   for (const model::Mount& mount : service.volumes) {
     MountData data = of(service, mount);
-    const bool in_memory = mount.type == "tmpfs" || (data.name.empty() && mount.type == "volume");
-    has_place = has_place || (in_memory ? !mount.target->starts_with("/dev") && !mount.target->starts_with("/tmp") &&
-                                              !catalogue::holds_no_data("", *mount.target)
-                                        : data.reach != DataReach::none && !is_beside_database(mount));
+    has_place = has_place || (data.reach != DataReach::none && !is_beside_database(mount));
     kept.certificates = kept.certificates || data.certificates;
     if (data.reach > DataReach::all) kept.staying.push_back(data);
     if (data.reach == DataReach::all) kept.storage.push_back(data.shared_root.empty() ? data.name : data.shared_root);
@@ -319,16 +328,7 @@ KeptData DataPlaces::shown_by(const model::Service& service) const {
   }
   const auto is_anonymous = [](const MountData& mount) { return mount.name == kAnonymousVolume; };
   kept.unmounted = !kept.staying.empty() && std::ranges::all_of(kept.staying, is_anonymous);
-  const std::string_view database = has_place ? "" : catalogue::database_served(service);
-  const bool needs_place = has_place || !database.empty() || has_lasting_data(service);
-  kept.in_container = kept.reach == DataReach::none && catalogue::has_role(service, catalogue::Role::application) &&
-                      data_folder_of(service).mounted == DataFolder::Mounted::no;
-  if (kept.reach != DataReach::none && needs_place && follow_data_folder(service, kept)) return kept;
-  if (!database.empty() && kept.reach != DataReach::node) {
-    kept.reach = DataReach::node;
-    kept.what = fmt::format("its image is the database {}", database);
-    kept.unmounted = true;
-  }
+  follow_data_folder(service, has_place, kept);
   return kept;
 }
 

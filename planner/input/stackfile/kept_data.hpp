@@ -75,13 +75,19 @@ struct KeptData {
   std::vector<std::string> storage = {};
   /// The service has no named volume and no bind mount for its data, so each new task starts empty.
   bool unmounted = false;
-  /// The service is an application with a known data folder, such as Gitea, and has no mount for any data.
-  bool in_container = false;
+  /// The service runs a known product whose data must last, such as PostgreSQL or Gitea.
+  bool must_last = false;
+  /// If the data folder of the product is known and has no mount, a volume belongs at this path in the container.
+  std::string folder = {};
+  /// No mount covers the data folder, and the input does not show whether that holds data.
+  bool may_lose_folder = false;
+  /// The data must last and the mounts are shared, but the input does not show in which folder the data is.
+  bool has_unknown_folder = false;
   /// The service is a proxy that keeps TLS certificates on its node, and requests them again on another node.
   bool certificates = false;
   /// The service mounts this cluster volume, which only one node can use at a time.
   std::optional<ExclusiveVolume> exclusive_volume = {};
-  /// If a database, cache or queue has mounts and none covers its data folder, it needs a volume at this path in the
+  /// If a known product has mounts and none covers its data folder, it needs a volume at this path in the
   /// container. `unmounted` is then true as well.
   std::string missing_mount = {};
   /// If the release of the image does not even start with these mounts, this clause says so.

@@ -114,8 +114,11 @@ std::optional<SqliteFile> sqlite_of_image(const model::Service& service, const S
     return std::nullopt;
   const bool is_certain = signs.named || product->sqlite == catalogue::Sqlite::by_default ||
                           always_has_sqlite(catalogue::plain_image(service));
+  std::vector<std::string_view> folders(product->sqlite_folders.begin(), product->sqlite_folders.end());
+  if (folders.empty() && product->sqlite != catalogue::Sqlite::never)
+    for (const catalogue::Layout& layout : product->layouts) folders.push_back(layout.folder);
   std::optional<SqliteFile> file;
-  for (const std::string_view folder : product->sqlite_folders) {
+  for (const std::string_view folder : folders) {
     file = {mount_with_path(service, std::string(folder)), is_certain};
     if (file->mount != nullptr) break;
   }

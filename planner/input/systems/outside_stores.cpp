@@ -10,21 +10,6 @@
 namespace planner::systems {
 namespace {
 
-/// Returns the host in DB_HOST=db, or in an address such as postgres://user@db/shop. The result is empty for other
-/// settings.
-std::string store_in(const Setting& setting) {
-  constexpr std::string_view kStores = "postgres postgresql mysql mariadb mongo mongodb redis rediss amqp amqps";
-  const std::size_t scheme = setting.value.find("://");
-  const bool is_address = scheme != std::string::npos && has_listed_word(setting.value.substr(0, scheme), kStores);
-  const bool of_store = has_listed_word(setting.key, kStores) ||
-                        has_listed_word(setting.key, "db database influxdb couchdb rabbit rabbitmq");
-  const bool is_host = setting.has_key("pghost") || setting.has_key("dbhost") ||
-                       (of_store && setting.has_key("host") && !setting.has_key("root_host"));
-  const std::vector<std::string> addresses =
-      is_address || is_host ? addresses_in(setting.value) : std::vector<std::string>();
-  return addresses.empty() ? "" : addresses.front().substr(0, addresses.front().find(':'));
-}
-
 bool is_name_in_swarm(const std::string& host) {
   const auto is_plain = [](char letter) { return text::is_ascii_alnum(letter) || letter == '-' || letter == '_'; };
   return !host.empty() && host != "localhost" && !text::is_digit(host.front()) && std::ranges::all_of(host, is_plain);
@@ -74,6 +59,19 @@ std::vector<std::string> undefined_stores(std::span<const NamedService> services
 }
 
 }  // namespace
+
+std::string store_in(const Setting& setting) {
+  constexpr std::string_view kStores = "postgres postgresql mysql mariadb mongo mongodb redis rediss amqp amqps";
+  const std::size_t scheme = setting.value.find("://");
+  const bool is_address = scheme != std::string::npos && has_listed_word(setting.value.substr(0, scheme), kStores);
+  const bool of_store = has_listed_word(setting.key, kStores) ||
+                        has_listed_word(setting.key, "db database influxdb couchdb rabbit rabbitmq");
+  const bool is_host = setting.has_key("pghost") || setting.has_key("dbhost") ||
+                       (of_store && setting.has_key("host") && !setting.has_key("root_host"));
+  const std::vector<std::string> addresses =
+      is_address || is_host ? addresses_in(setting.value) : std::vector<std::string>();
+  return addresses.empty() ? "" : addresses.front().substr(0, addresses.front().find(':'));
+}
 
 std::vector<std::string> outside_stores(std::span<const NamedService> services,
                                         std::span<const model::ServiceRole> roles,

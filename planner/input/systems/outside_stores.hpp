@@ -13,6 +13,9 @@
 
 namespace planner::systems {
 
+/// Returns the host of the store that the setting names, such as "db" for DB_HOST=db, or an empty string.
+std::string store_in(const Setting& setting);
+
 /// Returns the sorted host names of the stores that are outside the input but seem to be in the Swarm, such as "db".
 /// Only a name without a dot counts, because no public DNS resolves it. `roles[i]` says whether `services[i]` is itself
 /// a store, or is optional like a tool or a job. The settings of such services are skipped.

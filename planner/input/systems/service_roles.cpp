@@ -71,6 +71,7 @@ class RoleFinder {
       if (roles_.of[i].proxy) add_routes(i);
     }
     mark_turned_off();
+    mark_agents(services_, roles_.of);
     return std::move(roles_);
   }
 

@@ -11,6 +11,8 @@
 #include "planner/base/catalogue/service_product.hpp"
 #include "planner/base/catalogue/volume_storage.hpp"
 #include "planner/base/text/ascii.hpp"
+#include "planner/input/stackfile/data_folder.hpp"
+#include "planner/input/stackfile/kept_data.hpp"
 #include "planner/input/stackfile/update_policy.hpp"
 
 namespace planner::systems {
@@ -168,6 +170,27 @@ void mark_side_services(std::span<const NamedService> services, std::vector<mode
   }
   if (beside_application.empty() || serves_application(services, roles)) return;
   for (const std::size_t i : beside_application) roles[i].optional = model::Optional::no;
+}
+
+bool has_shape_of_agent(const model::Service& service) {
+  if (!service.is_global() || takes_requests({&service}) || catalogue::is_proxy(service)) return false;
+  return !is_store(service) && !server_of(service) && service.label(model::kQuorumLabel).empty() &&
+         stackfile::data_folder_of(service).content != stackfile::FolderContent::lasting;
+}
+
+void mark_agents(std::span<const NamedService> services, std::vector<model::ServiceRole>& roles) {
+  std::set<std::string_view> used;
+  for (std::size_t i = 0; i < services.size(); ++i)
+    for (const std::vector<std::string>* names : {&roles[i].uses, &roles[i].routes})
+      for (const std::string& name : *names)
+        if (name != services[i].service->declared_name()) used.insert(name);
+  for (std::size_t i = 0; i < services.size(); ++i) {
+    const model::Service& service = *services[i].service;
+    const bool declares_data = stackfile::stated_reach(service) > stackfile::DataReach::all;
+    roles[i].agent = has_shape_of_agent(service) && !roles[i].store && !roles[i].proxy && !service.listed &&
+                     !asks_any_proxy(services[i]) && !services[i].on_host_network && !declares_data &&
+                     !used.contains(service.declared_name());
+  }
 }
 
 }  // namespace planner::systems

@@ -93,6 +93,11 @@ constexpr OldCondition kOldConditions[] = {
     {"*, in *", "cluster-settings"},
 };
 
+/// Release 0.7.0 did not check for these kinds of conditions.
+constexpr std::string_view kKindsOfFirstDay[] = {model::kFolderCondition, model::kWaitingCondition,
+                                                 "loopback-address",      "only-port-dropped",
+                                                 "proxy-without-docker",  "volume-users-apart"};
+
 /// Release 0.6.0 did not check for these kinds of conditions.
 constexpr std::string_view kLatestKinds[] = {"generic-resource-on-old-engine", "image-withdrawn",
                                              "overlay-holds-node-address", "proxy-asks-one-manager",
@@ -144,6 +149,7 @@ std::vector<std::string> names_in(std::string_view list) {
 }  // namespace
 
 bool was_looked_for(const ReportSummary& report, std::string_view kind) {
+  if (!report.shows_state_before_loss && std::ranges::count(kKindsOfFirstDay, kind) > 0) return false;
   if (!report.shows_workers && std::ranges::count(kLatestKinds, kind) > 0) return false;
   return report.shows_data || std::ranges::count(kLaterKinds, kind) == 0;
 }

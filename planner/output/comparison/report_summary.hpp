@@ -138,6 +138,8 @@ struct ReportSummary {
   bool shows_data = true;
   /// If false, the report is from 0.6.0 or older.
   bool shows_workers = true;
+  /// If false, the report is from 0.7.0 or older.
+  bool shows_state_before_loss = true;
   /// The cluster has several domains on each of these levels, which go from small to large: "node", then "zone".
   std::vector<std::string> levels;
   /// The cluster has only one domain on each of these levels, such as "region" if all nodes are in one region.

@@ -49,6 +49,12 @@ using Settings = std::map<std::string, std::string>;
 /// The name of a setting begins with this text if it stands under `environment`.
 inline constexpr const char* kVariableSetting = "the variable ";
 
+/// A service needs the files that another one writes to a local volume.
+struct RecordedFiles {
+  std::string supplier, volume;
+  bool only_reads = false;
+};
+
 struct RecordedService {
   std::string key, image;
   std::vector<std::string> role = {};  // once or server; store; postgres; pinned; part, of a service in zones
@@ -57,6 +63,7 @@ struct RecordedService {
   std::optional<std::string> pgdata = {};  // of PostgreSQL, if it is known; empty for the default
   std::vector<std::string> constraints = {};
   std::vector<RecordedMount> mounts = {};
+  std::vector<RecordedFiles> needed_files = {};
   Settings settings = {};  // only if the plan has no file of the stack
 };
 

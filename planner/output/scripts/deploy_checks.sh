@@ -91,7 +91,10 @@ check_needs() {
   done
 }
 
-# check_labels_of SERVICE: fails if a label is missing. A global service may be meant to wait for one.
+# may_wait_for_label SERVICE: a global service has no pending task. But a server that runs now would stop.
+may_wait_for_label() { has_trait "$1" global && { [[ -z ${runs_on[$1]-} ]] || ! has_trait "$1" server; }; }
+
+# check_labels_of SERVICE: fails if a label is missing.
 check_labels_of() {
   local constraint key sign value label status=0
   while IFS= read -r constraint; do
@@ -99,7 +102,7 @@ check_labels_of() {
     [[ $key == node.labels.* && $sign == '==' ]] || continue
     label=${key#node.labels.}=$value
     if has_label "$label" || is_allowed down "$1"; then continue; fi
-    if has_trait "$1" global && ! has_trait "$1" server && ! is_planned_label "$label"; then
+    if may_wait_for_label "$1" && ! is_planned_label "$label"; then
       remark "$1 has no task, because no node has the label $label"
       continue
     fi

@@ -268,6 +268,32 @@ check_new_stack() {
   done
 }
 
+# check_passed_files SERVICE reads|writes SUPPLIER VOLUME: writers that are held apart may each have their own files.
+check_passed_files() {
+  local own homes earlier='' risk_words fix
+  if is_allowed unpinned "$1" || is_allowed unpinned "$3" || is_allowed data "$1" || is_allowed data "$3"; then return 0; fi
+  find_nodes "${new_constraints[$1]}"
+  own=$usable
+  find_nodes "${new_constraints[$3]}"
+  [[ $own && $usable ]] || return 0
+  if [[ $own == "$usable" ]] && ! has_several_lines "$own"; then return 0; fi
+  find_nodes "${new_constraints[$1]}${new_constraints[$3]}"
+  [[ $usable || $2 == reads ]] || return 0
+  homes=${usable%%$'\n'*} fix='Give both the same constraint, which only one node meets, and plan again.'
+  [[ -z $homes ]] || fix=$(pin_fix "$1")$next_line$(pin_fix "$3")
+  risk_words="pass files through the local volume $4, and may run on different nodes."
+  if [[ $1 < $3 ]]; then risk_words="$1 and $3 $risk_words"; else risk_words="$3 and $1 $risk_words"; fi
+  problem "$risk_words" "$fix${next_line}Or accept the risk with --allow unpinned:$1"
+}
+
+check_all_passed_files() {
+  local entry user access supplier volume
+  for entry in "${passed_files[@]}"; do
+    IFS=$gap read -r user access supplier volume <<<"$entry"
+    check_passed_files "$user" "$access" "$supplier" "$volume"
+  done
+}
+
 # Sets `leaving` to the services with data that run in a stack of the plan, although the plan does not have them, and
 # `outside` to those of other stacks that have local data.
 find_leaving_services() {
@@ -309,6 +335,7 @@ takes_over() {
 check_data() {
   local running service
   if [[ -z ${services_in[$stack]-} ]]; then
+    [[ $is_edited ]] || check_all_passed_files
     if [[ ${accepted[new:$stack]-} ]]; then return 0; fi
     check_new_stack
   fi

@@ -57,6 +57,9 @@ Shell service_lines(const deployment::RecordedService& service) {
                                       : Shell("        has_short_mount {} {}", reach, mount.short_form);
     lines += mount.subpath.empty() ? Shell("\n") : Shell(" {}\n", mount.subpath);
   }
+  for (const deployment::RecordedFiles& files : service.needed_files)
+    lines +=
+        Shell("        needs_files {} {} {}\n", files.only_reads ? "reads" : "writes", files.supplier, files.volume);
   return lines;
 }
 

@@ -147,6 +147,9 @@ has_mount() {
   [[ $1 == *-by-driver ]] || planned_reach[$service$gap$mount]=$1
 }
 
+# needs_files reads|writes SUPPLIER VOLUME: another service of the stack writes them to a local volume.
+needs_files() { passed_files+=("$service$gap$1$gap${stack}_$2$gap$3"); }
+
 # has_short_mount REACH SOURCE:TARGET[:OPTIONS]: a variable may hold several of these parts.
 has_short_mount() {
   local source target written_mount=$2
@@ -161,7 +164,7 @@ declare -A planned_stack_of=() planned_image=() planned_ports=() checked_image=(
 # open_stack NAME: fills the variables that describe it.
 open_stack() {
   local service
-  stack=$1 is_planned='' compose_folder='' files=() services=() needed=() created=() own_networks=()
+  stack=$1 is_planned='' compose_folder='' files=() services=() needed=() created=() own_networks=() passed_files=()
   forget_variables
   declare -gA volume_named=() written_image=() new_image=() traits=() new_constraints=() new_mounts=()
   declare -gA new_mode=() new_replicas=() new_limit=() written_pgdata=() planned_settings=()

@@ -208,6 +208,30 @@ class OtherRefusals(WithSwarm):
         self.refuses("shop_db needs the node n1")
         self.assertIn("docker service update --force --detach shop_db", self.passes("--allow", "down:db"))
 
+    def test_a_global_service_waits_for_its_label(self):
+        proxy = {"image": "web:1", "ports": ["80:80"],
+                 "deploy": {"mode": "global", "placement": {"constraints": ["node.labels.edge == true"]}}}
+        self.plan(shop={"web": proxy})
+        self.assertIn("shop_web has no task", self.passes())
+        self.services = {"shop_web": {"image": "web:1", "tasks": [["n1", RUNS]]}}
+        self.refuses("No node has the label edge=true")
+
+    def test_a_new_stack_whose_services_pass_files(self):
+        def plan(writer, reader):
+            self.plan(shop={"app": service(*writer, image="app:1"),
+                            "web": service(*reader, image="nginx:1.27", volumes=["data:/srv:ro"])})
+
+        plan([], [])
+        self.refuses("(?s)shop_app and shop_web pass files through the local volume data.*node.hostname == n")
+        self.passes("--allow", "unpinned:web")
+        self.services = {"shop_web": {"image": "nginx:1.27", "tasks": [["n1", RUNS]]}}
+        self.passes()
+        self.services = {}
+        plan(["node.hostname == n1"], ["node.hostname == n2"])
+        self.refuses("Give both the same constraint")
+        plan(["node.hostname == n2"], ["node.labels.zone == fra.b"])
+        self.passes()
+
     def test_ports(self):
         self.services = {"blog_web": {"image": "web:1", "tasks": [], "port": [["80/tcp", "host"]]}}
         for port, is_free in ({"mode": "host"}, True), ({"protocol": "udp"}, True), ({}, False):

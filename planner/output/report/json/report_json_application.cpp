@@ -100,6 +100,14 @@ std::vector<std::string> scaled_to_zero(const model::Cluster& cluster, model::Op
   return names;
 }
 
+/// Returns the worst state of a required part while nothing has failed.
+application::State state_before_loss(const application::Verdict& verdict) {
+  const auto is_unknown = [](const application::Part* part) { return part->uncertainties.always.has_value(); };
+  if (!verdict.stopped.empty()) return application::State::stops;
+  return verdict.unchecked.empty() && std::ranges::none_of(verdict.parts, is_unknown) ? application::State::works
+                                                                                      : application::State::unknown;
+}
+
 Json json_fixes(const rules::Facts& facts) {
   Json all = Json::array();
   const file_edits::WrittenInput input(facts);
@@ -171,6 +179,7 @@ Json json_application(const rules::Facts& facts) {
     if (cause != nullptr) goals.back()["because"].push_back(cause->id);
   }
   Json json = {{"verdict", std::move(verdict)},
+               {"before_loss", std::string(name_of(state_before_loss(facts.verdict)))},
                {"weakest", facts.verdict.weakest == nullptr ? Json(nullptr) : Json(facts.verdict.weakest->id)},
                {"parts", std::move(parts)},
                {"not_checked", std::move(not_checked)},

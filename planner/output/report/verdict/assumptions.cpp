@@ -50,17 +50,22 @@ std::vector<std::string> declared_data_clauses(const model::Cluster& cluster) {
   return clauses;
 }
 
-/// Returns a clause such as "redis has no volume, so it comes back empty", or an empty string if no service is like
-/// that.
-std::string in_memory_clause(const application::Application& application) {
-  std::vector<std::string> names;
-  for (const application::Part& part : application.parts)
-    if (part.required && part.keeps_data_in_memory() && part.checked() && !part.uncertainties.suspected &&
-        part.service.restart_blocker == application::RestartBlocker::none)
-      names.push_back(part.id);
-  if (names.empty()) return "";
-  return text::enumerate(names) +
-         (names.size() == 1 ? " has no volume, so it comes back empty" : " have no volume, so they come back empty");
+/// Returns the clauses that say why the verdict accepts the loss of some data.
+std::vector<std::string> accepted_losses(const application::Application& application) {
+  std::vector<std::string> in_memory, agents, clauses;
+  for (const application::Part& part : application.parts) {
+    if (!part.required || !part.checked() || part.uncertainties.suspected) continue;
+    if (part.keeps_data_in_memory()) in_memory.push_back(part.id);
+    if (part.has_state_of_node()) agents.push_back(part.id);
+  }
+  if (!in_memory.empty())
+    clauses.push_back(fmt::format("{} {} no volume, and the application works if {} back empty",
+                                  text::enumerate(in_memory), in_memory.size() == 1 ? "has" : "have",
+                                  in_memory.size() == 1 ? "it comes" : "they come"));
+  if (!agents.empty())
+    clauses.push_back(fmt::format("{} {} the data on a node only while that node lives", text::enumerate(agents),
+                                  agents.size() == 1 ? "needs" : "need"));
+  return clauses;
 }
 
 /// Returns, as clauses, what must be true for a recognised cluster to work with the stated number of members.
@@ -173,7 +178,7 @@ Section assumed_section(const model::Cluster& cluster, const application::Applic
     sentences.push_back(
         fmt::format("On another node, {} {} certificates again, and may hit the rate limit of Let's Encrypt.",
                     text::enumerate(proxies), proxies.size() == 1 ? "requests its" : "request their"));
-  if (const std::string empty = in_memory_clause(application); !empty.empty()) sentences.push_back(empty + ".");
+  for (const std::string& clause : accepted_losses(application)) sentences.push_back(clause + ".");
   const auto gets_spread = [](const model::Service& service) {
     return !service.spread_written && !service.preferences.empty() && service.count() > 1;
   };
@@ -198,7 +203,7 @@ std::vector<Block> assumed_in_short(const model::Cluster& cluster, const applica
   if (const std::vector<std::string> unneeded = unneeded_names(cluster, application); !unneeded.empty())
     clauses.push_back("the application does not need " + any_of_names(unneeded, " and "));
   std::ranges::move(declared_data_clauses(cluster), std::back_inserter(clauses));
-  clauses.push_back(in_memory_clause(application));
+  std::ranges::move(accepted_losses(application), std::back_inserter(clauses));
   const auto needs_managers = [](const model::Service& each) {
     return rules::held_to_role(each, "manager") != nullptr;
   };

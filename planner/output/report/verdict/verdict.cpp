@@ -43,6 +43,25 @@ void add_hindered(const std::map<std::pair<model::Harm, std::string>, std::vecto
   if (!others.empty()) say(section, "`swarmplan lint` says what is wrong with " + any_of_names(others, " and "));
 }
 
+/// A running Swarm shows whether such a part works now.
+bool is_doubted_from_start(const ReportContext& survey, const application::Part& part) {
+  return part.required && part.checked() && part.in_doubt() && !survey.facts.cluster.live;
+}
+
+void add_doubted(const ReportContext& survey, Section& section) {
+  std::map<std::string_view, std::vector<std::string>> by_reason;
+  std::vector<std::string> others;
+  for (const application::Part* part : survey.verdict.parts) {
+    if (!is_doubted_from_start(survey, *part)) continue;
+    const std::string& why = part->basis.hazard->why;
+    const bool has_room = by_reason.contains(why) || by_reason.size() < (survey.is_short() ? 1 : kHeadlinesAtMost);
+    (has_room ? by_reason[why] : others).push_back(part->id);
+  }
+  for (const auto& [why, names] : by_reason)
+    say(section, any_of_names(names, " and ") + " MAY NOT WORK EVEN BEFORE A LOSS:", std::string(why));
+  if (!others.empty()) say(section, "`swarmplan lint` says what is wrong with " + any_of_names(others, " and "));
+}
+
 /// Parts that do not work even before a loss.
 void add_stopped(const ReportContext& survey, Section& section) {
   const rules::Facts& facts = survey.facts;
@@ -58,6 +77,7 @@ void add_stopped(const ReportContext& survey, Section& section) {
           application::why_it_stops({part, {State::stops, application::Cause::already, part->members.up}}));
   }
   add_hindered(hindered, section);
+  add_doubted(survey, section);
   std::vector<std::string> names;
   for (const application::Part* part : idle) names.push_back(part->id);
   if (idle.size() == 1) say(section, names.front() + " DOES NOT RUN:", idle.front()->basis.not_checked);
@@ -87,7 +107,8 @@ void add_unknown_parts(const ReportContext& survey, Section& section) {
     groups[found->second].second.push_back(&part);
   };
   for (const Weakness& each : verdict.weaknesses)
-    if (!each.hit.outcome.stops() && each.hit.part->kind != application::PartKind::swarm)
+    if (!each.hit.outcome.stops() && each.hit.part->kind != application::PartKind::swarm &&
+        !is_doubted_from_start(survey, *each.hit.part))
       add(*each.hit.part, why_it_stops(each.hit));
   for (const application::Part* part : verdict.unchecked)
     if (!part->stands_for_all || part->is_hosts()) add(*part, part->basis.not_checked);

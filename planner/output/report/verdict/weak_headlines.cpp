@@ -64,7 +64,7 @@ void add_headline(const ReportContext& context, const std::vector<const Weakness
 
 /// Swarm makes a volume where it is missing, but no directory for a bind mount.
 std::string how_it_comes_back(const application::Part& part) {
-  if (part.basis.hazard) return part.basis.hazard->why;
+  if (part.basis.hazard && !part.in_doubt()) return part.basis.hazard->why;
   if (!part.service.data.missing_mount.empty()) return part.service.data.what;
   if (part.service.data.unmounted) return "it has no named volume for its data";
   if (part.service.data.staying.empty()) return "Swarm starts it on another node without its data";

@@ -1,10 +1,11 @@
-// Reports databases without a volume, and stores that have one and keep their data somewhere else.
+// Reports known products whose data no mount covers.
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <array>
 
-#include "planner/base/catalogue/served_product.hpp"
+#include "planner/base/catalogue/service_product.hpp"
+#include "planner/input/stackfile/read_service.hpp"
 #include "planner/rules/file_on_layout.hpp"
 #include "planner/rules/quorum_members.hpp"
 
@@ -24,26 +25,38 @@ bool is_arbiter(const model::Service& service) {
   return server && !server->config.holds_data;
 }
 
-bool is_database_without_volume(const FileAndLayout& in, const model::Service& service,
-                                const stackfile::KeptData& data) {
-  return data.unmounted && !catalogue::database_served(service).empty() && !service.is_job() &&
-         service.replicas.value_or(1) > 0 && !states_no_data_stays(in, service) && !is_arbiter(service) &&
-         !has_mounts_elsewhere(in, service);
+bool needs_own_volume(const FileAndLayout& in, const model::Service& service) {
+  return !service.is_job() && service.replicas.value_or(1) > 0 && !states_no_data_stays(in, service) &&
+         !catalogue::is_tool(service) && !is_arbiter(service) && !has_mounts_elsewhere(in, service);
 }
 
-text::Finding without_volume(const model::Service& service) {
+constexpr std::string_view kOrDisposable =
+    "If you can afford to lose the data, add swarmplan.data: disposable to deploy.labels";
+
+text::Finding without_volume(const model::Service& service, const stackfile::KeptData& data) {
   static constexpr std::array<std::string_view, 1> kSaysTheSame{"application-lost-with-domain"};
-  return {
-      .severity = text::Severity::warning,
-      .message = {fmt::format("services.{} runs {} without a named volume", service.name,
-                              catalogue::database_served(service)),
-                  "it loses all its data at each restart or update"},
-      .where = service.where,
-      .place = service.name,
-      .help =
-          "mount a named volume at its data folder, and pin it to the node of that volume; if it already runs, make a "
-          "dump first. If you can afford to lose the data, add swarmplan.data: disposable to deploy.labels",
-      .same_as = kSaysTheSame};
+  const catalogue::Product& product = *catalogue::product_of(service);
+  return {.severity = text::Severity::warning,
+          .message = {fmt::format("services.{} runs {} without a named volume", service.name, product.name),
+                      "it loses all its data at each restart or update"},
+          .where = service.where,
+          .place = service.name,
+          .help = fmt::format("mount a named volume at {}, and pin it to the node of that volume; if it already runs, "
+                              "{} first. {}",
+                              data.folder.empty() ? "its data folder" : data.folder,
+                              product.is_store() ? "make a dump" : "save its data", kOrDisposable),
+          .same_as = kSaysTheSame};
+}
+
+text::Finding may_lose_folder(const model::Service& service, const stackfile::KeptData& data) {
+  const std::string folder = data.folder.empty() ? "its data" : data.folder;
+  return {.severity = text::Severity::info,
+          .message = text::service_that(service.name, {"has no mount for " + folder,
+                                                       "whatever it stores there is lost at each restart or update"}),
+          .where = service.where,
+          .place = service.name,
+          .help = fmt::format("if it stores data there, save that, and mount a volume. {}", kOrDisposable),
+          .guessed = true};
 }
 
 text::Finding beside_volume(const model::Service& service, const stackfile::KeptData& data) {
@@ -61,17 +74,29 @@ text::Finding beside_volume(const model::Service& service, const stackfile::Kept
                                       : "if it has data of an older release, name that release in the tag instead")};
 }
 
+model::Service with_other_keys(model::Service service, const yaml::YamlField& written) {
+  service.other_keys = stackfile::other_keys_of(written.value);
+  return service;
+}
+
 std::vector<text::Finding> check(const FileAndLayout& in) {
   const stackfile::DataPlaces places = data_places(in);
   const std::span<const yaml::YamlField> written = stackfile::written_services(in.stack);
+  const std::vector<systems::NamedService> named = named_services(in.stack);
+  ClusterMembers members(named);
   std::vector<text::Finding> findings;
   for (std::size_t i = 0; i < in.stack.services.size(); ++i) {
     const model::Service& service = in.stack.services[i];
-    const stackfile::KeptData data = places.of(service);
-    const bool may_choose_folder = written[i].value.get("env_file") != nullptr;
-    if (!data.missing_mount.empty() && !may_choose_folder) findings.push_back(beside_volume(service, data));
-    if (data.missing_mount.empty() && is_database_without_volume(in, service, data))
-      findings.push_back(without_volume(service));
+    const bool has_env_file = written[i].value.get("env_file") != nullptr;
+    const stackfile::KeptData data =
+        has_env_file ? places.of(with_other_keys(service, written[i])) : places.of(service);
+    if (!data.missing_mount.empty()) {
+      if (!has_env_file) findings.push_back(beside_volume(service, data));
+    } else if (data.unmounted && data.must_last) {
+      if (needs_own_volume(in, service)) findings.push_back(without_volume(service, data));
+    } else if (data.may_lose_folder && needs_own_volume(in, service) && !members.has(service)) {
+      findings.push_back(may_lose_folder(service, data));
+    }
   }
   return findings;
 }

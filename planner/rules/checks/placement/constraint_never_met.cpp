@@ -15,7 +15,8 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
     findings.push_back(unless_set(
         never.assumed,
         {.message = text::in_service(service.name, {fmt::format("no node meets {}", **never.entry),
-                                                    fmt::format("{}. Its tasks stay pending forever", never.why)}),
+                                                    never.why + (service.is_global() ? ". It has no task"
+                                                                                     : ". Its tasks stay pending forever")}),
          .where = never.entry->where,
          .help = std::move(never.help)}));
   return findings;

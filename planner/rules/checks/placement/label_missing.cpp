@@ -12,6 +12,7 @@
 #include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/services/swarm_labels.hpp"
+#include "planner/rules/services/without_node.hpp"
 
 namespace planner::rules::label_missing {
 namespace {
@@ -69,14 +70,12 @@ void check_constraint(const model::Topology& topology, const model::Text& entry,
                                           : toml_text::Toml("add labels = {{ {} = {} }} to a place, pool or node, or ",
                                                             toml_text::toml_key(key), constraint.value)
                                                 .text();
-  findings.push_back(
-      unless_set(entry.is_assumed(),
-                 {.message = {fmt::format("services.{} asks for {} == {}, a label that no node of the Swarm has",
-                                          service.name, constraint.key, constraint.value),
-                              "its tasks stay pending forever"},
-                  .where = where,
-                  .place = service.name,
-                  .help = cure + known_words(pools, key, constraint.value)}));
+  std::string cause = fmt::format("services.{} asks for {} == {}, a label that no node of the Swarm has", service.name,
+                                  constraint.key, constraint.value);
+  findings.push_back(unless_set(
+      entry.is_assumed(),
+      without_node(service, std::move(cause),
+                   {.where = where, .place = service.name, .help = cure + known_words(pools, key, constraint.value)})));
 }
 
 std::string spread_fix(const std::vector<LabelledPool>& pools, std::string_view key) {
@@ -143,15 +142,13 @@ void check_role(const model::Topology& topology, const model::Service& service, 
     return pool.in_swarm && pool.role == role && (pool.count > 0 || pool.scaling);
   });
   if (found) return;
-  findings.push_back(
-      {.message = {fmt::format("services.{} runs on nodes of role {}, but the Swarm has none", service.name,
-                               model::name_of(role)),
-                   "its tasks stay pending forever"},
-       .where = service.where,
+  findings.push_back(without_node(
+      service, fmt::format("services.{} runs on nodes of role {}, but the Swarm has none", service.name, model::name_of(role)),
+      {.where = service.where,
        .place = service.name,
        .help =
            fmt::format("set {} = 1 in a zone, or change `on`",
-                       role == model::Role::loadbalancer ? "loadbalancer" : fmt::format("{}s", model::name_of(role)))});
+                       role == model::Role::loadbalancer ? "loadbalancer" : fmt::format("{}s", model::name_of(role)))}));
 }
 
 void check_written(const model::Topology& topology, const model::Service& written,

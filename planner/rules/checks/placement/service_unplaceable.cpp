@@ -11,6 +11,7 @@
 #include "planner/rules/rule.hpp"
 #include "planner/rules/services/service_constraints.hpp"
 #include "planner/rules/services/swarm_labels.hpp"
+#include "planner/rules/services/without_node.hpp"
 
 namespace planner::rules::service_unplaceable {
 namespace {
@@ -58,36 +59,30 @@ std::vector<capacity::StackRoom> rooms_on_managers(const model::Topology& topolo
   return capacity::rooms_of(topology, services);
 }
 
-text::Finding finding_of(const std::string& name, const model::Service& service, const capacity::StackRoom& room,
+text::Finding finding_of(const model::Service& service, const capacity::StackRoom& room,
                          const capacity::StackRoom& on_managers, bool runs) {
+  const auto because = [&](std::string_view cause, std::string help) {
+    return without_node(service, fmt::format("services.{}: {}", service.name, cause), {.help = std::move(help)});
+  };
   if (room.drained > 0 && runs)
     return {.severity = text::Severity::warning,
-            .message = {fmt::format("services.{}: {}", name, capacity::only_idle_nodes(room)),
+            .message = {fmt::format("services.{}: {}", service.name, capacity::only_idle_nodes(room)),
                         "what runs there goes on, and is not replaced if it ends"}};
   if (room.drained > 0)
-    return {.message = {fmt::format("services.{}: {}", name, capacity::only_idle_nodes(room)),
-                        "its tasks stay pending forever"},
-            .help =
-                "change its constraints, or make these nodes active. A spec with workers drains its managers, unless "
-                "[defaults] has managers = { availability = \"active\" }"};
+    return because(capacity::only_idle_nodes(room),
+                   "change its constraints, or make these nodes active. A spec with workers drains its managers, unless "
+                   "[defaults] has managers = { availability = \"active\" }");
   if (room.unmet)
-    return {
-        .message = {fmt::format("services.{}: no node of the Swarm meets {}", name, *service.constraints[*room.unmet]),
-                    "its tasks stay pending forever"},
-        .help = how_to_meet(*service.constraints[*room.unmet])};
+    return because("no node of the Swarm meets " + *service.constraints[*room.unmet],
+                   how_to_meet(*service.constraints[*room.unmet]));
   if (on_managers.nodes + on_managers.drained > 0)
-    return {.message = {fmt::format("services.{}: a manager meets its constraints and no worker does, but a service of "
-                                    "a spec runs on workers unless `on` says otherwise",
-                                    name),
-                        "its tasks stay pending forever"},
-            .help =
-                "write on = \"manager\", and managers = { availability = \"active\" } under [defaults]. If it should "
-                "run on workers, change `where` or the workers"};
-  return {.message = {fmt::format(
-                          "services.{}: no node of the Swarm meets all of its constraints, though each is met by some",
-                          name),
-                      "its tasks stay pending forever"},
-          .help = "compare them with what swarmplan labels prints"};
+    return because(
+        "a manager meets its constraints and no worker does, but a service of a spec runs on workers unless `on` says "
+        "otherwise",
+        "write on = \"manager\", and managers = { availability = \"active\" } under [defaults]. If it should "
+        "run on workers, change `where` or the workers");
+  return because("no node of the Swarm meets all of its constraints, though each is met by some",
+                 "compare them with what swarmplan labels prints");
 }
 
 /// A running Swarm has no spec to change.
@@ -129,7 +124,7 @@ std::vector<text::Finding> check(const Facts& facts) {
     if (on_managers.empty()) on_managers = rooms_on_managers(facts.cluster.topology, lists.services);
     text::Finding finding =
         limited ? above_nodes(each.name, limit, room)
-                : finding_of(each.name, asked, room, on_managers[lists.of[i]], has_task(facts.cluster, i));
+                : finding_of(each, room, on_managers[lists.of[i]], has_task(facts.cluster, i));
     if (facts.cluster.live && !limited) finding.help = fix_in_swarm(each.name, asked, room);
     finding.where = each.where;
     finding.place = each.name;

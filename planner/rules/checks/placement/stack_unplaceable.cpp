@@ -10,6 +10,7 @@
 #include "planner/rules/rule.hpp"
 #include "planner/rules/services/service_constraints.hpp"
 #include "planner/rules/services/swarm_labels.hpp"
+#include "planner/rules/services/without_node.hpp"
 
 namespace planner::rules::stack_unplaceable {
 namespace {
@@ -29,27 +30,22 @@ bool is_reported(const model::Service& service, const capacity::StackRoom& room)
 
 text::Finding nowhere(const model::Service& service, const capacity::StackRoom& room) {
   text::Finding finding{.where = first_constraint(service)};
+  std::string cause;
   if (room.drained > 0) {
-    finding.message = {fmt::format("services.{}: {}", service.name, capacity::only_idle_nodes(room)),
-                       "its tasks stay pending forever"};
+    cause = capacity::only_idle_nodes(room);
     finding.help =
         "let active nodes run it too, or make these active. A spec with workers drains its managers, unless "
         "[defaults] has managers = { availability = \"active\" }";
   } else if (room.unmet) {
     const model::Text& entry = service.constraints[*room.unmet];
     finding.where = entry.where;
-    finding.message = {
-        fmt::format("services.{}: no node of the layout meets {}", service.name, text::shortened(*entry)),
-        "its tasks stay pending forever"};
+    cause = "no node of the layout meets " + text::shortened(*entry);
     finding.help = "ask for what a node of the layout has: its host name, address or architecture, or a label";
   } else {
-    finding.message = {
-        fmt::format("services.{}: no node of the layout meets all of its constraints, though each is met by some",
-                    service.name),
-        "its tasks stay pending forever"};
+    cause = "no node of the layout meets all of its constraints, though each is met by some";
     finding.help = "compare the constraints with swarmplan labels SPEC";
   }
-  return finding;
+  return without_node(service, fmt::format("services.{}: {}", service.name, cause), std::move(finding));
 }
 
 text::Finding on_dead_nodes(const model::Service& service, const capacity::StackRoom& room) {

@@ -122,6 +122,12 @@ std::vector<text::Finding> check(const Facts& facts) {
                                                                            : text::Bearing::Kind::condition,
                                     "the application works without {}",
                                     {change.path}}});
+    if (!change.drops_port) continue;
+    static constexpr std::array<std::string_view, 1> kSaysMore{"only-port-dropped"};
+    findings.back().same_as = kSaysMore;
+    findings.back().bearing = {.kind = text::Bearing::Kind::condition,
+                               .clause = "no client needs the loopback port of {}, which the plan does not publish",
+                               .subject = {change.path}};
   }
   return findings;
 }

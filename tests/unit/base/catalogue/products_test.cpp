@@ -47,7 +47,8 @@ std::string folder_words(const catalogue::Layout& layout) {
   if (!layout.variant.empty()) limits.push_back(fmt::format("with `{}`", layout.variant));
   if (layout.since > 0) limits.push_back(fmt::format("since {}", layout.since));
   if (layout.until > 0) limits.push_back(fmt::format("before {}", layout.until));
-  return fmt::format("`{}`{}", layout.folder, limits.empty() ? "" : fmt::format(" ({})", fmt::join(limits, ", ")));
+  return fmt::format("`{}`{}{}", layout.folder, layout.also.empty() ? "" : fmt::format(" and `{}`", layout.also),
+                     limits.empty() ? "" : fmt::format(" ({})", fmt::join(limits, ", ")));
 }
 
 std::string data_words(const Product& product) {
@@ -55,6 +56,8 @@ std::string data_words(const Product& product) {
   for (const catalogue::Layout& layout : product.layouts) words.push_back(folder_words(layout));
   if (!product.no_layout.empty()) words.push_back(fmt::format("not checked: {}", product.no_layout));
   if (!product.sqlite_folders.empty()) words.push_back("may have SQLite in " + in_code(product.sqlite_folders));
+  if (product.sqlite != catalogue::Sqlite::never && product.sqlite_folders.empty())
+    words.emplace_back("may have SQLite there");
   return fmt::format("{}", fmt::join(words, "<br>"));
 }
 
@@ -134,7 +137,9 @@ TEST_CASE("every product has a name, a role and a source, and owns its images") 
     for (const std::string_view recipe : {product.recipe, product.untested_recipe})
       CHECK((recipe.empty() || stackfile::find_recipe(recipe) != nullptr));
     for (const catalogue::Layout& layout : product.layouts) CHECK(layout.folder.starts_with(layout.volume));
-    CHECK((product.sqlite == catalogue::Sqlite::never) == product.sqlite_folders.empty());
+    if (product.sqlite == catalogue::Sqlite::never) CHECK(product.sqlite_folders.empty());
+    if (product.sqlite != catalogue::Sqlite::never || product.holds == catalogue::Holds::data)
+      CHECK_FALSE(product.layouts.empty());
   }
 }
 

@@ -1,0 +1,86 @@
+#include "planner/input/stackfile/folder_content.hpp"
+
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <string_view>
+
+#include "planner/base/text/ascii.hpp"
+#include "planner/base/text/word_list.hpp"
+#include "planner/input/stackfile/appwrite_services.hpp"
+#include "planner/input/stackfile/sqlite_file.hpp"
+
+namespace planner::stackfile {
+namespace {
+
+using catalogue::Holds;
+using catalogue::Product;
+using catalogue::Role;
+
+/// `pattern` is one of Product::holds_nothing_with.
+bool has_setting(std::string_view pattern, const model::Service& service, const std::vector<std::string>& words) {
+  const std::string_view name = pattern.substr(0, pattern.find_first_of("=*"));
+  const auto fits = [&](std::string_view key, std::string_view value) {
+    if (pattern.ends_with('*')) return key.starts_with(name);
+    return key == name && (name == pattern || text::same_word(value, pattern.substr(name.size() + 1)));
+  };
+  for (std::size_t i = 0; i < words.size(); ++i)
+    if (fits(words[i], i + 1 < words.size() ? std::string_view(words[i + 1]) : "")) return true;
+  return std::ranges::any_of(
+      service.env, [&](const model::Pair& each) { return each.has_value() && fits(*each.name, *each.value); });
+}
+
+/// A node of Elasticsearch or OpenSearch may only pass requests on.
+bool has_no_role_with_data(const model::Service& service) {
+  const model::Text* roles = variable_of(service, "node.roles");
+  const auto has = [&](const char* word) { return (*roles)->find(word) != std::string::npos; };
+  return roles != nullptr && !roles->withheld &&
+         std::ranges::none_of(std::array{"$", "data", "master", "manager"}, has);
+}
+
+/// Only the API of Appwrite has uploads, and only without a bucket.
+bool is_appwrite_without_uploads(const model::Service& service, const std::vector<std::string>& words) {
+  return is_appwrite(service) &&
+         (!words.empty() || is_replaced_by_bucket(service, {.target = model::Text("/storage/uploads")}));
+}
+
+/// People also use the image of a server for a script that sets something up.
+bool may_run_only_script(const Product& product, const model::Service& service, const std::vector<std::string>& words) {
+  const auto program = [](const std::string& word) { return std::string_view(word).substr(word.rfind('/') + 1); };
+  const auto starts_server = [&](const std::string& word) {
+    return catalogue::has_name(product.servers, program(word)) || catalogue::has_name(product.images, program(word)) ||
+           word.find("entrypoint") != std::string::npos;
+  };
+  if (words.empty() || std::ranges::any_of(words, starts_server)) return false;
+  return !service.entrypoint.empty() || text::is_listed(program(words.front()), " sh bash ash curl sleep tail ");
+}
+
+bool uses_built_in_database(const Product& product, const model::Service& service) {
+  const std::optional<SqliteFile> file =
+      product.sqlite == catalogue::Sqlite::never ? std::nullopt : find_sqlite(service);
+  return file && file->certain && !file->in_settings;
+}
+
+}  // namespace
+
+FolderContent content_of(const Product& product, const model::Service& service, const std::vector<std::string>& words,
+                         bool has_unseen_settings) {
+  if (product.role == Role::database) return FolderContent::lasting;
+  const bool is_transient = product.role == Role::cache || product.role == Role::queue;
+  if (is_transient || product.holds == Holds::nothing || (!product.is_store() && product.layouts.empty()) ||
+      has_no_role_with_data(service) || is_appwrite_without_uploads(service, words))
+    return FolderContent::replaceable;
+
+  const auto is_set = [&](std::string_view pattern) { return has_setting(pattern, service, words); };
+  const bool is_elsewhere = std::ranges::any_of(product.holds_nothing_with, is_set);
+  if (is_elsewhere && product.sqlite == catalogue::Sqlite::never) return FolderContent::replaceable;
+  if (may_run_only_script(product, service, words)) return FolderContent::possible;
+  if (product.is_store()) return FolderContent::lasting;
+
+  const bool may_be_elsewhere = is_elsewhere || (has_unseen_settings && !product.holds_nothing_with.empty());
+  if (product.holds == Holds::data && !may_be_elsewhere) return FolderContent::lasting;
+  return !has_unseen_settings && uses_built_in_database(product, service) ? FolderContent::lasting
+                                                                          : FolderContent::possible;
+}
+
+}  // namespace planner::stackfile

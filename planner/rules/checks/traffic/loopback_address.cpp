@@ -1,0 +1,69 @@
+// Reports a service that looks for another service at its own loopback address.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "planner/base/docker/short_syntax.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/input/systems/outside_stores.hpp"
+#include "planner/input/traefik/traefik_proxy.hpp"
+#include "planner/rules/quorum_members.hpp"
+
+namespace planner::rules::loopback_address {
+namespace {
+
+/// Returns the names of the settings. A store may name itself for its own clients, such as its health check.
+std::vector<std::string> settings_with_loopback(const model::Service& service) {
+  std::vector<std::string> names;
+  if (const auto endpoint = traefik::remote_endpoint_of(service); endpoint && docker::is_loopback(endpoint->host))
+    names.emplace_back("the endpoint of Docker");
+  const auto mentions_loopback = [](const model::Text& text) {
+    return systems::contains_any(*text, {"localhost", "127.0.0.1"});
+  };
+  const bool may_have_one = std::ranges::any_of(service.env, mentions_loopback, &model::Pair::value) ||
+                            std::ranges::any_of(service.command, mentions_loopback);
+  if (!may_have_one || systems::is_store(service) || systems::server_of(service)) return names;
+  for (const systems::Setting& setting : systems::settings_of(service).settings)
+    if (docker::is_loopback(systems::store_in(setting))) names.push_back(text::shortened(setting.written));
+  return names;
+}
+
+std::vector<text::Finding> check(const stackfile::StackFile& stack) {
+  std::vector<text::Finding> findings;
+  for (const systems::NamedService& named : named_services(stack)) {
+    const model::Service& service = *named.service;
+    const std::vector<std::string> names = settings_with_loopback(service);
+    if (named.on_host_network || names.empty()) continue;
+    const std::string settings = text::enumerate(names);
+    findings.push_back(
+        {.severity = text::Severity::info,
+         .message =
+             text::service_that(service.name, {"has a loopback address in " + settings,
+                                               "that address leads to its own container, and to no other service"}),
+         .where = service.where,
+         .place = service.name,
+         .help = "use the name of the service that it needs, unless that server runs in the same container",
+         .bearing = {text::Bearing::Kind::condition,
+                     fmt::format("the loopback address in {} of {{}} is not meant for another service", settings)},
+         .guessed = true});
+  }
+  return findings;
+}
+
+}  // namespace
+
+extern const RulePage page;  // loopback_address.md
+
+extern const Rule rule{
+    .name = "loopback-address",
+    .severity = text::Severity::info,
+    .harm = model::Harm::start,
+    .running = true,
+    .page = page,
+    .check = check,
+};
+
+}  // namespace planner::rules::loopback_address

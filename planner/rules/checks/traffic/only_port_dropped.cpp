@@ -1,0 +1,83 @@
+// Reports a known web application that nobody can reach once the conversion has dropped its loopback port.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "planner/base/catalogue/service_product.hpp"
+#include "planner/input/stackfile/read_service.hpp"
+#include "planner/rules/rule.hpp"
+
+namespace planner::rules::only_port_dropped {
+namespace {
+
+/// Finds the services that something else may pass requests to.
+class WaysIn {
+ public:
+  explicit WaysIn(const model::Cluster& cluster) {
+    for (const yaml::YamlField& field : cluster.objects.networks)
+      if (const stackfile::StackObject network = stackfile::read_object(field);
+          network.external || network.name.is_given())
+        open_networks_.insert(field.key);
+    for (std::size_t i = 0; i < cluster.roles.size(); ++i) {
+      used_.insert(cluster.roles[i].uses.begin(), cluster.roles[i].uses.end());
+      if (cluster.roles[i].proxy) stacks_with_proxy_.insert(cluster.services[i].stack);
+    }
+  }
+
+  bool lead_to(const model::Service& service, const model::ServiceRole& role) const {
+    const auto is_open = [&](const model::Attachment& each) { return open_networks_.contains(*each.name); };
+    return role.published || role.routed || stacks_with_proxy_.contains(service.stack) ||
+           used_.contains(service.declared_name()) || std::ranges::any_of(service.networks, is_open) ||
+           (service.networks.empty() && open_networks_.contains("default"));
+  }
+
+ private:
+  std::set<std::string_view> open_networks_, stacks_with_proxy_, used_;
+};
+
+std::vector<text::Finding> check(const Facts& facts) {
+  const model::Cluster& cluster = facts.cluster;
+  std::map<std::string_view, const model::ComposeChange*> dropped;
+  for (const model::ComposeChange& change : cluster.changes)
+    if (change.drops_port) dropped.emplace(change.path, &change);
+  if (dropped.empty() || cluster.control != model::Control::centralized) return {};
+
+  const WaysIn ways(cluster);
+  std::vector<text::Finding> findings;
+  for (std::size_t i = 0; i < cluster.roles.size(); ++i) {
+    const model::Service& service = cluster.services[i];
+    const auto found = dropped.find(fmt::format("services.{}.ports.host_ip", service.name));
+    if (found == dropped.end() || !catalogue::has_role(service, catalogue::Role::application) ||
+        ways.lead_to(service, cluster.roles[i]))
+      continue;
+    findings.push_back(
+        {.message = text::service_that(
+             service.name, {"has a port only for a loopback address, which Swarm cannot publish",
+                            "without a port, a route, a tunnel or an external network, nobody can reach it"}),
+         .file = found->second->file,
+         .where = found->second->where,
+         .place = service.name,
+         .help = "publish the port without an address, and restrict access with a firewall. Or put it behind a proxy "
+                 "that runs in the Swarm"});
+  }
+  return findings;
+}
+
+}  // namespace
+
+extern const RulePage page;  // only_port_dropped.md
+
+extern const Rule rule{
+    .name = "only-port-dropped",
+    .severity = text::Severity::error,
+    .harm = model::Harm::reach,
+    .page = page,
+    .check = check,
+};
+
+}  // namespace planner::rules::only_port_dropped

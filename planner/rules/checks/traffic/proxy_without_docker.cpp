@@ -1,0 +1,79 @@
+// Reports a proxy that reads its routes from Docker's API, and has no way to that API.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <string>
+#include <vector>
+
+#include "planner/base/catalogue/plain_image.hpp"
+#include "planner/base/catalogue/service_product.hpp"
+#include "planner/base/catalogue/volume_storage.hpp"
+#include "planner/input/systems/program_settings.hpp"
+#include "planner/input/traefik/traefik_proxy.hpp"
+#include "planner/rules/rule.hpp"
+
+namespace planner::rules::proxy_without_docker {
+namespace {
+
+bool may_bring_socket(const model::Mount& mount) {
+  const auto holds = [&](const char* socket) { return catalogue::lies_under(socket, *mount.target); };
+  return !mount.source || !mount.target || mount.type == "npipe" ||
+         systems::contains_any(*mount.source + *mount.target, {"sock", "docker_engine"}) ||
+         std::ranges::any_of(std::array{"/var/run/docker.sock", "/run/docker.sock"}, holds);
+}
+
+/// A variable that the deploy fills in may be an address.
+bool has_address_of_docker(const systems::ProgramSettings& settings) {
+  return std::ranges::any_of(settings.settings, [](const systems::Setting& each) {
+    const bool names_docker = each.has_key("docker_host") || each.has_key("docker_endpoint") ||
+                              each.has_key("swarm_endpoint") || each.has_key("docker_sockets");
+    return names_docker && !each.value.starts_with("unix:");
+  });
+}
+
+/// In the mode "server", Caddy gets its routes from a controller. People also call an nginx of their own nginx-proxy.
+bool asks_docker(const model::Service& service) {
+  if (!catalogue::is_proxy(service) && !traefik::is_traefik(service)) return false;
+  const std::string program = catalogue::program_name(service), owner = catalogue::image_owner(service);
+  if (program == "caddy-docker-proxy") return systems::settings_of(service).value({"mode"}) != "server";
+  if (program == "nginx-proxy") return owner == "nginxproxy" || owner == "jwilder";
+  return traefik::providers_of(service).any() && !traefik::may_have_static_file(service);
+}
+
+std::vector<text::Finding> check(const ServiceInFile& in) {
+  const model::Service& proxy = in.service;
+  if (!asks_docker(proxy) || std::ranges::any_of(proxy.volumes, may_bring_socket)) return {};
+  const systems::ProgramSettings settings = systems::settings_of(proxy);
+  if (has_address_of_docker(settings)) return {};
+  const bool is_nginx = catalogue::program_name(proxy) == "nginx-proxy";
+  text::Finding finding{
+      .message = text::service_that(
+          proxy.name, {"reads its routes from Docker, but has neither Docker's socket nor an address of its API",
+                       "it finds no service"}),
+      .where = proxy.where,
+      .help = fmt::format("mount /var/run/docker.sock{}, or give it the address of a socket proxy",
+                          is_nginx ? " at /tmp/docker.sock" : " and run it on a manager")};
+  const bool may_have_address = in.written.value.get("env_file") != nullptr;
+  if (may_have_address || traefik::enables(traefik::flags_of(proxy), "providers.file")) {
+    finding.severity = may_have_address ? text::Severity::info : text::Severity::warning;
+    finding.guessed = may_have_address;
+  }
+  return {finding};
+}
+
+}  // namespace
+
+extern const RulePage page;  // proxy_without_docker.md
+
+extern const Rule rule{
+    .name = "proxy-without-docker",
+    .severity = text::Severity::error,
+    .harm = model::Harm::start,
+    .only_if = "{} can reach Docker, or needs no route from labels",
+    .running = true,
+    .page = page,
+    .check = check,
+};
+
+}  // namespace planner::rules::proxy_without_docker

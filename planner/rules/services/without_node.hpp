@@ -1,0 +1,14 @@
+// Words what happens to a service that no node may run.
+#pragma once
+
+#include <string>
+
+#include "planner/base/model/service.hpp"
+#include "planner/base/text/finding.hpp"
+
+namespace planner::rules {
+
+/// Adds the consequence to `cause`. A global service has no task then, which is only a warning if it takes no requests.
+text::Finding without_node(const model::Service& service, std::string cause, text::Finding finding);
+
+}  // namespace planner::rules
