@@ -58,6 +58,7 @@ std::string table_of(const DrawnService& service, std::size_t number) {
   if (!service.zone.empty()) text += fmt::format("where = [\"node.labels.zone == {}\"]\n", service.zone);
   if (service.host_port)
     text += fmt::format("ports = [{{ target = 80, published = {}, mode = \"host\" }}]\n", 8000 + number);
+  if (service.volume && service.replicas == 0) text += "data = \"node\"\n";  // Otherwise it would be an agent.
   if (service.volume) text += fmt::format("volumes = [\"{}:/data\"]\n", service.name);
   return text;
 }

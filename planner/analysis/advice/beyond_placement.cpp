@@ -39,7 +39,9 @@ std::string first_aid(const application::Part& part) {
   if (!part.service.data.missing_mount.empty())
     return "until then, save its data, and mount its volume at " + part.service.data.missing_mount;
   if (!part.service.data.unmounted) return "";
-  return fmt::format("until then, give it a named volume{}", part.service.pinned ? "" : ", and pin it to its node");
+  const std::string& folder = part.service.data.folder;
+  return fmt::format("until then, give it a named volume{}{}", folder.empty() ? "" : " at " + folder,
+                     part.service.pinned ? "" : ", and pin it to its node");
 }
 
 Advice on_cache(const ProposalContext& context, const Replacement& replacement) {

@@ -227,6 +227,9 @@ class FixSearch {
       Fix& fix = fixes_[id];
       fix.only_pins = pinning.only_pins && fix.tested.action.empty();
       fix.pins = true;
+      if (const application::Part& part = baseline().context_for(id).part;
+          part.basis.hazard && part.basis.hazard->rule == "volume-users-apart" && pinning.readers.empty())
+        fix.finding.clear();  // The pin is the fix.
       fix.readers = pinning.readers;
       fix.only_copy = fix.only_copy && fix.only_pins;
       Advice both = pinning.tested;

@@ -25,8 +25,8 @@ std::vector<model::Condition> conditions_of(const Part& part) {
   if (const stackfile::KeptData& data = part.service.data; data.may_lose_folder && !part.is_member())
     conditions.push_back({model::kFolderCondition,
                           data.folder.empty()
-                              ? "no data of {} has to last, because no mount covers it"
-                              : fmt::format("no data of {{}} has to last in {}, which has no mount", data.folder),
+                              ? "you can afford to lose the data of {}, which has no mount"
+                              : fmt::format("you can afford to lose the files of {{}} in {}", data.folder),
                           {part.id}});
   if (part.service.data.has_unknown_folder && !part.is_member())
     conditions.push_back({model::kFolderCondition, "a mount covers the data folder of {}", {part.id}});

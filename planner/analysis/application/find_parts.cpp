@@ -66,6 +66,7 @@ class PartFinder {
   void add_scaled_to_zero(const model::Service& declared);
   void add_voting_services(const model::DataQuorum& quorum, Part& part);
   void add_outside_members(const model::DataQuorum& quorum, Part& part);
+  bool waits_for_node(std::size_t service);
   void finish(Part part, std::string_view members);
 
   const model::Cluster& cluster_;
@@ -330,6 +331,16 @@ void PartFinder::add_scaled_to_zero(const model::Service& declared) {
   application_.parts.push_back(std::move(part));
 }
 
+/// A node that meets the constraints and is drained or down is a fault, and so is a constraint that no node can meet.
+bool PartFinder::waits_for_node(std::size_t number) {
+  const model::Service& service = stack_.services[number];
+  const auto may_be_met = [](const model::Text& each) {
+    return each->starts_with("node.") || each->starts_with("engine.labels.");
+  };
+  return tasks_.nodes()->of(service).runs.empty() && std::ranges::all_of(service.constraints, may_be_met) &&
+         service.label(model::kOptionalLabel).empty();
+}
+
 void PartFinder::add_service(const model::Service& declared) {
   if (declared.placeholder || declared.is_job()) return;
   const std::string& name = declared.declared_name();
@@ -363,8 +374,8 @@ void PartFinder::add_service(const model::Service& declared) {
   if (part.members.total == 0 && std::ranges::any_of(declared.constraints, names_platform)) part.required = false;
   part.service.agent =
       !on_hosts() && !cluster_.roles.empty() && cluster_.roles[at(&declared - cluster_.services.data())].agent;
-  if (part.required && part.members.total == 0 && part.service.agent && part.checked() && !may_grow_ &&
-      declared.label(model::kOptionalLabel).empty())
+  if (part.required && part.service.agent && part.members.total == 0 && part.checked() &&
+      waits_for_node(deployed.front()))
     wait_for_node(part);
   finish(std::move(part), "tasks");
 }

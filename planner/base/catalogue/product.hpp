@@ -86,11 +86,11 @@ struct Layout {
   int since = 0, until = 0;
   /// "{major}" stands for the major release. Without a folder, only one that a setting shows is checked.
   std::string_view folder = {};
-  /// This folder needs a mount too, unless a setting chooses another folder.
-  std::string_view also = {};
+  /// This folder needs a mount too, unless that variable chooses another one.
+  std::string_view also = {}, also_setting = {};
   /// The image declares a VOLUME here, at or above the folder. It hides a mount that is further up.
   std::string_view volume = {};
-  /// The image has a symbolic link from here to the volume, so a mount here covers it too.
+  /// A mount here covers the folder too, through a symbolic link or because it is the usual place above the folder.
   std::string_view link = {};
   /// The server does not start with a mount at this path.
   std::string_view refuses = {};

@@ -157,6 +157,14 @@ bool has_role(const model::Service& service, Role role) {
   return product != nullptr && product->role == role;
 }
 
+bool is_wordpress(const model::Service& service) {
+  return image_word(service) == "wordpress" && !image_tag(service).starts_with("cli");
+}
+
+bool is_known_application(const model::Service& service) {
+  return has_role(service, Role::application) || is_wordpress(service);
+}
+
 bool is_proxy(const model::Service& service) {
   const Product* product = product_of(service);
   return product != nullptr && (product->role == Role::proxy || product->role == Role::tunnel);

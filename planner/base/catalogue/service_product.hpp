@@ -17,6 +17,12 @@ const Product* product_of(const model::Service& service);
 /// Returns true if the service has a product with this role.
 bool has_role(const model::Service& service, Role role);
 
+/// Returns true for an image that serves WordPress. It is not a product: only the folder of its uploads is known.
+bool is_wordpress(const model::Service& service);
+
+/// Returns true for an application of the catalogue, and for WordPress.
+bool is_known_application(const model::Service& service);
+
 /// Returns true for a reverse proxy, such as Traefik or nginx, and for a tunnel.
 bool is_proxy(const model::Service& service);
 

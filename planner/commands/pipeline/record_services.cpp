@@ -175,10 +175,12 @@ void record_scale_and_ports(const model::Service& service, deployment::RecordedS
 void record_passed_files(const stackfile::StackFile& written, std::span<deployment::RecordedService> services) {
   const yaml::YamlValue* volumes = written.root.get("volumes");
   if (volumes == nullptr) return;
-  for (const rules::PassedFiles& files : rules::find_passed_files(written, {volumes->entries, {}}))
-    if (!files.is_external)
-      services[files.user].needed_files.push_back(
-          {services[files.supplier].key, *files.mount->source, *files.mount->read_only});
+  for (const rules::PassedFiles& files : rules::find_passed_files(written, {volumes->entries, {}})) {
+    if (files.may_be_shared) continue;
+    deployment::RecordedFiles recorded{*files.mount->source, {}, files.depends};
+    for (const std::size_t supplier : files.suppliers) recorded.suppliers.push_back(services[supplier].key);
+    services[files.user].needed_files.push_back(std::move(recorded));
+  }
 }
 
 }  // namespace

@@ -21,6 +21,7 @@
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/word_list.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/input/stackfile/appwrite_services.hpp"
 #include "planner/input/stackfile/sqlite_file.hpp"
 
 namespace planner::stackfile {
@@ -271,35 +272,55 @@ bool has_mount_inside(const model::Service& service, std::string_view path) {
   });
 }
 
+/// The path is empty if the layout has no second folder, or if the input does not show it.
+PossibleFolder second_folder(const model::Service& service, const Layout& layout) {
+  const model::Text* chosen = layout.also_setting.empty() ? nullptr : variable_of(service, layout.also_setting);
+  if (chosen == nullptr) return {std::string(layout.also), layout.volume};
+  return {(*chosen)->starts_with('/') && *chosen ? **chosen : "", layout.volume};
+}
+
 /// `elsewhere` is the result of why_it_may_be_elsewhere. The content is lasting if the mounts show that the owner wants
 /// to keep the folder, and fail to.
+DataFolder missed_folder(const Product& product, const model::Service& service, const Layout& layout,
+                         const PossibleFolder& folder, std::string elsewhere) {
+  const PossibleFolder second = second_folder(service, layout);
+  const PossibleFolder& missed = is_covered(service, folder) ? second : folder;
+  if (!product.is_store() && elsewhere.empty() && has_mount_inside(service, missed.path))
+    elsewhere = "its mounts inside that folder may not have all its data";
+  DataFolder result = not_covered(service, missed, elsewhere);
+  const bool has_second = !second.path.empty();
+  if (elsewhere.empty() && (is_covered(service, {folder.path, ""}) || (has_second && is_covered(service, second))))
+    result.content = FolderContent::lasting;
+  if (!layout.link.empty() && catalogue::lies_under(missed.path, layout.link)) result.mount_at = layout.link;
+  if (const std::string first = not_covered(service, folder, "").mount_at;
+      has_second && !catalogue::lies_under(second.path, first))
+    result.mount_at = fmt::format("{} and another at {}", first, text::shortened(second.path));
+  return result;
+}
+
 DataFolder compare_with_mounts(const Product& product, const model::Service& service,
                                const std::vector<std::string>& words, std::string elsewhere) {
   const std::optional<int> major = major_of(product, service);
   const std::vector<const Layout*> layouts = layouts_of(product, service, words, major);
   std::optional<PossibleFolder> first;
-  bool is_refused = false, is_meant = false;
+  bool is_refused = false;
   for (const Layout* layout : layouts) {
     const std::optional<std::string> chosen =
         product.id == "minio" ? weakest_minio_drive(service, words) : chosen_folder(service, words, *layout);
     const bool shown = chosen && chosen->starts_with('/') && chosen->find_first_of("${") == std::string::npos;
     if (!shown && layout->folder.empty()) return {};
     if (chosen && !shown) elsewhere = "the input does not show the folder that its settings choose";
-    PossibleFolder folder{shown ? *chosen : usual_folder(*layout, major), layout->volume};
-    const bool has_first = is_covered(service, folder) || (!chosen && has_mount_at(service, layout->link));
-    const PossibleFolder second{std::string(layout->also), layout->volume};
-    if (has_first && (chosen || second.path.empty() || is_covered(service, second)))
+    const PossibleFolder folder{shown ? *chosen : usual_folder(*layout, major), layout->volume};
+    const PossibleFolder second = second_folder(service, *layout);
+    if ((is_covered(service, folder) || (!chosen && has_mount_at(service, layout->link))) &&
+        (second.path.empty() || is_covered(service, second)))
       return {.path = folder.path, .condition = major || chosen ? "" : condition_on_major(product, service, *layout)};
     if (first) continue;
-    is_meant = is_covered(service, {folder.path, ""}) || (!second.path.empty() && is_covered(service, second));
-    first = has_first ? second : folder;
+    first = folder;
     is_refused = !chosen && elsewhere.empty() && has_mount_at(service, layout->refuses);
   }
   if (!first) return {};
-  if (!product.is_store() && elsewhere.empty() && has_mount_inside(service, first->path))
-    elsewhere = "its mounts inside that folder may not have all its data";
-  DataFolder result = not_covered(service, *first, elsewhere);
-  if (is_meant && elsewhere.empty()) result.content = FolderContent::lasting;
+  DataFolder result = missed_folder(product, service, *layouts.front(), *first, std::move(elsewhere));
   if (is_refused)
     result.refusal = fmt::format("{} {} and later refuse to start with a mount at {}", product.name,
                                  layouts.front()->since, layouts.front()->refuses);
@@ -310,7 +331,7 @@ DataFolder compare_with_mounts(const Product& product, const model::Service& ser
 /// keeps its uploads. Sources: github.com/docker-library/wordpress and github.com/bitnami/containers.
 DataFolder folder_of_other_program(const model::Service& service) {
   DataFolder result;
-  if (catalogue::image_word(service) == "wordpress" && !catalogue::image_tag(service).starts_with("cli")) {
+  if (catalogue::is_wordpress(service)) {
     const bool of_bitnami = catalogue::image_owner(service).starts_with("bitnami");
     const PossibleFolder uploads = of_bitnami ? PossibleFolder{"/bitnami/wordpress/wp-content/uploads", ""}
                                               : PossibleFolder{"/var/www/html/wp-content/uploads", "/var/www/html"};

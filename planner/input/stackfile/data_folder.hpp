@@ -22,7 +22,8 @@ struct DataFolder {
   Mounted mounted = Mounted::yes;
   /// The folder has this path in the container. The path is empty if swarmplan does not know the program.
   std::string path = {};
-  /// If no mount covers the folder, a volume should be mounted here, which is `path` or a folder above it.
+  /// If no mount covers the folder, a volume should be mounted here, which is `path` or a folder above it. For a
+  /// product with two folders, the text is like "/data and another at /datalog".
   std::string mount_at = {};
   /// Unless `mounted` is `yes`, this clause for messages explains why.
   std::string why = {};

@@ -51,13 +51,20 @@ bool may_run_only_script(const Product& product, const model::Service& service, 
     return catalogue::has_name(product.servers, program(word)) || catalogue::has_name(product.images, program(word)) ||
            word.find("entrypoint") != std::string::npos;
   };
+  const auto is_chore = [&](const std::string& word) { return text::is_listed(program(word), " curl wget mc sleep "); };
   if (words.empty() || std::ranges::any_of(words, starts_server)) return false;
-  return !service.entrypoint.empty() || text::is_listed(program(words.front()), " sh bash ash curl sleep tail ");
+  return service.is_job() || service.restart_condition() == "none" || std::ranges::any_of(words, is_chore);
 }
 
+/// A variable that the deploy fills in may name a database server.
 bool uses_built_in_database(const Product& product, const model::Service& service) {
-  const std::optional<SqliteFile> file =
-      product.sqlite == catalogue::Sqlite::never ? std::nullopt : find_sqlite(service);
+  const auto may_choose_database = [](const model::Pair& each) {
+    const std::string name = text::lower_case(*each.name);
+    return (each.value.withheld || each.value.how() == model::Given::at_deploy) &&
+           (name.find("db") != std::string::npos || name.find("database") != std::string::npos);
+  };
+  if (product.sqlite == catalogue::Sqlite::never || std::ranges::any_of(service.env, may_choose_database)) return false;
+  const std::optional<SqliteFile> file = find_sqlite(service);
   return file && file->certain && !file->in_settings;
 }
 

@@ -174,8 +174,12 @@ void mark_side_services(std::span<const NamedService> services, std::vector<mode
 
 bool has_shape_of_agent(const model::Service& service) {
   if (!service.is_global() || takes_requests({&service}) || catalogue::is_proxy(service)) return false;
+  const auto has_files_of_store = [](const model::Mount& mount) {
+    return stackfile::is_folder_of_store(*mount.target);
+  };
   return !is_store(service) && !server_of(service) && service.label(model::kQuorumLabel).empty() &&
-         stackfile::data_folder_of(service).content != stackfile::FolderContent::lasting;
+         !catalogue::is_known_application(service) && !catalogue::has_role(service, catalogue::Role::registry) &&
+         std::ranges::none_of(service.volumes, has_files_of_store);
 }
 
 void mark_agents(std::span<const NamedService> services, std::vector<model::ServiceRole>& roles) {
@@ -188,8 +192,7 @@ void mark_agents(std::span<const NamedService> services, std::vector<model::Serv
     const model::Service& service = *services[i].service;
     const bool declares_data = stackfile::stated_reach(service) > stackfile::DataReach::all;
     roles[i].agent = has_shape_of_agent(service) && !roles[i].store && !roles[i].proxy && !service.listed &&
-                     !asks_any_proxy(services[i]) && !services[i].on_host_network && !declares_data &&
-                     !used.contains(service.declared_name());
+                     !asks_any_proxy(services[i]) && !declares_data && !used.contains(service.declared_name());
   }
 }
 

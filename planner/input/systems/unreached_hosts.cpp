@@ -13,22 +13,6 @@
 namespace planner::systems {
 namespace {
 
-/// Returns the hosts that a setting tells its program to connect to.
-std::vector<std::string> connected_hosts(const Setting& setting) {
-  constexpr std::string_view kNotConnected =
-      "image origin origins cors allowed trusted redirect callback public external virtual advertise advertised "
-      "announce listen listeners bind no_proxy issuer audience restic user uid";
-  if (has_listed_word(setting.key, kNotConnected)) return {};
-  ProgramSettings value_alone;
-  value_alone.text = setting.value;
-  std::vector<std::string> hosts;
-  for (HostWord& word : host_words_of(value_alone)) hosts.push_back(std::move(word.name));
-  for (const std::string_view key : {"host", "hosts", "pghost", "dbhost", "addr", "address"})
-    if (setting.has_key(key))
-      for (std::string& word : split_at(setting.value, ", ")) hosts.push_back(std::move(word));
-  return hosts;
-}
-
 /// A name before a number may also be a user with its group, or an image with its tag.
 bool is_surely_address(const Setting& setting, const std::string& host) {
   constexpr std::string_view kAddresses =
@@ -92,6 +76,21 @@ class NetworkNames {
 };
 
 }  // namespace
+
+std::vector<std::string> connected_hosts(const Setting& setting) {
+  constexpr std::string_view kNotConnected =
+      "image origin origins cors allowed trusted redirect callback public external virtual advertise advertised "
+      "announce listen listeners bind no_proxy issuer audience restic user uid";
+  if (has_listed_word(setting.key, kNotConnected)) return {};
+  ProgramSettings value_alone;
+  value_alone.text = setting.value;
+  std::vector<std::string> hosts;
+  for (HostWord& word : host_words_of(value_alone)) hosts.push_back(std::move(word.name));
+  for (const std::string_view key : {"host", "hosts", "pghost", "dbhost", "addr", "address"})
+    if (setting.has_key(key))
+      for (std::string& word : split_at(setting.value, ", ")) hosts.push_back(std::move(word));
+  return hosts;
+}
 
 std::vector<UnreachedHost> find_unreached_hosts(std::span<const NamedService> services,
                                                 std::span<const yaml::YamlField> networks) {

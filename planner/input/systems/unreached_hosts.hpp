@@ -11,6 +11,9 @@
 
 namespace planner::systems {
 
+/// Returns the hosts that a setting tells its program to connect to.
+std::vector<std::string> connected_hosts(const Setting& setting);
+
 struct UnreachedHost {
   /// The service `user` tries to connect to the service `used`. Both are indices into `services`.
   std::size_t user = 0, used = 0;

@@ -51,8 +51,9 @@ inline constexpr const char* kVariableSetting = "the variable ";
 
 /// A service needs the files that another one writes to a local volume.
 struct RecordedFiles {
-  std::string supplier, volume;
-  bool only_reads = false;
+  std::string volume;
+  std::vector<std::string> suppliers = {};
+  bool depends = false;  // as in rules::PassedFiles
 };
 
 struct RecordedService {

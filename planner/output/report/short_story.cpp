@@ -57,7 +57,10 @@ std::string words_of(const JoinedStep& step) {
   if (step.pinned.empty()) return words;
   const bool one = step.pinned.size() == 1;
   const std::string who = step.pinned != step.names ? any_of_names(step.pinned, " and ") : one ? "it" : "them";
-  return fmt::format("{} Until then, pin {} to {}.", words, who, one ? "its node" : "their nodes");
+  return fmt::format("{} Until then, pin {} to {}.", words, who,
+                     one                            ? "its node"
+                     : step.first->pins_to_one_node ? "one node"
+                                                    : "their nodes");
 }
 
 /// Returns one step for the case that the mounted folders are network storage, and one for local disks.

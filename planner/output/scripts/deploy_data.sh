@@ -268,29 +268,41 @@ check_new_stack() {
   done
 }
 
-# check_passed_files SERVICE reads|writes SUPPLIER VOLUME: writers that are held apart may each have their own files.
-check_passed_files() {
-  local own homes earlier='' risk_words fix
-  if is_allowed unpinned "$1" || is_allowed unpinned "$3" || is_allowed data "$1" || is_allowed data "$3"; then return 0; fi
+# runs_beside SERVICE SUPPLIER: each task has the supplier on its node. Sets `usable` to the nodes that suit both.
+runs_beside() {
+  local own of_supplier
   find_nodes "${new_constraints[$1]}"
   own=$usable
-  find_nodes "${new_constraints[$3]}"
-  [[ $own && $usable ]] || return 0
-  if [[ $own == "$usable" ]] && ! has_several_lines "$own"; then return 0; fi
-  find_nodes "${new_constraints[$1]}${new_constraints[$3]}"
-  [[ $usable || $2 == reads ]] || return 0
-  homes=${usable%%$'\n'*} fix='Give both the same constraint, which only one node meets, and plan again.'
-  [[ -z $homes ]] || fix=$(pin_fix "$1")$next_line$(pin_fix "$3")
-  risk_words="pass files through the local volume $4, and may run on different nodes."
-  if [[ $1 < $3 ]]; then risk_words="$1 and $3 $risk_words"; else risk_words="$3 and $1 $risk_words"; fi
-  problem "$risk_words" "$fix${next_line}Or accept the risk with --allow unpinned:$1"
+  find_nodes "${new_constraints[$2]}"
+  of_supplier=$usable
+  [[ $own && $of_supplier ]] || return 0
+  find_nodes "${new_constraints[$1]}${new_constraints[$2]}"
+  [[ $usable == "$own" ]] && { has_trait "$2" global || ! has_several_lines "$of_supplier"; }
+}
+
+# check_passed_files SERVICE reads|writes VOLUME SUPPLIER...: writers that are held apart may each have their own files.
+check_passed_files() {
+  local key name supplier=${stack}_$4 homes='' earlier='' fix names
+  for key in "${1#"$stack"_}" "${@:4}"; do
+    name=${stack}_$key
+    if is_allowed unpinned "$name" || is_allowed data "$name"; then return 0; fi
+    [[ $name != "$1" ]] || continue
+    if runs_beside "$1" "$name"; then return 0; fi
+    if [[ $usable && -z $homes ]]; then homes=${usable%%$'\n'*} supplier=$name; fi
+  done
+  [[ $homes || $2 == reads ]] || return 0
+  fix='Give both the same constraint, which only one node meets, and plan again.'
+  [[ -z $homes ]] || fix=$(pin_fix "$1")$next_line$(pin_fix "$supplier")
+  if [[ $1 < $supplier ]]; then names="$1 and $supplier"; else names="$supplier and $1"; fi
+  problem "$names pass files through the local volume $3, and may run on different nodes." \
+    "$fix${next_line}Or accept the risk with --allow unpinned:$1"
 }
 
 check_all_passed_files() {
-  local entry user access supplier volume
+  local entry arguments
   for entry in "${passed_files[@]}"; do
-    IFS=$gap read -r user access supplier volume <<<"$entry"
-    check_passed_files "$user" "$access" "$supplier" "$volume"
+    read -r -a arguments <<<"$entry"
+    check_passed_files "${arguments[@]}"
   done
 }
 

@@ -58,8 +58,8 @@ Shell service_lines(const deployment::RecordedService& service) {
     lines += mount.subpath.empty() ? Shell("\n") : Shell(" {}\n", mount.subpath);
   }
   for (const deployment::RecordedFiles& files : service.needed_files)
-    lines +=
-        Shell("        needs_files {} {} {}\n", files.only_reads ? "reads" : "writes", files.supplier, files.volume);
+    lines += Shell("        needs_files {} {} {}\n", files.depends ? "reads" : "writes", files.volume,
+                   Shell::join(files.suppliers, " "));
   return lines;
 }
 

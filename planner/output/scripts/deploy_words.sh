@@ -147,8 +147,8 @@ has_mount() {
   [[ $1 == *-by-driver ]] || planned_reach[$service$gap$mount]=$1
 }
 
-# needs_files reads|writes SUPPLIER VOLUME: another service of the stack writes them to a local volume.
-needs_files() { passed_files+=("$service$gap$1$gap${stack}_$2$gap$3"); }
+# needs_files reads|writes VOLUME SUPPLIER...: these services of the stack write its files to a local volume.
+needs_files() { passed_files+=("$service $*"); }
 
 # has_short_mount REACH SOURCE:TARGET[:OPTIONS]: a variable may hold several of these parts.
 has_short_mount() {

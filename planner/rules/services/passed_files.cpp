@@ -1,11 +1,10 @@
-// Each user is compared with one writer of the volume. If all of them run with that one, all run together.
+// To keep the cost linear, a user is compared only with the first few writers, and with one that has its constraints.
 #include "planner/rules/services/passed_files.hpp"
 
 #include <algorithm>
 #include <map>
 #include <set>
 #include <span>
-#include <string>
 #include <string_view>
 #include <utility>
 
@@ -24,37 +23,42 @@ struct VolumeUser {
   bool writes() const { return !*mount->read_only; }
 };
 
-using UsersByVolume = std::map<std::string, std::vector<VolumeUser>>;
+struct LocalVolume {
+  std::string name;
+  bool is_folder = false;
+  std::vector<VolumeUser> users;
+};
 
-/// Returns only the volumes that several services mount.
-UsersByVolume users_of_local_volumes(const stackfile::StackFile& stack, const stackfile::DataPlaces& places) {
-  UsersByVolume all;
+/// Returns only the volumes and folders that several services mount.
+std::map<std::string, LocalVolume> local_volumes(const stackfile::StackFile& stack,
+                                                 const stackfile::DataPlaces& places) {
+  std::map<std::string, LocalVolume> all;
   for (std::size_t i = 0; i < stack.services.size(); ++i) {
     const model::Service& service = stack.services[i];
     if (!service.is_global() && service.count() == 0) continue;
     if (stackfile::stated_reach(service).value_or(stackfile::DataReach::node) != stackfile::DataReach::node) continue;
     for (const model::Mount& mount : service.volumes) {
-      if (mount.type != "volume" || !mount.source || mount.source->empty()) continue;
+      if (!mount.source || mount.source->empty() || mount.type == "cluster") continue;
       const stackfile::MountData data = places.source_of(service, mount);
       const stackfile::MountSource source = places.identity_of(mount);
-      if (data.reach != stackfile::DataReach::node || !data.path.empty() || source.has_template()) continue;
-      std::vector<VolumeUser>& users = all[*mount.source + "/" + source.subpath];
-      if (users.empty() || users.back().service != i)
-        users.push_back({i, &mount});
+      if (data.reach != stackfile::DataReach::node || source.has_template()) continue;
+      if (!data.path.empty() && catalogue::holds_no_data(data.path, *mount.target)) continue;
+      LocalVolume& volume = all[data.name + "/" + source.subpath];
+      if (volume.users.empty()) volume = {data.name, !data.path.empty(), {}};
+      if (volume.users.empty() || volume.users.back().service != i)
+        volume.users.push_back({i, &mount});
       else if (!*mount.read_only)
-        users.back().mount = &mount;
+        volume.users.back().mount = &mount;
     }
   }
-  std::erase_if(all, [](const auto& each) { return each.second.size() < 2; });
+  std::erase_if(all, [](const auto& each) { return each.second.users.size() < 2; });
   return all;
 }
 
 bool has_logs_or_cache(const model::Service& service, const model::Mount& mount) {
-  const std::string& target = *mount.target;
-  const std::string last_folder = target.substr(target.rfind('/', target.size() - 2) + 1);
-  const std::string names = text::lower_case(*service.source_in_stack(mount) + " " + last_folder);
-  return catalogue::lies_under(target, "/var/log") || catalogue::lies_under(target, "/var/cache") ||
-         systems::has_word(names, {"log", "logs", "cache", "caches"});
+  const std::string source = *service.source_in_stack(mount);
+  const std::string names = text::lower_case(source.substr(source.rfind('/') + 1) + " " + *mount.target);
+  return mount.target == "/tmp" || systems::has_word(names, {"log", "logs", "cache", "caches", "node_modules"});
 }
 
 class SupplierFinder {
@@ -62,19 +66,31 @@ class SupplierFinder {
   explicit SupplierFinder(const stackfile::StackFile& stack)
       : services_(stack.services), roles_(systems::find_roles(named_services(stack), {}).of) {}
 
-  void add(const std::vector<VolumeUser>& users, bool is_external, std::vector<PassedFiles>& all) const {
+  void add(const LocalVolume& volume, bool is_external, std::vector<PassedFiles>& all) const {
+    constexpr std::size_t kWritersTried = 4;
     std::vector<std::size_t> writers;
-    for (const VolumeUser& user : users) {
-      const model::Service& service = services_[user.service];
-      if (has_logs_or_cache(service, *user.mount) || (user.writes() && service.is_global() && !is_tool(user.service)))
-        return;
-      if (user.writes() && !service.is_global()) writers.push_back(user.service);
+    std::map<std::vector<std::string>, std::size_t> by_constraints;
+    for (const VolumeUser& user : volume.users) {
+      if (has_logs_or_cache(services_[user.service], *user.mount)) return;
+      if (!user.writes()) continue;
+      writers.push_back(user.service);
+      by_constraints.emplace(model::values_of(services_[user.service].constraints), user.service);
     }
     std::ranges::stable_sort(writers, {}, [&](std::size_t each) { return std::pair(is_tool(each), is_server(each)); });
-    writers.resize(std::min<std::size_t>(writers.size(), 2));
-    for (const VolumeUser& user : users) {
-      const auto supplier = std::ranges::find_if(writers, [&](std::size_t each) { return supplies(each, user); });
-      if (supplier != writers.end()) all.push_back({user.service, *supplier, user.mount, is_external});
+    writers.resize(std::min(writers.size(), kWritersTried));
+
+    for (const VolumeUser& user : volume.users) {
+      std::vector<std::size_t> suppliers = writers;
+      if (const auto alike = by_constraints.find(model::values_of(services_[user.service].constraints));
+          alike != by_constraints.end() && std::ranges::count(suppliers, alike->second) == 0)
+        suppliers.push_back(alike->second);
+      std::erase_if(suppliers, [&](std::size_t each) { return !supplies(each, user); });
+      const bool depends =
+          !user.writes() || std::ranges::all_of(suppliers, [&](std::size_t each) { return is_job(each); });
+      // The report already asks whether all nodes share a folder to which a service writes.
+      if (!suppliers.empty() && (depends || !volume.is_folder))
+        all.push_back(
+            {user.service, std::move(suppliers), user.mount, volume.name, depends, is_external || volume.is_folder});
     }
   }
 
@@ -82,14 +98,18 @@ class SupplierFinder {
   bool is_tool(std::size_t service) const {
     return roles_[service].optional == model::Optional::tool || roles_[service].optional == model::Optional::declared;
   }
+  bool is_job(std::size_t service) const { return roles_[service].optional == model::Optional::job; }
   bool is_server(std::size_t service) const { return roles_[service].store || roles_[service].server; }
 
-  /// A service that writes needs nothing from a tool such as a backup. Servers have a copy of their own on each node.
+  /// A global tool, such as a backup, takes what it finds on each node. A service that writes needs nothing from a
+  /// tool. A global one fills its own volume on each node, and so does each member of a cluster.
   bool supplies(std::size_t writer, const VolumeUser& user) const {
-    const model::Service &one = services_[writer], &other = services_[user.service];
-    if (one.declared_name() == other.declared_name()) return false;
+    const model::Service& needing = services_[user.service];
+    if (services_[writer].declared_name() == needing.declared_name()) return false;
+    if (needing.is_global() && is_tool(user.service)) return false;
     if (!user.writes()) return true;
-    return !is_tool(writer) && !other.is_global() && !(is_server(writer) && is_server(user.service));
+    if (needing.is_global()) return is_job(writer) && !is_job(user.service);
+    return !is_tool(writer) && !(is_server(writer) && is_server(user.service));
   }
 
   std::span<const model::Service> services_;
@@ -99,14 +119,15 @@ class SupplierFinder {
 }  // namespace
 
 std::vector<PassedFiles> find_passed_files(const stackfile::StackFile& stack, const stackfile::DataPlaces& places) {
-  const UsersByVolume volumes = users_of_local_volumes(stack, places);
+  const std::map<std::string, LocalVolume> volumes = local_volumes(stack, places);
   if (volumes.empty()) return {};
   std::set<std::string_view> external;
   for (const stackfile::StackObject& volume : stack.volumes)
     if (volume.external) external.insert(volume.key);
   const SupplierFinder finder(stack);
   std::vector<PassedFiles> all;
-  for (const auto& [name, users] : volumes) finder.add(users, external.contains(*users.front().mount->source), all);
+  for (const auto& [key, volume] : volumes)
+    finder.add(volume, external.contains(*volume.users.front().mount->source), all);
   return all;
 }
 

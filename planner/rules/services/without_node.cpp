@@ -6,10 +6,9 @@
 
 namespace planner::rules {
 
-text::Finding without_node(const model::Service& service, std::string cause, text::Finding finding) {
-  finding.message = {std::move(cause), service.is_global() ? "it has no task until a node meets its constraints"
-                                                           : "its tasks stay pending forever"};
-  if (systems::has_shape_of_agent(service)) finding.severity = text::Severity::warning;
+text::Finding without_node(const model::Service& service, std::string cause, text::Finding finding, bool are_drained) {
+  finding.message = {std::move(cause), service.is_global() ? "it has no task" : "its tasks stay pending forever"};
+  if (!are_drained && systems::has_shape_of_agent(service)) finding.severity = text::Severity::warning;
   return finding;
 }
 

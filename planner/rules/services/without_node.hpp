@@ -8,7 +8,9 @@
 
 namespace planner::rules {
 
-/// Adds the consequence to `cause`. A global service has no task then, which is only a warning if it takes no requests.
-text::Finding without_node(const model::Service& service, std::string cause, text::Finding finding);
+/// Adds the consequence to `cause`. A global service has no task then, which is only a warning if it takes no requests,
+/// and if it does not lack its nodes merely because they are drained.
+text::Finding without_node(const model::Service& service, std::string cause, text::Finding finding,
+                           bool are_drained = false);
 
 }  // namespace planner::rules

@@ -59,6 +59,11 @@ class Data(WithStack):
                     mounts = [f"/mnt/nfs{each}:{each}" for each in folders.split()]
                     self.assertEqual(self.judge(app={"image": image, "volumes": mounts}), state)
 
+    def test_a_setting_moves_only_its_own_folder(self):
+        paperless = {"image": "ghcr.io/paperless-ngx/paperless-ngx:2.13", "environment": ["PAPERLESS_DATA_DIR=/data"]}
+        self.assertEqual(self.judge(app={**paperless, "volumes": ["/mnt/nfs/data:/data"]}), "may_stop")
+        self.assertIn("/data and another at /usr/src/paperless/media", self.text)
+
     def test_each_drive_of_minio_needs_a_mount(self):
         minio = {"image": "quay.io/minio/minio", "command": "server /data{1...2}"}
         self.assertEqual(self.judge(s3={**minio, "volumes": ["/mnt/nfs/1:/data1"]}), "may_stop")
@@ -66,7 +71,8 @@ class Data(WithStack):
 
     def test_a_folder_that_may_hold_data_is_a_condition_and_a_hint(self):
         for service in ({"image": "wordpress:6"}, {"image": SHOP, "environment": ["DB=sqlite:////app/shop.db"]},
-                        {"image": "n8nio/n8n:1.70.0", "environment": ["DB_TYPE=postgresdb"]}):
+                        {"image": "n8nio/n8n:1.70.0", "environment": ["DB_TYPE=postgresdb"]},
+                        {"image": "n8nio/n8n:1.70.0", "environment": ["DB_TYPE=${DB_TYPE}"]}):
             with self.subTest(service):
                 self.assertEqual(self.judge(app=service), "recovers")
                 self.assertEqual(self.conditions, {"folder-without-data"})
@@ -95,16 +101,38 @@ class BeforeAnyLoss(WithStack):
         self.assertEqual(self.application["before_loss"], "works")
         self.assertEqual(self.judge(init={**self.JOB, "deploy": {"mode": "global-job"}}, web=self.WEB), "recovers")
 
+    def test_a_writer_must_be_on_each_node_of_its_reader(self):
+        def before_loss(**services):
+            self.judge(**services)
+            return self.application["before_loss"]
+
+        self.assertEqual(before_loss(init={**self.JOB, "deploy": {"mode": "global-job", **on("a")}}, web=self.WEB),
+                         "unknown")
+        writing = {**self.WEB, "volumes": ["site:/usr/share/nginx/html"]}
+        self.assertEqual(before_loss(init=self.JOB, web={**writing, "deploy": {"mode": "global"}}), "unknown")
+        self.assertEqual(before_loss(init={**self.JOB, "deploy": on("a")}, web={**writing, "deploy": on("b")}), "stops")
+        pairs = {f"{name}-{zone}": {**service, "ports": [], "deploy": on(zone)}
+                 for zone in "ab" for name, service in (("init", self.JOB), ("web", self.WEB))}
+        self.assertEqual(before_loss(**pairs), "works")
+        self.judge(app={"image": SHOP, "volumes": ["files:/srv"], "deploy": on("a")},
+                   backup={"image": "restic/restic", "volumes": ["files:/in:ro"], "deploy": {"mode": "global"}})
+        self.assertNotIn("volume-users-apart", self.rules)
+
+    def test_a_folder_may_be_shared(self):
+        self.judge(init={**self.JOB, "volumes": ["/srv/site:/out"]}, web={**self.WEB, "volumes": ["/srv/site:/www:ro"]})
+        self.assertIn("volume-users-apart", self.conditions)
+        self.assertEqual(self.rules["volume-users-apart"], "info")
+
     def test_two_writers_get_one_pin(self):
         web = {"image": SHOP, "ports": ["80:3000"], "volumes": ["files:/app/uploads"]}
         self.judge(web=web, worker={**web, "ports": []})
         self.assertIn("web and worker MAY NOT WORK EVEN BEFORE A LOSS", self.text)
-        self.assertNotIn("their nodes", self.text)
+        self.assertEqual(self.text.count("pin them to one node") + self.text.count("same node"), 1)
         swarmplan("report", "--fix")
-        self.assertNotIn("BEFORE A LOSS", swarmplan("report").stdout)
+        self.assertNotIn("BEFORE A LOSS", one_line(swarmplan("report").stdout))
 
     def test_logs_and_caches_are_not_passed(self):
-        for mount in "files:/var/log/shop", "cache:/app/files", "files:/app/cache/":
+        for mount in "files:/var/log/shop", "cache:/app/files", "files:/root/.cache/models", "files:/tmp":
             self.judge(web={"image": SHOP, "volumes": [mount]}, worker={"image": SHOP, "volumes": [mount + ":ro"]})
             self.assertNotIn("volume-users-apart", self.rules)
 
@@ -113,6 +141,9 @@ class BeforeAnyLoss(WithStack):
         self.assertEqual(self.judge(git=private), "stops")
         self.assertIn("git CANNOT BE REACHED", self.text)
         self.assertEqual(self.judge(git=private, tunnel={"image": "cloudflare/cloudflared"}), "recovers")
+        self.assertEqual(self.judge(git=private, tunnel={"image": "tailscale/tailscale"}), "recovers")
+        front = {"image": "nginx:1.27", "ports": private["ports"]}
+        self.assertEqual(self.judge(git={**private, "ports": []}, front=front), "stops")
         edge = {"networks": {"edge": {"external": True}}}
         self.assertEqual(self.judge(edge, git={**private, "networks": ["edge"]}), "recovers")
         self.assertEqual(self.judge(web={"image": SHOP, "ports": private["ports"]}), "recovers")
@@ -124,12 +155,16 @@ class BeforeAnyLoss(WithStack):
         self.assertEqual(self.rules["proxy-without-docker"], "error")
         self.judge(proxy={**proxy, "command": ["--providers.swarm.endpoint=tcp://127.0.0.1:2375"]})
         self.assertIn("loopback-address", self.conditions)
+        self.assertEqual(self.judge(docker={"image": "tecnativa/docker-socket-proxy", "environment": ["SERVICES=1"],
+                                            "volumes": [SOCKET]}), "stops")
         self.judge(proxy={**proxy, "volumes": [SOCKET]})
         self.assertNotIn("proxy-without-docker", self.rules)
 
     def test_a_database_at_localhost(self):
         self.assertEqual(self.judge(web={"image": SHOP, "environment": ["DB_HOST=localhost"]}), "recovers")
         self.assertEqual((self.conditions, self.rules["loopback-address"]), ({"loopback-address"}, "info"))
+        self.judge(web={"image": SHOP, "environment": ["API_URL=http://localhost:8000"]}, api={"image": "example/api:1"})
+        self.assertEqual(self.conditions, {"loopback-address"})
         self.judge(web={"image": SHOP, "environment": ["PUBLIC_URL=http://localhost:3000"]})
         self.assertEqual(self.conditions, set())
 
@@ -158,7 +193,7 @@ class GlobalServices(WithStack):
         self.assertEqual(self.judge(web={"image": SHOP}, spare=spare), "recovers")
         self.assertEqual((self.conditions, self.rules["label-missing"]), ({"global-without-node"}, "warning"))
         self.assertEqual(self.judge(web={"image": SHOP}, spare={**spare, "ports": ["80:80"]}), "stops")
-        self.assertNotIn("pending", swarmplan("lint", codes=(1,)).stdout)
+        self.assertNotIn("pending", one_line(swarmplan("lint", codes=(1,)).stdout))
 
 
 class Fixes(WithStack):

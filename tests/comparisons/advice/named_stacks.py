@@ -85,7 +85,8 @@ class NamedStacks(InOwnFolder):
             self.assertRegex(said, r"name the copy after --in\. [^.]* swarmplan init")
 
     def test_the_fix_of_one_stack_leaves_a_file_that_another_has_under_another_path(self):
-        write_stack({"web": {"image": "shop/web:1", "volumes": ["data:/app/uploads"]}})
+        write_stack({"web": {"image": "shop/web:1", "volumes": ["data:/app/uploads"]},
+                     "front": {"image": "shop/front:1", "depends_on": ["web"]}})
         written = read("stack.yml")
         os.symlink("stack.yml", "symbolic.yml")
         os.link("stack.yml", "hard.yml")

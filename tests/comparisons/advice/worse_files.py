@@ -22,7 +22,8 @@ def usual_service(product):
     """Returns the makers' image with its data in a local volume, and the folder of that volume."""
     rows = [row for row in product.get("layouts", [{}]) if not {"owners", "variant", "rare"} & set(row)]
     row = next((each for each in rows if "images" not in each), rows[0])
-    image = row.get("images", product["images"])[0]
+    taken = [name for each in rows for name in each.get("images", [])]
+    image = row.get("images", [name for name in product["images"] if name not in taken])[0]
     if "/" not in image and product.get("makers"):
         image = f"{product['makers'][0]}/{image}"
     major = row.get("since", row.get("until", 10) - 1)
@@ -61,6 +62,7 @@ def has_reservation(application, name):
 def worse_forms(service, folder):
     without = {key: value for key, value in service.items() if key != "volumes"}
     yield "no mount", without
+    yield "no mount and a script", {**without, "entrypoint": "/start.sh"}
     yield "an anonymous volume", {**without, "volumes": [folder]}
     yield "a tmpfs", {**without, "volumes": [{"type": "tmpfs", "target": folder}]}
     yield "a read-only mount", {**without, "volumes": [f"data:{folder}:ro"]}
@@ -91,6 +93,8 @@ def check_mounts(key, product, name, service, folder, others):
         return False
     for what, worse in worse_forms(service, folder):
         application = judge({name: worse, **others}, volumes)
+        if key == "appwrite" and "entrypoint" in worse:  # That is one of its workers, which has no uploads.
+            continue
         knows_no_folder = what.endswith("on NFS") and "no_layout" in product
         may_be_green = not is_store or knows_no_folder
         if knows_no_folder and not is_store:

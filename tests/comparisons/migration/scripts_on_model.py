@@ -471,10 +471,18 @@ class Migrate(ScriptTest):
         self.run_script(0, "--allow", "shop_files", harm=[("data", "shop_files")])
 
     def test_a_node_with_the_only_copy_of_a_global_service_is_not_removed(self):
-        self.start(nodes(), [Service("shop_files", replicas=None, constraints=WORKERS, mounts=VOLUME)])
+        files = Service("shop_files", replicas=None, constraints=WORKERS, mounts=VOLUME,
+                        labels={"swarmplan.data": "node"})
+        self.start(nodes(), [files])
         self.write({"new.toml": spec_of(nodes("a1* b1* c1* a2 b2"))})
         text = self.print_script("migrate", "dump.json", "new.toml", code=1)
         self.assertIn("shop_files would stop", " ".join(text.split()))
+
+    def test_the_script_asks_before_it_removes_the_node_of_an_agent_with_data(self):
+        self.start(nodes(), [Service("shop_files", replicas=None, constraints=WORKERS, mounts=VOLUME)])
+        self.write({"new.toml": spec_of(nodes("a1* b1* c1* a2 b2"))})
+        self.print_script("migrate", "dump.json", "new.toml")
+        self.assertIn("(--allow shop_files)", self.run_script(1))
 
     def test_a_demotion_spares_services_that_the_plan_does_not_know(self):
         self.start(nodes(), [Service("admin", constraints=["node.role == manager", "node.hostname == a1"])])

@@ -165,6 +165,28 @@ class Refusals(InLab):
         self.expect(1, "plan/labels.sh", says="is a manager of the Swarm")
         self.deploy(0, "--check", "--allow", "swarm")
 
+    def test_passed_files(self):
+        def plan(writer, reader):
+            def on(node):
+                return {"placement": {"constraints": [f"node.hostname == {node}"] if node else []}}
+
+            self.plan(app=service(deploy=on(writer), volumes=["data:/out"]),
+                      web=service(deploy=on(reader), volumes=["data:/in:ro"]))
+
+        def files_of_reader(name):
+            lab.inside(self.tasks("app")[0], f"echo >/out/{name}")
+            return lab.inside(self.tasks()[0], "echo /in/*")
+
+        plan("", "")
+        node = re.search(r"node.hostname == (\w+)", self.deploy(1, says="pass files through the local volume data"))[1]
+        plan(node, next(each for each in lab.WORKERS if each != node))
+        self.deploy(1, says="Give both the same constraint")
+        self.deploy(0, "--allow", "unpinned:web")
+        self.assertNotIn("first", files_of_reader("first"))
+        plan(node, node)
+        self.deploy(0, "--allow", "data:web")
+        self.assertIn("second", files_of_reader("second"))
+
     def test_idle_global_service(self):
         idle = {"mode": "global", "placement": {"constraints": ["node.labels.spare == true"]}}
         self.plan(spare=service(deploy=idle))

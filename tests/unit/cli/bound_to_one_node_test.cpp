@@ -79,7 +79,8 @@ TEST_CASE("several tasks of SQLite or of a program for one replica get no promis
                     sqlite + ", deploy: {replicas: 2, placement: {constraints: [node.hostname == a]}}")
             .empty());
   const std::string manager =
-      "image: jc21/nginx-proxy-manager, environment: [DB_MYSQL_HOST=db.example.com], volumes: ['/mnt/nfs/app:/data']";
+      "image: jc21/nginx-proxy-manager, environment: [DB_MYSQL_HOST=db.example.com], "
+      "volumes: ['/mnt/nfs/app:/data', '/mnt/nfs/certificates:/etc/letsencrypt']";
   CHECK(state_of(manager) == "recovers");
   CHECK(state_of(manager + ", deploy: {replicas: 3}") == "unknown");
   CHECK(severity_of("replicas-not-supported", manager + ", deploy: {replicas: 3}") == "warning");

@@ -117,7 +117,7 @@ TEST_CASE("an application with a known data folder loses its data if it has no m
   CHECK(GivenStack::part(application, "git")["data_lost"]["node"] == "all");
   CHECK_FALSE(GivenStack::part(application, "web").contains("data_without_volume"));
   CHECK_FALSE(GivenStack::part(application, "ci").contains("data_without_volume"));
-  CHECK(has(GivenStack::words({"report", "stack.yml"}), "git has no volume, so it comes back empty"));
+  CHECK(has(GivenStack::words({"report", "stack.yml"}), "git has no volume for its data, and loses it"));
 }
 
 TEST_CASE("the newest PostgreSQL refuses a mount at the older folder") {

@@ -114,6 +114,7 @@ TEST_CASE("lint has a finding wherever the report says that a running service ca
       json dump = swarm_dump(json::object());
       dump.erase(dump.size() - 1);
       dump.back()["Spec"]["Mode"] = mode;
+      dump.back()["Spec"]["EndpointSpec"]["Ports"] = {{{"TargetPort", 80}, {"PublishedPort", 8080}}};
       dump.back()["Spec"]["TaskTemplate"]["Placement"]["Constraints"] = {constraint};
       given.folder.write("swarm.json", dump.dump());
       INFO(constraint);

@@ -113,8 +113,14 @@ AdviceStep shared_storage_advice(const rules::Facts& facts, const std::vector<co
   for (const model::Service& service : facts.stack.services)
     if (std::ranges::any_of(service.volumes, is_per_task) && std::ranges::count(names, service.name) > 0)
       advice.caution = then(advice.caution, fmt::format("each task of {} needs a folder of its own", service.name));
-  for (const application::Part* part : parts)
-    if (rules::fix_of(facts, *part)->pins) step.pinned.push_back(part->id);
+  std::set<std::string> constraints;
+  for (const application::Part* part : parts) {
+    const advice::Fix& fix = *rules::fix_of(facts, *part);
+    if (!fix.pins) continue;
+    step.pinned.push_back(part->id);
+    for (const auto& [index, edit] : fix.tested.edit.services) constraints.insert(edit.added.begin(), edit.added.end());
+  }
+  step.pins_to_one_node = constraints.size() == 1;
   if (std::ranges::all_of(parts, [](const application::Part* part) { return part->service.pinned; }))
     advice.action =
         then(advice.action, fmt::format("then let {} run on other nodes", parts.size() == 1 ? "it" : "them"));

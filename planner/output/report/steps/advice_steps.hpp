@@ -35,6 +35,8 @@ struct AdviceStep {
   bool beyond_goals = false;
   /// If true, the step raises the heartbeat.
   bool of_heartbeat = false;
+  /// If true, the services in `pinned` use the same data, and so need the same node.
+  bool pins_to_one_node = false;
 };
 
 /// Returns the steps in the order of printing. `context` holds the analysis of which failures the user's services

@@ -49,13 +49,15 @@ text::Finding without_volume(const model::Service& service, const stackfile::Kep
 }
 
 text::Finding may_lose_folder(const model::Service& service, const stackfile::KeptData& data) {
-  const std::string folder = data.folder.empty() ? "its data" : data.folder;
+  static constexpr std::array<std::string_view, 1> kSaysMore{"replicas-not-supported"};
+  const std::string lack = data.folder.empty() ? "has no mount for its data" : "lacks a mount at " + data.folder;
   return {.severity = text::Severity::info,
-          .message = text::service_that(service.name, {"has no mount for " + folder,
-                                                       "whatever it stores there is lost at each restart or update"}),
+          .message =
+              text::service_that(service.name, {lack, "any data in its container is lost at each restart or update"}),
           .where = service.where,
           .place = service.name,
           .help = fmt::format("if it stores data there, save that, and mount a volume. {}", kOrDisposable),
+          .same_as = kSaysMore,
           .guessed = true};
 }
 

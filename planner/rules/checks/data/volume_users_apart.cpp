@@ -6,6 +6,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "planner/base/docker/constraint.hpp"
@@ -21,15 +22,23 @@ namespace {
 /// Says whether two services run on one node. `not_shown` means that the input lacks the nodes or their labels.
 enum class Together : std::uint8_t { always, not_shown, by_chance, never };
 
-Together on_nodes(const capacity::StackRoom& one, const capacity::StackRoom& other) {
-  if (one.nodes == 0 || other.nodes == 0) return Together::always;  // Other rules report a service without a node.
-  if (one.may_grow || other.may_grow) return Together::by_chance;
-  const auto overlap = [](const capacity::RoomRun& a, const capacity::RoomRun& b) {
-    return a.pool == b.pool && a.first.value() < b.first.value() + b.count &&
-           b.first.value() < a.first.value() + a.count;
-  };
-  if (std::ranges::find_first_of(one.runs, other.runs, overlap) == one.runs.end()) return Together::never;
-  return one.nodes == 1 && other.nodes == 1 ? Together::always : Together::by_chance;
+/// Counts the nodes that are in both lists, which are in the order of the nodes.
+std::int64_t common_nodes(const std::vector<capacity::RoomRun>& one, const std::vector<capacity::RoomRun>& other) {
+  const auto end_of = [](const capacity::RoomRun& run) { return std::pair(run.pool, run.first.value() + run.count); };
+  std::int64_t count = 0;
+  for (auto a = one.begin(), b = other.begin(); a != one.end() && b != other.end(); ++(end_of(*a) < end_of(*b) ? a : b))
+    if (a->pool == b->pool)
+      count += std::max(0, std::min(end_of(*a), end_of(*b)).second - std::max(a->first, b->first).value());
+  return count;
+}
+
+Together on_nodes(const capacity::StackRoom& user, const capacity::StackRoom& supplier, bool is_on_each) {
+  if (user.nodes == 0 || supplier.nodes == 0) return Together::always;  // Other rules report a service without a node.
+  const std::int64_t common = common_nodes(user.runs, supplier.runs);
+  const bool may_grow = user.may_grow || supplier.may_grow;
+  if (common == 0 && !may_grow) return Together::never;
+  const bool is_on_all = is_on_each || (supplier.nodes == 1 && !may_grow);
+  return is_on_all && common == user.nodes ? Together::always : Together::by_chance;
 }
 
 /// Returns the constraints that may choose one node, in one spelling.
@@ -42,7 +51,13 @@ std::set<std::string> pins_of(const model::Service& service) {
   return pins;
 }
 
+/// `other` is the supplier.
 Together by_constraints(const model::Service& one, const model::Service& other) {
+  const auto limits_user_too = [&](const model::Text& each) {
+    return each->starts_with("node.platform.") || std::ranges::count(model::values_of(one.constraints), *each) > 0;
+  };
+  if (other.is_global())
+    return std::ranges::all_of(other.constraints, limits_user_too) ? Together::always : Together::not_shown;
   const auto may_have_one_node = [](const model::Service& each) {
     return is_pinned(each) || runs_only_on_managers(each);
   };
@@ -55,11 +70,15 @@ Together by_constraints(const model::Service& one, const model::Service& other) 
 /// Services that both write, and are held to different nodes, may each be meant to have their own files.
 Together together(const FileAndLayout& in, const PassedFiles& files) {
   const auto is_known = [&](std::size_t service) { return in.judged != nullptr && in.judged->rooms[service].known; };
-  const Together found = is_known(files.user) && is_known(files.supplier)
-                             ? on_nodes(in.judged->rooms[files.user], in.judged->rooms[files.supplier])
-                             : by_constraints(in.stack.services[files.user], in.stack.services[files.supplier]);
-  const bool is_guess = files.is_external || (found == Together::never && !*files.mount->read_only);
-  return is_guess ? std::min(found, Together::not_shown) : found;
+  Together best = Together::never;
+  for (const std::size_t index : files.suppliers) {
+    const model::Service& supplier = in.stack.services[index];
+    best = std::min(best, is_known(files.user) && is_known(index)
+                              ? on_nodes(in.judged->rooms[files.user], in.judged->rooms[index], supplier.is_global())
+                              : by_constraints(in.stack.services[files.user], supplier));
+  }
+  const bool is_guess = files.may_be_shared || (best == Together::never && !files.depends);
+  return is_guess ? std::min(best, Together::not_shown) : best;
 }
 
 /// `users` are those of one volume that are equally far from their suppliers.
@@ -69,30 +88,27 @@ text::Finding finding_of(const FileAndLayout& in, Together how, const std::vecto
   std::vector<std::string> harmed;
   for (const PassedFiles* each : users) {
     harmed.push_back(in.stack.services[each->user].name);
-    all.insert({harmed.back(), in.stack.services[each->supplier].name});
+    all.insert({harmed.back(), in.stack.services[each->suppliers.front()].name});
   }
-  const std::string volume = text::shortened(*first.mount->source), names = text::enumerate({all.begin(), all.end()});
-  const std::string pass = fmt::format("{} pass files through the local volume {}", names, volume);
-  const std::string apart =
-      how == Together::never ? "they never run on one node" : "Swarm may run them on different nodes";
+  const std::string names = text::enumerate({all.begin(), all.end()});
   text::Finding finding{
-      .severity = how == Together::never ? text::Severity::error : text::Severity::warning,
-      .message = {fmt::format("{}, and {}", pass, apart), "each node has its own volume of that name"},
       .where = first.mount->where,
       .place = harmed.front(),
-      .help = fmt::format("pin {} to the same node, or move {} to storage that all nodes share", names, volume),
-      .bearing = {.kind = how == Together::never ? text::Bearing::Kind::certain : text::Bearing::Kind::doubt,
-                  .clause = fmt::format("{}, and {}", pass, apart),
-                  .services = harmed}};
-  if (how != Together::not_shown) return finding;
-  finding.severity = text::Severity::info;
-  finding.guessed = true;
-  finding.message = {fmt::format("{} mount the volume {}", names, volume),
-                     "unless it is on network storage, they see the same files only on the same node"};
-  finding.bearing = {text::Bearing::Kind::condition,
-                     "the services that need the same files in {} share a node or storage",
-                     {"the volume " + volume},
-                     harmed};
+      .help = fmt::format("pin {} to the same node, or move {} to storage that all nodes share", names, first.name)};
+  if (how == Together::not_shown) {
+    finding.severity = text::Severity::info;
+    finding.guessed = true;
+    finding.message = {fmt::format("{} mount {}", names, first.name),
+                       "unless it is on network storage, they see the same files only on the same node"};
+    finding.bearing = {text::Bearing::Kind::condition, "all services see the same files in {}", {first.name}, harmed};
+    return finding;
+  }
+  const bool is_certain = how == Together::never;
+  const std::string why = fmt::format("{} pass files through {}, and {}", names, first.name,
+                                      is_certain ? "never run on one node" : "Swarm may run them on different nodes");
+  finding.severity = is_certain ? text::Severity::error : text::Severity::warning;
+  finding.message = {why, "each node has its own local volume of that name"};
+  finding.bearing = {is_certain ? text::Bearing::Kind::certain : text::Bearing::Kind::doubt, why, {}, harmed};
   return finding;
 }
 
@@ -100,10 +116,10 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
   const std::vector<PassedFiles> all = find_passed_files(in.stack, data_places(in));
   std::vector<text::Finding> findings;
   for (auto next = all.begin(); next != all.end();) {
-    const std::string& volume = *next->mount->source;
+    const std::string& volume = next->name;
     Together worst = Together::always;
     std::vector<const PassedFiles*> users;
-    for (; next != all.end() && *next->mount->source == volume; ++next) {
+    for (; next != all.end() && next->name == volume; ++next) {
       const Together how = together(in, *next);
       if (how > worst) users.clear();
       if (how >= worst) users.push_back(&*next);

@@ -62,7 +62,7 @@ std::vector<capacity::StackRoom> rooms_on_managers(const model::Topology& topolo
 text::Finding finding_of(const model::Service& service, const capacity::StackRoom& room,
                          const capacity::StackRoom& on_managers, bool runs) {
   const auto because = [&](std::string_view cause, std::string help) {
-    return without_node(service, fmt::format("services.{}: {}", service.name, cause), {.help = std::move(help)});
+    return without_node(service, fmt::format("services.{}: {}", service.name, cause), {.help = std::move(help)}, room.drained > 0);
   };
   if (room.drained > 0 && runs)
     return {.severity = text::Severity::warning,

@@ -45,7 +45,7 @@ text::Finding nowhere(const model::Service& service, const capacity::StackRoom& 
     cause = "no node of the layout meets all of its constraints, though each is met by some";
     finding.help = "compare the constraints with swarmplan labels SPEC";
   }
-  return without_node(service, fmt::format("services.{}: {}", service.name, cause), std::move(finding));
+  return without_node(service, fmt::format("services.{}: {}", service.name, cause), std::move(finding), room.drained > 0);
 }
 
 text::Finding on_dead_nodes(const model::Service& service, const capacity::StackRoom& room) {

@@ -5,6 +5,7 @@
 #include <array>
 #include <string>
 
+#include "planner/base/catalogue/plain_image.hpp"
 #include "planner/base/docker/constraint.hpp"
 #include "planner/base/docker/docker_values.hpp"
 #include "planner/base/docker/image_name.hpp"
@@ -33,6 +34,12 @@ bool asks(const model::Service& service) {
   return is_asker(service.image) || (traefik::providers_of(service).services && !traefik::remote_endpoint_of(service));
 }
 
+/// A socket proxy lists services only with this variable.
+bool passes_on_questions(const model::Service& service) {
+  return catalogue::image_word(service).ends_with("socket-proxy") &&
+         std::ranges::any_of(service.env, [](const model::Pair& each) { return each.name == "SERVICES" && each.value == "1"; });
+}
+
 /// Whatever its constraints are about, no manager of the layout meets them.
 bool has_only_workers(const ServiceInFile& in) {
   return in.room != nullptr && in.room->known && in.room->nodes > 0 && !in.room->on_manager;
@@ -43,7 +50,7 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   const model::Text* worker = held_to_role(service, "worker");
   const bool always = worker != nullptr || has_only_workers(in);
   const bool anywhere = service.mode == "global" && !is_pinned(service) && !runs_only_on_managers(service);
-  if ((!always && !anywhere) || !asks(service)) return {};
+  if ((!always && !anywhere) || !(asks(service) || (always && passes_on_questions(service)))) return {};
   const std::string runs = worker != nullptr ? "is constrained to workers by " + text::shortened(**worker)
                            : always          ? "may run only on workers of this layout"
                                              : "runs on every node, workers too";

@@ -3,23 +3,35 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "planner/base/docker/short_syntax.hpp"
+#include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/systems/outside_stores.hpp"
+#include "planner/input/systems/unreached_hosts.hpp"
 #include "planner/input/traefik/traefik_proxy.hpp"
 #include "planner/rules/quorum_members.hpp"
 
 namespace planner::rules::loopback_address {
 namespace {
 
+/// Returns true for DB_HOST=localhost, and for API_URL=http://localhost:8000 beside a service api.
+bool seeks_other_at_loopback(const systems::Setting& setting, const std::string& own,
+                             const std::set<std::string>& all) {
+  const auto names_other = [&](const std::string& word) { return word != own && all.contains(word); };
+  return docker::is_loopback(systems::store_in(setting)) ||
+         (std::ranges::any_of(systems::split_at(setting.key, "_"), names_other) &&
+          std::ranges::any_of(systems::connected_hosts(setting), docker::is_loopback));
+}
+
 /// Returns the names of the settings. A store may name itself for its own clients, such as its health check.
-std::vector<std::string> settings_with_loopback(const model::Service& service) {
+std::vector<std::string> settings_with_loopback(const model::Service& service, const std::set<std::string>& all) {
   std::vector<std::string> names;
   if (const auto endpoint = traefik::remote_endpoint_of(service); endpoint && docker::is_loopback(endpoint->host))
-    names.emplace_back("the endpoint of Docker");
+    names.emplace_back("its endpoint for Docker");
   const auto mentions_loopback = [](const model::Text& text) {
     return systems::contains_any(*text, {"localhost", "127.0.0.1"});
   };
@@ -27,15 +39,18 @@ std::vector<std::string> settings_with_loopback(const model::Service& service) {
                             std::ranges::any_of(service.command, mentions_loopback);
   if (!may_have_one || systems::is_store(service) || systems::server_of(service)) return names;
   for (const systems::Setting& setting : systems::settings_of(service).settings)
-    if (docker::is_loopback(systems::store_in(setting))) names.push_back(text::shortened(setting.written));
+    if (seeks_other_at_loopback(setting, text::lower_case(service.key()), all))
+      names.push_back(text::shortened(setting.written));
   return names;
 }
 
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {
+  std::set<std::string> all;
+  for (const model::Service& service : stack.services) all.insert(text::lower_case(service.key()));
   std::vector<text::Finding> findings;
   for (const systems::NamedService& named : named_services(stack)) {
     const model::Service& service = *named.service;
-    const std::vector<std::string> names = settings_with_loopback(service);
+    const std::vector<std::string> names = settings_with_loopback(service, all);
     if (named.on_host_network || names.empty()) continue;
     const std::string settings = text::enumerate(names);
     findings.push_back(
@@ -47,7 +62,7 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
          .place = service.name,
          .help = "use the name of the service that it needs, unless that server runs in the same container",
          .bearing = {text::Bearing::Kind::condition,
-                     fmt::format("the loopback address in {} of {{}} is not meant for another service", settings)},
+                     fmt::format("the server that {} names as localhost runs in the container of {{}}", settings)},
          .guessed = true});
   }
   return findings;

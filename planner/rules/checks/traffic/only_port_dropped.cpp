@@ -15,7 +15,7 @@
 namespace planner::rules::only_port_dropped {
 namespace {
 
-/// Finds the services that something else may pass requests to.
+/// Finds the stacks that requests from outside may reach. An unknown image may be a tunnel.
 class WaysIn {
  public:
   explicit WaysIn(const model::Cluster& cluster) {
@@ -24,20 +24,30 @@ class WaysIn {
           network.external || network.name.is_given())
         open_networks_.insert(field.key);
     for (std::size_t i = 0; i < cluster.roles.size(); ++i) {
-      used_.insert(cluster.roles[i].uses.begin(), cluster.roles[i].uses.end());
-      if (cluster.roles[i].proxy) stacks_with_proxy_.insert(cluster.services[i].stack);
+      const model::Service& service = cluster.services[i];
+      const model::ServiceRole& role = cluster.roles[i];
+      const bool is_application = catalogue::is_known_application(service);
+      if (is_application) with_application_.insert(service.stack);
+      if (role.store || role.optional != model::Optional::no) continue;
+      const bool is_unknown = !is_application && catalogue::product_of(service) == nullptr;
+      if (role.published || role.routed || is_unknown || is_on_open_network(service)) reached_.insert(service.stack);
     }
   }
 
-  bool lead_to(const model::Service& service, const model::ServiceRole& role) const {
-    const auto is_open = [&](const model::Attachment& each) { return open_networks_.contains(*each.name); };
-    return role.published || role.routed || stacks_with_proxy_.contains(service.stack) ||
-           used_.contains(service.declared_name()) || std::ranges::any_of(service.networks, is_open) ||
-           (service.networks.empty() && open_networks_.contains("default"));
+  /// A proxy counts if it stands before a known application.
+  bool miss(const model::Service& service) const {
+    const bool is_front = catalogue::is_proxy(service) && with_application_.contains(service.stack);
+    return (is_front || catalogue::is_known_application(service)) && !reached_.contains(service.stack);
   }
 
  private:
-  std::set<std::string_view> open_networks_, stacks_with_proxy_, used_;
+  bool is_on_open_network(const model::Service& service) const {
+    const auto is_open = [&](const model::Attachment& each) { return open_networks_.contains(*each.name); };
+    return service.networks.empty() ? open_networks_.contains("default")
+                                    : std::ranges::any_of(service.networks, is_open);
+  }
+
+  std::set<std::string_view> open_networks_, with_application_, reached_;
 };
 
 std::vector<text::Finding> check(const Facts& facts) {
@@ -52,9 +62,7 @@ std::vector<text::Finding> check(const Facts& facts) {
   for (std::size_t i = 0; i < cluster.roles.size(); ++i) {
     const model::Service& service = cluster.services[i];
     const auto found = dropped.find(fmt::format("services.{}.ports.host_ip", service.name));
-    if (found == dropped.end() || !catalogue::has_role(service, catalogue::Role::application) ||
-        ways.lead_to(service, cluster.roles[i]))
-      continue;
+    if (found == dropped.end() || cluster.roles[i].optional != model::Optional::no || !ways.miss(service)) continue;
     findings.push_back(
         {.message = text::service_that(
              service.name, {"has a port only for a loopback address, which Swarm cannot publish",

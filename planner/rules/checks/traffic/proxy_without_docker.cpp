@@ -36,9 +36,15 @@ bool has_address_of_docker(const systems::ProgramSettings& settings) {
 bool asks_docker(const model::Service& service) {
   if (!catalogue::is_proxy(service) && !traefik::is_traefik(service)) return false;
   const std::string program = catalogue::program_name(service), owner = catalogue::image_owner(service);
-  if (program == "caddy-docker-proxy") return systems::settings_of(service).value({"mode"}) != "server";
+  if (program == "caddy-docker-proxy")
+    return !systems::contains_any(systems::settings_of(service).value({"mode"}), {"server", "$"});
   if (program == "nginx-proxy") return owner == "nginxproxy" || owner == "jwilder";
   return traefik::providers_of(service).any() && !traefik::may_have_static_file(service);
+}
+
+bool is_of_other_provider(const traefik::Flag& flag) {
+  return flag.is_under("providers.*") && !flag.is_off() && !flag.is_under("providers.docker") &&
+         !flag.is_under("providers.swarm") && !flag.is("providers.providersThrottleDuration");
 }
 
 std::vector<text::Finding> check(const ServiceInFile& in) {
@@ -47,17 +53,19 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   const systems::ProgramSettings settings = systems::settings_of(proxy);
   if (has_address_of_docker(settings)) return {};
   const bool is_nginx = catalogue::program_name(proxy) == "nginx-proxy";
-  text::Finding finding{
-      .message = text::service_that(
-          proxy.name, {"reads its routes from Docker, but has neither Docker's socket nor an address of its API",
-                       "it finds no service"}),
-      .where = proxy.where,
-      .help = fmt::format("mount /var/run/docker.sock{}, or give it the address of a socket proxy",
-                          is_nginx ? " at /tmp/docker.sock" : " and run it on a manager")};
-  const bool may_have_address = in.written.value.get("env_file") != nullptr;
-  if (may_have_address || traefik::enables(traefik::flags_of(proxy), "providers.file")) {
-    finding.severity = may_have_address ? text::Severity::info : text::Severity::warning;
-    finding.guessed = may_have_address;
+  const std::string lack = "reads its routes from Docker, but has neither Docker's socket nor an address of its API";
+  text::Finding finding{.message = text::service_that(proxy.name, {lack, "it finds no service"}),
+                        .where = proxy.where,
+                        .help = fmt::format("mount /var/run/docker.sock{}, or give it the address of a socket proxy",
+                                            is_nginx ? " at /tmp/docker.sock" : " and run it on a manager")};
+  if (in.written.value.get("env_file") != nullptr) {
+    finding.message = finding.message.after("unless its env file has the address, ");
+    finding.severity = text::Severity::info;
+    finding.guessed = true;
+  } else if (std::ranges::any_of(traefik::flags_of(proxy), is_of_other_provider)) {
+    finding.severity = text::Severity::warning;
+  } else {
+    finding.bearing = {text::Bearing::Kind::certain, "it " + lack};
   }
   return {finding};
 }

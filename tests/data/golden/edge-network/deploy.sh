@@ -338,6 +338,9 @@ has_mount() {
   [[ $1 == *-by-driver ]] || planned_reach[$service$gap$mount]=$1
 }
 
+# needs_files reads|writes VOLUME SUPPLIER...: these services of the stack write its files to a local volume.
+needs_files() { passed_files+=("$service $*"); }
+
 # has_short_mount REACH SOURCE:TARGET[:OPTIONS]: a variable may hold several of these parts.
 has_short_mount() {
   local source target written_mount=$2
@@ -352,7 +355,7 @@ declare -A planned_stack_of=() planned_image=() planned_ports=() checked_image=(
 # open_stack NAME: fills the variables that describe it.
 open_stack() {
   local service
-  stack=$1 is_planned='' compose_folder='' files=() services=() needed=() created=() own_networks=()
+  stack=$1 is_planned='' compose_folder='' files=() services=() needed=() created=() own_networks=() passed_files=()
   forget_variables
   declare -gA volume_named=() written_image=() new_image=() traits=() new_constraints=() new_mounts=()
   declare -gA new_mode=() new_replicas=() new_limit=() written_pgdata=() planned_settings=()
@@ -1433,7 +1436,10 @@ check_needs() {
   done
 }
 
-# check_labels_of SERVICE: fails if a label is missing. A global service may be meant to wait for one.
+# may_wait_for_label SERVICE: a global service has no pending task. But a server that runs now would stop.
+may_wait_for_label() { has_trait "$1" global && { [[ -z ${runs_on[$1]-} ]] || ! has_trait "$1" server; }; }
+
+# check_labels_of SERVICE: fails if a label is missing.
 check_labels_of() {
   local constraint key sign value label status=0
   while IFS= read -r constraint; do
@@ -1441,7 +1447,7 @@ check_labels_of() {
     [[ $key == node.labels.* && $sign == '==' ]] || continue
     label=${key#node.labels.}=$value
     if has_label "$label" || is_allowed down "$1"; then continue; fi
-    if has_trait "$1" global && ! has_trait "$1" server && ! is_planned_label "$label"; then
+    if may_wait_for_label "$1" && ! is_planned_label "$label"; then
       remark "$1 has no task, because no node has the label $label"
       continue
     fi
@@ -2214,6 +2220,44 @@ check_new_stack() {
   done
 }
 
+# runs_beside SERVICE SUPPLIER: each task has the supplier on its node. Sets `usable` to the nodes that suit both.
+runs_beside() {
+  local own of_supplier
+  find_nodes "${new_constraints[$1]}"
+  own=$usable
+  find_nodes "${new_constraints[$2]}"
+  of_supplier=$usable
+  [[ $own && $of_supplier ]] || return 0
+  find_nodes "${new_constraints[$1]}${new_constraints[$2]}"
+  [[ $usable == "$own" ]] && { has_trait "$2" global || ! has_several_lines "$of_supplier"; }
+}
+
+# check_passed_files SERVICE reads|writes VOLUME SUPPLIER...: writers that are held apart may each have their own files.
+check_passed_files() {
+  local key name supplier=${stack}_$4 homes='' earlier='' fix names
+  for key in "${1#"$stack"_}" "${@:4}"; do
+    name=${stack}_$key
+    if is_allowed unpinned "$name" || is_allowed data "$name"; then return 0; fi
+    [[ $name != "$1" ]] || continue
+    if runs_beside "$1" "$name"; then return 0; fi
+    if [[ $usable && -z $homes ]]; then homes=${usable%%$'\n'*} supplier=$name; fi
+  done
+  [[ $homes || $2 == reads ]] || return 0
+  fix='Give both the same constraint, which only one node meets, and plan again.'
+  [[ -z $homes ]] || fix=$(pin_fix "$1")$next_line$(pin_fix "$supplier")
+  if [[ $1 < $supplier ]]; then names="$1 and $supplier"; else names="$supplier and $1"; fi
+  problem "$names pass files through the local volume $3, and may run on different nodes." \
+    "$fix${next_line}Or accept the risk with --allow unpinned:$1"
+}
+
+check_all_passed_files() {
+  local entry arguments
+  for entry in "${passed_files[@]}"; do
+    read -r -a arguments <<<"$entry"
+    check_passed_files "${arguments[@]}"
+  done
+}
+
 # Sets `leaving` to the services with data that run in a stack of the plan, although the plan does not have them, and
 # `outside` to those of other stacks that have local data.
 find_leaving_services() {
@@ -2255,6 +2299,7 @@ takes_over() {
 check_data() {
   local running service
   if [[ -z ${services_in[$stack]-} ]]; then
+    [[ $is_edited ]] || check_all_passed_files
     if [[ ${accepted[new:$stack]-} ]]; then return 0; fi
     check_new_stack
   fi

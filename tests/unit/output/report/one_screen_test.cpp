@@ -162,7 +162,8 @@ TEST_CASE("text that is the same in every report is left to --details") {
 TEST_CASE("a green report says what it takes for granted of this input") {
   const GivenStack given(kTwoWebs + "  cache: {image: redis:7}\n  portainer: {image: portainer/portainer-ce:2.21.0}\n");
   CHECK(has(GivenStack::words({"report", "stack.yml"}),
-            "Assumed: the application does not need portainer; cache has no volume, so it comes back empty."));
+            "Assumed: the application does not need portainer; cache has no volume, and the application works "
+            "if it comes back empty."));
 }
 
 TEST_CASE("a green report keeps what the verdict on a cluster rests on") {
