@@ -159,11 +159,8 @@ bool service_may_stop(const DrawnApplication& drawn, const DrawnService& service
       left_of(hosts_for(drawn, service), lost) > 0)
     return false;
   return std::ranges::any_of(all_placements(drawn, service), [&](const auto& placement) {
-    // Each task of a global service has its own volume, so all tasks are needed, unless the service may form a cluster
-    // with other services that have volumes.
-    const auto keeps_data = [](const DrawnService& each) { return each.volume && !each.votes; };
-    const bool needs_all =
-        service.replicas == 0 && keeps_data(service) && std::ranges::count_if(drawn.services, keeps_data) == 1;
+    // Each task of a global service has its own volume, so all tasks are needed.
+    const bool needs_all = service.replicas == 0 && service.volume && !service.votes;
     return left_of(placement, lost) < (needs_all ? left_of(placement, {}) : 1);
   });
 }

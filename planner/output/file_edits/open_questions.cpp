@@ -37,9 +37,7 @@ void ask_about_replica(const model::Service& service, AutoFix& auto_fix) {
 void ask_about_restart(const WrittenInput& input, std::size_t index, AutoFix& auto_fix) {
   const model::Service& service = input.cluster.services[index];
   const model::ServiceRole& role = input.cluster.roles[index];
-  const std::vector<application::Part>& parts = input.facts.application.parts;
-  if (const auto part = std::ranges::find(parts, service.declared_name(), &application::Part::id);
-      part != parts.end() && part->service.leaves_data)
+  if (const application::Part* part = input.part_of(service); part != nullptr && part->service.leaves_data)
     auto_fix.obstacle = "a new restart policy replaces the tasks, and no pin keeps them with their data";
   if (input.index.data_places().of(service).unmounted)
     auto_fix.obstacle = "a new restart policy replaces the tasks, and no volume keeps their data";

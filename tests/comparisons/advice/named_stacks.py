@@ -127,7 +127,7 @@ class NamedStacks(InOwnFolder):
         self.assertIn("--detach shop_web-fra-a=0 while", said)
 
     def test_the_steps_say_that_other_nodes_may_have_files_too(self):
-        write_stack({"web": {"image": "shop/web:1", "volumes": ["data:/app/uploads"]}})
+        write_stack({"web": {"image": "shop/web:1", "ports": ["80:80"], "volumes": ["data:/app/uploads"]}})
         written = read("stack.yml")
         for setting, has_several in [("per_zone = 1", True), ("global = true", True), ("replicas = 1", False)]:
             with self.subTest(setting):

@@ -216,7 +216,7 @@ def dump_of(swarm):
                                             "Reachability": "unreachable" if vote == "Unreachable" else "reachable"}
     for service in swarm.services:
         objects.append({"ID": id_of(service.name), "Spec": {
-            "Name": service.name, "Labels": {"com.docker.stack.namespace": "shop"},
+            "Name": service.name, "Labels": {"com.docker.stack.namespace": "shop", **service.labels},
             "TaskTemplate": task_template(service),
             "Mode": {"Global": {}} if service.replicas is None else {"Replicated": {"Replicas": service.replicas}},
             "UpdateConfig": dict(zip(("Parallelism", "Order", "FailureAction"), service.policy, strict=True))}})

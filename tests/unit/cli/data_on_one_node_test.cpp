@@ -52,7 +52,7 @@ TEST_CASE("a database without a volume comes back empty even on its own node") {
   const GivenStack given(kWeb +
                          "  db: {image: 'mysql:8', deploy: {placement: {constraints: [node.hostname == w1]}}}\n");
   CHECK(restarts_empty("db"));
-  CHECK(has(report(), "Until then, give it a named volume."));
+  CHECK(has(report(), "Until then, give it a named volume at /var/lib/mysql."));
 }
 
 TEST_CASE("a task that Swarm does not replace does not come back empty") {
