@@ -159,8 +159,11 @@ bool service_may_stop(const DrawnApplication& drawn, const DrawnService& service
       left_of(hosts_for(drawn, service), lost) > 0)
     return false;
   return std::ranges::any_of(all_placements(drawn, service), [&](const auto& placement) {
-    // Each task of a global service has its own volume, so all tasks are needed.
-    const bool needs_all = service.replicas == 0 && service.volume && !service.votes;
+    // Each task of a global service has its own volume, so all tasks are needed, unless the service may form a cluster
+    // with replicated services that have volumes.
+    const auto may_be_member = [](const DrawnService& each) { return each.volume && !each.votes && each.replicas > 0; };
+    const bool needs_all = service.replicas == 0 && service.volume && !service.votes &&
+                           std::ranges::count_if(drawn.services, may_be_member) < 2;
     return left_of(placement, lost) < (needs_all ? left_of(placement, {}) : 1);
   });
 }

@@ -6,6 +6,7 @@
 
 #include "planner/base/catalogue/service_product.hpp"
 #include "planner/input/stackfile/read_service.hpp"
+#include "planner/input/stackfile/sqlite_file.hpp"
 #include "planner/rules/file_on_layout.hpp"
 #include "planner/rules/quorum_members.hpp"
 
@@ -49,7 +50,6 @@ text::Finding without_volume(const model::Service& service, const stackfile::Kep
 }
 
 text::Finding may_lose_folder(const model::Service& service, const stackfile::KeptData& data) {
-  static constexpr std::array<std::string_view, 1> kSaysMore{"replicas-not-supported"};
   const std::string lack = data.folder.empty() ? "has no mount for its data" : "lacks a mount at " + data.folder;
   return {.severity = text::Severity::info,
           .message =
@@ -57,7 +57,6 @@ text::Finding may_lose_folder(const model::Service& service, const stackfile::Ke
           .where = service.where,
           .place = service.name,
           .help = fmt::format("if it stores data there, save that, and mount a volume. {}", kOrDisposable),
-          .same_as = kSaysMore,
           .guessed = true};
 }
 
@@ -97,6 +96,7 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
     } else if (data.unmounted && data.must_last) {
       if (needs_own_volume(in, service)) findings.push_back(without_volume(service, data));
     } else if (data.may_lose_folder && needs_own_volume(in, service) && !members.has(service)) {
+      if (service.count() > 1 && stackfile::find_sqlite(service)) continue;  // replicas-not-supported says more.
       findings.push_back(may_lose_folder(service, data));
     }
   }
