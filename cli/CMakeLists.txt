@@ -4,7 +4,7 @@ module(cli/console USES model)
 module(cli/process USES console)
 module(cli/rehearse USES process pipeline)
 compile_modules(cli)  # the namespaces above are inline in cli, so their names would collide with its own
-module(cli USES rehearse lint replan report_fix comparison)
+module(cli USES rehearse init replan report_fix comparison)
 compile_modules(cli)
 embed(cli cli/completion)
 check_includes(cli)

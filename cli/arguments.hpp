@@ -225,6 +225,8 @@ struct InitArguments {
   std::string recipe;   // empty: a spec
   std::string replace;  // the service
   std::vector<std::string> in;
+  LiveArguments swarm;
+  planner::model::PlaceLabels places;
 };
 
 struct FmtArguments {

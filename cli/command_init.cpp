@@ -1,9 +1,9 @@
 // init: writes a spec to start from, or a recipe. It never overwrites a file.
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <filesystem>
 
+#include "cli/ask_swarm.hpp"
 #include "cli/changed_files.hpp"
 #include "cli/commands.hpp"
 #include "cli/console/colours.hpp"
@@ -15,50 +15,17 @@
 #include "cli/stacks_in_folder.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/commands/lint/spec_of_stacks.hpp"
+#include "planner/commands/init/first_spec.hpp"
+#include "planner/commands/init/running_names.hpp"
 #include "planner/commands/pipeline/spec_language.hpp"
 #include "planner/commands/pipeline/start_project.hpp"
 
 namespace cli {
 namespace {
 
-planner::reference::StarterFolder starter_folder(const std::filesystem::path& folder, const std::string& compose_file) {
-  std::error_code unreadable;
-  const std::filesystem::path whole = std::filesystem::canonical(folder.empty() ? "." : folder, unreadable);
-  std::vector<std::string> files = recipe_files_of(folder, compose_file);
-  if (!compose_file.empty()) files.insert(files.begin(), compose_file);
-  const bool needs_managers = std::ranges::any_of(files, [&](const std::string& file) {
-    return planner::pipeline::needs_active_managers(file, text_if_readable(folder / file));
-  });
-  return {whole.filename().string(), files, is_file_at(folder / ".env"), needs_managers};
-}
-
 /// "a.yml was left out", "a.yml and b.yml were left out".
 std::string left_out(const std::vector<std::string>& files) {
   return fmt::format("{} {} left out", planner::text::enumerate(files), files.size() == 1 ? "was" : "were");
-}
-
-void tell_of_sample(const std::filesystem::path& folder, const ComposeFiles& found, Streams& streams) {
-  tell(streams, "The service web in the spec is only a sample, because {}.\n",
-       found.names.empty() ? "no compose file was found in its folder" : "its folder has several compose files");
-  if (const std::vector<std::string> files = yaml_files_in(folder); !files.empty())
-    tell(streams, "{}. To use a file, add it to compose under [stack] in the spec, and remove the sample.\n",
-         left_out(files));
-}
-
-/// A file with Compose's standard name wins over those that look like the files for a Swarm.
-void tell_of_swarm_files(const planner::lint::FoundStacks& found, const std::vector<std::string>& taken,
-                         Streams& streams) {
-  if (found.stacks.empty()) return;
-  const std::vector<std::string>& files = found.stacks.front().files;
-  std::vector<std::string> others = files;
-  std::erase_if(others, [&](const std::string& file) {
-    return std::ranges::count(taken, file) > 0 || file.find(".override.") != std::string::npos;
-  });
-  if (others.empty()) return;
-  tell(streams, "{}. If you deploy {} instead, change compose under [stack] in the spec.\n", left_out(others),
-       planner::text::enumerate(files));
-  if (others == files) tell(streams, "For a second stack, write files = \"PATH\" under [stacks.NAME].\n");
 }
 
 /// The spec works without this file, so one that exists or cannot be written is not a failure.
@@ -72,63 +39,47 @@ void write_schema(const std::filesystem::path& path, Streams& streams) {
   }
 }
 
-ExitCode init_stacks(const std::string& path, const planner::lint::FoundStacks& found, Streams& streams) {
-  const std::filesystem::path folder = std::filesystem::path(path).parent_path();
-  planner::text::Sources sources;
-  const planner::model::FileLookup read = input_files(sources).read;
-  const std::string spec =
-      planner::lint::spec_of_stacks(found, [&](const std::string& file) { return read((folder / file).string()); });
-  std::vector<std::string> names;
-  for (const planner::lint::StackFiles& stack : found.stacks) names.push_back(stack.stack);
-  if (path == "-") {
-    print(streams, spec, Look::source);
-  } else {
-    write_file(path, spec, false, false);
-    tell(streams, "wrote {} with {}: {}\n", path, planner::text::counted(static_cast<int>(names.size()), "stack"),
-         planner::text::enumerate(names));
-    write_schema(folder / planner::reference::kStarterSchemaFile, streams);
-  }
-  tell_of_skipped(found, streams);
-  tell(streams, "The names come from the files. Change them to those that docker stack ls shows.\n");
-  tell(streams, "The zones and nodes are examples. Enter your own, then: swarmplan report {}\n",
-       planner::text::shell_word(path));
-  return ExitCode::done;
+planner::init::Project project_in(const std::filesystem::path& folder, planner::text::Sources& read,
+                                  const planner::pipeline::Opened* swarm) {
+  std::error_code unreadable;
+  const std::string compose_file = compose_files_in(folder).only();
+  planner::init::Project project{
+      std::filesystem::canonical(folder.empty() ? "." : folder, unreadable).filename().string(),
+      stacks_in_folder(folder,
+                       swarm == nullptr ? planner::lint::ServicesByStack() : planner::init::running_stacks(*swarm->dump)),
+      recipe_files_of(folder, compose_file),
+      override_beside(folder / compose_file).filename().string(),
+      input_files(read),
+      swarm};
+  if (!compose_file.empty()) project.compose_files.insert(project.compose_files.begin(), compose_file);
+  planner::model::InputFiles& inputs = project.inputs;
+  inputs.read = [folder, read = inputs.read](const std::string& path) { return read((folder / path).string()); };
+  inputs.size = [folder, size = inputs.size](const std::string& path) { return size((folder / path).string()); };
+  return project;
 }
 
-ExitCode init_spec(const std::string& path, Streams& streams) {
+ExitCode init_spec(const InitArguments& arguments, Streams& streams) {
+  const std::string path = arguments.path.empty() ? kDefaultSpec : arguments.path;
   const std::filesystem::path folder = std::filesystem::path(path).parent_path();
-  const ComposeFiles compose_files = compose_files_in(folder);
-  const planner::lint::FoundStacks stacks = stacks_in_folder(folder);
-  if (stacks.stacks.size() > (compose_files.names.empty() ? 0U : 1U)) return init_stacks(path, stacks, streams);
-  const planner::reference::StarterFolder found = starter_folder(folder, compose_files.only());
-  planner::lint::FoundStacks others = stacks;
-  for (auto& [why, files] : others.skipped)  // The files at the top get their own notes.
-    std::erase_if(files, [&](const std::string& file) {
-      return !compose_files.names.empty() && file.find('/') == std::string::npos;
-    });
-  std::erase_if(others.skipped, [](const auto& reason) { return reason.second.empty(); });
-  if (!others.skipped.empty()) {
-    tell_of_skipped(others, streams);
-    tell(streams, "To use a skipped file, write files = \"PATH\" under [stacks.NAME] in the spec.\n");
+  planner::text::Sources read;
+  planner::pipeline::Opened swarm;
+  if (arguments.swarm.asked()) {
+    const auto [name, dump] = read_layout("", arguments.swarm, streams);
+    swarm = planner::pipeline::open_dump(dump, name, input_files(read, {}, arguments.places));
+    if (!swarm.cluster) return report_invalid(swarm.errors, {{name, dump}}, streams);
   }
-  if (!found.compose_files.empty()) tell_of_swarm_files(stacks, found.compose_files, streams);
-  const std::string spec = planner::reference::starter_spec(found);
+  const planner::init::FirstSpec spec =
+      planner::init::first_spec(project_in(folder, read, swarm.cluster ? &swarm : nullptr));
   if (path == "-") {
-    print(streams, spec, Look::source);
-    if (found.compose_files.empty()) tell_of_sample(folder, compose_files, streams);
-    return ExitCode::done;
+    print(streams, spec.text, Look::source);
+  } else {
+    write_file(path, spec.text, false, false);
+    tell(streams, "wrote {} {}\n", path, spec.content);
+    write_schema(folder / planner::reference::kStarterSchemaFile, streams);
   }
-  write_file(path, spec, false, false);
-  if (found.compose_files.empty())
-    tell(streams, "wrote {} with three example zones. Edit it, then: swarmplan plan {}\n", path, path);
-  else
-    tell(streams, "wrote {}, which runs {} in three example zones. Enter your own zones, then: swarmplan report {}\n",
-         path, planner::text::enumerate(found.compose_files), planner::text::shell_word(path));
-  if (found.compose_files.empty())
-    tell_of_sample(folder, compose_files, streams);
-  else
-    tell_of_override(folder / compose_files.only(), "add it to compose in the spec", streams);
-  write_schema(folder / planner::reference::kStarterSchemaFile, streams);
+  tell_of_skipped(spec.left_out, streams);
+  for (const std::string& note : spec.notes) tell(streams, "{}\n", note);
+  if (path != "-") tell(streams, "Check the spec, then: swarmplan report {}\n", planner::text::shell_word(path));
   return ExitCode::done;
 }
 
@@ -226,7 +177,7 @@ ExitCode init_recipe(const InitArguments& arguments, Streams& streams) {
 
 ExitCode command(const InitArguments& arguments, Streams& streams) {
   if (!arguments.recipe.empty()) return init_recipe(arguments, streams);
-  return init_spec(arguments.path.empty() ? kDefaultSpec : arguments.path, streams);
+  return init_spec(arguments, streams);
 }
 
 }  // namespace cli

@@ -57,7 +57,7 @@ void add_shared(Options& options, planner::model::PlaceLabels& places) {
   options.back().more.absolute = true;
 }
 
-void add_places(Options& options, planner::model::PlaceLabels& places) {
+void add_node_places(Options& options, planner::model::PlaceLabels& places) {
   options.push_back(
       {"--by", &places.by, "LEVEL=LABEL",
        "For a running Swarm: the node label that gives the group, region, zone or rack, such as zone=az; repeatable. "
@@ -69,6 +69,10 @@ void add_places(Options& options, planner::model::PlaceLabels& places) {
   options.push_back({"--places", &places.file, "FILE",
                      "For a running Swarm: the places of its nodes, as a spec (.toml), or as CSV with columns such as "
                      "host, region and zone"});
+}
+
+void add_places(Options& options, planner::model::PlaceLabels& places) {
+  add_node_places(options, places);
   add_shared(options, places);
 }
 
@@ -484,6 +488,13 @@ void add_init(Options& options, Arguments& arguments) {
                      "",
                      "File to write; - prints it. With --recipe a folder, and recipes/NAME by default",
                      {.preset = kDefaultSpec}});
+  options.push_back({"--live", &init.swarm.live, "",
+                     "Take the nodes, their labels and the names of the stacks from the running Swarm that the docker "
+                     "client reaches; changes nothing there",
+                     {.excludes = "--recipe"}});
+  options.push_back({"--context", &init.swarm.context, "NAME", "The same for the Swarm of this Docker context",
+                     {.excludes = "--recipe"}});
+  add_node_places(options, init.places);
   std::vector<std::string> recipes;
   for (const auto& recipe : planner::stackfile::tested_recipes()) recipes.emplace_back(recipe.name);
   options.push_back({"--recipe",

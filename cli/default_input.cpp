@@ -36,6 +36,18 @@ namespace {
                       planner::text::enumerate(names), command, planner::text::shell_word(names.front())));
 }
 
+std::vector<std::string> yaml_files_in(const std::filesystem::path& folder) {
+  std::vector<std::string> names;
+  std::error_code unreadable;
+  std::filesystem::directory_iterator entry(folder.empty() ? "." : folder, unreadable);
+  for (; !unreadable && entry != std::filesystem::directory_iterator(); entry.increment(unreadable)) {
+    const std::string name = entry->path().filename().string();
+    if (planner::pipeline::is_yaml_name(name) && is_file_at(entry->path())) names.push_back(name);
+  }
+  std::ranges::sort(names);
+  return names;
+}
+
 }  // namespace
 
 bool is_file_at(const std::filesystem::path& path) {
@@ -50,18 +62,6 @@ std::string text_if_readable(const std::filesystem::path& path) {
   } catch (const Error&) {  // A command that needs the file reports why it cannot be read.
     return "";
   }
-}
-
-std::vector<std::string> yaml_files_in(const std::filesystem::path& folder) {
-  std::vector<std::string> names;
-  std::error_code unreadable;
-  std::filesystem::directory_iterator entry(folder.empty() ? "." : folder, unreadable);
-  for (; !unreadable && entry != std::filesystem::directory_iterator(); entry.increment(unreadable)) {
-    const std::string name = entry->path().filename().string();
-    if (planner::pipeline::is_yaml_name(name) && is_file_at(entry->path())) names.push_back(name);
-  }
-  std::ranges::sort(names);
-  return names;
 }
 
 ComposeFiles compose_files_in(const std::filesystem::path& folder) {
@@ -83,10 +83,15 @@ std::vector<std::string> recipe_files_of(const std::filesystem::path& folder, co
   return files;
 }
 
-void tell_of_override(const std::filesystem::path& compose_file, std::string_view how_to_add, Streams& streams) {
+std::filesystem::path override_beside(const std::filesystem::path& compose_file) {
   for (const char* ending : {".override.yml", ".override.yaml"})
-    if (const auto other = std::filesystem::path(compose_file).replace_extension() += ending; is_file_at(other))
-      tell(streams, "{} was left out. If production needs it, {}.\n", other.string(), how_to_add);
+    if (auto other = std::filesystem::path(compose_file).replace_extension() += ending; is_file_at(other)) return other;
+  return {};
+}
+
+void tell_of_override(const std::filesystem::path& compose_file, std::string_view how_to_add, Streams& streams) {
+  if (const std::filesystem::path other = override_beside(compose_file); !other.empty())
+    tell(streams, "{} was left out. If production needs it, {}.\n", other.string(), how_to_add);
 }
 
 Arguments with_default_input(Arguments arguments, Streams& streams) {

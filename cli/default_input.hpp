@@ -19,9 +19,6 @@ bool is_file_at(const std::filesystem::path& path);
 /// not named.
 std::string text_if_readable(const std::filesystem::path& path);
 
-/// Returns the sorted names of the YAML files in a folder.
-std::vector<std::string> yaml_files_in(const std::filesystem::path& folder);
-
 /// ComposeFiles lists the candidates for the compose file of a folder.
 struct ComposeFiles {
   /// If `has_standard_name` is true, the list has one file: the first found with a standard name, such as compose.yaml.
@@ -39,6 +36,9 @@ ComposeFiles compose_files_in(const std::filesystem::path& folder);
 
 /// Returns the files into which `report --fix` has moved services of `compose_file`. All paths start at `folder`.
 std::vector<std::string> recipe_files_of(const std::filesystem::path& folder, const std::string& compose_file);
+
+/// Returns the override file that Compose adds to `compose_file`, or an empty path.
+std::filesystem::path override_beside(const std::filesystem::path& compose_file);
 
 /// Tells the user if an override file, such as compose.override.yml, exists and was not read. Compose adds such a file
 /// by itself, but `docker stack deploy` does not, and it is often meant only for development. `how_to_add` is the

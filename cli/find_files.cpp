@@ -5,6 +5,7 @@
 #include <array>
 #include <filesystem>
 #include <fstream>
+#include <iterator>
 #include <set>
 #include <sstream>
 
@@ -53,6 +54,27 @@ bool is_saved_table(const fs::directory_entry& entry) {
   std::ifstream file(entry.path(), std::ios::binary);
   start.resize(static_cast<std::size_t>(file.read(start.data(), kStart).gcount()));
   return planner::live::begins_with_table(planner::intake::take_in(start, entry.path().string()).text);
+}
+
+bool may_have_commands(const fs::path& path) {
+  const std::string name = planner::text::lower_case(path.filename().string());
+  return planner::lint::is_named_like_script(path.string()) || name == "package.json" ||
+         planner::text::is_listed(path.extension().string(), " .bash .md .mk .ps1 ") ||
+         (name.starts_with('.') && (name.ends_with(".yml") || name.ends_with(".yaml"))) ||
+         (!path.has_extension() && name.starts_with("deploy"));
+}
+
+/// Returns the files in a hidden folder of a CI service.
+std::vector<std::string> workflows_in(const fs::path& folder) {
+  std::vector<std::string> files;
+  if (!planner::text::is_listed(folder.filename().string(), " .circleci .forgejo .gitea .github .gitlab .woodpecker "))
+    return files;
+  std::error_code failed;
+  for (fs::recursive_directory_iterator entry(folder, failed), end; !failed && entry != end; entry.increment(failed))
+    if (!entry->is_symlink(failed) && entry->is_regular_file(failed) &&
+        (has_known_ending(entry->path()) || may_have_commands(entry->path())))
+      files.push_back(entry->path().string());
+  return files;
 }
 
 struct Search {
@@ -139,6 +161,15 @@ struct Search {
     return !planned.contains(absolute) && !why_ignored(absolute, false).empty();
   }
 
+  void note_commands(const fs::directory_entry& entry, const fs::path& path, const fs::path& absolute) {
+    std::error_code failed;
+    if (entry.is_symlink(failed) || planned.contains(absolute)) return;
+    if (entry.is_directory(failed))
+      std::ranges::copy(workflows_in(path), std::back_inserter(found.with_commands));
+    else if (entry.is_regular_file(failed) && may_have_commands(path))
+      found.with_commands.push_back(path.string());
+  }
+
   void search(const fs::path& folder, const fs::path& absolute) {
     std::vector<fs::directory_entry> entries;
     std::error_code failed;
@@ -157,6 +188,7 @@ struct Search {
       const bool is_folder = entry.is_directory(failed);
       const fs::path at = folder / entry.path().filename(), whole = absolute / entry.path().filename();
       const std::string path = at.string();
+      note_commands(entry, at, whole);
       if (!is_folder && tells_of_others(path, whole) && !entry.is_symlink(failed)) found.beside.push_back(path);
       if (!is_folder && !has_similar_ending(entry.path()) && !is_saved_table(entry)) continue;
       if (std::string why = why_left(entry, whole, is_folder); !why.empty())

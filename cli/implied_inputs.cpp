@@ -65,7 +65,7 @@ std::string missing_input(const Arguments& arguments) {
           return command.swarm.asked() || !command.dump.empty() ? "" : "DUMP or --live";
         } else if constexpr (requires { command.swarm.live, command.to; }) {
           return "";  // the command says how its two files go with --live
-        } else if constexpr (requires { command.swarm.live; }) {
+        } else if constexpr (requires { command.swarm.live, command.spec; }) {
           return command.swarm.asked() || !command.spec.empty() || !command.swarm.stacks.empty() ? "" : "SPEC";
         } else if constexpr (requires { command.from_live; }) {
           return !command.spec.empty() || !command.from_live.empty() ? "" : "SPEC";

@@ -52,6 +52,16 @@ bool is_inside(const std::filesystem::path& real, const Bounds& bounds) {
   return bounds.folders.empty() || (!real.empty() && std::ranges::any_of(bounds.folders, holds));
 }
 
+std::optional<std::vector<std::string>> entries_of(const std::string& folder) {
+  std::vector<std::string> names;
+  std::error_code failed;
+  for (std::filesystem::directory_iterator entry(folder, failed), end; !failed && entry != end; entry.increment(failed))
+    names.push_back(entry->path().filename().string());
+  if (failed) return std::nullopt;
+  std::ranges::sort(names);
+  return names;
+}
+
 planner::model::FileReading reading_of(const std::string& path) {
   // Each of many stacks may lack its env file, and the search for a similar name reads the whole folder.
   std::error_code failed;
@@ -61,12 +71,14 @@ planner::model::FileReading reading_of(const std::string& path) {
     std::string bytes = read_file(path, planner::text::kLargestInput);
     planner::model::FileReading reading{planner::intake::take_in(bytes, path).text, {}};
     if (*reading.text != bytes) reading.saved = std::move(bytes);
+    reading.is_executable = (std::filesystem::status(path, failed).permissions() &
+                             std::filesystem::perms::owner_exec) != std::filesystem::perms::none;
     return reading;
   } catch (const Error& error) {
     std::string why = error.what();
     for (const std::string& said : {planner::text::visible_text(path) + ": ", std::string("cannot be read: ")})
       if (why.starts_with(said)) why.erase(0, said.size());
-    return {.text = std::nullopt, .why = std::move(why), .absent = absent};
+    return {.text = std::nullopt, .why = std::move(why), .absent = absent, .entries = entries_of(path)};
   }
 }
 

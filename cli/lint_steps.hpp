@@ -43,6 +43,8 @@ struct FilesInFolder {
   std::vector<SkippedPath> unreadable;
   /// These templates, scripts and ignored YAML files are not checked, but may show what another file is for.
   std::vector<std::string> beside;
+  /// These scripts, manuals and hidden CI files may have the command that deploys a stack.
+  std::vector<std::string> with_commands;
 };
 
 /// Searches a folder recursively. Honours the .gitignore files in the folder, below it, and above it in the same git

@@ -5,6 +5,7 @@
 
 #include "cli/console/colours.hpp"
 #include "cli/default_input.hpp"
+#include "cli/input.hpp"
 #include "cli/input_files.hpp"
 #include "cli/lint_steps.hpp"
 #include "planner/base/text/ascii.hpp"
@@ -25,6 +26,16 @@ bool may_hide_stack(const SkippedPath& skipped) {
   const std::size_t name = path.rfind('/') + 1;
   return name == path.size() || path.find(".yml", name) != std::string::npos ||
          path.find(".yaml", name) != std::string::npos;
+}
+
+/// text_if_readable would take the YAML out of a manual, and drop the rest.
+std::string whole_text_of(const std::filesystem::path& path) {
+  constexpr std::size_t kLargestScript = 1 << 20;
+  try {
+    return read_file(path.string(), kLargestScript);
+  } catch (const Error&) {  // The names of the files then decide.
+    return "";
+  }
 }
 
 /// Names the stack files beside a spec that it does not list.
@@ -54,34 +65,38 @@ void tell_of_unlisted_stacks(const std::filesystem::path& folder, const std::str
 
 }  // namespace
 
-planner::lint::FoundStacks stacks_in_folder(const std::filesystem::path& folder) {
+planner::lint::FoundStacks stacks_in_folder(const std::filesystem::path& folder,
+                                            const planner::lint::ServicesByStack& running) {
   const std::filesystem::path top = (folder / ".").lexically_normal();
   const std::vector<planner::lint::RuleChoice> excluded =
       planner::lint::read_lint_settings(text_if_readable(top / "swarmplan.toml"), "").excluded;
   const FilesInFolder found = find_files(top.string());
-  planner::text::Sources sources;
-  std::vector<std::string> unread;
+  std::error_code failed;
+  const auto read = [&](const std::string& name) {
+    return planner::model::FileReading{text_if_readable(top / name), ""};
+  };
+  planner::lint::Repository repository{
+      std::filesystem::canonical(top, failed).filename().string(), {}, {}, {}, read, running};
   // A stack file that git ignores counts, because it may be the result of a template.
   for (const std::vector<std::string>* paths : {&found.files, &found.beside})
     for (const std::filesystem::path path : *paths) {
       const std::string name = path.lexically_relative(top).string();
       if (planner::lint::is_excluded(excluded, name)) continue;
       if (planner::pipeline::is_yaml_name(path.filename().string()))
-        sources.emplace(name, text_if_readable(path));
+        repository.yaml_files.emplace(name, text_if_readable(path));
       else if (paths == &found.beside)
-        unread.push_back(name);
+        repository.unread.push_back(name);
     }
+  for (const std::filesystem::path path : found.with_commands)
+    if (const std::string name = path.lexically_relative(top).string(); !planner::lint::is_excluded(excluded, name))
+      repository.scripts.emplace(name, whole_text_of(path));
 
-  std::error_code failed;
-  const auto read = [&](const std::string& name) {
-    return planner::model::FileReading{text_if_readable(top / name), ""};
-  };
-  planner::lint::FoundStacks stacks =
-      planner::lint::find_stacks(sources, unread, std::filesystem::canonical(top, failed).filename().string(), read);
+  planner::lint::FoundStacks stacks = planner::lint::find_stacks(repository);
   for (const std::vector<SkippedPath>* paths : {&found.left, &found.unreadable})
     for (const SkippedPath& each : *paths) {
       const std::string name = std::filesystem::path(each.path).lexically_relative(top).string();
-      if (!sources.contains(name) && !planner::lint::is_excluded(excluded, name) && may_hide_stack(each))
+      if (!repository.yaml_files.contains(name) && !repository.scripts.contains(name) &&
+          !planner::lint::is_excluded(excluded, name) && may_hide_stack(each))
         stacks.skipped["not checked: " + each.why].push_back(name);
     }
   return stacks;
@@ -122,6 +137,7 @@ void tell_of_specs(const std::filesystem::path& folder, Streams& streams) {
 void tell_of_skipped(const planner::lint::FoundStacks& found, Streams& streams) {
   for (const auto& [why, files] : found.skipped)
     tell(streams, "skipped {} ({})\n", planner::text::folded(files, 2), why);
+  for (const std::string& sentence : found.disagreements) tell(streams, "{} The first line was used.\n", sentence);
 }
 
 std::string replace_folder_by_stacks(ReportArguments& arguments, Streams& streams) {
@@ -149,7 +165,7 @@ std::string replace_folder_by_stacks(ReportArguments& arguments, Streams& stream
     throw Error(ExitCode::bad_input,
                 Message("--fix writes commands with the names of your stacks, and in a folder these "
                         "are guesses\n  fix: run swarmplan init and check the names, or use --stack NAME=FILE"));
-  if (!arguments.quiet)
+  if (!arguments.quiet && found.named_by.size() < found.stacks.size())
     tell(streams, "The stacks are named after their files; swarmplan init writes a list to correct.\n");
   const bool has_others = !arguments.swarm.stacks.empty() || parts.size() > 1;
   for (const planner::lint::StackFiles& stack : found.stacks)

@@ -18,10 +18,11 @@ add_script_test(follow_advice COMMAND comparisons/advice/follow_advice.py ${SWAR
 foreach(name known_fixes known_moves known_questions known_recipe_files)
   add_script_test(${name} PROGRAM git COMMAND comparisons/advice/${name}.py ${SWARMPLAN})
 endforeach()
-foreach(name several_stacks named_stacks environments repositories second_plan one_answer first_day)
+foreach(name several_stacks named_stacks environments repositories second_plan one_answer first_day
+    init_for_compose init_for_swarm)
   add_script_test(${name} PROGRAM git COMMAND comparisons/advice/${name}.py ${SWARMPLAN})
 endforeach()
-foreach(name variables plan_in_git guards)
+foreach(name variables plan_in_git guards as_configs)
   add_script_test(${name} PROGRAM git COMMAND comparisons/deploy/${name}.py ${SWARMPLAN})
 endforeach()
 add_random_test(agreement 40 1000 comparisons/advice/agreement.py)

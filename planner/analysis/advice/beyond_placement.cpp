@@ -11,6 +11,7 @@
 #include "planner/analysis/distribution/quorum_advice.hpp"
 #include "planner/base/docker/constraint.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/input/stackfile/appwrite_database.hpp"
 
 namespace planner::advice {
 namespace {
@@ -92,9 +93,19 @@ Advice on_store(const ProposalContext& context, const std::string& volume, Fix& 
   return advice;
 }
 
+Advice on_bundled_database(const application::Part& part) {
+  return {.action = fmt::format("remove {} from the stack, because Appwrite uses your managed database", part.id),
+          .details =
+              "save its data first. If you use VectorsDB or DocumentsDB, also set _APP_DB_HOST_VECTORSDB or "
+              "_APP_DB_HOST_DOCUMENTSDB to a managed server, because they name a bundled one by default",
+          .for_several = "remove {} from the stack, because Appwrite uses your managed database"};
+}
+
 /// Advises on a service that stops because its data stays behind. There is no advice if its tasks may be a cluster.
 Advice on_data(const ProposalContext& context, Fix& fix) {
   const application::Part& part = context.part;
+  if (stackfile::is_needless_bundled_database(context.cluster(), context.cluster().services[*context.service]))
+    return on_bundled_database(part);
   if (part.basis.hazard && !part.in_doubt() && part.service.data.staying.empty())
     return {};  // The finding has the fix.
   if (part.members.total > 1 && part.members.needs == 1) return {};

@@ -74,7 +74,7 @@ Edit pin_group(const ProposalContext& context, const DataGroup& group) {
   Edit edit;
   std::string constraint = pin_of_others(context, group);
   if (constraint.empty()) {
-    const std::string key = label_for_data(context, all[*context.service]);
+    const std::string key = label_for_data(context.cluster(), context.index, all[*context.service]);
     edit.labels.push_back({key, "true", {context.topology().nodes[*node].id}, true});
     constraint = fmt::format("node.labels.{} == true", key);
   }
@@ -95,8 +95,8 @@ std::string pin_clause(const std::vector<std::string>& services) {
   return fmt::format("pin {} to their nodes, so that they never start empty", text::enumerate(services));
 }
 
-std::string label_for_data(const ProposalContext& context, const model::Service& service) {
-  std::string stack = name_of_stack(context.cluster(), service), name = service.name;
+std::string label_for_data(const model::Cluster& cluster, const ClusterIndex& index, const model::Service& service) {
+  std::string stack = name_of_stack(cluster, service), name = service.name;
   if (name.starts_with(stack + "_")) name.erase(0, stack.size() + 1);
   for (std::string* word : {&stack, &name})
     std::ranges::replace_if(
@@ -104,7 +104,7 @@ std::string label_for_data(const ProposalContext& context, const model::Service&
   stack.erase(0, stack.find_first_not_of('-'));
   if (stack.empty() || text::is_digit(stack.front())) stack.insert(0, "stack");
   std::string key = fmt::format("{}.{}{}", stack, name, stackfile::kEndOfPinLabel);
-  for (int number = 2; context.index.label_keys().contains(key); ++number)
+  for (int number = 2; index.label_keys().contains(key); ++number)
     key = fmt::format("{}-{}.{}{}", stack, number, name, stackfile::kEndOfPinLabel);
   return key;
 }

@@ -94,7 +94,7 @@ bool add_links(const ProposalContext& context, Advice& advice);
 
 /// Returns an unused key for the label of the node that has the service's data, such as "shop.db-data". Without the
 /// name of the stack, it has those of the folder and the file.
-std::string label_for_data(const ProposalContext& context, const model::Service& service);
+std::string label_for_data(const model::Cluster& cluster, const ClusterIndex& index, const model::Service& service);
 
 /// Pins a service that would restart without its data, together with the other services that use this data: adds to
 /// `fix` a label for the node, and a constraint for each that requires it. Returns false if that does not apply.

@@ -151,7 +151,7 @@ bool pin(const ProposalContext& context, const MemberService& member, bool by_na
     change.added = {"node.hostname == " + member.nodes.front()};
     return true;
   }
-  edit.labels.push_back({label_for_data(context, service), "true", member.nodes});
+  edit.labels.push_back({label_for_data(context.cluster(), context.index, service), "true", member.nodes});
   change.added = {fmt::format("node.labels.{} == true", edit.labels.back().key)};
   return true;
 }

@@ -67,16 +67,6 @@ bool is_system_path(std::string_view path) {
   return text::is_listed(path, kSystemPaths) || is_runtime_path(path);
 }
 
-/// A JSON file is often a store, as Traefik's acme.json is.
-bool is_plain_file(std::string_view path) {
-  const std::string name = text::lower_case(last_name(path));
-  const std::size_t dot = name.rfind('.');
-  const std::string ending = dot == std::string::npos ? "" : name.substr(dot + 1);
-  if (ending == "json") return has_word_of(name, " config conf settings appsettings daemon definitions ");
-  return (text::is_listed(ending, kFileEndings) && name != ".config") ||
-         text::is_listed(name, " caddyfile corefile .htpasswd ");
-}
-
 /// Kafka, ZooKeeper and databases call their own data a log.
 bool holds_logs(std::string_view target) {
   return lies_under(target, "/var/log") ||
@@ -94,6 +84,16 @@ std::string alternatives(std::string_view list) {
 std::string word_pattern(const std::string& words) { return "(^|[^a-z])" + words + "($|[^a-z])"; }
 
 }  // namespace
+
+/// A JSON file is often a store, as Traefik's acme.json is.
+bool is_plain_file(std::string_view path) {
+  const std::string name = text::lower_case(last_name(path));
+  const std::size_t dot = name.rfind('.');
+  const std::string ending = dot == std::string::npos ? "" : name.substr(dot + 1);
+  if (ending == "json") return has_word_of(name, " config conf settings appsettings daemon definitions ");
+  return (text::is_listed(ending, kFileEndings) && name != ".config") ||
+         text::is_listed(name, " caddyfile corefile .htpasswd ");
+}
 
 StoragePatterns storage_patterns() {
   const std::string file_systems = word_pattern(alternatives(kFileSystems));

@@ -46,4 +46,7 @@ bool is_on_every_host(std::string_view path);
 /// Returns whether `path` is `root` itself or lies below it.
 bool lies_under(std::string_view path, std::string_view root);
 
+/// Returns true for the name of a settings file or a script, such as nginx.conf.
+bool is_plain_file(std::string_view path);
+
 }  // namespace planner::catalogue

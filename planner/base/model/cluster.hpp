@@ -2,6 +2,7 @@
 // The content of a spec, checked and resolved: references are indices, defaults are filled in.
 #include <cstddef>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -164,6 +165,7 @@ struct Infrastructure {
   std::vector<EngineGroup> engines;  // of the members of the Swarm, by version
   bool autolock = false;             // managers ask for the unlock key after a restart
   std::string swarm_id;              // of the only Swarm that the scripts may change; empty: any
+  std::set<std::string> listed_labels;  // The spec itself has these keys under [cluster.labels]: "disk=ssd".
   Topology topology;
   Network network;
   std::vector<Link> links;                 // in the order of the spec; empty: every place reaches every other

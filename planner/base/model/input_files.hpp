@@ -19,6 +19,9 @@ struct FileReading {
   std::string fix = {};                   // if the file was not looked at: how to allow it
   std::optional<std::string> saved = {};  // its bytes, if they differ from the decoded text: Docker reads these
   bool absent = false;                    // there is no such file
+  bool is_executable = false;             // The owner of the file may run it.
+  /// If the path is a folder, it has the entries with these sorted names.
+  std::optional<std::vector<std::string>> entries = {};
 };
 
 /// Reads a file. `path` is relative to the working directory, as in messages.

@@ -63,6 +63,7 @@ struct StackSource {
   std::vector<std::string> after = {};
   std::vector<std::size_t> files = {};  // The indices refer to Cluster::compose.
   std::vector<ComposeFile> env_files = {};
+  std::vector<ComposeFile> as_configs = {};  // The bind mounts of these paths become configs.
   /// These are the tables of [stacks.NAME.services]. Reading the stack takes them away.
   std::vector<Service> declared = {};
 

@@ -1,3 +1,5 @@
+// A line that deploys a stack decides its files and its name. For the other files, the names must tell.
+//
 // The files of one folder form groups, each of which is one stack in its variants. The best file of a group that can
 // run by itself is the base. Another one is added only if its name, or the lack of any other, makes that evident.
 #include "planner/commands/lint/find_stacks.hpp"
@@ -11,8 +13,10 @@
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/path.hpp"
 #include "planner/base/text/word_list.hpp"
+#include "planner/commands/lint/agreed_lines.hpp"
 #include "planner/commands/lint/found_files.hpp"
 #include "planner/commands/lint/incomplete_files.hpp"
+#include "planner/commands/lint/parts_of_stack.hpp"
 #include "planner/input/stackfile/moved_service.hpp"
 #include "planner/input/stackfile/read_stack.hpp"
 #include "planner/input/stackfile/stack_names.hpp"
@@ -28,6 +32,7 @@ constexpr const char* kVariants = "variants or overrides; add those that you dep
 constexpr const char* kWithoutBase = "not complete without another file";
 constexpr const char* kForCompose = "nothing shows that they are for a Swarm";
 constexpr const char* kJobs = "jobs that run once";
+constexpr const char* kParts = "parts of one stack; list them all in one table, or list the merged file";
 constexpr std::string_view kTrialWords =
     " archive archived bak demo deprecated e2e example examples fixtures k8s kubernetes old sample samples test tests ";
 
@@ -37,6 +42,7 @@ struct StackCandidate {
   bool for_swarm = true;    // It has something that only a Swarm reads.
   bool fits_swarm = false;  // It has nothing that only Compose reads.
   std::vector<std::string> recipes = {};
+  Definitions definitions = {};
 
   bool is_whole() const { return without_image.empty() && !name_has_word(path, " override "); }
   bool is_for_production() const { return name_has_word(path, stackfile::kProductionWords); }
@@ -71,6 +77,7 @@ StackCandidate candidate_of(const std::string& path, const std::string& text, co
   StackCandidate candidate{path, stackfile::subject_of(path)};
   if (file == nullptr) return candidate;
   candidate.for_swarm = recognize_services(*file).kind == FoundKind::stack;
+  candidate.definitions.add(*file);
   const yaml::YamlValue* version = file->root.get("version");
   candidate.fits_swarm = version == nullptr || version->text.starts_with("3");
   for (const yaml::YamlField& service : stackfile::written_services(*file)) {
@@ -161,18 +168,18 @@ Variants deployed_of(const Variants& group) {
 }
 
 /// A name that is too long for its services loses its first words.
-std::string free_stack_name(const Variants& files, const std::string& top, std::set<std::string>& taken) {
+std::string free_stack_name(const std::string& first_file, const std::set<std::string>& services,
+                            const std::string& top, std::set<std::string>& taken) {
   constexpr std::size_t kLongestName = 36, kShortestName = 4;
   std::size_t longest = kLongestName;
-  for (const StackCandidate* file : files)
-    for (const std::string& service : file->services)
-      if (service.size() + kShortestName < docker::kLongestServiceName)
-        longest = std::min(longest, docker::kLongestServiceName - service.size() - kShortestName);
+  for (const std::string& service : services)
+    if (service.size() + kShortestName < docker::kLongestServiceName)
+      longest = std::min(longest, docker::kLongestServiceName - service.size() - kShortestName);
   const auto fitted = [&](std::string name) {
     while (name.size() > longest && name.find('-') != std::string::npos) name.erase(0, name.find('-') + 1);
     return name.empty() ? "app" : name.substr(0, longest);
   };
-  const std::string path = top + "/" + files.front()->path;
+  const std::string path = top + "/" + first_file;
   std::string name = fitted(stackfile::stack_name_of_path(path));
   for (std::string folder = text::folder_of(path); taken.contains(name) && !folder.empty();
        folder = text::folder_of(folder)) {
@@ -185,46 +192,151 @@ std::string free_stack_name(const Variants& files, const std::string& top, std::
   return name;
 }
 
-}  // namespace
+class StackFinder {
+ public:
+  explicit StackFinder(const Repository& repository)
+      : repository_(repository), incomplete_(repository.yaml_files, repository.unread, repository.read) {}
 
-FoundStacks find_stacks(const text::Sources& sources, const std::vector<std::string>& unread, const std::string& top,
-                        const model::FileLookup& read) {
-  FoundStacks found;
-  for (const std::string& path : unread)
-    if (is_template_of_stack(path)) found.skipped[kTemplates].push_back(path);
-  const IncompleteFiles incomplete(sources, unread, read);
-  std::vector<StackCandidate> candidates = read_candidates(sources, incomplete, found);
-  // In a repository of stacks, a file is one even if it says nothing of Swarm.
-  const bool is_of_stacks = std::ranges::count(candidates, true, &StackCandidate::for_swarm) > 1;
+  FoundStacks find() {
+    for (const std::string& path : repository_.unread)
+      if (is_template_of_stack(path)) found_.skipped[kTemplates].push_back(path);
+    candidates_ = read_candidates(repository_.yaml_files, incomplete_, found_);
+    add_deployed();
+    mark_files_for_swarm();
+    for (const Variants& group : group_variants(candidates_)) choose_from(group);
+    skip_parts();
+    for (const Variants& files : guessed_) add_guessed(files);
+    std::ranges::sort(found_.stacks, {}, &StackFiles::stack);
+    return std::move(found_);
+  }
 
-  // Beside a stack, though, a compose.yml is a tool for developers.
-  std::set<std::string> folders_of_stacks;
-  for (const StackCandidate& each : candidates)
-    if (each.for_swarm && name_has_word(each.path, " stack ")) folders_of_stacks.insert(text::folder_of(each.path));
-  for (StackCandidate& each : candidates)
-    if (each.subject.empty() && folders_of_stacks.contains(text::folder_of(each.path))) each.fits_swarm = false;
+ private:
+  void add_deployed() {
+    std::map<std::string, const StackCandidate*> by_path;
+    std::map<std::string, std::set<std::string>> services;
+    for (const StackCandidate& each : candidates_) {
+      by_path[each.path] = &each;
+      services[each.path] = each.services;
+    }
+    const std::vector<std::string>& templates = found_.skipped[kTemplates];
+    const std::set<std::string> unrendered(templates.begin(), templates.end());
+    std::vector<DeployLine> lines = find_deploy_lines(repository_.scripts, repository_.yaml_files);
+    std::erase_if(lines, [&](const DeployLine& line) {
+      const auto is_unfit = [&](const std::string& file) { return unrendered.contains(file) || is_for_trials(file); };
+      const auto has_services = [&](const std::string& file) { return services.contains(file); };
+      return std::ranges::any_of(line.files, is_unfit) || std::ranges::none_of(line.files, has_services);
+    });
+    const std::vector<AgreedLine> agreed = agreed_lines(std::move(lines), services, found_.disagreements);
 
-  std::set<std::string> taken;
-  for (const Variants& group : group_variants(candidates)) {
+    for (const AgreedLine& line : agreed) taken_.insert(line.stack);
+    for (const AgreedLine& line : agreed) {
+      const std::string name = line.stack.empty()
+                                   ? free_stack_name(line.files.front(), line.services, repository_.name, taken_)
+                                   : line.stack;
+      StackFiles& stack = found_.stacks.emplace_back(StackFiles{name, line.files});
+      for (const std::string& file : line.files)
+        if (by_path.contains(file))
+          for (const std::string& recipe : by_path[file]->recipes)
+            if (std::ranges::count(stack.files, recipe) == 0) stack.files.push_back(recipe);
+      found_.services[name] = line.services;
+      found_.deployed_by[name] = line.place;
+      if (!line.stack.empty()) found_.named_by[name] = line.place_of_name;
+      deployed_.insert(line.files.begin(), line.files.end());
+      deployed_services_.insert(line.services.begin(), line.services.end());
+    }
+    for (auto& [why, files] : found_.skipped)
+      std::erase_if(files, [&](const std::string& file) { return deployed_.contains(file); });
+    std::erase_if(found_.skipped, [](const auto& reason) { return reason.second.empty(); });
+  }
+
+  void mark_files_for_swarm() {
+    std::set<std::set<std::string>> running;
+    for (const auto& [name, services] : repository_.running) running.insert(services);
+    // In a repository of stacks, a file is one even if it says nothing of Swarm.
+    is_of_stacks_ = std::ranges::count(candidates_, true, &StackCandidate::for_swarm) > 1 || found_.stacks.size() > 1;
+
+    // Beside a stack, though, a compose.yml is a tool for developers.
+    std::set<std::string> folders_of_stacks;
+    for (const StackCandidate& each : candidates_)
+      if (each.for_swarm) running.erase(each.services);
+    for (StackCandidate& each : candidates_) {
+      if (each.for_swarm && name_has_word(each.path, " stack ")) folders_of_stacks.insert(text::folder_of(each.path));
+      each.for_swarm = each.for_swarm || running.contains(each.services);
+    }
+    for (StackCandidate& each : candidates_)
+      if (each.subject.empty() && folders_of_stacks.contains(text::folder_of(each.path))) each.fits_swarm = false;
+  }
+
+  /// The Compose file at the top often has the same services as the stack that a line deploys.
+  bool is_variant_of_deployed(const StackCandidate& file) const {
+    const auto is_deployed = [&](const std::string& service) { return deployed_services_.contains(service); };
+    return deployed_.contains(file.path) || (text::folder_of(file.path).empty() && file.subject.empty() &&
+                                             std::ranges::any_of(file.services, is_deployed));
+  }
+
+  void choose_from(const Variants& group) {
     Variants files = deployed_of(group);
+    const bool has_line = std::ranges::any_of(group, [&](const auto* file) { return is_variant_of_deployed(*file); });
     const bool for_swarm =
-        files.back()->for_swarm || files.front()->for_swarm || (is_of_stacks && files.front()->fits_swarm);
+        files.back()->for_swarm || files.front()->for_swarm || (is_of_stacks_ && files.front()->fits_swarm);
     const stackfile::StackFile unknown;
     const bool lacks_base =
         !files.front()->is_whole() && (files.front()->without_image == files.front()->services ||
-                                       !incomplete.why_override(files.front()->path, unknown).empty());
-    const char* why = lacks_base ? kWithoutBase : !for_swarm ? kForCompose : kVariants;
-    if (lacks_base || !for_swarm) files.clear();
+                                       !incomplete_.why_override(files.front()->path, unknown).empty());
+    const char* why = has_line ? kVariants : lacks_base ? kWithoutBase : !for_swarm ? kForCompose : kVariants;
+    if (lacks_base && !has_line) without_base_.push_back(files);
+    if (has_line || lacks_base || !for_swarm) files.clear();
     for (const StackCandidate* file : group)
-      if (std::ranges::count(files, file) == 0) found.skipped[why].push_back(file->path);
-    if (files.empty()) continue;
+      if (std::ranges::count(files, file) == 0 && !deployed_.contains(file->path))
+        found_.skipped[why].push_back(file->path);
+    if (!files.empty()) guessed_.push_back(std::move(files));
+  }
 
-    StackFiles& stack = found.stacks.emplace_back(StackFiles{free_stack_name(files, top, taken), {}});
+  /// If many stacks turn out to be parts, then those that happen to lack nothing are parts too.
+  void skip_parts() {
+    std::vector<Variants> all = guessed_;
+    all.insert(all.end(), without_base_.begin(), without_base_.end());
+    std::vector<Definitions> stacks;
+    for (const Variants& files : all) {
+      stacks.push_back({files.front()->path});
+      for (const StackCandidate* file : files) stacks.back().add(file->definitions);
+    }
+    const std::map<std::size_t, PartOfStack> lacking = find_parts_of_stack(stacks);
+    const bool are_all_parts = lacking.size() > 2 && lacking.size() * 2 > all.size();
+    std::set<std::size_t> parts;
+    for (const auto& [index, part] : lacking)
+      if (index < guessed_.size()) parts.insert({index, part.supplier});
+    if (are_all_parts) found_.skipped.erase(kWithoutBase);
+    std::vector<Variants> whole;
+    for (std::size_t i = 0; i < all.size(); ++i)
+      if (are_all_parts || (i < guessed_.size() && parts.contains(i)))
+        for (const StackCandidate* file : all[i]) found_.skipped[kParts].push_back(file->path);
+      else if (i < guessed_.size())
+        whole.push_back(all[i]);
+    guessed_ = std::move(whole);
+  }
+
+  void add_guessed(const Variants& files) {
+    std::set<std::string> services;
+    for (const StackCandidate* file : files) services.insert(file->services.begin(), file->services.end());
+    StackFiles& stack = found_.stacks.emplace_back(
+        StackFiles{free_stack_name(files.front()->path, services, repository_.name, taken_), {}});
     for (const StackCandidate* file : files) stack.files.push_back(file->path);
     for (const StackCandidate* file : files) std::ranges::copy(file->recipes, std::back_inserter(stack.files));
+    found_.services[stack.stack] = std::move(services);
   }
-  std::ranges::sort(found.stacks, {}, &StackFiles::stack);
-  return found;
-}
+
+  const Repository& repository_;
+  const IncompleteFiles incomplete_;
+  std::vector<StackCandidate> candidates_;
+  std::vector<Variants> guessed_, without_base_;
+  std::set<std::string> taken_, deployed_, deployed_services_;  // names of stacks, files, and keys of services
+  bool is_of_stacks_ = false;
+  FoundStacks found_;
+};
+
+}  // namespace
+
+FoundStacks find_stacks(const Repository& repository) { return StackFinder(repository).find(); }
 
 }  // namespace planner::lint

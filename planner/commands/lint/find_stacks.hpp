@@ -1,5 +1,7 @@
 #pragma once
 // Finds the stacks of a repository among its YAML files, for `init` and `report FOLDER`.
+#include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -7,15 +9,30 @@
 
 namespace planner::lint {
 
-struct FoundStacks {
-  std::vector<StackFiles> stacks;  // They are sorted by name. The names are guesses.
-  /// Maps each reason, such as "jobs that run once", to the files with services that belong to no stack because of it.
-  std::map<std::string, std::vector<std::string>> skipped;
+/// Maps the name of each stack to the keys of its services.
+using ServicesByStack = std::map<std::string, std::set<std::string>>;
+
+/// All paths begin in the top folder.
+struct Repository {
+  std::string name;  // of the top folder
+  text::Sources yaml_files;
+  text::Sources scripts;            // These files may have a line with `docker stack deploy`.
+  std::vector<std::string> unread;  // This list and `read` are those of IncompleteFiles.
+  model::FileLookup read;
+  /// A file that has the services of a running stack is for a Swarm, whatever else it shows.
+  ServicesByStack running = {};
 };
 
-/// The paths of `sources` and `unread` begin in the top folder, whose name is `top`. `unread` and `read` are those of
-/// IncompleteFiles.
-FoundStacks find_stacks(const text::Sources& sources, const std::vector<std::string>& unread, const std::string& top,
-                        const model::FileLookup& read);
+struct FoundStacks {
+  std::vector<StackFiles> stacks;  // They are sorted by name. A name is a guess, unless `named_by` has it.
+  /// Maps each reason, such as "jobs that run once", to the files with services that belong to no stack because of it.
+  std::map<std::string, std::vector<std::string>> skipped;
+  ServicesByStack services;
+  /// These map the name of a stack to the line that shows its files, or its name, such as "Makefile:3".
+  std::map<std::string, std::string> deployed_by, named_by;
+  std::vector<std::string> disagreements;  // Each sentence names two lines that deploy a stack differently.
+};
+
+FoundStacks find_stacks(const Repository& repository);
 
 }  // namespace planner::lint

@@ -14,6 +14,7 @@
 #include "planner/commands/lint/join_dumps.hpp"
 #include "planner/commands/lint/lint_stacks.hpp"
 #include "planner/commands/lint/on_all_cores.hpp"
+#include "planner/commands/lint/parts_of_stack.hpp"
 #include "planner/commands/pipeline/merge_stacks.hpp"
 #include "planner/input/stackfile/moved_service.hpp"
 #include "planner/input/stackfile/named_files.hpp"
@@ -254,10 +255,35 @@ void add_templates(const LintInput& input, Linted& linted) {
   }
 }
 
+/// Returns the names of the stack files that are only parts of a stack, and adds one hint for all of them.
+std::set<std::string> excuse_parts(const FolderReader& reader) {
+  std::vector<Definitions> files;
+  for (const auto& [folder, found] : reader.folders)
+    for (const Found& one : found) {
+      files.push_back({one.names.front()});
+      files.back().add(one.stack);
+    }
+  const std::map<std::size_t, PartOfStack> parts = find_parts_of_stack(files);
+  std::set<std::string> names;
+  for (const auto& [index, part] : parts) {
+    const std::string& name = files[index].path;
+    if (reader.linted.as_compose.contains(name) && parts.size() == 1) continue;
+    if (names.empty())
+      add_to(reader.linted.findings,
+             hint_on_incomplete(
+                 name, fmt::format("it lacks {}, which {} defines. So it looks like a part of one stack{}", part.lacks,
+                                   files[part.supplier].path,
+                                   parts.size() == 1 ? "" : fmt::format(", as {} files here do", parts.size()))));
+    names.insert(name);
+  }
+  return names;
+}
+
 /// Judges the files of each folder as one deployment, and appends those that are stack files to `stacks`.
 void judge_folders(FolderReader& reader, const StackJudge& judge, std::vector<Found>& stacks) {
   std::vector<std::vector<stackfile::StackFile>> deployments;  // they borrow the stacks: a copy takes long
   std::vector<LooseFile> files;
+  const std::set<std::string> parts = excuse_parts(reader);
   for (auto& [folder, found] : reader.folders) {
     std::ranges::copy_if(reader.of_specs, std::back_inserter(found),
                          [&name = folder](const Found& one) { return folder_of(one.names.front()) == name; });
@@ -282,7 +308,7 @@ void judge_folders(FolderReader& reader, const StackJudge& judge, std::vector<Fo
     for (Found& one : found) {
       one.stack = std::move(*stack++);
       rules::Checked& own = *result++;
-      if (one.of_spec) continue;
+      if (one.of_spec || parts.contains(one.names.front())) continue;
       std::vector<text::Finding> findings = own_findings(one, counted(std::move(own), reader.linted));
       const bool is_incomplete = excuse_incomplete(reader.incomplete, one, findings);
       add_to(reader.linted.findings, std::move(findings));

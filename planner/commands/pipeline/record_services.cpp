@@ -217,6 +217,9 @@ void ServiceRecorder::add(const stackfile::StackFile& written, const model::Vari
       if (model::is_blank(mount.source) && !docker::holds_variable(mount.short_form)) continue;
       recorded.mounts.push_back(reach_of(places_, judged, judged_mount(judged, mount, values)));
       record_texts(mount, places_, recorded.mounts.back());
+      const model::Mount* known = judged_mount(judged, mount, values);
+      const std::string path = places_.source_of(judged, known == nullptr ? mount : *known).path;
+      recorded.mounts.back().needs_path = !path.empty() && !catalogue::is_on_every_host(path);
     }
     stack.services.push_back(std::move(recorded));
   }

@@ -60,6 +60,7 @@ struct Conversion {
   model::VariableNames divided_services{};  // the plan divides their replicas among zones
   std::vector<FixedSetting> fixed_settings{};
   model::FixedInput fixed{};
+  std::set<std::string> added_configs{};  // The keys come from as_configs, so their paths begin at the spec.
 
   bool keeps_variables() const { return mode >= VariableMode::open; }
   /// True if the plan writes the result of this conversion.

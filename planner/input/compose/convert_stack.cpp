@@ -257,8 +257,11 @@ void convert(Conversion& conversion, yaml::YamlValue root, const model::Cluster&
     awaited.emplace(service.key, stackfile::read_awaited(service.value));
   }
   rewrite_services(conversion, root);
+  if (!conversion.as_written) expect_secrets_of_variables(conversion, root);
   drop_ignored_keys(conversion, root);
   if (!conversion.as_written) check_defined(conversion, root);
+  if (!conversion.as_written) open_networks_of_orchestrator(conversion, root);
+  mount_as_configs(conversion, root, stack.as_configs);
   content.tree = model::ComposeTree(root);
   rewrite_objects(conversion, root, content.objects);
   content.services = services_of(conversion, yaml::mapping_in(root, "services"), cluster, stack);

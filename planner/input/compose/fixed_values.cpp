@@ -46,7 +46,7 @@ void drop_replaced(yaml::YamlValue& service, const model::Service& spec) {
   if (spec.image.is_given()) yaml::take(service, "image");
   if (!spec.command.empty()) yaml::take(service, "command");
   if (!spec.entrypoint.empty()) yaml::take(service, "entrypoint");
-  if (spec.healthcheck) yaml::take(service, "healthcheck");
+  if (spec.healthcheck && !only_sets_start_period(*spec.healthcheck)) yaml::take(service, "healthcheck");
   if (spec.replicas.is_given() || spec.is_global()) yaml::take(yaml::mapping_in(service, "deploy"), "replicas");
   for (const model::Pair& variable : spec.env) yaml::take(yaml::mapping_in(service, "environment"), *variable.name);
 }

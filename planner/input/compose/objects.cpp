@@ -116,9 +116,15 @@ void settle_file(Conversion& conversion, yaml::YamlField& object, const FileKind
     return;
   }
   if (conversion.as_written) return;  // the verdict does not depend on the content
-  const std::string beside_spec = text::path_from(conversion.project_folder, docker::literal_of(file->text));
+  const bool is_added = kind.name == "config" && conversion.added_configs.contains(object.key);
+  const std::string beside_spec =
+      text::path_from(is_added ? "" : conversion.project_folder, docker::literal_of(file->text));
   const std::string shown = text::path_from(conversion.spec_folder, beside_spec);
-  const model::FileReading reading = conversion.read(shown);
+  model::FileReading reading = conversion.read(shown);
+  if (is_added && reading.saved) {  // The file may be of any kind, so all of it counts, apart from its line ends.
+    reading.text = reading.saved;
+    if (reading.text->size() > 2) std::erase(*reading.text, '\r');
+  }
   file->text = docker::escape_dollars(
       beside_spec.starts_with('/') || beside_spec.starts_with("..") ? beside_spec : "./" + beside_spec);
   if (!reading.text)
@@ -162,6 +168,19 @@ void tell_new_volumes(Conversion& conversion, const yaml::YamlValue& volumes) {
 }
 
 }  // namespace
+
+void expect_secrets_of_variables(Conversion& conversion, yaml::YamlValue& root) {
+  yaml::YamlValue* secrets = yaml::value_in(root, "secrets");
+  if (secrets == nullptr) return;
+  for (yaml::YamlField& secret : secrets->entries)
+    if (const std::optional<yaml::YamlValue> variable = yaml::take(secret.value, "environment")) {
+      yaml::set(secret.value, "external", yaml::new_plain("true", *variable));
+      conversion.left_out(*variable, fmt::format("secrets.{}.environment", secret.key),
+                          fmt::format("Swarm takes no secret from a variable, so it becomes an external secret; "
+                                      "instead, use docker secret create with the value of {}",
+                                      variable->text));
+    }
+}
 
 void rewrite_objects(Conversion& conversion, yaml::YamlValue& root, model::ComposeObjects& objects) {
   for (const std::string_view part : {"networks", "volumes", "secrets", "configs"}) {

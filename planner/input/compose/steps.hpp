@@ -48,8 +48,12 @@ void check_defined(Conversion& conversion, const yaml::YamlValue& root);
 void read_env_files(Conversion& conversion, yaml::YamlValue& root, std::span<const model::Service> of_spec = {});
 model::DotEnv find_dot_env(Conversion& conversion);
 void rewrite_services(Conversion& conversion, yaml::YamlValue& root);
+void expect_secrets_of_variables(Conversion& conversion, yaml::YamlValue& root);
 void drop_ignored_keys(Conversion& conversion, yaml::YamlValue& root);
 void rewrite_objects(Conversion& conversion, yaml::YamlValue& root, model::ComposeObjects& objects);
+
+/// Replaces the bind mounts of `paths` with configs. It runs before rewrite_objects, which names them.
+void mount_as_configs(Conversion& conversion, yaml::YamlValue& root, std::span<const model::ComposeFile> paths);
 
 /// For each service, before stackfile::read_service reads it.
 void check_service(Conversion& conversion, yaml::YamlField& service);
@@ -100,6 +104,9 @@ model::FixedValue fixed_value_of(std::string variable, std::string_view value);
 /// Completes Conversion::fixed with the settings that no later file, step or table of the spec has replaced.
 void keep_fixed_settings(Conversion& conversion, const model::Cluster& cluster, const model::ComposeTree& tree);
 
+/// Returns true if the spec's health check only adds a start period to that of the compose files.
+bool only_sets_start_period(const model::Healthcheck& check);
+
 /// Applies the spec's settings to a service of the compose files. The spec wins; lists are appended.
 model::Service with_spec(model::Service compose, const model::Service& spec);
 
@@ -115,6 +122,9 @@ void lengthen_volumes(Conversion& conversion, yaml::YamlValue& service, const st
 /// in a list: $NAME is a variable, $$ a dollar.
 void lengthen_pairs(Conversion& conversion, yaml::YamlValue& map, std::string_view key, const std::string& path,
                     bool null_if_bare);
+
+/// Makes the networks attachable on which Appwrite's orchestrator starts its containers.
+void open_networks_of_orchestrator(Conversion& conversion, yaml::YamlValue& root);
 
 /// Converts container_name, links and network_mode.
 void rewrite_connections(Conversion& conversion, yaml::YamlValue& root);

@@ -59,6 +59,10 @@ void take_process(model::Service& to, const model::Service& spec) {
   std::ranges::stable_sort(to.labels, {}, [](const model::Pair& each) { return std::tie(*each.name); });
   if (spec.stop_grace_period) to.stop_grace_period = spec.stop_grace_period;
   if (!spec.healthcheck) return;
+  if (to.healthcheck && only_sets_start_period(*spec.healthcheck)) {
+    to.healthcheck->start_period = spec.healthcheck->start_period;
+    return;
+  }
   to.healthcheck = spec.healthcheck;
   yaml::take(to.other_keys, "healthcheck");
 }
@@ -77,6 +81,11 @@ void take_connections(model::Service& to, const model::Service& spec) {
 }
 
 }  // namespace
+
+bool only_sets_start_period(const model::Healthcheck& check) {
+  return check.start_period.is_given() && check.test.empty() && !check.interval.is_given() &&
+         !check.timeout.is_given() && !check.retries.is_given();
+}
 
 model::Service with_spec(model::Service compose, const model::Service& spec) {
   take_place(compose, spec);

@@ -68,6 +68,7 @@ void resolve_node_labels(Resolver& resolver) {
                              "write \"KEY=VALUE\" = [\"HOST\"], with the quotes");
       continue;
     }
+    if (entry.key.where.file >= 0) resolver.cluster.listed_labels.insert(both);
     labels.push_back({{both.substr(0, sign), entry.key.where}, {both.substr(sign + 1), entry.key.where}});
     for (const Located<std::string>& host : entry.items) {
       const std::optional<Reference> found = find_reference(resolver, host, "cluster.labels");

@@ -37,6 +37,19 @@ model::StackSource& add_stack(Resolver& resolver, model::StackSource stack, cons
   return cluster.stacks.emplace_back(std::move(stack));
 }
 
+void add_as_configs(Resolver& resolver, const Texts& paths, model::StackSource& stack) {
+  if (paths.empty()) return;
+  if (stack.as_written || stack.files.empty())
+    return resolver.decoder.error("conflicting-keys", paths.front().where,
+                                  "as_configs changes the bind mounts of Compose files, and this table has no compose",
+                                  "list the files under compose, or remove as_configs");
+  if (resolver.cluster.control == model::Control::decentralized)
+    return resolver.decoder.error("conflicting-keys", paths.front().where,
+                                  "as_configs needs a Swarm, and this plan is decentralized",
+                                  "remove as_configs: services.sh copies read-only mounts to each host");
+  for (const Located<std::string>& path : paths) stack.as_configs.push_back({path_in(resolver.spec, path), path.where});
+}
+
 void check_sources(Decoder& decoder, const NamedStackSpec& spec) {
   if (!spec.files.empty() && !spec.compose.empty())
     decoder.error("conflicting-keys", spec.compose.front().where,
@@ -61,6 +74,7 @@ void add_named_stack(Resolver& resolver, const NamedStackSpec& spec) {
                                          .optional = spec.optional && spec.optional->value,
                                          .after = values_of(spec.after)},
                                         spec.files.empty() ? spec.compose : spec.files, spec.env_file);
+  add_as_configs(resolver, spec.as_configs, stack);
   stack.declared = resolve_services(resolver, spec.services, stack);
 }
 
@@ -102,8 +116,9 @@ void resolve_stacks(Resolver& resolver) {
   const StackSpec own = spec.stack.value_or(StackSpec());
   cluster.shared = values_of(own.shared);
   if (!own.shared.empty() && own.shared.front().where.file < 0) cluster.shared_of_base = own.shared.size();
-  if (spec.stacks.empty() || !spec.services.empty() || !own.compose.empty()) {
+  if (spec.stacks.empty() || !spec.services.empty() || !own.compose.empty() || !own.as_configs.empty()) {
     add_stack(resolver, {.name = cluster.name, .where = cluster.where, .of_cluster = true}, own.compose, {});
+    add_as_configs(resolver, own.as_configs, cluster.stacks.back());
     cluster.services = resolve_services(resolver, spec.services, cluster.stacks.back());
   }
   if (cluster.control == model::Control::decentralized && own.has_variables_at_deploy())

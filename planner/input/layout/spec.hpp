@@ -108,7 +108,7 @@ struct ServiceSpec {
 
 struct StackSpec {
   text::SourceRange where;
-  Texts compose, env_file, shared;
+  Texts compose, env_file, shared, as_configs;
   std::optional<Located<std::string>> variables;
 
   bool has_variables_at_deploy() const { return variables && variables->value == "deploy"; }
@@ -117,7 +117,7 @@ struct StackSpec {
 struct NamedStackSpec {
   std::string key;
   text::SourceRange where;
-  Texts files, compose, env_file, after;
+  Texts files, compose, env_file, after, as_configs;
   Flag optional;
   std::deque<ServiceSpec> services;
 };

@@ -143,6 +143,7 @@ struct Dump {
   std::vector<yaml::YamlField> volumes;     // that services mount, each once, defined as in a stack file
   std::vector<std::string> address_pools;   // of the Swarm, CIDR; empty: unknown
   std::optional<int> mask, data_path_port;  // as given at init; nullopt: unknown
+  std::string swarm_id;                     // The text is empty if the dump does not show it.
   bool autolock = false;
   bool heartbeat_rounded = false;      // `heartbeat` is the longest that the text of `docker info` can mean
   std::optional<double> heartbeat;     // period in seconds; nullopt: unknown

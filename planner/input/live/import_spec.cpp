@@ -304,12 +304,36 @@ void add_quorums(const model::Cluster& running, SpecServices& services) {
   }
 }
 
+NodeWriter writer_of(const model::Cluster& running) {
+  std::set<std::string, std::less<>> place_keys;
+  for (const auto& [level, label] : running.live->placed_by) place_keys.insert(label);
+  return {running.topology, std::move(place_keys)};
+}
+
+/// The text begins with keys of [cluster].
+Toml settings_and_places(const Dump& dump, const model::Cluster& running, const NodeWriter& nodes) {
+  Toml text;
+  if (!nodes.engine().empty()) text += Toml("engine = {}  # the lowest here\n", nodes.engine());
+  if (running.autolock) text += "autolock = true\n";
+  text += "place_labels = false  # nodes keep the labels that they have; without this line swarmplan sets its own\n";
+  if (const Toml defaults = nodes.defaults(); !defaults.empty()) text += "\n" + defaults;
+  text += network_of(dump, running);
+  for (const SpecPlace& place : spec_places(running.topology)) text += nodes.places(place);
+  return text;
+}
+
+std::vector<std::string> left_out_of_layout(const Dump& dump, const NodeWriter& nodes) {
+  std::vector<std::string> left_out = nodes.left_out();
+  if (!has_sayable_heartbeat(dump))
+    left_out.emplace_back(
+        "the heartbeat: if docker info shows another than 5 seconds, set network.dispatcher_heartbeat");
+  return left_out;
+}
+
 }  // namespace
 
 Toml import_spec(const Dump& dump, const model::Cluster& running) {
-  std::set<std::string, std::less<>> place_keys;
-  for (const auto& [level, label] : running.live->placed_by) place_keys.insert(label);
-  const NodeWriter nodes(running.topology, std::move(place_keys));
+  const NodeWriter nodes = writer_of(running);
   SpecServices services = spec_services(dump, running);
   add_quorums(running, services);
   Toml text = toml_comment("A running Swarm as a spec: swarmplan import " + dump.file);
@@ -320,23 +344,23 @@ Toml import_spec(const Dump& dump, const model::Cluster& running) {
     text += Toml("name = {}  # a guess, since the dump shows no stack: write the name of yours\n", running.name);
   else
     text += Toml("name = {}\n", services.stack);
-  if (!nodes.engine().empty()) text += Toml("engine = {}  # the lowest here\n", nodes.engine());
-  if (running.autolock) text += "autolock = true\n";
-  text += "place_labels = false  # nodes keep the labels that they have; without this line swarmplan sets its own\n";
-  if (const Toml defaults = nodes.defaults(); !defaults.empty()) text += "\n" + defaults;
-  text += network_of(dump, running);
-  for (const SpecPlace& place : spec_places(running.topology)) text += nodes.places(place);
+  text += settings_and_places(dump, running, nodes);
   if (!services.text.empty())
     text +=
         "\n# Services: their number and placement. Commands, variables, volumes and networks are not here, so do not "
         "deploy\n# a stack from this spec before you add them." +
         services.text;
-  std::vector<std::string> left_out = nodes.left_out();
-  if (!has_sayable_heartbeat(dump))
-    left_out.emplace_back(
-        "the heartbeat: if docker info shows another than 5 seconds, set network.dispatcher_heartbeat");
+  std::vector<std::string> left_out = left_out_of_layout(dump, nodes);
   std::ranges::copy(services.left_out, std::back_inserter(left_out));
   return text + left_out_comment(left_out);
+}
+
+Toml import_layout(const Dump& dump, const model::Cluster& running) {
+  const NodeWriter nodes = writer_of(running);
+  Toml text;
+  if (!dump.swarm_id.empty()) text += Toml("swarm_id = {}  # the scripts refuse any other Swarm\n", dump.swarm_id);
+  text += settings_and_places(dump, running, nodes);
+  return text + "\n" + places_comment(running) + left_out_comment(left_out_of_layout(dump, nodes));
 }
 
 }  // namespace planner::live

@@ -10,4 +10,7 @@ namespace planner::live {
 /// services; its comments say what was concluded and what is missing. layout::format_spec makes it canonical.
 toml_text::Toml import_spec(const Dump& dump, const model::Cluster& running);
 
+/// Returns the same spec without services, for the stacks of a repository. It begins with keys of [cluster].
+toml_text::Toml import_layout(const Dump& dump, const model::Cluster& running);
+
 }  // namespace planner::live

@@ -164,6 +164,7 @@ void read_value(const JsonValue& value, const text::TextIndex& index, Dump& dump
     case Kind::cluster:
       if (const std::int64_t period = value["Spec"]["Dispatcher"]["HeartbeatPeriod"].number; period > 0)
         dump.heartbeat = static_cast<double>(period) / 1e9;
+      dump.swarm_id = value["ID"].text;
       dump.address_pools = texts_in(value["DefaultAddrPool"]);
       dump.mask = number_between(value["SubnetSize"], 1, 29);
       dump.data_path_port = number_between(value["DataPathPort"], 1024, 49151);

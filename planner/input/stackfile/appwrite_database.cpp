@@ -9,6 +9,7 @@
 
 #include "planner/base/catalogue/database_engines.hpp"
 #include "planner/base/docker/image_name.hpp"
+#include "planner/base/text/word_list.hpp"
 #include "planner/input/stackfile/appwrite_services.hpp"
 
 namespace planner::stackfile {
@@ -35,6 +36,26 @@ std::string appwrite_database_problem(const model::Cluster& cluster) {
     return fmt::format("Appwrite has no adapter for {} before release {}, but only one for MariaDB", engine.product,
                        engine.since);
   return std::string(engine.appwrite_doubt);
+}
+
+bool is_needless_bundled_database(const model::Cluster& cluster, const model::Service& service) {
+  if (!cluster.database || cluster.database->hosting != model::Hosting::managed ||
+      !text::is_listed(service.key(), " mariadb mongodb postgresql "))
+    return false;
+  const auto keeps_using_it = [&](const model::Service& other) {
+    if (other.stack != service.stack || &other == &service) return false;
+    if (!reads_appwrite_database(other))
+      return std::ranges::any_of(other.env, [&](const model::Pair& each) {
+        return each.name->ends_with("HOST") && !each.name->starts_with("_APP_") && each.value == service.key();
+      });
+    const model::Text* host = variable_of(other, "_APP_DB_HOST");
+    return other.as_written && host != nullptr && **host == service.key();  // The plan cannot change that.
+  };
+  const auto is_its_appwrite = [&](const model::Service& other) {
+    return other.stack == service.stack && is_appwrite(other);
+  };
+  return std::ranges::any_of(cluster.services, is_its_appwrite) &&
+         std::ranges::none_of(cluster.services, keeps_using_it);
 }
 
 }  // namespace planner::stackfile

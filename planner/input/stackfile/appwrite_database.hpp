@@ -12,4 +12,7 @@ namespace planner::stackfile {
 /// `cluster` is the parsed input file, with its services.
 std::string appwrite_database_problem(const model::Cluster& cluster);
 
+/// Returns true for a database in Appwrite's own Compose file, if [database] is managed and so takes its place.
+bool is_needless_bundled_database(const model::Cluster& cluster, const model::Service& service);
+
 }  // namespace planner::stackfile

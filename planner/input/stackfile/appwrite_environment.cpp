@@ -3,7 +3,8 @@
 // _APP_STORAGE_DEVICE selects the driver for all three uses, and each driver has its own variables for key, secret,
 // region and bucket. The database is _APP_DB_… (appwrite/appwrite app/config/variables.php, app/init/registers.php).
 // The executor read OPR_EXECUTOR_STORAGE_… until 0.12. Since 0.13.0 it reads one URL and nothing else
-// (open-runtimes/executor src/Executor/StorageFactory.php).
+// (open-runtimes/executor src/Executor/StorageFactory.php). The orchestrator uploads builds with S3_…, and gets the
+// name of the bucket with each job (open-runtimes/orchestrator 2.2.4).
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -56,6 +57,7 @@ bool may_be_overridden(const model::Text& own, const AppwriteSetting& setting) {
   if (setting.name == kExecutorUrl && own && (own->empty() || own->starts_with("local:"))) return true;
   const std::optional<docker::TemplatePart> variable = sole_variable(own);
   if (!variable) return false;
+  if (setting.name.starts_with("S3_") && variable->name.starts_with(kStoragePrefix)) return true;
   return variable->operation.empty() || (variable->name == setting.name && !setting.value.starts_with('$'));
 }
 
@@ -100,6 +102,17 @@ std::vector<AppwriteSetting> storage_settings(const Bucket& bucket, std::string_
   add("REGION", bucket.region());
   add("BUCKET", bucket.name());
   if (!bucket.storage.endpoint.empty()) add("ENDPOINT", bucket.storage.endpoint);
+  return settings;
+}
+
+std::vector<AppwriteSetting> orchestrator_settings(const Bucket& bucket) {
+  if (bucket.driver.local) return {};
+  std::vector<AppwriteSetting> settings{{"S3_ACCESS_KEY_ID", deploy_variable(bucket.name_of("ACCESS_KEY"))},
+                                        {"S3_SECRET_ACCESS_KEY", deploy_variable(bucket.name_of("SECRET"))},
+                                        {"S3_REGION", bucket.region()}};
+  const std::string& own = bucket.storage.endpoint;
+  const std::string endpoint = own.empty() ? fmt::format(fmt::runtime(bucket.driver.endpoint), bucket.region()) : own;
+  if (!endpoint.empty()) settings.push_back({"S3_ENDPOINT", endpoint});
   return settings;
 }
 
@@ -211,6 +224,8 @@ std::vector<std::string> add_appwrite_environment(const model::Cluster& cluster,
                    kept);
   if (cluster.storage && is_appwrite(service))
     apply_settings(service, storage_settings({*cluster.storage}, kStoragePrefix), kept);
+  if (cluster.storage && is_orchestrator(service))
+    apply_settings(service, orchestrator_settings({*cluster.storage}), kept);
   note("[storage]");
   if (cluster.database && reads_appwrite_database(service)) add_database(cluster, service, kept);
   note("[database]");

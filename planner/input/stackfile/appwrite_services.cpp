@@ -40,7 +40,7 @@ const model::Text* variable_of(const model::Service& service, std::string_view n
 }
 
 bool is_appwrite(const model::Service& service) {
-  return !is_executor(service) &&
+  return !is_executor(service) && !is_orchestrator(service) &&
          (service.image->find("appwrite/appwrite") != std::string::npos || has_variable_like(service, "_APP_STORAGE_"));
 }
 
@@ -51,6 +51,10 @@ bool reads_appwrite_database(const model::Service& service) {
 bool is_executor(const model::Service& service) {
   return service.image->find("openruntimes/executor") != std::string::npos ||
          has_variable_like(service, "OPR_EXECUTOR_");
+}
+
+bool is_orchestrator(const model::Service& service) {
+  return service.image->find("open-runtimes/orchestrator") != std::string::npos;
 }
 
 bool is_executor_before(const model::Service& service, int minor) {

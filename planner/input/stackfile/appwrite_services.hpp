@@ -21,6 +21,9 @@ bool reads_appwrite_database(const model::Service& service);
 /// Returns true if the image or the variables show the executor, which builds and runs Appwrite's functions.
 bool is_executor(const model::Service& service);
 
+/// Returns true for the orchestrator, which builds functions and sites in plain containers in Appwrite 2.
+bool is_orchestrator(const model::Service& service);
+
 /// Returns true if the tag of the executor's image is a release before 0.MINOR. Any other tag counts as a current
 /// release.
 bool is_executor_before(const model::Service& service, int minor);

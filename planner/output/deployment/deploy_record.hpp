@@ -34,6 +34,7 @@ struct RecordedMount {
   std::string short_form = {};  // It takes the place of the other texts, if only the deploy can split it.
   /// Only the driver or the type of its volume says so. A volume that exists on a node may have been made without them.
   bool is_by_driver = false;
+  bool needs_path = false;  // It binds a path that not every machine has.
 };
 
 /// A range of published ports.

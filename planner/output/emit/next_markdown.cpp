@@ -20,6 +20,7 @@
 #include "planner/output/dns/dns_files.hpp"
 #include "planner/output/emit/data_steps.hpp"
 #include "planner/output/emit/emitter.hpp"
+#include "planner/output/emit/pins_step.hpp"
 #include "planner/output/emit/preparation_step.hpp"
 #include "planner/output/emit/stacks_step.hpp"
 #include "planner/output/languages/languages.hpp"
@@ -380,9 +381,31 @@ Markdown mesh_section(const rules::Facts& facts) {
          "`global = true` and its ports in `mode = \"host\"`.\n\n";
 }
 
+/// The owner of stack files, or of a Swarm with an ID, most likely has one that runs.
+bool seems_to_run(const report::Report& report) {
+  const model::Cluster& cluster = report.facts.cluster;
+  const bool has_own_files = !cluster.stacks.empty() && std::ranges::all_of(cluster.stacks, &model::StackSource::as_written);
+  return (has_own_files || !cluster.swarm_id.empty()) && std::ranges::count(report.left_out, "deploy.sh") == 0;
+}
+
+Markdown steps_for_running_swarm(const rules::Facts& facts) {
+  Markdown text(
+      "Run the commands in this folder.\n\n"
+      "1. Point `docker` at a manager, and check the plan against your Swarm. This changes nothing:\n\n{}\n",
+      markdown_commands("export DOCKER_HOST=ssh://USER@MANAGER\n./deploy.sh --check\n", 1));
+  const Markdown pins = pins_step(facts, 2);
+  const int number = pins.empty() ? 2 : 3;
+  return text + pins +
+         Markdown("{}. Deploy, and wait until every service runs:\n\n{}\n"
+                  "{}. In the folder of the spec, {} lists what still differs from the plan.\n\n"
+                  "## If the Swarm does not exist yet\n\n",
+                  number, markdown_commands("./deploy.sh\n", 1), number + 1, command_on_spec(facts, "drift", " --live"));
+}
+
 Markdown centralized(const report::Report& report) {
   const rules::Facts& facts = report.facts;
-  Markdown text = review_words() + machines_step(report) + bootstrap_step(facts.cluster) + labels_step();
+  const bool runs = seems_to_run(report);
+  Markdown text = (runs ? steps_for_running_swarm(facts) : review_words()) + machines_step(report) + bootstrap_step(facts.cluster) + labels_step();
   const Markdown grants = grants_step(facts.stack);
   text += grants;
   int number = grants.empty() ? 4 : 5;
@@ -391,6 +414,9 @@ Markdown centralized(const report::Report& report) {
   if (data.empty() && has_placeholder(facts.cluster.services)) data = unplanned_data_step(number);
   text += data;
   if (!data.empty()) ++number;
+  const Markdown pins = runs ? Markdown() : pins_step(facts, number);
+  text += pins;
+  if (!pins.empty()) ++number;
   const Markdown preparation = preparation_step(facts, number);
   text += preparation;
   if (!preparation.empty()) ++number;

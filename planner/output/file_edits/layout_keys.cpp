@@ -3,11 +3,14 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
+#include "planner/base/docker/constraint.hpp"
 #include "planner/base/docker/heartbeat.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/toml_text/print_toml.hpp"
 #include "planner/input/live/spec_nodes.hpp"
+#include "planner/input/stackfile/mere_pin.hpp"
 #include "planner/output/file_edits/draft_steps.hpp"
 
 namespace planner::file_edits {
@@ -67,6 +70,36 @@ void add_label_keys(const model::Cluster& cluster, const std::vector<advice::Nod
   }
 }
 
+/// Removes the labels of pins for which no service asks after the edit.
+void remove_needless_pins(const model::Cluster& cluster, const advice::Edit& edit, Draft& draft) {
+  std::set<std::size_t> replaced;
+  for (const advice::RecipeUse& recipe : edit.recipes) replaced.insert(recipe.replacement.service);
+  if (edit.managed) replaced.insert(edit.managed->service);
+  const auto drops = [](const auto& service) { return !service.second.dropped.empty(); };
+  if (replaced.empty() && std::ranges::none_of(edit.services, drops)) return;
+
+  std::set<std::string> unasked, asked;
+  for (std::size_t i = 0; i < cluster.services.size(); ++i)
+    for (const model::Text& each : cluster.services[i].constraints) {
+      const std::optional<docker::Constraint> constraint = docker::parse_constraint(*each);
+      const auto own = edit.services.find(i);
+      const bool goes =
+          replaced.contains(i) ||
+          (own != edit.services.end() && std::ranges::count(own->second.dropped, each.where, &model::Text::where) > 0);
+      if (constraint) (goes ? unasked : asked).insert(constraint->key);
+    }
+  for (const std::string& key : unasked) {
+    constexpr std::string_view kLabels = "node.labels.";
+    const std::string label = key.starts_with(kLabels) ? key.substr(kLabels.size()) : "";
+    const bool is_reused = std::ranges::count(edit.labels, label, &advice::NodeLabel::key) > 0;
+    if (asked.contains(key) || is_reused || !cluster.listed_labels.contains(label + "=true") ||
+        !stackfile::is_pin_label(label))
+      continue;
+    draft.spec.push_back({{SpecEdit::remove, {"cluster", "labels", label + "=true"}}});
+    draft.summary[0].push_back({"removed the node label ", label, "", "", "removed the node labels "});
+  }
+}
+
 }  // namespace
 
 std::string label_command(const std::string& key, const std::string& value, const std::string& node) {
@@ -80,6 +113,7 @@ void draft_layout(const WrittenInput& input, const advice::Edit& edit, Draft& dr
   for (const advice::NewNode& node : edit.nodes)
     draft.machines.push_back({cluster.topology.places[node.pool.place].id, machine_table(cluster.topology, node)});
   add_label_keys(cluster, edit.labels, draft);
+  remove_needless_pins(cluster, edit, draft);
   if (edit.active_managers) {
     draft.spec.push_back({{SpecEdit::set, {"defaults", "managers", "availability"}, toml_texts({"active"})}});
     draft.summary[0].push_back({"let the managers run tasks", ""});

@@ -21,9 +21,10 @@ class ServiceKeys {
   void change_constraints(const advice::ServiceEdit& edit) {
     std::set<int> files;
     for (const model::Text& each : edit.dropped) files.insert(std::max(each.where.file, 0));
-    if (!edit.added.empty()) files.insert(origin_.file);
+    const int home = is_placed_by_spec(edit.added) ? 0 : origin_.file;
+    if (!edit.added.empty()) files.insert(home);
     for (const int file : files) {
-      const std::vector<std::string> added = file == origin_.file ? edit.added : std::vector<std::string>();
+      const std::vector<std::string> added = file == home ? edit.added : std::vector<std::string>();
       if (file == 0)
         change_constraints_in_spec(edit.dropped, added);
       else
@@ -82,6 +83,13 @@ class ServiceKeys {
  private:
   using Keys = std::vector<std::string>;
 
+  /// The next upgrade replaces a Compose file, so its pins belong in the spec.
+  bool is_placed_by_spec(const std::vector<std::string>& added) const {
+    const auto names_label = [](const std::string& each) { return each.starts_with("node.labels."); };
+    return input_.has_spec() && !input_.cluster.has_given_stacks() && !service_.as_written &&
+           std::ranges::all_of(added, names_label);
+  }
+
   void note(int file, Phrase phrase) {
     phrase.name = origin_.key;
     draft_.summary[std::max(file, 0)].push_back(std::move(phrase));
@@ -109,8 +117,11 @@ class ServiceKeys {
       if (each.where.file <= 0 && std::ranges::count(dropped, each.where, &model::Text::where) == 0)
         list.push_back(*each);
     list.insert(list.end(), added.begin(), added.end());
+    // An empty list must stay if it replaces that of a base.
+    const bool is_needed = !list.empty() || !input_.cluster.bases.empty();
+    using Kind = toml_text::KeyChange::Kind;
     draft_.spec.push_back(
-        {{toml_text::KeyChange::Kind::set_list, input_.keys_in_spec(service_, {"where"}), toml_texts(list)}});
+        {{is_needed ? Kind::set_list : Kind::remove, input_.keys_in_spec(service_, {"where"}), toml_texts(list)}});
   }
 
   void change_constraints_in(int file, const std::vector<model::Text>& dropped, const std::vector<std::string>& added) {

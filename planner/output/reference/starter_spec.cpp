@@ -2,62 +2,29 @@
 
 #include <fmt/format.h>
 
-#include "planner/base/text/ascii.hpp"
-#include "planner/base/toml_text/print_toml.hpp"
-
 namespace planner::reference {
 namespace {
 
-constexpr std::string_view kStarterHead = R"(#:schema ./{schema}
-# A Swarm over three zones of one region. Any one zone may die: 2 of 3 managers are left, 2 are needed.
-# What it survives:   swarmplan report cluster.toml
-# Mistakes and risks: swarmplan lint cluster.toml
-# All that it needs:  swarmplan plan cluster.toml
+constexpr std::string_view kStarterHead = R"(#:schema ./{}
+# What it survives:     swarmplan report
+# Mistakes and risks:   swarmplan lint
+# The files to run it:  swarmplan plan
 
-[cluster]
-# engine = "28.5"  # lowest Docker Engine version in the swarm
-name = "{name}"  # the stack's name: services become {name}_web …
+)";
 
-[goals]  # what must hold; lint makes a goal missed an error
-survive = {{ zone = 1 }}  # the managers keep their quorum if any one zone dies
-application = {{ zone = 1 }}  # and the application works, or recovers by itself
+constexpr const char* kSample = R"([cluster]
+# engine = "28.5"  # the lowest version of Docker Engine in the Swarm
+name = "shop"  # the name of the stack, so its service web runs as shop_web
+
+[goals]  # lint reports a missed goal as an error
+survive = { zone = 1 }  # the managers keep their quorum if any one zone fails
+application = { zone = 1 }  # the application works if any one zone fails
 
 [network]
 # Overlay networks are cut from this range. It must not overlap the network of your machines, and cannot change later.
 address_pool = "10.77.0.0/16"
-# With two or three managers in one zone, its loss can make Swarm mark healthy nodes Down. Then add:
-# dispatcher_heartbeat = "10s"
-
-)";
-
-constexpr std::string_view kStarterActiveManagers = R"([defaults.managers]
-# A service of the stack runs only on managers. Without this line they would be drained, and run no tasks.
-availability = "active"
-
-)";
-
-constexpr std::string_view kStarterWithCompose = R"([stack]
-compose = [{}]
-{}variables = "deploy"  # the stack keeps its variables, and deploy.sh fills them in
 
 # A place with roles is a zone, a place of zones a region. `managers` and `workers` count nodes;
-# they are named fra-a-manager-1, fra-a-worker-1 … List existing machines in their zone by name:
-# nodes = [{{ hostname = "mgr-1", role = "manager", address = "10.0.1.11" }}]
-[fra.a]
-managers = 1
-workers = 1
-
-[fra.b]
-managers = 1
-workers = 1
-
-[fra.c]
-managers = 1
-workers = 1
-)";
-
-constexpr std::string_view kStarterWithExample =
-    R"(# A place with roles is a zone, a place of zones a region. `managers` and `workers` count nodes;
 # they are named fra-a-manager-1, fra-a-worker-1, fra-a-worker-2 …
 [fra.a]
 managers = 1
@@ -91,29 +58,10 @@ variables = "deploy"  # the stack keeps its variables, and deploy.sh fills them 
 # compose = ["docker-compose.yml"]
 )";
 
-/// As Compose names a project after its folder.
-std::string stack_name_of(const StarterFolder& folder) {
-  constexpr std::size_t kLongest = 20;  // Swarm limits the whole name of a service
-  if (folder.compose_files.empty()) return "shop";
-  std::string name;
-  for (const char c : text::lower_case(folder.name))
-    if (text::is_ascii_alnum(c) || (c == '-' && !name.empty())) name += c;
-  name = name.substr(0, kLongest);
-  name.erase(name.find_last_not_of('-') + 1);
-  return name.empty() ? "app" : name;
-}
-
 }  // namespace
 
-std::string starter_spec(const StarterFolder& folder) {
-  const std::string name = stack_name_of(folder);
-  const std::string head = fmt::format(kStarterHead, fmt::arg("schema", kStarterSchemaFile), fmt::arg("name", name));
-  if (folder.compose_files.empty()) return head + std::string(kStarterWithExample);
-  const std::string managers(folder.needs_active_managers ? kStarterActiveManagers : "");
-  std::string files;
-  for (const std::string& file : folder.compose_files)
-    files += (files.empty() ? "" : ", ") + toml_text::TomlLanguage::quote(file);
-  return head + managers + fmt::format(kStarterWithCompose, files, folder.has_dot_env ? "env_file = \".env\"\n" : "");
-}
+std::string head_of_starter_spec() { return fmt::format(kStarterHead, kStarterSchemaFile); }
+
+std::string sample_spec() { return head_of_starter_spec() + kSample; }
 
 }  // namespace planner::reference

@@ -121,6 +121,23 @@ check_constraints() {
   done
 }
 
+# Swarm creates no source of a bind mount, and the API of a manager does not show the files of a node.
+name_needed_paths() {
+  local entry service source id
+  local -A nodes_for=()
+  for entry in "${needed_paths[@]}"; do
+    IFS=$gap read -r service source <<<"$entry"
+    if has_trait "$service" off; then continue; fi
+    find_nodes "${new_constraints[$service]}"
+    for id in ${usable:-$fitting}; do nodes_for[$source]+=${host_name[$id]}$'\n'; done
+  done
+  ((${#nodes_for[@]})) || return 0
+  say "These paths of $stack must exist on the nodes, or Swarm rejects the tasks. This script cannot check that:"
+  for source in "${!nodes_for[@]}"; do
+    printf '  %s on %s\n' "$source" "$(printf %s "${nodes_for[$source]}" | sort -u | paste -s -d ' ' -)"
+  done | sort
+}
+
 # If it gets the same update again, Swarm takes the failing task for the right one.
 check_paused_updates() {
   local service
@@ -239,6 +256,7 @@ check_all() {
     ((${#problems[@]} > known)) || check_changes
     check_needs
     check_constraints
+    [[ $only != --check ]] || name_needed_paths
   done
   ((${#problems[@]})) || return 0
   complain 'nothing was changed. Fix this first:'

@@ -56,6 +56,7 @@ Shell service_lines(const deployment::RecordedService& service) {
     lines += mount.short_form.empty() ? Shell("        has_mount {} {} {}", reach, mount.target, mount.source)
                                       : Shell("        has_short_mount {} {}", reach, mount.short_form);
     lines += mount.subpath.empty() ? Shell("\n") : Shell(" {}\n", mount.subpath);
+    if (mount.needs_path) lines += "          needs_its_path\n";
   }
   for (const deployment::RecordedFiles& files : service.needed_files)
     lines += Shell("        needs_files {} {} {}\n", files.depends ? "reads" : "writes", files.volume,

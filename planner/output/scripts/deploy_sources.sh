@@ -122,8 +122,14 @@ fixed_source() {
   [[ $(checksum_of "$path") == "$1" ]] || stale "the file $path has changed since the plan"
 }
 
-# fixed_content DIGEST PATH: the name of a config or secret follows the content of this file.
+# fixed_content DIGEST PATH: the name of a config or secret follows the content of this file. For a folder of
+# as_configs, the digest is that of the names of its files.
 fixed_content() {
+  absolute "$spec_folder" "$2"
+  if [[ $has_spec_folder && -d $path ]]; then
+    (cd "$path" && find -L . -type f | sort) | has_hash "$1" || stale "the folder $path has other files than in the plan"
+    return 0
+  fi
   find_source "$2" || return 0
   has_hash "$1" <"$path" && return
   tr -d '\r' <"$path" | has_hash "$1" && return

@@ -142,10 +142,14 @@ has_mount() {
   elif [[ $source ]]; then
     source=${volume_named[$source]-$source}
   fi
+  mounted_source=$source
   mount=${target%/}$gap${source%/}${subpath:+/${subpath%/}}
   new_mounts[$service]+=${1%-by-driver}$gap$mount$'\n'
   [[ $1 == *-by-driver ]] || planned_reach[$service$gap$mount]=$1
 }
+
+# The source of the last mount must exist on the nodes of the service.
+needs_its_path() { [[ $mounted_source != /* ]] || needed_paths+=("$service$gap$mounted_source"); }
 
 # needs_files reads|writes VOLUME SUPPLIER...: these services of the stack write its files to a local volume.
 needs_files() { passed_files+=("$service $*"); }
@@ -155,6 +159,7 @@ has_short_mount() {
   local source target written_mount=$2
   expand "$2" || true
   IFS=: read -r source target _ <<<"${text//'$'/'$$'}"
+  mounted_source=''
   [[ -z $target ]] || has_mount "$1" "$target" "$source"
 }
 
@@ -165,6 +170,7 @@ declare -A planned_stack_of=() planned_image=() planned_ports=() checked_image=(
 open_stack() {
   local service
   stack=$1 is_planned='' compose_folder='' files=() services=() needed=() created=() own_networks=() passed_files=()
+  needed_paths=()
   forget_variables
   declare -gA volume_named=() written_image=() new_image=() traits=() new_constraints=() new_mounts=()
   declare -gA new_mode=() new_replicas=() new_limit=() written_pgdata=() planned_settings=()

@@ -2,6 +2,7 @@
 set(IN_LAB engines/operation/in_lab)
 set(MONTHS ${PYTHON} ${CMAKE_CURRENT_LIST_DIR}/months.py ${SWARMPLAN})
 set(CASES ${PYTHON} ${CMAKE_CURRENT_LIST_DIR}/cases.py ${SWARMPLAN})
+set(FIRST ${PYTHON} ${CMAKE_CURRENT_LIST_DIR}/first_deploy.py ${SWARMPLAN})
 
 # CI runs this one.
 add_script_test(week_of_operation PART engines MINUTES 5 COMMAND ${IN_LAB} system ${MONTHS} 1
@@ -9,6 +10,8 @@ add_script_test(week_of_operation PART engines MINUTES 5 COMMAND ${IN_LAB} syste
 
 add_script_test(operation_cases PART engines MINUTES 8 NEEDS newer_engine COMMAND ${IN_LAB} ${NEWER_ENGINE} ${CASES})
 add_script_test(operation_cases_on_second_engine PART second-engine MINUTES 8 COMMAND ${IN_LAB} system ${CASES})
+add_script_test(first_deploy PART engines MINUTES 4 NEEDS newer_engine COMMAND ${IN_LAB} ${NEWER_ENGINE} ${FIRST})
+add_script_test(first_deploy_on_second_engine PART second-engine MINUTES 4 COMMAND ${IN_LAB} system ${FIRST})
 foreach(seed 1 2 3 4)
   add_script_test(months_of_operation_${seed} PART second-engine MINUTES 25 NEEDS newer_engine
     COMMAND ${IN_LAB} ${NEWER_ENGINE} ${MONTHS} ${seed} 50)

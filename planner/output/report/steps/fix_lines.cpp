@@ -123,6 +123,12 @@ std::string file_words(const file_edits::WrittenInput& input, int file) {
   return fmt::format("a copy of {} that only {} uses", path, stack.empty() ? "this stack" : "the stack " + stack);
 }
 
+std::string removed_from_spec(const toml_text::Path& path) {
+  if (path.front() == "cluster") return "the label " + path.back();
+  const std::string& owner = path[path.size() - 2];
+  return owner == "services" ? "the service " + path.back() : fmt::format("the key {} of {}", path.back(), owner);
+}
+
 std::string commands_lead(const model::Cluster& cluster, const advice::Edit& edit, const file_edits::Draft& draft) {
   if (guesses_data_node(cluster, edit))
     return "Check that no node has the label yet. On a manager, run this with the node that has the data in place of "
@@ -173,7 +179,7 @@ std::vector<std::string> clauses_of(const file_edits::WrittenInput& input, const
   std::vector<std::string> additions;
   for (const file_edits::SpecKey& key : draft.spec)
     if (const toml_text::KeyChange& change = key.change; change.kind == SpecEdit::remove)
-      removed["the service " + change.path.back()].push_back(input.facts.file);
+      removed[removed_from_spec(change.path)].push_back(input.facts.file);
     else if (is_told_in_words(change))
       additions.push_back(fmt::format("add {} to the list {} in [{}] of {}", text::enumerate(change.values),
                                       change.path.back(), dotted_key(table_keys_of(change)), input.facts.file));

@@ -7,6 +7,7 @@
 
 #include "planner/input/stackfile/read_stack.hpp"
 #include "planner/input/stackfile/update_policy.hpp"
+#include "planner/input/systems/side_services.hpp"
 #include "planner/rules/quorum_members.hpp"
 #include "planner/rules/services/only_replica.hpp"
 
@@ -19,6 +20,18 @@ bool updates_several_at_once(const model::Service& service) {
 
 bool is_single_without_order(const model::Service& service) {
   return !service.is_global() && service.count() == 1 && leaves_update_order_open(service);
+}
+
+/// The plan chooses stop-first for such a service, although it has no data that a second task could harm.
+bool gets_order_from_plan(const model::Service& service) {
+  const auto may_write = [](const model::Mount& mount) { return mount.type != "tmpfs" && !*mount.read_only; };
+  const bool is_web = !service.ports.empty() || systems::asks_for_requests(service, "traefik");
+  return is_web && !service.as_written && !service.update && !service.is_global() && service.count() == 1 &&
+         std::ranges::none_of(service.volumes, may_write);
+}
+
+bool needs_order_in_plan(const model::Service& service) {
+  return is_single_without_order(service) || gets_order_from_plan(service);
 }
 
 /// Most stacks have no such service, and their quorums and roles take long to find.
@@ -52,25 +65,26 @@ std::vector<text::Finding> hints_on_parallelism(const UpdatedStack& stack) {
   return findings;
 }
 
-std::vector<text::Finding> all_hints(const UpdatedStack& stack, const FileAndLayout& in) {
+std::vector<text::Finding> all_hints(const UpdatedStack& stack, const FileAndLayout& in,
+                                     bool (*wanted)(const model::Service&)) {
   std::vector<text::Finding> findings = hints_on_parallelism(stack);
-  std::ranges::move(hints_on_only_replicas(stack, in, leaves_update_order_open), std::back_inserter(findings));
+  std::ranges::move(hints_on_only_replicas(stack, in, wanted), std::back_inserter(findings));
   return findings;
 }
 
 std::vector<text::Finding> check_file(const FileAndLayout& in) {
   if (std::ranges::none_of(in.stack.services, may_stop_all)) return {};
-  return all_hints(updated_stack(in, quorums_of(in.stack, in.layout.quorums)), in);
+  return all_hints(updated_stack(in, quorums_of(in.stack, in.layout.quorums)), in, leaves_update_order_open);
 }
 
 std::vector<text::Finding> check_layout(const Facts& facts) {
   // Docker fills in the defaults, so a running Swarm does not show whether the user has set up updates.
-  const bool has_single = !facts.cluster.live && std::ranges::any_of(facts.stack.services, is_single_without_order);
+  const bool has_single = !facts.cluster.live && std::ranges::any_of(facts.stack.services, needs_order_in_plan);
   if (!has_single && std::ranges::none_of(facts.stack.services, updates_several_at_once)) return {};
   const UpdatedStack stack = updated_stack(facts);
   if (!has_single || stack.services.empty()) return hints_on_parallelism(stack);
   const stackfile::StackFile file = stackfile::read_stack(facts.stack.tree, facts.file);
-  return all_hints(stack, {file, nullptr, facts.cluster, {&file, 1}});
+  return all_hints(stack, {file, nullptr, facts.cluster, {&file, 1}}, needs_order_in_plan);
 }
 
 }  // namespace

@@ -1,0 +1,146 @@
+#include "planner/commands/init/compose_choices.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <set>
+
+#include "planner/base/docker/env_file.hpp"
+#include "planner/base/docker/template.hpp"
+#include "planner/base/text/ascii.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/base/toml_text/print_toml.hpp"
+#include "planner/base/yaml/yaml_tree.hpp"
+#include "planner/input/compose/config_files.hpp"
+#include "planner/input/stackfile/data_folder.hpp"
+#include "planner/input/stackfile/recovery_time.hpp"
+#include "planner/output/file_edits/data_pins.hpp"
+#include "planner/output/file_edits/draft_steps.hpp"
+
+namespace planner::init {
+namespace {
+
+using toml_text::TomlLanguage;
+
+/// Makers often mount settings without :ro. A program writes to /etc/gitlab, but not to /etc/nginx/conf.d.
+bool is_folder_of_settings(const std::string& target) {
+  const auto has_part = [&](const char* part) { return (target + "/").find(part) != std::string::npos; };
+  return target.starts_with("/docker-entrypoint") ||
+         (target.starts_with("/etc/") &&
+          std::ranges::any_of(
+              std::array{"/conf/", "/conf.d/", "/config/", "/config.d/", "/provisioning/", "/templates/"}, has_part));
+}
+
+bool is_only_read(const file_edits::WrittenInput& input, const file_edits::ServiceMount& each) {
+  const model::Mount& mount = *each.mount;
+  const stackfile::MountData data = input.index.data_places().of(input.cluster.services[each.service], mount);
+  return *mount.read_only || is_folder_of_settings(*mount.target) ||
+         (data.reach == stackfile::DataReach::none && catalogue::is_plain_file(*mount.target));
+}
+
+bool fits_in_configs(const std::string& path, const model::FileLookup& read) {
+  constexpr std::size_t kMostFiles = 40;
+  const compose::ConfigFiles found = compose::find_config_files(read, path);
+  return found.trouble.empty() && found.files.size() <= kMostFiles &&
+         std::ranges::none_of(found.files, &compose::ConfigFile::is_private_key);
+}
+
+/// Returns the data folder of a known product, if the service keeps no data in a named volume or on its node.
+std::string folder_without_volume(const model::Service& service, const stackfile::DataPlaces& places) {
+  const stackfile::KeptData data = places.of(service);
+  const auto is_anonymous = [](const stackfile::MountData& each) { return each.name == stackfile::kAnonymousVolume; };
+  if (!data.unmounted || !data.must_last || !data.refusal.empty() || !std::ranges::all_of(data.staying, is_anonymous))
+    return "";
+  const stackfile::DataFolder folder = stackfile::data_folder_of(service);
+  std::string path = folder.mount_at.empty() ? folder.path : folder.mount_at;
+  for (const model::Mount& mount : service.volumes) {
+    const bool covers = catalogue::lies_under(folder.path, *mount.target);
+    if (covers && mount.type == "tmpfs") return "";  // The owner wants it to start empty.
+    if (covers && mount.source->empty()) path = *mount.target;
+    if (places.of(service, mount).reach == stackfile::DataReach::all) return "";  // The data may be meant to go there.
+  }
+  return path;
+}
+
+}  // namespace
+
+std::string compose_project_name(const std::vector<std::string>& files, const std::string& folder,
+                                 const model::FileLookup& read) {
+  std::string written = folder;
+  model::Variables values;
+  for (const docker::EnvLine& line : docker::read_env_file(read(".env").text.value_or("")).lines)
+    if (line.value) values[line.name] = *line.value;
+  for (const std::string& file : files)
+    if (const std::optional<yaml::YamlValue> root = yaml::read_yaml(read(file).text.value_or(""), file).root)
+      if (const yaml::YamlValue* name = root->get("name"))
+        if (const std::optional<docker::Template> parts = docker::parse_template(name->text))
+          written = docker::evaluate(*parts, values).text;
+  if (const std::string& name = values["COMPOSE_PROJECT_NAME"]; !name.empty()) written = name;
+
+  std::string name;
+  for (const char letter : text::lower_case(written))
+    if (text::is_ascii_alnum(letter) || ((letter == '-' || letter == '_') && !name.empty())) name += letter;
+  return name;
+}
+
+std::vector<std::string> paths_for_configs(const rules::Facts& facts, const model::FileLookup& read) {
+  const file_edits::WrittenInput input(facts);
+  const file_edits::MountIndex& mounts = input.mounts();
+  std::set<std::string> paths;
+  for (std::size_t i = 0; i < facts.cluster.services.size(); ++i)
+    for (const file_edits::ServiceMount& mount : mounts.of_service(i))
+      if (mount.is_bind && mount.path.starts_with("./") && mount.mount->source)
+        paths.insert(mounts.outermost(mount.path));
+
+  std::vector<std::string> chosen;
+  for (const std::string& path : paths) {
+    const auto is_read = [&](const file_edits::ServiceMount* each) { return is_only_read(input, *each); };
+    if (path != "." && std::ranges::all_of(mounts.under(path), is_read) && fits_in_configs(path, read))
+      chosen.push_back(path);
+  }
+  return chosen;
+}
+
+void add_needs_of_stores(const rules::Facts& facts, ServiceLines& lines) {
+  const stackfile::DataPlaces places(facts.stack);
+  std::set<std::string> volumes(facts.stack.volumes.begin(), facts.stack.volumes.end());
+  for (model::Service service : facts.cluster.services) {
+    const std::string folder = folder_without_volume(service, places);
+    if (!folder.empty() && volumes.insert(service.name + "-data").second) {
+      lines[service.name] += fmt::format("volumes = [{}]  # a new, empty volume; without it, each task starts empty\n",
+                                         TomlLanguage::quote(fmt::format("{}-data:{}", service.name, folder)));
+      service.volumes.emplace_back();
+    }
+    if (const std::optional<double> seconds = stackfile::short_time_to_recover(service))
+      lines[service.name] +=
+          fmt::format("healthcheck = {{ start_period = \"{}\" }}  # otherwise Swarm kills a recovery after {:g} s\n",
+                      stackfile::kStartPeriodOfStore, *seconds);
+  }
+}
+
+WrittenPins add_pins(const rules::Facts& facts, ServiceLines& lines) {
+  const advice::Edit pins = file_edits::missing_pins(file_edits::WrittenInput(facts));
+  if (pins.labels.empty()) return {};
+  WrittenPins written{
+      "# Each label marks the node of some local data, and pins the services that use it. The nodes are guesses.\n"
+      "# To keep data that exists, name the machine that has it, such as the one on which Compose ran.\n"
+      "[cluster.labels]\n",
+      ""};
+  for (const advice::NodeLabel& label : pins.labels)
+    written.labels += fmt::format("{} = {}\n", TomlLanguage::quote(label.key + "=" + label.value),
+                                  file_edits::toml_list(label.nodes));
+  std::vector<std::string> names;
+  for (const auto& [index, edit] : pins.services) {
+    names.push_back(facts.cluster.services[index].name);
+    lines[names.back()].insert(
+        0, fmt::format("where = {}  # stays with its data\n", TomlLanguage::quote(edit.added.front())));
+  }
+  written.note = fmt::format(
+      "The spec pins {} to the node of the data, and that node is a guess. To keep data that exists, name the machine "
+      "that has it under [cluster.labels].",
+      text::folded(names, 4));
+  return written;
+}
+
+}  // namespace planner::init

@@ -1,0 +1,33 @@
+#pragma once
+// Makes the choices that a Compose file needs on several nodes, and that `plan` never makes by itself.
+#include <map>
+#include <string>
+#include <vector>
+
+#include "planner/base/model/input_files.hpp"
+#include "planner/rules/facts.hpp"
+
+namespace planner::init {
+
+/// Returns the name of the Compose project: from .env, from the key `name` of the files, or else from the folder.
+std::string compose_project_name(const std::vector<std::string>& files, const std::string& folder,
+                                 const model::FileLookup& read);
+
+/// Returns the paths in the project that the services only read, and that can become configs. Private keys stay out.
+std::vector<std::string> paths_for_configs(const rules::Facts& facts, const model::FileLookup& read);
+
+/// Maps the name of a service to lines for its table in the spec.
+using ServiceLines = std::map<std::string, std::string>;
+
+/// Adds a named volume for each known store that has none, and a start period where a health check is too strict.
+void add_needs_of_stores(const rules::Facts& facts, ServiceLines& lines);
+
+struct WrittenPins {
+  std::string labels;  // the table [cluster.labels]
+  std::string note;    // for the user
+};
+
+/// Adds a pin for each set of local data. Both texts are empty if there is none.
+WrittenPins add_pins(const rules::Facts& facts, ServiceLines& lines);
+
+}  // namespace planner::init

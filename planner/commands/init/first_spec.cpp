@@ -1,0 +1,234 @@
+// Each choice is made on the judged spec: the text is written, assessed like any other, and then completed.
+#include "planner/commands/init/first_spec.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "planner/base/docker/env_file.hpp"
+#include "planner/base/docker/names.hpp"
+#include "planner/base/text/path.hpp"
+#include "planner/base/text/visible_text.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/commands/init/compose_choices.hpp"
+#include "planner/commands/init/example_nodes.hpp"
+#include "planner/commands/init/running_names.hpp"
+#include "planner/commands/init/spec_parts.hpp"
+#include "planner/commands/pipeline/start_project.hpp"
+#include "planner/input/live/import_spec.hpp"
+#include "planner/output/file_edits/draft_steps.hpp"
+#include "planner/output/reference/starter_spec.hpp"
+
+namespace planner::init {
+namespace {
+
+constexpr const char* kVariablesAtDeploy =
+    "variables = \"deploy\"  # deploy.sh fills in the variables, from the shell or else from env_file\n";
+
+std::string one_or_list(const std::vector<std::string>& texts) {
+  return texts.size() == 1 ? file_edits::toml_texts(texts).front() : file_edits::toml_list(texts);
+}
+
+std::string env_file_line(const std::string& folder, const model::FileLookup& read) {
+  const std::optional<std::string> values = read(folder + ".env").text;
+  if (!values || docker::read_env_file(*values).trouble) return "";
+  return fmt::format("env_file = {}\n", one_or_list({folder + ".env"}));
+}
+
+std::string skipped_comment(const lint::FoundStacks& found) {
+  constexpr std::size_t kMostListed = 50;
+  std::string text;
+  for (const std::string& sentence : found.disagreements) text += fmt::format("# {}\n\n", text::visible_text(sentence));
+  for (const auto& [why, files] : found.skipped) {
+    text += fmt::format("# Skipped ({}):\n", why);
+    for (std::size_t i = 0; i < std::min(files.size(), kMostListed); ++i)
+      text += fmt::format("#   {}\n", text::visible_text(files[i]));
+    text += files.size() > kMostListed ? fmt::format("#   and {} more\n\n", files.size() - kMostListed) : "\n";
+  }
+  return text;
+}
+
+std::string origin_comment(const lint::FoundStacks& found, const std::string& stack) {
+  const auto line = found.deployed_by.find(stack), name = found.named_by.find(stack);
+  std::string words = line == found.deployed_by.end() ? "" : "as in " + line->second;
+  if (name == found.named_by.end() || words.empty() || name->second != line->second)
+    words += fmt::format("{}the name is {}", words.empty() ? "" : "; ",
+                         name == found.named_by.end() ? "a guess" : "from " + name->second);
+  return text::visible_text(words);
+}
+
+/// Swarm limits the whole name of a service.
+std::string stack_name_for(std::string project, const rules::Facts* facts) {
+  constexpr std::size_t kLongestStackName = 40;
+  std::size_t longest = kLongestStackName;
+  if (facts != nullptr)
+    for (const model::Service& service : facts->cluster.services)
+      longest = std::min(longest,
+                         docker::kLongestServiceName - std::min(service.name.size() + 1, docker::kLongestServiceName));
+  project.resize(std::min(project.size(), longest));
+  project.erase(project.find_last_not_of("-_") + 1);
+  return project.empty() ? "a" : project;
+}
+
+class SpecWriter {
+ public:
+  explicit SpecWriter(Project project)
+      : project_(std::move(project)), found_(project_.found), read_(project_.inputs.read) {
+    if (project_.swarm == nullptr) return;
+    spec_.notes = take_running_names(running_stacks(*project_.swarm->dump), found_);
+    parts_.nodes = {live::import_layout(*project_.swarm->dump, *project_.swarm->cluster).text(), ""};
+  }
+
+  FirstSpec write() {
+    if (found_.stacks.size() == 1 && needs_conversion(found_.stacks.front())) {
+      project_.compose_files = found_.stacks.front().files;
+      found_.stacks.clear();
+    }
+    if (found_.stacks.empty() && !project_.compose_files.empty())
+      convert_compose_file();
+    else if (found_.stacks.empty() && project_.swarm == nullptr && !has_skipped_stacks())
+      return {reference::sample_spec(),
+              "with three example zones",
+              std::move(found_),
+              {"The service web is only a sample, because no Compose file or stack file was found."}};
+    else
+      list_stacks();
+    spec_.text = parts_.text();
+    spec_.left_out = std::move(found_);
+    return std::move(spec_);
+  }
+
+ private:
+  bool has_skipped_stacks() const {
+    return std::ranges::any_of(found_.skipped, [](const auto& each) { return !each.first.starts_with("not checked"); });
+  }
+
+  /// A file that is written for Swarm may still have keys that only Compose accepts. The owner's deploy rules that out.
+  bool needs_conversion(const lint::StackFiles& stack) const {
+    if (found_.deployed_by.contains(stack.stack) || found_.named_by.contains(stack.stack) ||
+        !text::folder_of(stack.files.front()).empty())
+      return false;
+    const auto is_refused = [&](const char* key) {
+      SpecParts trial{.nodes = nodes_of_new_swarm(true)};
+      trial.stacks = fmt::format("[stacks.a]\n{} = {}\n{}", key, one_or_list(stack.files), env_file_line("", read_));
+      return count_refusals(trial, project_.inputs) > 0;
+    };
+    return is_refused("files") && !is_refused("compose");
+  }
+
+  void list_stacks() {
+    parts_.stacks = fmt::format(
+        "[stack]\n{}# shared = \"/mnt/shared\"  # if all nodes mount network storage there\n\n"
+        "# Each name must be the one that `docker stack ls` shows. Under another name, a stack starts with empty "
+        "volumes.\n{}",
+        kVariablesAtDeploy, found_.stacks.empty() ? "# [stacks.NAME]\n# files = \"PATH\"\n\n" : "");
+    std::vector<std::string> names, guessed;
+    for (const lint::StackFiles& stack : found_.stacks) {
+      parts_.stacks +=
+          fmt::format("[stacks.{}]  # {}\nfiles = {}\n{}\n", stack.stack, origin_comment(found_, stack.stack),
+                      one_or_list(stack.files), env_file_line(text::folder_of(stack.files.front()), read_));
+      names.push_back(stack.stack);
+      if (!found_.named_by.contains(stack.stack)) guessed.push_back(stack.stack);
+    }
+    parts_.stacks += skipped_comment(found_);
+    spec_.content = names.empty() ? "without a stack"
+                                  : fmt::format("with {}: {}", text::counted(static_cast<int>(names.size()), "stack"),
+                                                text::enumerate(names));
+    if (names.empty())
+      spec_.notes.emplace_back("To use a file, write files = \"PATH\" under [stacks.NAME] in the spec.");
+    if (project_.swarm != nullptr) return state_met_goals(parts_, project_.inputs);
+    parts_.nodes = nodes_for_stacks(found_.stacks, read_);
+    suggest_first_goal(parts_);
+    if (!guessed.empty())
+      spec_.notes.push_back(fmt::format("These names are guesses: {}. Change them to those that docker stack ls shows.",
+                                        text::folded(guessed, 6)));
+    spec_.notes.emplace_back("The nodes are examples. Enter your own, or let swarmplan init --live read them.");
+  }
+
+  void write_compose_table(const std::vector<std::string>& as_configs) {
+    const std::string env_file = env_file_line("", read_);
+    parts_.stacks = fmt::format("[stack]\ncompose = {}\n{}{}", file_edits::toml_list(project_.compose_files), env_file,
+                                kVariablesAtDeploy);
+    if (!as_configs.empty())
+      parts_.stacks += fmt::format(
+          "# These files travel with the stack, so no node needs them. They are read-only.\n"
+          "as_configs = {}\n",
+          file_edits::toml_list(as_configs));
+  }
+
+  /// An override file is often for development, so it is added only if the stack does not work without it.
+  void settle_override() {
+    std::vector<std::string>& files = project_.compose_files;
+    const std::string& other = project_.override_file;
+    if (other.empty() || std::ranges::count(files, other) > 0) return;
+    const auto count_flaws = [&] {
+      write_compose_table({});
+      const pipeline::Assessed assessed = assess_parts(parts_, project_.inputs);
+      const auto has_port = [](const model::Service& each) { return !each.ports.empty(); };
+      const bool is_reached = assessed.report && std::ranges::any_of(assessed.report->facts.cluster.services, has_port);
+      return std::pair(count_refusals(parts_, project_.inputs), !is_reached);
+    };
+    const auto without = count_flaws();
+    files.insert(files.begin() + 1, other);
+    if (count_flaws() < without) return;
+    files.erase(files.begin() + 1);
+    spec_.notes.push_back(other + " was left out. If production needs it, add it to compose in the spec.");
+  }
+
+  void name_stack() {
+    const std::string project = compose_project_name(project_.compose_files, project_.folder_name, read_);
+    const pipeline::Assessed assessed = assess_parts(parts_, project_.inputs);
+    const std::string name =
+        stack_name_for(project.empty() ? "app" : project, assessed.report ? &assessed.report->facts : nullptr);
+    parts_.name = fmt::format("name = \"{}\"  # {}\n", name,
+                              name == project ? "Compose's project name, so the volumes keep their names"
+                                              : "the name of the stack, with which the names of its volumes begin");
+    if (name != project && !project.empty())
+      spec_.notes.push_back(
+          fmt::format("The project name {} is too long for Swarm, so the stack is named {}. To keep a "
+                      "volume that exists, set its name in the Compose file.",
+                      project, name));
+  }
+
+  void convert_compose_file() {
+    const bool needs_managers = std::ranges::any_of(project_.compose_files, [&](const std::string& file) {
+      return pipeline::needs_active_managers(file, read_(file).text.value_or(""));
+    });
+    if (project_.swarm == nullptr) parts_.nodes = nodes_of_new_swarm(needs_managers);
+    parts_.name = "name = \"a\"\n";
+    settle_override();
+    write_compose_table({});
+    name_stack();
+    if (const pipeline::Assessed plain = assess_parts(parts_, project_.inputs); plain.report) {
+      write_compose_table(paths_for_configs(plain.report->facts, read_));
+      add_needs_of_stores(plain.report->facts, parts_.services);
+    }
+    if (const pipeline::Assessed loose = assess_parts(parts_, project_.inputs);
+        loose.report && project_.swarm == nullptr) {
+      WrittenPins pins = add_pins(loose.report->facts, parts_.services);
+      parts_.labels = std::move(pins.labels);
+      if (!pins.note.empty()) spec_.notes.push_back(std::move(pins.note));
+    }
+    state_met_goals(parts_, project_.inputs);
+
+    for (auto& [why, files] : found_.skipped)
+      std::erase_if(files, [&](const std::string& file) {
+        return file == project_.override_file || std::ranges::count(project_.compose_files, file) > 0;
+      });
+    std::erase_if(found_.skipped, [](const auto& reason) { return reason.second.empty(); });
+    spec_.content = "for " + text::enumerate(project_.compose_files);
+    if (project_.swarm == nullptr) spec_.notes.emplace_back("The three zones are examples. Enter your own.");
+  }
+
+  Project project_;
+  lint::FoundStacks& found_;
+  const model::FileLookup& read_;
+  SpecParts parts_;
+  FirstSpec spec_;
+};
+
+}  // namespace
+
+FirstSpec first_spec(Project project) { return SpecWriter(std::move(project)).write(); }
+
+}  // namespace planner::init

@@ -1,0 +1,108 @@
+#include "planner/commands/init/running_names.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <iterator>
+
+#include "planner/base/text/wording.hpp"
+#include "planner/input/layout/place_names.hpp"
+
+namespace planner::init {
+namespace {
+
+using ServiceKeys = std::set<std::string>;
+
+std::size_t count_common(const ServiceKeys& one, const ServiceKeys& other) {
+  return static_cast<std::size_t>(std::ranges::count_if(one, [&](const auto& key) { return other.contains(key); }));
+}
+
+/// Returns the running stacks that fit equally well. One fits if it has more than half of the services.
+std::vector<std::string> fitting_stacks(const ServiceKeys& own, const lint::ServicesByStack& running) {
+  std::vector<std::string> names;
+  double best = 0;
+  for (const auto& [name, services] : running) {
+    const std::size_t common = count_common(own, services);
+    if (common * 2 <= own.size()) continue;
+    const double share = static_cast<double>(common) / static_cast<double>(own.size() + services.size() - common);
+    if (share > best) names.clear();
+    if (share >= best) names.push_back(name);
+    best = std::max(best, share);
+  }
+  return names;
+}
+
+class Renamer {
+ public:
+  Renamer(const lint::ServicesByStack& running, const lint::FoundStacks& found) : running_(running), found_(found) {
+    for (const lint::StackFiles& stack : found.stacks)
+      if (running.contains(stack.stack) && count_common(found.services.at(stack.stack), running.at(stack.stack)) > 0)
+        confirmed_.insert(stack.stack);
+  }
+
+  void add(const lint::StackFiles& stack) {
+    const ServiceKeys& services = found_.services.at(stack.stack);
+    const std::string running_name = name_in_swarm(stack, services);
+    std::string name = running_name.empty() ? stack.stack : running_name;
+    // A guess must not take the name of another stack, which a deploy would then change.
+    while (running_name.empty() && (running_.contains(name) || renamed.services.contains(name))) name += "-new";
+    if (running_name.empty())
+      doubts.push_back(fmt::format("No running stack is known to have the services of {}, so the name {} is a guess.",
+                                   stack.files.front(), name));
+    else
+      renamed.named_by[name] = kNamedBySwarm;
+    if (found_.deployed_by.contains(stack.stack)) renamed.deployed_by.emplace(name, found_.deployed_by.at(stack.stack));
+    renamed.services[name].insert(services.begin(), services.end());
+    std::ranges::copy(stack.files, std::back_inserter(files[name]));
+  }
+
+  lint::FoundStacks renamed;
+  std::map<std::string, std::vector<std::string>> files;
+  std::vector<std::string> doubts;
+
+ private:
+  std::string name_in_swarm(const lint::StackFiles& stack, const ServiceKeys& services) {
+    if (confirmed_.contains(stack.stack)) return stack.stack;
+    std::vector<std::string> names = fitting_stacks(services, running_);
+    std::erase_if(names, [&](const std::string& name) {
+      const lint::ServicesByStack& owners = confirmed_.contains(name) ? found_.services : renamed.services;
+      return owners.contains(name) && count_common(services, owners.at(name)) > 0;
+    });
+    if (names.size() > 1)
+      doubts.push_back(fmt::format("The stacks {} have the services of {}. Write the name of the one that you mean.",
+                                   text::enumerate(names), stack.files.front()));
+    return names.size() == 1 ? names.front() : "";
+  }
+
+  const lint::ServicesByStack& running_;
+  const lint::FoundStacks& found_;
+  std::set<std::string> confirmed_;  // These found stacks already have their running names.
+};
+
+}  // namespace
+
+lint::ServicesByStack running_stacks(const live::Dump& dump) {
+  lint::ServicesByStack stacks;
+  for (const live::DumpedService& service : dump.services)
+    if (layout::is_cluster_name(service.stack) && service.name.starts_with(service.stack + "_"))
+      stacks[service.stack].insert(service.name.substr(service.stack.size() + 1));
+  return stacks;
+}
+
+std::vector<std::string> take_running_names(const lint::ServicesByStack& running, lint::FoundStacks& found) {
+  Renamer renamer(running, found);
+  for (const lint::StackFiles& stack : found.stacks) renamer.add(stack);
+  for (auto& [name, files] : renamer.files) renamer.renamed.stacks.push_back({name, std::move(files)});
+  std::vector<std::string> unlisted;
+  for (const auto& [name, services] : running)
+    if (!renamer.files.contains(name)) unlisted.push_back(name);
+  if (!unlisted.empty())
+    renamer.doubts.push_back(fmt::format(
+        "No file was found for these running stacks, so the spec leaves them alone: {}.", text::enumerate(unlisted)));
+  renamer.renamed.skipped = std::move(found.skipped);
+  renamer.renamed.disagreements = std::move(found.disagreements);
+  found = std::move(renamer.renamed);
+  return std::move(renamer.doubts);
+}
+
+}  // namespace planner::init

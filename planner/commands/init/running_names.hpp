@@ -1,0 +1,17 @@
+#pragma once
+// Gives the stacks of a repository the names under which they run.
+#include "planner/commands/lint/find_stacks.hpp"
+#include "planner/input/live/dump.hpp"
+
+namespace planner::init {
+
+/// FoundStacks::named_by has this text for a name that the running Swarm shows.
+inline constexpr std::string_view kNamedBySwarm = "the running Swarm";
+
+lint::ServicesByStack running_stacks(const live::Dump& dump);
+
+/// Renames each found stack after the running one with the same services. Found stacks that together make one running
+/// stack become one. Returns a sentence for each doubt.
+std::vector<std::string> take_running_names(const lint::ServicesByStack& running, lint::FoundStacks& found);
+
+}  // namespace planner::init

@@ -1,0 +1,72 @@
+#include "planner/commands/init/spec_parts.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+
+#include "planner/base/toml_text/print_toml.hpp"
+#include "planner/input/layout/format_spec.hpp"
+#include "planner/output/reference/starter_spec.hpp"
+#include "planner/rules/run_rules.hpp"
+
+namespace planner::init {
+namespace {
+
+std::array<std::string, 2> goals_for(std::string_view level) {
+  return {fmt::format("survive = {{ {0} = 1 }}  # the managers keep their quorum if any one {0} fails\n", level),
+          fmt::format("application = {{ {0} = 1 }}  # the application works if any one {0} fails\n", level)};
+}
+
+bool meets_its_goals(const pipeline::Assessed& assessed) {
+  const auto is_on_goal = [](const text::Finding& each) {
+    const rules::Rule* rule = rules::find_rule(each.rule);
+    return rule != nullptr && rules::group_of(*rule).name == "goals";
+  };
+  return assessed.report && std::ranges::none_of(assessed.report->findings, is_on_goal);
+}
+
+}  // namespace
+
+std::string SpecParts::text() const {
+  std::string spec = reference::head_of_starter_spec() + "[goals]  # lint reports a missed goal as an error\n" + goals;
+  if (!name.empty() || !nodes.cluster_keys.empty()) spec += "\n[cluster]\n" + name + nodes.cluster_keys;
+  spec += fmt::format("\n{}\n{}\n{}\n", labels, nodes.tables, stacks);
+  for (const auto& [service, lines] : services)
+    spec += fmt::format("[services.{}]\n{}\n", toml_text::toml_key(service).text(), lines);
+  return layout::format_spec(spec);
+}
+
+pipeline::Assessed assess_parts(const SpecParts& parts, const model::InputFiles& inputs) {
+  return pipeline::assess(parts.text(), "cluster.toml", inputs);
+}
+
+std::size_t count_refusals(const SpecParts& parts, const model::InputFiles& inputs) {
+  const pipeline::Assessed assessed = assess_parts(parts, inputs);
+  if (!assessed.report) return assessed.errors.size();
+  const auto is_refusal = [](const text::Finding& each) {
+    const rules::Rule* rule = rules::find_rule(each.rule);
+    return each.severity == text::Severity::error && rule != nullptr && rule->refused;
+  };
+  return assessed.compose.size() +
+         static_cast<std::size_t>(std::ranges::count_if(assessed.report->findings, is_refusal));
+}
+
+void state_met_goals(SpecParts& parts, const model::InputFiles& inputs) {
+  const pipeline::Opened layout = pipeline::read_layout(parts.text(), "cluster.toml", inputs);
+  const bool has_zones = layout.cluster && std::ranges::count(layout.cluster->topology.places, model::Level::zone,
+                                                              &model::Place::level) > 1;
+  const std::array<std::string, 2> goals = goals_for(has_zones ? "zone" : "node");
+  for (const std::string& goal : goals) {
+    const std::string met = parts.goals;
+    parts.goals += goal;
+    const pipeline::Assessed assessed = assess_parts(parts, inputs);
+    if (meets_its_goals(assessed) && (&goal == &goals.front() || assessed.compose.empty())) continue;
+    parts.goals = met + "# The next goal is not met yet. `swarmplan report` says what it needs.\n# " + goal;
+    return;
+  }
+}
+
+void suggest_first_goal(SpecParts& parts) { parts.goals = "# " + goals_for("node").front(); }
+
+}  // namespace planner::init

@@ -1,0 +1,25 @@
+#pragma once
+// Finds the lines with which the scripts, CI files and manuals of a repository deploy its stacks. They are read as
+// text.
+#include <string>
+#include <vector>
+
+#include "planner/base/text/sources.hpp"
+
+namespace planner::lint {
+
+struct DeployLine {
+  std::string script;
+  int line = 0;
+  std::vector<std::string> files = {};  // They exist, and their paths begin in the top folder.
+  std::string stack = {};               // The name is empty if the text does not show it.
+
+  /// Returns "Makefile:3".
+  std::string place() const { return script + ":" + std::to_string(line); }
+  bool is_in_manual() const { return script.ends_with(".md"); }
+};
+
+/// Searches both `scripts` and `yaml_files`. A line counts only if each of its files is among `yaml_files`.
+std::vector<DeployLine> find_deploy_lines(const text::Sources& scripts, const text::Sources& yaml_files);
+
+}  // namespace planner::lint

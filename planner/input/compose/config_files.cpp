@@ -1,0 +1,63 @@
+#include "planner/input/compose/config_files.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+
+#include "planner/base/docker/names.hpp"
+
+namespace planner::compose {
+namespace {
+
+// The limits end the search in a folder of data, and in a loop of symbolic links.
+constexpr std::size_t kMostConfigFiles = 200, kMostConfigEntries = 1000;
+
+constexpr const char* kKeepTheMount = "remove it from as_configs, and copy it to the nodes or build it into the image";
+
+bool holds_private_key(const std::string& path, const std::string& content) {
+  const auto has_ending = [&](const char* ending) { return path.ends_with(ending); };
+  return content.find("PRIVATE KEY") != std::string::npos ||
+         std::ranges::any_of(std::array{".key", ".p12", ".pfx", ".jks", ".keystore"}, has_ending);
+}
+
+void add_config_file(const std::string& path, const std::string& below, const model::FileReading& reading,
+                     ConfigFiles& found) {
+  const std::string& content = reading.saved ? *reading.saved : *reading.text;
+  if (content.size() > docker::kLargestConfig) {
+    found.trouble = fmt::format("{} has {} bytes, and a config may have at most {}", path + below, content.size(),
+                                docker::kLargestConfig);
+    found.fix = kKeepTheMount;
+  }
+  found.files.push_back({below, reading.is_executable, content.empty(), holds_private_key(path + below, content)});
+}
+
+}  // namespace
+
+ConfigFiles find_config_files(const model::FileLookup& read, const std::string& path) {
+  ConfigFiles found;
+  std::vector<std::string> paths{""};
+  for (std::size_t next = 0; next < paths.size() && found.trouble.empty(); ++next) {
+    const std::string below = paths[next];
+    const model::FileReading reading = read ? read(path + below) : model::FileReading{{}, "it is not available"};
+    if (reading.text) {
+      add_config_file(path, below, reading, found);
+    } else if (reading.entries) {
+      found.is_folder = true;
+      for (const std::string& name : *reading.entries) paths.push_back(fmt::format("{}/{}", below, name));
+    } else {
+      found.trouble = fmt::format("{} cannot be read: {}", path + below, reading.why);
+      found.fix = !reading.fix.empty() ? reading.fix
+                  : reading.absent     ? "create it, or remove it from as_configs"
+                                       : kKeepTheMount;
+    }
+    if (found.files.size() > kMostConfigFiles || paths.size() > kMostConfigEntries) {
+      found.trouble = fmt::format("{} has more than {} files, and each would be a config", path, kMostConfigFiles);
+      found.fix = kKeepTheMount;
+    }
+  }
+  std::ranges::sort(found.files, {}, &ConfigFile::below);
+  return found;
+}
+
+}  // namespace planner::compose

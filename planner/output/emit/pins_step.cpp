@@ -1,0 +1,56 @@
+#include "planner/output/emit/pins_step.hpp"
+
+#include <map>
+
+#include "planner/base/text/wording.hpp"
+#include "planner/input/stackfile/mere_pin.hpp"
+#include "planner/output/file_edits/data_pins.hpp"
+#include "planner/output/languages/markdown_text.hpp"
+#include "planner/output/report/steps/fix_lines.hpp"
+
+namespace planner::emit {
+namespace {
+
+Markdown lines_for_missing_pins(const rules::Facts& facts) {
+  const file_edits::WrittenInput input(facts);
+  const advice::Edit pins = file_edits::missing_pins(input);
+  if (pins.services.empty()) return "";
+  std::vector<std::string> names;
+  for (const auto& [index, edit] : pins.services) names.push_back(facts.cluster.services[index].name);
+  Markdown text("   **Swarm may start {} on a node that lacks the data.** Add the pins below, and plan again.\n\n",
+                text::folded(names, 6));
+  for (const report::FixLines& snippet : report::lines_of(input, pins)) {
+    std::string lines;
+    for (const std::string& line : snippet.lines) lines += line + "\n";
+    text += Markdown("   {}\n\n{}\n", snippet.lead, MarkdownLanguage::fenced(Markdown::of(snippet.language), lines, 3));
+  }
+  return text;
+}
+
+Markdown nodes_of_pins(const model::Cluster& cluster) {
+  std::map<std::string, std::vector<std::string>> labels;  // The key is a host name.
+  for (const model::Node& node : cluster.topology.nodes)
+    for (const auto& [key, value] : cluster.topology.pools[node.pool].labels)
+      if (stackfile::is_pin_label(key) && cluster.listed_labels.contains(key + "=" + value))
+        labels[node.id].push_back(key);
+  Markdown text;
+  for (const auto& [node, keys] : labels)
+    text += Markdown("   - {} gets {}.\n", markdown_code(node), text::enumerate(keys));
+  return text.empty() ? text : "   These labels pin services to the nodes of their data:\n\n" + text + "\n";
+}
+
+}  // namespace
+
+Markdown pins_step(const rules::Facts& facts, int number) {
+  const Markdown pins = lines_for_missing_pins(facts) + nodes_of_pins(facts.cluster);
+  if (pins.empty()) return "";
+  return Markdown(
+      "{}. Check where the data is.\n\n{}"
+      "   A node that swarmplan chose is a guess. To keep data that exists, name the machine that has it under "
+      "`[cluster.labels]`, and plan again. That machine must be a node of the Swarm, and `docker volume ls` there must "
+      "show the volumes as `STACK_VOLUME`. Stop a Compose project with `docker compose down`, without `--volumes`, "
+      "before you deploy.\n\n",
+      number, pins);
+}
+
+}  // namespace planner::emit

@@ -1,0 +1,157 @@
+"""init_for_compose.py SWARMPLAN: checks the choices of `init` for a Compose file, and what later commands make of them."""
+import os
+import sys
+import tomllib
+import unittest
+
+import yaml
+
+from fix_cases import SHARED, SHOP, SPEC, InOwnFolder, read, stack, write
+from fix_runs import files_in, fix, one_line, swarmplan
+from stack_cases import findings
+
+STRICT_CHECK = {"test": "pg_isready", "interval": "2s", "retries": 5}
+POSTGRES = {"image": "postgres:16", "environment": {"POSTGRES_PASSWORD": "${PASSWORD:-x}"}}
+
+
+def compose(volumes=(), path="compose.yml", top=None, **services):
+    write(path, yaml.safe_dump({"services": services, "volumes": dict.fromkeys(volumes), **(top or {})}))
+
+
+def init():
+    """Returns the spec. It must be canonical and meet its goals, and no other file may change."""
+    before = files_in()
+    swarmplan("init")
+    assert before.items() <= files_in().items()
+    swarmplan("fmt", "--check")
+    swarmplan("plan")
+    assert not [rule for rule in rules() if "goal" in rule]
+    return tomllib.loads(read("cluster.toml"))
+
+
+def rules():
+    return {rule for _, rule, _ in findings("cluster.toml")}
+
+
+def pins(spec):
+    return {name: table["where"] for name, table in spec.get("services", {}).items() if "where" in table}
+
+
+class Choices(InOwnFolder):
+    def test_the_name_is_that_of_the_project(self):
+        os.mkdir("My_Shop.2")
+        os.chdir("My_Shop.2")
+        for top, env, name in [({}, "", "my_shop2"), ({"name": "${N:-wiki}"}, "", "wiki"),
+                               ({"name": "wiki"}, "COMPOSE_PROJECT_NAME=blog\n", "blog")]:
+            compose(top=top, web={"image": "web"})
+            write(".env", env)
+            spec = tomllib.loads(swarmplan("init", "-").stdout.decode())
+            self.assertEqual((spec["cluster"]["name"], spec["stack"]["env_file"]), (name, ".env"))
+
+    def test_all_users_of_local_data_share_one_pin(self):
+        compose(["db", "media", "static"], db={**POSTGRES, "volumes": ["db:/var/lib/postgresql/data"]},
+                app={"image": "app", "volumes": ["media:/media"]}, build={"image": "b", "volumes": ["static:/out"]},
+                web={"image": "nginx", "ports": ["80:80"], "volumes": ["media:/m:ro", "static:/s:ro"]},
+                archive={"image": "c", "volumes": ["/mnt/pool/files:/files"]}, api={"image": "api"})
+        self.assertIn(b"that node is a guess", swarmplan("init", "-").stderr)
+        spec = init()
+        found = pins(spec)
+        self.assertEqual(set(found), {"db", "app", "build", "web"})
+        self.assertEqual((len({found["app"], found["build"], found["web"]}), len(spec["cluster"]["labels"])), (1, 2))
+        self.assertNotIn("volume-users-apart", rules())
+        self.assertIn("To keep data that exists", read("cluster.toml"))
+        self.assertIn("To keep data that exists", read("plan/NEXT.md"))
+        self.assertEqual(list(spec["goals"]), ["survive"])
+        self.assertIn("# application = { zone = 1 }", read("cluster.toml"))
+
+    def test_a_stack_without_data_has_both_goals(self):
+        compose(web={"image": "web", "ports": ["80:80"]})
+        self.assertEqual(list(init()["goals"]), ["survive", "application"])
+        self.assertIn("update-restarts-all-replicas", rules())
+        write("cluster.toml", read("cluster.toml") + '[services.web]\nupdate = { order = "start-first" }\n')
+        self.assertNotIn("update-restarts-all-replicas", rules())
+
+    def test_only_files_that_are_read_become_configs(self):
+        for name in ("site.conf", "initdb/1.sql", "uploads/a.txt", "acme.json", "tls/cert.pem"):
+            write(name, "text")
+        write("tls/key.pem", "-----BEGIN PRIVATE KEY-----")
+        mounts = ["./site.conf:/etc/nginx/site.conf", "./initdb:/docker-entrypoint-initdb.d", "./uploads:/uploads",
+                  "./acme.json:/acme.json", "./tls:/tls:ro", "./absent.conf:/absent.conf:ro"]
+        compose(web={"image": "web", "volumes": mounts}, reader={"image": "r", "volumes": ["./uploads:/u:ro"]})
+        self.assertEqual(init()["stack"]["as_configs"], ["./initdb", "./site.conf"])
+
+    def test_a_store_gets_a_volume_and_time_to_recover(self):
+        for mounts in ([], ["/var/lib/postgresql/data"]):
+            compose(db={**POSTGRES, "healthcheck": STRICT_CHECK, "volumes": mounts})
+            self.assertIn("db", pins(init()))
+            planned = stack("plan/stack.yml")["services"]["db"]
+            self.assertEqual(planned["healthcheck"], {**STRICT_CHECK, "test": ["CMD-SHELL", "pg_isready"],
+                                                      "start_period": "5m"})
+            self.assertIn("db-data", str(planned["volumes"]))
+            self.assertFalse(rules() & {"health-check-kills-recovery", "data-folder-not-mounted"})
+            write("cluster.toml", read("cluster.toml").replace("healthcheck =", "# "))
+            self.assertIn("health-check-kills-recovery", rules())
+            os.remove("cluster.toml")
+
+    def test_an_override_is_taken_only_if_the_stack_needs_it(self):
+        compose(path="compose.override.yml", web={"ports": ["8000:80"]})
+        for ports, count in [([], 2), (["80:80"], 1)]:
+            compose(web={"image": "web", "ports": ports})
+            self.assertEqual(len(tomllib.loads(swarmplan("init", "-").stdout.decode())["stack"]["compose"]), count)
+
+    def test_a_secret_from_a_variable_must_be_created(self):
+        compose(top={"secrets": {"key": {"environment": "KEY"}}}, web={"image": "web", "secrets": ["key"]})
+        init()
+        self.assertIn("docker secret create key FILE", read("plan/NEXT.md"))
+
+
+class PinsInTheSpec(InOwnFolder):
+    def test_the_report_the_steps_and_the_fix_agree(self):
+        write("stack.yml", SHOP)
+        write("cluster.toml", SPEC)
+        swarmplan("plan")
+        compose_file = read("stack.yml")
+        fix("cluster.toml", "--allow", "pin:db", "--allow", "pin:web")
+        self.assertEqual(read("stack.yml"), compose_file)
+        found = pins(tomllib.loads(read("cluster.toml")))
+        self.assertEqual(set(found), {"db", "web"})
+        for name in ("report.txt", "NEXT.md"):
+            for (constraint,) in found.values():
+                self.assertIn(f'where = ["{constraint}"]', read(f"plan/{name}"))
+
+    def test_a_recipe_and_a_move_remove_the_pins_of_init(self):
+        write("compose.yml", SHOP)
+        self.assertEqual(set(pins(init())), {"db", "web"})
+        said = one_line(fix("cluster.toml", "--unsafe", *SHARED))
+        self.assertNotIn("-data", read("cluster.toml").replace("its data", ""), said)
+
+
+class Appwrite(InOwnFolder):
+    def setUp(self):
+        super().setUp()
+        builds = {"ORCHESTRATOR_NETWORK": "inner", "S3_ENDPOINT": "${_APP_STORAGE_S3_ENDPOINT:-}",
+                  "S3_REGION": "${_APP_STORAGE_S3_REGION:-us-east-1}"}
+        compose(["db"], "stack.yml", {"networks": {"default": {"name": "inner"}, "other": None}},
+                appwrite={"image": "appwrite/appwrite:2.6.2", "ports": ["80:80"], "depends_on": ["postgresql"]},
+                orchestrator={"image": "open-runtimes/orchestrator/orchestrator:2.2.4", "environment": builds},
+                postgresql={**POSTGRES, "volumes": ["db:/var/lib/postgresql/data"]})
+
+    def test_the_orchestrator_gets_the_bucket_and_an_attachable_network(self):
+        write("cluster.toml", SPEC + '[storage]\ndriver = "wasabi"\nbucket = "files"\nregions = ["eu-west-2"]\n')
+        planned = yaml.safe_load(swarmplan("stack").stdout)
+        settings = str(planned["services"]["orchestrator"]["environment"])
+        for words in ("https://s3.eu-west-2.wasabisys.com", "_APP_STORAGE_WASABI_ACCESS_KEY", "_WASABI_SECRET"):
+            self.assertIn(words, settings)
+        self.assertNotIn("us-east-1", settings)
+        self.assertEqual([name for name, each in planned["networks"].items() if each.get("attachable")], ["default"])
+
+    def test_a_managed_database_makes_the_bundled_one_needless(self):
+        write("cluster.toml", SPEC)
+        self.assertIn("PostgreSQL cluster", one_line(swarmplan("report").stdout))
+        write("cluster.toml", SPEC + '[database]\nengine = "postgresql"\nhosting = "managed"\nhost = "db.example.com"\n')
+        said = one_line(swarmplan("report").stdout)
+        self.assertIn("emove postgresql from the stack", said)
+        self.assertNotIn("PostgreSQL cluster", said)
+
+
+unittest.main(argv=sys.argv[:1] + sys.argv[2:])

@@ -1,0 +1,100 @@
+"""init_for_swarm.py SWARMPLAN: checks that `init` lists the stacks of a repository as their owner deploys them."""
+import os
+import sys
+import tomllib
+import unittest
+
+from fix_cases import InOwnFolder, read, write
+from fix_runs import swarmplan
+from stack_cases import SPREAD, findings, stack_file
+
+WEB = {"image": "acme/web:1", "deploy": SPREAD}
+BOTH = ["ops/base.yml", "ops/more.yml"]
+LINES = {
+    "Makefile": "STACK := shop\nFILES = -c ops/base.yml -c ops/more.yml\nup:\n\t@docker stack deploy $(FILES) $(STACK)\n",
+    "ops/up.sh": 'cd "$(dirname "$0")"\ndocker stack up --resolve-image never \\\r\n  -c base.yml,more.yml "shop" 2>&1\n',
+    "bin/deploy": "cd ops && docker -H x stack deploy shop --compose-file=base.yml --compose-file more.yml; echo ok\n",
+    ".github/workflows/cd.yml": "env:\n  NAME: shop\njobs:\n  a:\n    steps:\n      - run: ssh host 'docker stack deploy "
+                                "-c /srv/ops/base.yml -c ${{ secrets.DIR }}/more.yml ${{ env.NAME }}'\n",
+    ".gitlab-ci.yml": "deploy:\n  script:\n    - docker stack deploy -c ops/base.yml -c ops/more.yml ${STACK:-shop}\n",
+    "docs/run.md": "```yaml\nservices: {}\n```\nRun `docker stack deploy -c ops/base.yml -c ops/more.yml shop` now.\n",
+}
+
+
+def init():
+    done = swarmplan("init", "-")
+    spec = tomllib.loads(done.stdout.decode())
+    return {name: table["files"] for name, table in spec.get("stacks", {}).items()}, spec, done
+
+
+class DeployLines(InOwnFolder):
+    def setUp(self):
+        super().setUp()
+        stack_file(BOTH[0], web={"image": "acme/web:1"})
+        stack_file(BOTH[1], queue={"image": "acme/queue:1"})
+
+    def test_a_line_decides_the_files_and_the_name(self):
+        stack_file("docker-compose.yml", web=WEB)
+        for script, text in LINES.items():
+            with self.subTest(script):
+                write(script, text)
+                stacks, _, done = init()
+                os.remove(script)
+                self.assertEqual(stacks, {"shop": BOTH})
+                self.assertIn(f"# as in {script}:".encode(), done.stdout)
+
+    def test_a_name_that_the_text_does_not_show_is_a_guess(self):
+        for text in ('docker stack deploy -c ops/base.yml "$1"', "N=a\nN=b\ndocker stack deploy -c ops/base.yml $N"):
+            write("up.sh", text)
+            stacks, _, done = init()
+            self.assertEqual(list(stacks.values()), [BOTH[0]])
+            self.assertIn(b"the name is a guess", done.stdout)
+
+    def test_a_comment_or_a_file_that_is_absent_decides_nothing(self):
+        write("up.sh", "# docker stack deploy -c ops/base.yml a\ndocker stack deploy -c ops/base.yml -c made.yml b\n")
+        self.assertEqual(init()[0], {})
+
+    def test_lines_that_disagree_are_named(self):
+        write("deploy-staging.sh", "docker stack deploy -c ops/base.yml trial\n")
+        write("Makefile", LINES["Makefile"])
+        stacks, _, done = init()
+        self.assertEqual(stacks, {"shop": BOTH})
+        for output in (done.stdout, done.stderr):
+            self.assertRegex(output.decode(), "Makefile:4 deploys .* as shop, but deploy-staging.sh:1 .* as trial")
+
+
+class OneInit(InOwnFolder):
+    def test_a_file_for_swarm_is_listed_wherever_it_lies(self):
+        for path in ("docker-compose.yml", "deploy/stack.yml"):
+            stack_file(path, web={**WEB, "env_file": "absent.env"})
+            stacks, spec, _ = init()
+            self.assertEqual((list(stacks.values()), spec["goals"]), ([path], {}))
+            os.remove(path)
+
+    def test_a_file_that_only_compose_accepts_is_converted(self):
+        stack_file("docker-compose.yml", web={**WEB, "mem_limit": "1g"})
+        self.assertEqual(init()[1]["stack"]["compose"], ["docker-compose.yml"])
+
+    def test_the_steps_begin_with_the_check(self):
+        stack_file("stack.yml", web=WEB)
+        swarmplan("init")
+        swarmplan("plan")
+        steps = read("plan/NEXT.md")
+        self.assertLess(steps.index("./deploy.sh --check"), steps.index("Create the machines"))
+
+    def test_parts_get_one_message_and_no_error(self):
+        write("shop.yml", "services: {web: {image: a, networks: [inner], deploy: {mode: global}}}\n")
+        self.assertIn(("shop.yml", "object-undefined", "error"), findings(".", code=1))
+        write("db.yml", "services: {db: {image: b, networks: [inner], deploy: {mode: global}}}\nnetworks: {inner: {}}\n")
+        self.assertEqual(findings("."), [("shop.yml", "stack-file-incomplete", "info")])
+        stacks, spec, done = init()
+        self.assertEqual((stacks, spec.get("services"), done.stderr.count(b"parts of one stack")), ({}, None, 1))
+
+    def test_a_stack_in_another_folder_excuses_nothing(self):
+        write("a/stack.yml", "services: {web: {image: a, volumes: ['data:/data']}}\n")
+        stack_file("b/stack.yml", db={"image": "b", "volumes": ["data:/data"]})
+        self.assertIn(("a/stack.yml", "object-undefined", "error"), findings(".", code=1))
+        self.assertEqual(set(init()[0]), {"a", "b"})
+
+
+unittest.main(argv=sys.argv[:1] + sys.argv[2:])
