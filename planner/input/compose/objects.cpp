@@ -121,10 +121,7 @@ void settle_file(Conversion& conversion, yaml::YamlField& object, const FileKind
       text::path_from(is_added ? "" : conversion.project_folder, docker::literal_of(file->text));
   const std::string shown = text::path_from(conversion.spec_folder, beside_spec);
   model::FileReading reading = conversion.read(shown);
-  if (is_added && reading.saved) {  // The file may be of any kind, so all of it counts, apart from its line ends.
-    reading.text = reading.saved;
-    if (reading.text->size() > 2) std::erase(*reading.text, '\r');
-  }
+  if (is_added && reading.saved) reading.text = reading.saved;  // The file may be of any kind, so each byte counts.
   file->text = docker::escape_dollars(
       beside_spec.starts_with('/') || beside_spec.starts_with("..") ? beside_spec : "./" + beside_spec);
   if (!reading.text)

@@ -23,9 +23,6 @@ class AsConfigs(InProject):
         first = configs()["/etc/site.conf"]
         self.assertEqual((first["file"], first["mode"], planned_web().get("volumes")), ("./site.conf", None, None))
         self.assertNotIn("site.conf", swarmplan("lint") + deploy("--check").output)
-        write("site.conf", "one\r\n")
-        swarmplan("plan")
-        self.assertEqual(configs()["/etc/site.conf"], first)
         write("site.conf", "two\n")
         self.assert_refuses("site.conf has changed since the plan")
         swarmplan("plan")

@@ -109,7 +109,4 @@ class FirstDeploy(unittest.TestCase):
         self.run_ok(PROGRAM, "drift", "--live")
 
 
-try:
-    unittest.main(argv=sys.argv[:1] + sys.argv[2:])
-finally:
-    REGISTRY.stop()
+unittest.main(argv=sys.argv[:1] + sys.argv[2:])
