@@ -43,10 +43,11 @@ planner::init::Project project_in(const std::filesystem::path& folder, planner::
                                   const planner::pipeline::Opened* swarm) {
   std::error_code unreadable;
   const std::string compose_file = compose_files_in(folder).only();
+  const planner::lint::ServicesByStack running =
+      swarm == nullptr ? planner::lint::ServicesByStack() : planner::init::running_stacks(*swarm->dump);
   planner::init::Project project{
       std::filesystem::canonical(folder.empty() ? "." : folder, unreadable).filename().string(),
-      stacks_in_folder(folder,
-                       swarm == nullptr ? planner::lint::ServicesByStack() : planner::init::running_stacks(*swarm->dump)),
+      stacks_in_folder(folder, running),
       recipe_files_of(folder, compose_file),
       override_beside(folder / compose_file).filename().string(),
       input_files(read),

@@ -137,7 +137,7 @@ void tell_of_specs(const std::filesystem::path& folder, Streams& streams) {
 void tell_of_skipped(const planner::lint::FoundStacks& found, Streams& streams) {
   for (const auto& [why, files] : found.skipped)
     tell(streams, "skipped {} ({})\n", planner::text::folded(files, 2), why);
-  for (const std::string& sentence : found.disagreements) tell(streams, "{} The first line was used.\n", sentence);
+  for (const std::string& sentence : found.notes) tell(streams, "{}\n", sentence);
 }
 
 std::string replace_folder_by_stacks(ReportArguments& arguments, Streams& streams) {

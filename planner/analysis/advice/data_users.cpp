@@ -18,7 +18,9 @@ std::string data_of(const model::Service& service, const model::Mount& mount, co
   if (data.path.empty()) return ":" + places.identity_of(mount).volume;
   // Each node has its own copy of the scripts and settings of a database, and its own folder of backups.
   if (stackfile::is_beside_database(mount) && systems::is_store(service)) return "";
-  const std::string path = data.path.substr(0, data.path.find_last_not_of('/') + 1);
+  std::string path = data.path.substr(0, data.path.find_last_not_of('/') + 1);
+  for (const std::string_view folder : {"${PWD}/", "$PWD/"})
+    if (path.starts_with(folder)) path.replace(0, folder.size(), "./");
   return path == "." || catalogue::is_on_every_host(path) ? "" : path;
 }
 

@@ -17,7 +17,7 @@ struct StorageDriver {
   std::string_view device = {};     // of _APP_STORAGE_DEVICE
   std::string_view variables = {};  // _APP_STORAGE_<this>_ACCESS_KEY, _SECRET, _REGION, _BUCKET; empty: none
   std::string_view default_region = {};
-  std::string_view endpoint = {};  // of its S3 interface, with {} for the region; empty for Amazon and for the user's own
+  std::string_view endpoint = {};  // of its S3 interface, with {} for the region; may be empty
   std::string_view since = {};  // first Appwrite version with it; empty: before 1.0
   std::string_view note = {};   // the reason for a mark that is not obvious; may be empty
 };

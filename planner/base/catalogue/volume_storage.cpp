@@ -29,7 +29,7 @@ constexpr std::string_view kSystemPaths =
 constexpr std::string_view kDisks = " sd vd xvd nvme disk mapper md loop ";
 constexpr std::string_view kFileEndings =
     " conf cnf cfg config ini toml yml yaml xml properties env hcl template tmpl sh py js lua php html sql vcl rules "
-    "pem crt cer key pub sock socket log ";
+    "hjson pem crt cer key pub sock socket log ";
 
 /// Splits the name into runs of letters, in lower case.
 std::vector<std::string> letter_runs(std::string_view name) {

@@ -32,17 +32,31 @@ bool is_folder_of_settings(const std::string& target) {
               std::array{"/conf/", "/conf.d/", "/config/", "/config.d/", "/provisioning/", "/templates/"}, has_part));
 }
 
-bool is_only_read(const file_edits::WrittenInput& input, const file_edits::ServiceMount& each) {
-  const model::Mount& mount = *each.mount;
-  const stackfile::MountData data = input.index.data_places().of(input.cluster.services[each.service], mount);
-  return *mount.read_only || is_folder_of_settings(*mount.target) ||
-         (data.reach == stackfile::DataReach::none && catalogue::is_plain_file(*mount.target));
+bool is_written_as_writable(const file_edits::WrittenInput& input, const file_edits::ServiceMount& each) {
+  const text::SourceRange where = each.mount->where;
+  const yaml::YamlValue* service = input.definition(where.file, "services", input.cluster.services[each.service].key());
+  const yaml::YamlValue* mounts = service == nullptr ? nullptr : service->get("volumes");
+  return mounts != nullptr && std::ranges::any_of(mounts->items, [&](const yaml::YamlValue& item) {
+           return item.where == where && item.text.find(":rw") != std::string::npos;
+         });
 }
 
+/// A program often rewrites its own JSON file. Everyone with access to a manager can read a config.
+bool suits_a_config(const file_edits::WrittenInput& input, const file_edits::ServiceMount& each) {
+  const std::string& target = *each.mount->target;
+  if (target.find("secret") != std::string::npos || target.ends_with(".env")) return false;
+  if (*each.mount->read_only) return true;
+  const stackfile::MountData data = input.index.data_places().of(input.cluster.services[each.service], *each.mount);
+  const bool is_settings =
+      is_folder_of_settings(target) || (data.reach == stackfile::DataReach::none && catalogue::is_plain_file(target));
+  return is_settings && !target.ends_with(".json") && !target.ends_with(".log") && !is_written_as_writable(input, each);
+}
+
+/// Something else fills an empty folder later.
 bool fits_in_configs(const std::string& path, const model::FileLookup& read) {
   constexpr std::size_t kMostFiles = 40;
   const compose::ConfigFiles found = compose::find_config_files(read, path);
-  return found.trouble.empty() && found.files.size() <= kMostFiles &&
+  return found.trouble.empty() && !found.files.empty() && found.files.size() <= kMostFiles &&
          std::ranges::none_of(found.files, &compose::ConfigFile::is_private_key);
 }
 
@@ -95,23 +109,32 @@ std::vector<std::string> paths_for_configs(const rules::Facts& facts, const mode
 
   std::vector<std::string> chosen;
   for (const std::string& path : paths) {
-    const auto is_read = [&](const file_edits::ServiceMount* each) { return is_only_read(input, *each); };
+    const auto is_read = [&](const file_edits::ServiceMount* each) { return suits_a_config(input, *each); };
     if (path != "." && std::ranges::all_of(mounts.under(path), is_read) && fits_in_configs(path, read))
       chosen.push_back(path);
   }
   return chosen;
 }
 
-void add_needs_of_stores(const rules::Facts& facts, ServiceLines& lines) {
+void add_needs_of_stores(const rules::Facts& facts, std::span<const text::Finding> findings, ServiceLines& lines) {
+  std::set<std::string> nameless_brokers;
+  for (const text::Finding& each : findings)
+    if (each.rule == "rabbitmq-name-changes") nameless_brokers.insert(each.place);
   const stackfile::DataPlaces places(facts.stack);
   std::set<std::string> volumes(facts.stack.volumes.begin(), facts.stack.volumes.end());
   for (model::Service service : facts.cluster.services) {
     const std::string folder = folder_without_volume(service, places);
-    if (!folder.empty() && volumes.insert(service.name + "-data").second) {
+    if (!folder.empty()) {
+      std::string volume = service.name + "-data";
+      while (!volumes.insert(volume).second) volume += "-new";
       lines[service.name] += fmt::format("volumes = [{}]  # a new, empty volume; without it, each task starts empty\n",
-                                         TomlLanguage::quote(fmt::format("{}-data:{}", service.name, folder)));
+                                         TomlLanguage::quote(fmt::format("{}:{}", volume, folder)));
       service.volumes.emplace_back();
     }
+    if (nameless_brokers.contains(service.name) && !service.is_global() && service.count() == 1)
+      lines[service.name] +=
+          "# RabbitMQ keeps its data under this name. To keep data that exists, write the name that it has now.\n"
+          "env = { RABBITMQ_NODENAME = \"rabbit@localhost\" }\n";
     if (const std::optional<double> seconds = stackfile::short_time_to_recover(service))
       lines[service.name] +=
           fmt::format("healthcheck = {{ start_period = \"{}\" }}  # otherwise Swarm kills a recovery after {:g} s\n",

@@ -1,6 +1,7 @@
 #pragma once
 // Makes the choices that a Compose file needs on several nodes, and that `plan` never makes by itself.
 #include <map>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -19,8 +20,8 @@ std::vector<std::string> paths_for_configs(const rules::Facts& facts, const mode
 /// Maps the name of a service to lines for its table in the spec.
 using ServiceLines = std::map<std::string, std::string>;
 
-/// Adds a named volume for each known store that has none, and a start period where a health check is too strict.
-void add_needs_of_stores(const rules::Facts& facts, ServiceLines& lines);
+/// Gives known stores what they lack: a named volume, time to recover, and for RabbitMQ a fixed name.
+void add_needs_of_stores(const rules::Facts& facts, std::span<const text::Finding> findings, ServiceLines& lines);
 
 struct WrittenPins {
   std::string labels;  // the table [cluster.labels]

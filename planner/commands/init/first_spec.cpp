@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 
 #include "planner/base/docker/env_file.hpp"
 #include "planner/base/docker/names.hpp"
@@ -16,6 +17,7 @@
 #include "planner/commands/init/spec_parts.hpp"
 #include "planner/commands/pipeline/start_project.hpp"
 #include "planner/input/live/import_spec.hpp"
+#include "planner/input/stackfile/read_stack.hpp"
 #include "planner/output/file_edits/draft_steps.hpp"
 #include "planner/output/reference/starter_spec.hpp"
 
@@ -38,7 +40,7 @@ std::string env_file_line(const std::string& folder, const model::FileLookup& re
 std::string skipped_comment(const lint::FoundStacks& found) {
   constexpr std::size_t kMostListed = 50;
   std::string text;
-  for (const std::string& sentence : found.disagreements) text += fmt::format("# {}\n\n", text::visible_text(sentence));
+  for (const std::string& sentence : found.notes) text += fmt::format("# {}\n\n", text::visible_text(sentence));
   for (const auto& [why, files] : found.skipped) {
     text += fmt::format("# Skipped ({}):\n", why);
     for (std::size_t i = 0; i < std::min(files.size(), kMostListed); ++i)
@@ -82,9 +84,10 @@ class SpecWriter {
   FirstSpec write() {
     if (found_.stacks.size() == 1 && needs_conversion(found_.stacks.front())) {
       project_.compose_files = found_.stacks.front().files;
+      if (found_.named_by.contains(found_.stacks.front().stack)) deployed_name_ = found_.stacks.front().stack;
       found_.stacks.clear();
     }
-    if (found_.stacks.empty() && !project_.compose_files.empty())
+    if (!project_.compose_files.empty() && (found_.stacks.empty() || is_side_stack()))
       convert_compose_file();
     else if (found_.stacks.empty() && project_.swarm == nullptr && !has_skipped_stacks())
       return {reference::sample_spec(),
@@ -103,17 +106,51 @@ class SpecWriter {
     return std::ranges::any_of(found_.skipped, [](const auto& each) { return !each.first.starts_with("not checked"); });
   }
 
-  /// A file that is written for Swarm may still have keys that only Compose accepts. The owner's deploy rules that out.
-  bool needs_conversion(const lint::StackFiles& stack) const {
-    if (found_.deployed_by.contains(stack.stack) || found_.named_by.contains(stack.stack) ||
-        !text::folder_of(stack.files.front()).empty())
+  /// Returns true if the only stack file is a guess in another folder, and has none of the Compose file's services.
+  bool is_side_stack() const {
+    const lint::StackFiles& stack = found_.stacks.front();
+    if (found_.stacks.size() > 1 || !found_.deployed_by.empty() || project_.swarm != nullptr ||
+        text::folder_of(stack.files.front()).empty())
       return false;
+    const std::string& file = project_.compose_files.front();
+    const std::optional<stackfile::StackFile> compose =
+        stackfile::read_stack_file(read_(file).text.value_or(""), file).stack;
+    return compose && std::ranges::none_of(compose->services, [&](const model::Service& service) {
+             return found_.services.at(stack.stack).contains(service.name);
+           });
+  }
+
+  /// A file that is written for Swarm may still have keys that only Compose accepts.
+  bool needs_conversion(const lint::StackFiles& stack) const {
+    const auto name = found_.named_by.find(stack.stack);
+    if (name != found_.named_by.end() && name->second == kNamedBySwarm) return false;
     const auto is_refused = [&](const char* key) {
       SpecParts trial{.nodes = nodes_of_new_swarm(true)};
       trial.stacks = fmt::format("[stacks.a]\n{} = {}\n{}", key, one_or_list(stack.files), env_file_line("", read_));
       return count_refusals(trial, project_.inputs) > 0;
     };
     return is_refused("files") && !is_refused("compose");
+  }
+
+  /// `docker stack deploy` does not read .env, so the owner's script must mention it.
+  std::string env_file_of(const lint::StackFiles& stack) const {
+    const std::string line = env_file_line(text::folder_of(stack.files.front()), read_);
+    const auto place = found_.deployed_by.find(stack.stack);
+    if (line.empty() || place == found_.deployed_by.end()) return line;
+    const std::string script = place->second.substr(0, place->second.rfind(':'));
+    const model::FileReading reading = read_(script);
+    const std::string content = reading.saved.value_or(reading.text.value_or(""));
+    const auto mentions = [&](const char* before) {
+      return content.find(before + std::string(".env")) != std::string::npos;
+    };
+    if (std::ranges::any_of(std::array{" ", "/", "\"", "'", "`", "<", "="}, mentions)) return line;
+    return fmt::format("# {} does not read this file. If your deploy does, remove the # below.\n# {}",
+                       text::visible_text(script), line);
+  }
+
+  std::string table_of(const lint::StackFiles& stack) const {
+    return fmt::format("[stacks.{}]  # {}\nfiles = {}\n{}\n", stack.stack, origin_comment(found_, stack.stack),
+                       one_or_list(stack.files), env_file_of(stack));
   }
 
   void list_stacks() {
@@ -124,9 +161,7 @@ class SpecWriter {
         kVariablesAtDeploy, found_.stacks.empty() ? "# [stacks.NAME]\n# files = \"PATH\"\n\n" : "");
     std::vector<std::string> names, guessed;
     for (const lint::StackFiles& stack : found_.stacks) {
-      parts_.stacks +=
-          fmt::format("[stacks.{}]  # {}\nfiles = {}\n{}\n", stack.stack, origin_comment(found_, stack.stack),
-                      one_or_list(stack.files), env_file_line(text::folder_of(stack.files.front()), read_));
+      parts_.stacks += table_of(stack);
       names.push_back(stack.stack);
       if (!found_.named_by.contains(stack.stack)) guessed.push_back(stack.stack);
     }
@@ -176,6 +211,10 @@ class SpecWriter {
   }
 
   void name_stack() {
+    if (!deployed_name_.empty()) {
+      parts_.name = fmt::format("name = \"{}\"  # {}\n", deployed_name_, origin_comment(found_, deployed_name_));
+      return;
+    }
     const std::string project = compose_project_name(project_.compose_files, project_.folder_name, read_);
     const pipeline::Assessed assessed = assess_parts(parts_, project_.inputs);
     const std::string name =
@@ -201,7 +240,7 @@ class SpecWriter {
     name_stack();
     if (const pipeline::Assessed plain = assess_parts(parts_, project_.inputs); plain.report) {
       write_compose_table(paths_for_configs(plain.report->facts, read_));
-      add_needs_of_stores(plain.report->facts, parts_.services);
+      add_needs_of_stores(plain.report->facts, plain.report->findings, parts_.services);
     }
     if (const pipeline::Assessed loose = assess_parts(parts_, project_.inputs);
         loose.report && project_.swarm == nullptr) {
@@ -209,6 +248,11 @@ class SpecWriter {
       parts_.labels = std::move(pins.labels);
       if (!pins.note.empty()) spec_.notes.push_back(std::move(pins.note));
     }
+    if (count_refusals(parts_, project_.inputs) > 0)
+      spec_.notes.emplace_back(
+          "The Compose file has errors, so the spec may lack pins and configs. swarmplan lint shows them. Fix them, "
+          "remove the spec, and run swarmplan init again.");
+    for (const lint::StackFiles& stack : found_.stacks) parts_.stacks += "\n" + table_of(stack);
     state_met_goals(parts_, project_.inputs);
 
     for (auto& [why, files] : found_.skipped)
@@ -217,12 +261,14 @@ class SpecWriter {
       });
     std::erase_if(found_.skipped, [](const auto& reason) { return reason.second.empty(); });
     spec_.content = "for " + text::enumerate(project_.compose_files);
+    if (!found_.stacks.empty()) spec_.content += ", and the stack " + found_.stacks.front().stack;
     if (project_.swarm == nullptr) spec_.notes.emplace_back("The three zones are examples. Enter your own.");
   }
 
   Project project_;
   lint::FoundStacks& found_;
   const model::FileLookup& read_;
+  std::string deployed_name_;  // of a file that is converted although a line deploys it
   SpecParts parts_;
   FirstSpec spec_;
 };

@@ -23,7 +23,7 @@ struct Project {
 struct FirstSpec {
   std::string text;
   std::string content;             // The words follow "wrote cluster.toml": "with 2 stacks: shop and wiki".
-  lint::FoundStacks left_out;      // It has the skipped files and the disagreements.
+  lint::FoundStacks left_out;      // It has the skipped files and the notes on deploy lines.
   std::vector<std::string> notes;  // These sentences name the choices and the guesses.
 };
 

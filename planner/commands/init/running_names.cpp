@@ -100,7 +100,7 @@ std::vector<std::string> take_running_names(const lint::ServicesByStack& running
     renamer.doubts.push_back(fmt::format(
         "No file was found for these running stacks, so the spec leaves them alone: {}.", text::enumerate(unlisted)));
   renamer.renamed.skipped = std::move(found.skipped);
-  renamer.renamed.disagreements = std::move(found.disagreements);
+  renamer.renamed.notes = std::move(found.notes);
   found = std::move(renamer.renamed);
   return std::move(renamer.doubts);
 }

@@ -20,7 +20,8 @@ bool line_has_word(const DeployLine& line, std::string_view words) {
 
 auto rank_of_line(const DeployLine& line) {
   return std::tuple(line_has_word(line, " acceptance debug dev development local qa stage staging stg test testing "),
-                    line.is_in_manual(), !line_has_word(line, stackfile::kProductionWords), line.stack.empty());
+                    line.is_in_manual(), !line.is_exact, !line_has_word(line, stackfile::kProductionWords),
+                    line.stack.empty());
 }
 
 std::string what_line_deploys(const std::string& place, const std::vector<std::string>& files,
@@ -73,7 +74,8 @@ class LineList {
     if (first.stack == line.stack && first.place.starts_with(line.script + ":") &&
         std::ranges::none_of(services, is_known))
       return extend(index, line, services);
-    disagreements_.push_back(fmt::format("{}, but {}.", what_line_deploys(first.place, first.files, first.stack),
+    disagreements_.push_back(fmt::format("{}, but {}. The first line was used.",
+                                         what_line_deploys(first.place, first.files, first.stack),
                                          what_line_deploys(line.place(), line.files, line.stack)));
   }
 

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <map>
-#include <optional>
 #include <sstream>
 
 #include "planner/base/docker/template.hpp"
@@ -11,6 +10,7 @@
 #include "planner/base/text/path.hpp"
 #include "planner/base/text/word_list.hpp"
 #include "planner/input/layout/place_names.hpp"
+#include "planner/input/stackfile/stack_names.hpp"
 
 namespace planner::lint {
 namespace {
@@ -38,6 +38,7 @@ std::vector<ScriptLine> lines_of_script(const std::string& script) {
     ++number;
     line = without_spaces_around(line);
     if (line.starts_with('#') || line.starts_with("//") || line.size() > kLongestCommand) continue;
+    line.resize(std::min(line.find(" # "), line.size()));
     const bool is_more = continues || line.starts_with("-c ") || line.starts_with("--");
     continues = line.ends_with('\\');
     if (continues) line.pop_back();
@@ -80,7 +81,7 @@ class ScriptVariables {
     if (name.starts_with("env.")) name.erase(0, std::string_view("env.").size());
     const std::size_t sign = std::min(name.find(":-"), name.find(":="));
     if (const auto found = values_.find(name.substr(0, sign)); found != values_.end()) return found->second;
-    return sign == std::string::npos ? "?" : name.substr(sign + 2);
+    return sign == std::string::npos || text::is_digit(name.front()) ? "?" : name.substr(sign + 2);
   }
 
   void add_assignment(std::string line) {
@@ -100,7 +101,8 @@ class ScriptVariables {
 
 /// Returns the words up to the end of a command, without their quotes.
 std::vector<std::string> words_of_command(std::string command) {
-  command.resize(std::min({command.find_first_of(";&|<>`)#"), command.find(" 2>"), command.size()}));
+  command.resize(
+      std::min({command.find_first_of(";&|<>`)#"), command.find(" 1>"), command.find(" 2>"), command.size()}));
   std::erase_if(command, [](char letter) { return letter == '"' || letter == '\''; });
   std::vector<std::string> words;
   std::istringstream input(command);
@@ -108,8 +110,7 @@ std::vector<std::string> words_of_command(std::string command) {
   return words;
 }
 
-/// Returns nullopt if the words name no file.
-std::optional<DeployLine> read_deploy_options(const std::vector<std::string>& words) {
+DeployLine read_deploy_options(const std::vector<std::string>& words) {
   DeployLine line;
   std::vector<std::string> names;
   for (std::size_t i = 0; i < words.size(); ++i) {
@@ -126,7 +127,7 @@ std::optional<DeployLine> read_deploy_options(const std::vector<std::string>& wo
   }
   if (names.size() > 1) std::erase(names, "?");  // A variable may hold further options.
   if (names.size() == 1 && layout::is_cluster_name(names.front())) line.stack = names.front();
-  return line.files.empty() ? std::nullopt : std::optional(line);
+  return line;
 }
 
 /// A manual may have "STACK_NAME" or "your-stack" in place of the name.
@@ -134,6 +135,44 @@ bool is_placeholder(const std::string& name) {
   const std::string lower = text::lower_case(name);
   return lower != name || lower.find("name") != std::string::npos || lower.starts_with("your");
 }
+
+/// Returns false if the text before the command shows that it is only printed, or is prose in a manual.
+bool runs_command(const std::string& before, bool in_manual) {
+  const std::vector<std::string> words = words_of_command(before.substr(before.find_last_of(";&|`(") + 1));
+  const auto prints = [](const std::string& word) { return text::is_listed(word, " echo @echo printf Write-Host "); };
+  const auto is_prose = [](const std::string& word) {
+    return !text::is_listed(word, " ? docker env sudo ") && word.find_first_of("=?") == std::string::npos;
+  };
+  return std::ranges::none_of(words, prints) && !(in_manual && std::ranges::any_of(words, is_prose));
+}
+
+/// Follows `cd`, `pushd` and the key `working-directory` of a CI step.
+class EnteredFolder {
+ public:
+  explicit EnteredFolder(const std::string& script)
+      : lasts_one_line_(stackfile::name_has_word(script, " makefile justfile mk ")) {}
+
+  /// Returns the folder in which a command runs that follows this start of a line.
+  std::string after(const std::string& start) {
+    if (start.starts_with(" - name:") || start.starts_with(" - run:") || start.starts_with(" ```") ||
+        start.starts_with(" popd") || start.starts_with(" cd -"))
+      folder_.clear();
+    for (const char* command : {"cd ", "pushd ", "working-directory: "}) {
+      const std::size_t at = start.rfind(command);
+      if (at == std::string::npos || text::is_ascii_alnum(start[at - 1])) continue;
+      const std::vector<std::string> words = words_of_command(start.substr(at));
+      if (words.size() != 2) continue;
+      std::string entered = words.back().starts_with("..") ? folder_ + words.back() + "/" : words.back() + "/";
+      if (!lasts_one_line_ && start.find('(') > at) folder_ = entered;
+      return entered;
+    }
+    return folder_;
+  }
+
+ private:
+  bool lasts_one_line_;
+  std::string folder_;
+};
 
 class LineFinder {
  public:
@@ -147,31 +186,38 @@ class LineFinder {
     if (content.find("stack deploy") == std::string::npos && content.find("stack up") == std::string::npos) return;
     const std::vector<ScriptLine> lines = lines_of_script(content);
     const ScriptVariables variables(lines);
-    std::string folder;  // of the last cd
+    EnteredFolder entered(script);
     for (const ScriptLine& each : lines) {
       const std::string text = " " + variables.expand(each.text);
       const std::size_t command = std::min(text.find(" stack deploy "), text.find(" stack up "));
-      if (const std::size_t cd = text.rfind("cd ", command);
-          cd != std::string::npos && !text::is_ascii_alnum(text[cd - 1]))
-        if (const std::vector<std::string> words = words_of_command(text.substr(cd)); words.size() == 2)
-          folder = words.back() + "/";
-      if (command == std::string::npos) continue;
-      std::vector<std::string> words = words_of_command(text.substr(command));
-      std::optional<DeployLine> line = read_deploy_options({words.begin() + 2, words.end()});
-      if (!line) continue;
-      line->script = script;
-      line->line = each.number;
-      if (line->is_in_manual() && is_placeholder(line->stack)) line->stack.clear();
-      for (std::string& file : line->files) file = file_meant(file, text::folder_of(script), folder);
-      if (std::ranges::count(line->files, "") == 0) found.push_back(std::move(*line));
+      const std::string folder = entered.after(text.substr(0, command));
+      if (command == std::string::npos || !runs_command(text.substr(0, command), script.ends_with(".md"))) continue;
+      const std::vector<std::string> words = words_of_command(text.substr(command));
+      DeployLine line = read_deploy_options({words.begin() + 2, words.end()});
+      line.script = script;
+      line.line = each.number;
+      if (line.is_in_manual() && is_placeholder(line.stack)) line.stack.clear();
+      for (std::string& file : line.files) {
+        const std::string exact = exact_file(file, text::folder_of(script), folder);
+        line.is_exact = line.is_exact && !exact.empty();
+        file = exact.empty() ? file_with_ending(file, text::folder_of(script)) : exact;
+      }
+      if (std::ranges::count(line.files, "") > 0) line.files.clear();
+      found.push_back(std::move(line));
     }
   }
 
  private:
-  /// A script may run in another folder, or on a server that has a copy. Returns an empty string if no file fits.
-  std::string file_meant(std::string written, const std::string& beside, const std::string& entered) const {
+  /// A script may start in its own folder or at the top. Both functions return an empty string if no file fits.
+  std::string exact_file(const std::string& written, const std::string& beside, const std::string& entered) const {
     for (const std::string& folder : {beside + entered, entered, beside, std::string()})
       if (std::string path = text::path_from(folder, written); yaml_files_.contains(path)) return path;
+    return "";
+  }
+
+  /// The path may begin with a variable, or be that of a copy on a server.
+  std::string file_with_ending(std::string written, const std::string& beside) const {
+    if (written.starts_with("..")) return "";
     for (; !written.empty(); written.erase(0, std::min(written.find('/'), written.size() - 1) + 1)) {
       if (written.find('?') != std::string::npos) continue;
       if (yaml_files_.contains(beside + written)) return beside + written;

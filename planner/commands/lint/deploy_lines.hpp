@@ -11,15 +11,16 @@ namespace planner::lint {
 struct DeployLine {
   std::string script;
   int line = 0;
-  std::vector<std::string> files = {};  // They exist, and their paths begin in the top folder.
+  std::vector<std::string> files = {};  // Their paths begin in the top folder. The list is empty if one is not known.
   std::string stack = {};               // The name is empty if the text does not show it.
+  bool is_exact = true;                 // Otherwise only the end of a path fits, as for a copy on a server.
 
   /// Returns "Makefile:3".
   std::string place() const { return script + ":" + std::to_string(line); }
   bool is_in_manual() const { return script.ends_with(".md"); }
 };
 
-/// Searches both `scripts` and `yaml_files`. A line counts only if each of its files is among `yaml_files`.
+/// Searches both `scripts` and `yaml_files`. The files of a line must be among `yaml_files`.
 std::vector<DeployLine> find_deploy_lines(const text::Sources& scripts, const text::Sources& yaml_files);
 
 }  // namespace planner::lint

@@ -221,12 +221,18 @@ class StackFinder {
     const std::vector<std::string>& templates = found_.skipped[kTemplates];
     const std::set<std::string> unrendered(templates.begin(), templates.end());
     std::vector<DeployLine> lines = find_deploy_lines(repository_.scripts, repository_.yaml_files);
+    const auto is_unread = [](const DeployLine& line) { return line.files.empty() && !line.is_in_manual(); };
+    if (const auto line = std::ranges::find_if(lines, is_unread); line != lines.end())
+      found_.notes.push_back(fmt::format(
+          "{} deploys files that its text does not show. Check that the list of stacks has them.", line->place()));
     std::erase_if(lines, [&](const DeployLine& line) {
-      const auto is_unfit = [&](const std::string& file) { return unrendered.contains(file) || is_for_trials(file); };
+      const auto is_unfit = [&](const std::string& file) { return unrendered.contains(file); };
       const auto has_services = [&](const std::string& file) { return services.contains(file); };
-      return std::ranges::any_of(line.files, is_unfit) || std::ranges::none_of(line.files, has_services);
+      return is_for_trials(text::folder_of(line.script)) || name_has_word(line.script, " changelog ") ||
+             std::ranges::any_of(line.files, is_unfit) || std::ranges::none_of(line.files, has_services);
     });
-    const std::vector<AgreedLine> agreed = agreed_lines(std::move(lines), services, found_.disagreements);
+    for (const DeployLine& line : lines) in_lines_.insert(line.files.begin(), line.files.end());
+    const std::vector<AgreedLine> agreed = agreed_lines(std::move(lines), services, found_.notes);
 
     for (const AgreedLine& line : agreed) taken_.insert(line.stack);
     for (const AgreedLine& line : agreed) {
@@ -270,7 +276,7 @@ class StackFinder {
   /// The Compose file at the top often has the same services as the stack that a line deploys.
   bool is_variant_of_deployed(const StackCandidate& file) const {
     const auto is_deployed = [&](const std::string& service) { return deployed_services_.contains(service); };
-    return deployed_.contains(file.path) || (text::folder_of(file.path).empty() && file.subject.empty() &&
+    return in_lines_.contains(file.path) || (text::folder_of(file.path).empty() && file.subject.empty() &&
                                              std::ranges::any_of(file.services, is_deployed));
   }
 
@@ -331,6 +337,7 @@ class StackFinder {
   std::vector<StackCandidate> candidates_;
   std::vector<Variants> guessed_, without_base_;
   std::set<std::string> taken_, deployed_, deployed_services_;  // names of stacks, files, and keys of services
+  std::set<std::string> in_lines_;  // Some line deploys these files, even if another line has won.
   bool is_of_stacks_ = false;
   FoundStacks found_;
 };

@@ -30,7 +30,7 @@ struct FoundStacks {
   ServicesByStack services;
   /// These map the name of a stack to the line that shows its files, or its name, such as "Makefile:3".
   std::map<std::string, std::string> deployed_by, named_by;
-  std::vector<std::string> disagreements;  // Each sentence names two lines that deploy a stack differently.
+  std::vector<std::string> notes;  // These sentences name the lines that disagree, or that could not be read.
 };
 
 FoundStacks find_stacks(const Repository& repository);

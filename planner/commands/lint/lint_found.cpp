@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "planner/base/text/wording.hpp"
+#include "planner/commands/lint/deploy_lines.hpp"
 #include "planner/commands/lint/found_files.hpp"
 #include "planner/commands/lint/found_neighbours.hpp"
 #include "planner/commands/lint/incomplete_files.hpp"
@@ -52,13 +53,20 @@ std::vector<text::Finding> hint_on_incomplete(const std::string& name, std::stri
                           [](const rules::Rule& rule) { return rule.name == "stack-file-incomplete"; });
 }
 
+bool is_error(const text::Finding& each) { return each.severity == text::Severity::error; }
+
+bool lacks_base(const text::Finding& each) { return each.rule == "image-missing" || each.rule == "object-undefined"; }
+
+/// Keeps only what Docker refuses with any other files.
+void keep_refusals_of_part(std::vector<text::Finding>& findings) {
+  std::erase_if(findings, [](const text::Finding& each) {
+    return !is_error(each) || lacks_base(each) || !rules::find_rule(each.rule)->refused;
+  });
+}
+
 /// Replaces the findings of a template with errors by one hint. So it does for an override that lacks its base, apart
 /// from what Docker refuses with any base. Returns whether it did.
 bool excuse_incomplete(const IncompleteFiles& incomplete, const Found& one, std::vector<text::Finding>& findings) {
-  const auto is_error = [](const text::Finding& each) { return each.severity == text::Severity::error; };
-  const auto lacks_base = [](const text::Finding& each) {
-    return each.rule == "image-missing" || each.rule == "object-undefined";
-  };
   if (std::ranges::none_of(findings, is_error)) return false;
   const std::string& name = one.names.front();
   std::string why = incomplete.why_template(name, &one.stack);
@@ -66,9 +74,8 @@ bool excuse_incomplete(const IncompleteFiles& incomplete, const Found& one, std:
   if (!is_template && one.names.size() == 1 && std::ranges::any_of(findings, lacks_base))
     why = incomplete.why_override(name, one.stack);
   if (why.empty()) return false;
-  std::erase_if(findings, [&](const text::Finding& each) {
-    return is_template || !is_error(each) || lacks_base(each) || !rules::find_rule(each.rule)->refused;
-  });
+  if (is_template) findings.clear();
+  keep_refusals_of_part(findings);
   add_to(findings, hint_on_incomplete(name, std::move(why)));
   return true;
 }
@@ -255,6 +262,13 @@ void add_templates(const LintInput& input, Linted& linted) {
   }
 }
 
+/// Returns true if a script gives the file to Docker without the other one.
+bool is_deployed_without(const std::string& file, const std::string& other, const std::vector<DeployLine>& lines) {
+  return std::ranges::any_of(lines, [&](const DeployLine& line) {
+    return std::ranges::count(line.files, file) > 0 && std::ranges::count(line.files, other) == 0;
+  });
+}
+
 /// Returns the names of the stack files that are only parts of a stack, and adds one hint for all of them.
 std::set<std::string> excuse_parts(const FolderReader& reader) {
   std::vector<Definitions> files;
@@ -263,20 +277,26 @@ std::set<std::string> excuse_parts(const FolderReader& reader) {
       files.push_back({one.names.front()});
       files.back().add(one.stack);
     }
-  const std::map<std::size_t, PartOfStack> parts = find_parts_of_stack(files);
-  std::set<std::string> names;
-  for (const auto& [index, part] : parts) {
-    const std::string& name = files[index].path;
-    if (reader.linted.as_compose.contains(name) && parts.size() == 1) continue;
-    if (names.empty())
-      add_to(reader.linted.findings,
-             hint_on_incomplete(
-                 name, fmt::format("it lacks {}, which {} defines. So it looks like a part of one stack{}", part.lacks,
-                                   files[part.supplier].path,
-                                   parts.size() == 1 ? "" : fmt::format(", as {} files here do", parts.size()))));
-    names.insert(name);
-  }
-  return names;
+  std::map<std::size_t, PartOfStack> parts = find_parts_of_stack(files);
+  text::Sources scripts;
+  for (const std::string& name : reader.input.unread)
+    if (!parts.empty() && is_named_like_script(name) && reader.inputs.read)
+      scripts.emplace(name, reader.inputs.read(name).text.value_or(""));
+  const std::vector<DeployLine> lines =
+      parts.empty() ? std::vector<DeployLine>() : find_deploy_lines(scripts, reader.sources);
+  std::erase_if(parts, [&](const auto& part) {
+    return is_deployed_without(files[part.first].path, files[part.second.supplier].path, lines);
+  });
+  if (parts.empty()) return {};
+
+  std::vector<std::string> names;
+  for (const auto& [index, part] : parts) names.push_back(files[index].path);
+  const PartOfStack& first = parts.begin()->second;
+  std::string why = fmt::format("it lacks {}, which {} defines. So it looks like a part of one stack", first.lacks,
+                                files[first.supplier].path);
+  if (names.size() > 1) why += ", like " + text::folded({names.begin() + 1, names.end()}, 5);
+  add_to(reader.linted.findings, hint_on_incomplete(names.front(), std::move(why)));
+  return {names.begin(), names.end()};
 }
 
 /// Judges the files of each folder as one deployment, and appends those that are stack files to `stacks`.
@@ -308,9 +328,11 @@ void judge_folders(FolderReader& reader, const StackJudge& judge, std::vector<Fo
     for (Found& one : found) {
       one.stack = std::move(*stack++);
       rules::Checked& own = *result++;
-      if (one.of_spec || parts.contains(one.names.front())) continue;
+      if (one.of_spec) continue;
       std::vector<text::Finding> findings = own_findings(one, counted(std::move(own), reader.linted));
-      const bool is_incomplete = excuse_incomplete(reader.incomplete, one, findings);
+      const bool is_part = parts.contains(one.names.front());
+      if (is_part) keep_refusals_of_part(findings);
+      const bool is_incomplete = is_part || excuse_incomplete(reader.incomplete, one, findings);
       add_to(reader.linted.findings, std::move(findings));
       one.stack.file = one.names.front();
       one.is_deployed = !is_incomplete && !reader.is_replaced_recipe(one.stack.file) &&

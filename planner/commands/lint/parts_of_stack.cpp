@@ -11,7 +11,7 @@
 namespace planner::lint {
 namespace {
 
-constexpr std::size_t kPartsOfPattern = 3;
+constexpr int kPartsOfPattern = 3;
 
 using Suppliers = std::map<std::string, std::vector<std::size_t>>;
 
@@ -33,7 +33,7 @@ std::optional<PartOfStack> part_among(std::span<const Definitions> files, std::s
     const auto supplier = std::ranges::find_if(
         known->second, [&](std::size_t other) { return !only_near || is_near_sibling(own, files[other]); });
     if (supplier == known->second.end()) return std::nullopt;
-    if (!part) part = {thing, *supplier};
+    if (!part || part->lacks.starts_with("the network ")) part = {thing, *supplier};
   }
   return part;
 }
@@ -78,7 +78,9 @@ std::map<std::size_t, PartOfStack> find_parts_of_stack(std::span<const Definitio
     parts.clear();
     for (std::size_t i = 0; i < files.size(); ++i)
       if (const std::optional<PartOfStack> part = part_among(files, i, suppliers, only_near)) parts.emplace(i, *part);
-    if (parts.empty() || parts.size() >= kPartsOfPattern) break;
+    // Separate stacks often forget to declare the network of their proxy.
+    const auto is_sign = [](const auto& part) { return !part.second.lacks.starts_with("the network "); };
+    if (parts.empty() || std::ranges::count_if(parts, is_sign) >= kPartsOfPattern) break;
   }
   return parts;
 }

@@ -6,6 +6,7 @@
 #include <array>
 
 #include "planner/base/docker/names.hpp"
+#include "planner/base/text/visible_text.hpp"
 
 namespace planner::compose {
 namespace {
@@ -17,7 +18,7 @@ constexpr const char* kKeepTheMount = "remove it from as_configs, and copy it to
 
 bool holds_private_key(const std::string& path, const std::string& content) {
   const auto has_ending = [&](const char* ending) { return path.ends_with(ending); };
-  return content.find("PRIVATE KEY") != std::string::npos ||
+  return content.find("PRIVATE KEY") != std::string::npos || content.find("\"secret_key\"") != std::string::npos ||
          std::ranges::any_of(std::array{".key", ".p12", ".pfx", ".jks", ".keystore"}, has_ending);
 }
 
@@ -28,6 +29,10 @@ void add_config_file(const std::string& path, const std::string& below, const mo
     found.trouble = fmt::format("{} has {} bytes, and a config may have at most {}", path + below, content.size(),
                                 docker::kLargestConfig);
     found.fix = kKeepTheMount;
+  }
+  if (text::visible_text(below) != below) {
+    found.trouble = fmt::format("the name of {} is not plain text", text::visible_text(path + below));
+    found.fix = "rename the file";
   }
   found.files.push_back({below, reading.is_executable, content.empty(), holds_private_key(path + below, content)});
 }
@@ -44,7 +49,8 @@ ConfigFiles find_config_files(const model::FileLookup& read, const std::string& 
       add_config_file(path, below, reading, found);
     } else if (reading.entries) {
       found.is_folder = true;
-      for (const std::string& name : *reading.entries) paths.push_back(fmt::format("{}/{}", below, name));
+      for (const std::string& name : *reading.entries)
+        if (name != ".gitkeep" && name != ".gitignore") paths.push_back(fmt::format("{}/{}", below, name));
     } else {
       found.trouble = fmt::format("{} cannot be read: {}", path + below, reading.why);
       found.fix = !reading.fix.empty() ? reading.fix
@@ -52,7 +58,8 @@ ConfigFiles find_config_files(const model::FileLookup& read, const std::string& 
                                        : kKeepTheMount;
     }
     if (found.files.size() > kMostConfigFiles || paths.size() > kMostConfigEntries) {
-      found.trouble = fmt::format("{} has more than {} files, and each would be a config", path, kMostConfigFiles);
+      found.trouble =
+          fmt::format("{} has more than {} files or {} folders", path, kMostConfigFiles, kMostConfigEntries);
       found.fix = kKeepTheMount;
     }
   }

@@ -11,6 +11,7 @@
 #include "planner/base/docker/template.hpp"
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/text/word_list.hpp"
+#include "planner/base/text/ascii.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/base/yaml/yaml_value.hpp"
 #include "planner/input/compose/steps.hpp"
@@ -83,6 +84,19 @@ void drop_overlooked_dollars(std::string& text) {
   }
 }
 
+/// Compose keeps a dollar sign that starts no variable, as in $(date).
+void escape_plain_dollars(std::string& text) {
+  std::string escaped;
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    escaped += text[at];
+    if (text[at] != '$') continue;
+    const char next = at + 1 < text.size() ? text[at + 1] : ' ';
+    if (next == '$') ++at;
+    if (next != '{' && next != '_' && (!text::is_ascii_alnum(next) || text::is_digit(next))) escaped += '$';
+  }
+  text = std::move(escaped);
+}
+
 void walk(Conversion& conversion, yaml::YamlValue& value, const std::string& path) {
   for (yaml::YamlField& entry : value.entries)
     walk(conversion, entry.value, path.empty() ? entry.key : path + "." + entry.key);
@@ -132,6 +146,8 @@ void set_for_deploy(Conversion& conversion, yaml::YamlValue& value, const docker
 void interpolate_text(Conversion& conversion, yaml::YamlValue& value, const std::string& path) {
   if (value.text.find('$') == std::string::npos) return;
   if (conversion.as_written) drop_overlooked_dollars(value.text);
+  if (!conversion.as_written && value.where.file > 0 && !docker::parse_template(value.text))
+    escape_plain_dollars(value.text);
   const bool has_values = conversion.inputs.variables.has_value();
   const std::optional<docker::Template> parts =
       docker::parse_template(value.text, has_values && !conversion.as_written ? docker::WordEnd::matching_brace

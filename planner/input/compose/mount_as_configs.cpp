@@ -1,7 +1,8 @@
 // Replaces bind mounts with configs, so that the files travel with the stack.
 //
 // A bind mount of a folder hides what the image has there, such as the default site of nginx. So a folder becomes a
-// tmpfs with one config for each file. Swarm refuses an empty config, so an empty file becomes a mount of /dev/null.
+// read-only tmpfs with one config for each file. Swarm refuses an empty config, so an empty file becomes a mount of
+// /dev/null.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -37,13 +38,13 @@ yaml::YamlValue mount_at(const char* type, const std::string& target, const yaml
   yaml::YamlValue mount = yaml::new_mapping(at);
   yaml::set(mount, "type", yaml::new_text(type, at));
   yaml::set(mount, "target", yaml::new_text(target, at));
+  yaml::set(mount, "read_only", yaml::new_plain("true", at));
   return mount;
 }
 
 yaml::YamlValue empty_file_at(const std::string& target, const yaml::YamlValue& at) {
   yaml::YamlValue mount = mount_at("bind", target, at);
   yaml::set(mount, "source", yaml::new_text("/dev/null", at));
-  yaml::set(mount, "read_only", yaml::new_plain("true", at));
   return mount;
 }
 
@@ -170,8 +171,7 @@ class ConfigMaker {
       const auto hides_it = [&](const std::string& other) {
         return other.size() > folder.size() && catalogue::lies_under(target, other);
       };
-      if (std::ranges::any_of(targets, hides_it) || target.ends_with("/.gitkeep") || target.ends_with("/.gitignore"))
-        continue;
+      if (std::ranges::any_of(targets, hides_it)) continue;
       if (file.is_empty)
         add_to_list(service.value, "volumes", empty_file_at(target, mount));
       else

@@ -384,7 +384,8 @@ Markdown mesh_section(const rules::Facts& facts) {
 /// The owner of stack files, or of a Swarm with an ID, most likely has one that runs.
 bool seems_to_run(const report::Report& report) {
   const model::Cluster& cluster = report.facts.cluster;
-  const bool has_own_files = !cluster.stacks.empty() && std::ranges::all_of(cluster.stacks, &model::StackSource::as_written);
+  const bool has_own_files =
+      !cluster.stacks.empty() && std::ranges::all_of(cluster.stacks, &model::StackSource::as_written);
   return (has_own_files || !cluster.swarm_id.empty()) && std::ranges::count(report.left_out, "deploy.sh") == 0;
 }
 
@@ -399,13 +400,15 @@ Markdown steps_for_running_swarm(const rules::Facts& facts) {
          Markdown("{}. Deploy, and wait until every service runs:\n\n{}\n"
                   "{}. In the folder of the spec, {} lists what still differs from the plan.\n\n"
                   "## If the Swarm does not exist yet\n\n",
-                  number, markdown_commands("./deploy.sh\n", 1), number + 1, command_on_spec(facts, "drift", " --live"));
+                  number, markdown_commands("./deploy.sh\n", 1), number + 1,
+                  command_on_spec(facts, "drift", " --live"));
 }
 
 Markdown centralized(const report::Report& report) {
   const rules::Facts& facts = report.facts;
   const bool runs = seems_to_run(report);
-  Markdown text = (runs ? steps_for_running_swarm(facts) : review_words()) + machines_step(report) + bootstrap_step(facts.cluster) + labels_step();
+  Markdown text = runs ? steps_for_running_swarm(facts) : review_words();
+  text += machines_step(report) + bootstrap_step(facts.cluster) + labels_step();
   const Markdown grants = grants_step(facts.stack);
   text += grants;
   int number = grants.empty() ? 4 : 5;

@@ -56,6 +56,7 @@ class PinFinder {
     if (nodes.empty()) return;
     advice::NodeLabel label = advised_label(owners);
     if (label.key.empty()) label.key = advice::label_for_data(input_.cluster, input_.index, services_[*owners.begin()]);
+    while (!keys_.insert(label.key).second) label.key.insert(label.key.find('.'), "-2");
     // Compose has all data on one machine, but the members of a cluster belong on different ones.
     if (label.nodes.empty() || std::ranges::count(nodes, label.nodes.front()) == 0)
       label.nodes = {nodes[is_member(*owners.begin()) ? members_++ % nodes.size() : 0]};
@@ -117,6 +118,7 @@ class PinFinder {
   const WrittenInput& input_;
   const std::vector<model::Service>& services_;
   stackfile::SwarmNodes nodes_;
+  std::set<std::string> keys_;
   std::size_t members_ = 0;
 };
 

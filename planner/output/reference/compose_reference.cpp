@@ -28,6 +28,7 @@ worked example.
   service with `profiles` runs only if the spec names it; rule `service-left-out` reports addresses that still name it. A service
   that only the spec names needs an `image` in the spec.
 - `[services.NAME]` takes precedence over the file. `env` and `labels` are merged by name; other lists are appended.
+  A `healthcheck` replaces that of the file, unless it has only `start_period`.
 - `env_file` in the spec gives values to `${NAME}`. With `variables = "deploy"`, deploy.sh fills them in, and otherwise the plan does.
   Both read every form that Compose reads, also `${NAME:+word}` and variables inside a default, which deploy cannot read.
 - If a number that the plan depends on (replicas, reservations, `max_replicas_per_node`) is a variable, its default is judged;
@@ -41,7 +42,10 @@ worked example.
   escapes; a quoted value may span lines; `NAME: value` is accepted. `$NAME` outside single quotes is a variable. Its value is one
   given now, one of the service's own `environment`, or one from an earlier line; otherwise it stays until deploy time. (Compose
   looks in the caller's environment first; with `--interpolate` swarmplan does too.) `format: raw` takes lines literally.
-- The name of a secret or config with a `file` depends on the content of the file.
+- The name of a secret or config with a `file` depends on the content of the file. A secret with `environment` becomes external.
+- `as_configs = ["./nginx.conf", "./initdb"]` beside `compose` turns the bind mounts of these paths into configs, so no node needs the
+  files. They are read-only, belong to root, and keep their executable bit. A folder becomes a read-only tmpfs with one config for each file, up
+  to 200, so it still hides the files of the image. An empty file becomes a mount of `/dev/null`, because a config cannot be empty.
 - Several files: mappings are merged, lists are appended; for scalars, `command`, `entrypoint` and the `test` of a healthcheck the
   later file wins. `KEY: !reset null` removes the value from earlier files, `KEY: !override VALUE` replaces it. A second YAML
   document in a file is an error: Compose merges it, deploy reads only the first.
@@ -74,6 +78,8 @@ spec replaces the default of a variable, such as `${_APP_DB_HOST:-mariadb}`. A f
 - Keys and passwords are required at deploy time, as is a host or user that neither the spec nor a usable default gives.
 - The executor gets the bucket as `OPR_EXECUTOR_CONNECTION_STORAGE`, or as `OPR_EXECUTOR_STORAGE_…` if its tag is older than 0.13.
   The first is a URL, so except with R2 you give the secret a second time, as `…_SECRET_IN_URL`, with `%2F` for / and `%2B` for +.
+- The orchestrator of Appwrite 2 gets the endpoint, region and keys as `S3_…`, and the network of its builds becomes attachable.
+- With a managed `[database]`, the report advises removing the databases of Appwrite's own Compose file.
 - With a bucket, the volumes for uploads, imports, functions, sites and builds hold nothing, and no rule counts them as data.
 - Appwrite 1.9.6 is tested with MariaDB, MongoDB and PostgreSQL, and before 1.9.0 it has only the adapter for MariaDB. `lint` and the
   report warn of any other `engine` ([`appwrite-database-unsupported`](rules.md#appwrite-database-unsupported)).

@@ -127,7 +127,8 @@ fixed_source() {
 fixed_content() {
   absolute "$spec_folder" "$2"
   if [[ $has_spec_folder && -d $path ]]; then
-    (cd "$path" && find -L . -type f | sort) | has_hash "$1" || stale "the folder $path has other files than in the plan"
+    (cd "$path" && find -L . -type f ! -name .gitkeep ! -name .gitignore | sort) | has_hash "$1" ||
+      stale "the folder $path has other files than in the plan"
     return 0
   fi
   find_source "$2" || return 0

@@ -53,7 +53,9 @@ class User:
         # There is no spec yet, so lint reports what `docker stack deploy` rejects in the compose file.
         self.run("lint", code=1)
         self.ask = shlex.split(re.search(r"then: swarmplan (.*)", self.run("init").stderr).group(1))
-        self.seen.append((folder / "cluster.toml").read_text(encoding="utf-8"))
+        spec = folder / "cluster.toml"
+        self.seen.append(spec.read_text(encoding="utf-8"))
+        spec.write_text(self.seen[-1].replace("# application =", "application ="), encoding="utf-8")
 
     def run(self, *words, code=0):
         done = subprocess.run([SWARMPLAN, *words], cwd=self.folder, capture_output=True, text=True, check=False)
@@ -69,8 +71,13 @@ class User:
         path.write_text((toml_of if is_spec else yaml.safe_dump)(content), encoding="utf-8")
 
     def follow_paragraph(self, words, listing):
-        if found := re.search(r"take the service (\S+) out of ([^\s,]+)", words):
-            self.edit(found[2], lambda stack: stack["services"].pop(found[1]))
+        for service, files in re.findall(r"take the service (\S+) out of ([^\s,]+(?: and \S+\.toml)?)", words):
+            for name in files.split(" and "):
+                self.edit(name.rstrip("."), lambda content, key=service: content["services"].pop(key))
+        for label in re.findall(r"take the label (\S+) out of", words):
+            self.edit("cluster.toml", lambda spec, key=label: spec["cluster"]["labels"].pop(key))
+        for service in re.findall(r"take the key where of (\S+) out of", words):
+            self.edit("cluster.toml", lambda spec, key=service: spec["services"][key].pop("where"))
         if found := re.search(r'add "(.+)" to the list (\w+) in \[stack\] of (\S+)\.$', words):
             self.edit(found[3], lambda spec: spec["stack"].setdefault(found[2], []).append(found[1]))
         if not listing or "copy their data" in words:

@@ -72,11 +72,13 @@ class Choices(InOwnFolder):
         self.assertNotIn("update-restarts-all-replicas", rules())
 
     def test_only_files_that_are_read_become_configs(self):
-        for name in ("site.conf", "initdb/1.sql", "uploads/a.txt", "acme.json", "tls/cert.pem"):
+        for name in ("site.conf", "initdb/1.sql", "uploads/a.txt", "acme.json", "tls/cert.pem", "own.yml", "key.txt",
+                     "later/.gitkeep"):
             write(name, "text")
         write("tls/key.pem", "-----BEGIN PRIVATE KEY-----")
         mounts = ["./site.conf:/etc/nginx/site.conf", "./initdb:/docker-entrypoint-initdb.d", "./uploads:/uploads",
-                  "./acme.json:/acme.json", "./tls:/tls:ro", "./absent.conf:/absent.conf:ro"]
+                  "./acme.json:/acme.json", "./tls:/tls:ro", "./absent.conf:/absent.conf:ro",
+                  "./own.yml:/own.yml:rw", "./key.txt:/run/secrets/key:ro", "./later:/later:ro"]
         compose(web={"image": "web", "volumes": mounts}, reader={"image": "r", "volumes": ["./uploads:/u:ro"]})
         self.assertEqual(init()["stack"]["as_configs"], ["./initdb", "./site.conf"])
 
@@ -92,6 +94,18 @@ class Choices(InOwnFolder):
             write("cluster.toml", read("cluster.toml").replace("healthcheck =", "# "))
             self.assertIn("health-check-kills-recovery", rules())
             os.remove("cluster.toml")
+
+    def test_a_broker_keeps_its_name_and_a_built_image_stays_a_condition(self):
+        compose(["mq", "files"], mq={"image": "rabbitmq:4.2", "volumes": ["mq:/var/lib/rabbitmq"]},
+                web={"image": "web-local", "build": ".", "volumes": ["files:/files"], "command": "echo $(date) $$ $1"})
+        init()
+        self.assertNotIn("rabbitmq-name-changes", rules())
+        self.assertIn("build or load the image web-local", read("plan/NEXT.md"))
+        self.assertIn("echo $$(date) $$ $$1", read("plan/stack.yml"))
+
+    def test_it_says_that_an_error_kept_it_from_choosing(self):
+        compose(web={"build": "."})
+        self.assertIn(b"run swarmplan init again", swarmplan("init").stderr)
 
     def test_an_override_is_taken_only_if_the_stack_needs_it(self):
         compose(path="compose.override.yml", web={"ports": ["8000:80"]})

@@ -52,7 +52,35 @@ class DeployLines(InOwnFolder):
 
     def test_a_comment_or_a_file_that_is_absent_decides_nothing(self):
         write("up.sh", "# docker stack deploy -c ops/base.yml a\ndocker stack deploy -c ops/base.yml -c made.yml b\n")
+        self.assertIn(b"up.sh:2 deploys files that its text does not show", init()[2].stderr)
         self.assertEqual(init()[0], {})
+
+    def test_text_that_is_not_a_command_decides_nothing(self):
+        for script, before in [("up.sh", "echo usage: "), ("up.sh", "true # "), ("README.md", "Use "),
+                               ("test/e2e.sh", "")]:
+            write(script, before + "docker stack deploy -c ops/base.yml wrong\n")
+            self.assertEqual(init()[0], {}, script)
+            os.remove(script)
+
+    def test_a_change_of_folder_lasts_as_long_as_it_does(self):
+        stack_file("base.yml", top={"image": "acme/top:1"})
+        for script, before, file in [("Makefile", "a:\n\tcd ops && make\nb:\n\t", "base.yml"),
+                                     ("up.sh", "(cd ops && make)\n", "base.yml"), ("up.sh", "pushd ops\n", BOTH[0]),
+                                     (".drone.yml", "- name: a\n  working-directory: ops\n  run: ", BOTH[0])]:
+            write(script, before + "docker stack deploy -c base.yml shop\n")
+            self.assertEqual(init()[0], {"shop": file}, before)
+            os.remove(script)
+
+    def test_the_env_file_is_taken_only_if_the_script_reads_it(self):
+        write("ops/.env", "TAG=dev\n")
+        for before, env_file in [("", None), (". ops/.env\n", "ops/.env")]:
+            write("up.sh", before + "docker stack deploy -c ops/base.yml shop\n")
+            self.assertEqual(init()[1]["stacks"]["shop"].get("env_file"), env_file)
+
+    def test_another_file_for_the_same_name_is_not_a_second_stack(self):
+        stack_file("tls.yml", web=WEB)
+        write("up.sh", "docker stack deploy -c ops/base.yml shop\ndocker stack deploy -c tls.yml shop\n")
+        self.assertEqual(init()[0], {"shop": BOTH[0]})
 
     def test_lines_that_disagree_are_named(self):
         write("deploy-staging.sh", "docker stack deploy -c ops/base.yml trial\n")
@@ -74,6 +102,14 @@ class OneInit(InOwnFolder):
     def test_a_file_that_only_compose_accepts_is_converted(self):
         stack_file("docker-compose.yml", web={**WEB, "mem_limit": "1g"})
         self.assertEqual(init()[1]["stack"]["compose"], ["docker-compose.yml"])
+        write("README.md", "    docker stack deploy -c docker-compose.yml shop\n")
+        self.assertEqual(init()[1]["cluster"]["name"], "shop")
+
+    def test_a_side_stack_does_not_displace_the_compose_file(self):
+        stack_file("compose.yml", app={"image": "acme/app:1"})
+        stack_file("contrib/monitoring/stack.yml", web=WEB)
+        stacks, spec, _ = init()
+        self.assertEqual((list(stacks), spec["stack"]["compose"]), (["monitoring"], ["compose.yml"]))
 
     def test_the_steps_begin_with_the_check(self):
         stack_file("stack.yml", web=WEB)
@@ -89,6 +125,17 @@ class OneInit(InOwnFolder):
         self.assertEqual(findings("."), [("shop.yml", "stack-file-incomplete", "info")])
         stacks, spec, done = init()
         self.assertEqual((stacks, spec.get("services"), done.stderr.count(b"parts of one stack")), ({}, None, 1))
+        write("up.sh", "docker stack deploy -c shop.yml shop\n")
+        self.assertIn(("shop.yml", "object-undefined", "error"), findings(".", code=1))
+        os.remove("up.sh")
+        write("shop.yml", read("shop.yml").replace("image: a", "image: a, mem_limit: 1g"))
+        findings(".", code=1)
+
+    def test_stacks_that_forget_the_network_of_their_proxy_are_not_parts(self):
+        write("proxy/stack.yml", "services: {proxy: {image: p, networks: [edge]}}\nnetworks: {edge: {}}\n")
+        for name in "abc":
+            write(f"{name}/stack.yml", "services: {web: {image: a, networks: [edge]}}\n")
+        self.assertIn(("c/stack.yml", "object-undefined", "error"), findings(".", code=1))
 
     def test_a_stack_in_another_folder_excuses_nothing(self):
         write("a/stack.yml", "services: {web: {image: a, volumes: ['data:/data']}}\n")

@@ -61,6 +61,7 @@ class FirstDeploy(unittest.TestCase):
         before = self.deploy()
         self.assertEqual(lab.inside(before["shop_app"], "echo kept >/media/file && /start.sh"), "ran")
         self.assertEqual(lab.inside(before["shop_web"], "cat /etc/site/empty.conf /etc/site/site.conf"), "first")
+        self.assertEqual(lab.inside(before["shop_web"], "(echo >/etc/site/new) || echo refused"), "refused")
 
         write("conf/site.conf", "second")
         REGISTRY.push("web:1")

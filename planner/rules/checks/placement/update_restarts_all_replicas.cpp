@@ -30,10 +30,6 @@ bool gets_order_from_plan(const model::Service& service) {
          std::ranges::none_of(service.volumes, may_write);
 }
 
-bool needs_order_in_plan(const model::Service& service) {
-  return is_single_without_order(service) || gets_order_from_plan(service);
-}
-
 /// Most stacks have no such service, and their quorums and roles take long to find.
 bool may_stop_all(const model::Service& service) {
   return updates_several_at_once(service) || is_single_without_order(service);
@@ -65,26 +61,32 @@ std::vector<text::Finding> hints_on_parallelism(const UpdatedStack& stack) {
   return findings;
 }
 
-std::vector<text::Finding> all_hints(const UpdatedStack& stack, const FileAndLayout& in,
-                                     bool (*wanted)(const model::Service&)) {
+std::vector<text::Finding> all_hints(const UpdatedStack& stack, const FileAndLayout& in) {
   std::vector<text::Finding> findings = hints_on_parallelism(stack);
-  std::ranges::move(hints_on_only_replicas(stack, in, wanted), std::back_inserter(findings));
+  std::ranges::move(hints_on_only_replicas(stack, in, leaves_update_order_open), std::back_inserter(findings));
   return findings;
 }
 
 std::vector<text::Finding> check_file(const FileAndLayout& in) {
   if (std::ranges::none_of(in.stack.services, may_stop_all)) return {};
-  return all_hints(updated_stack(in, quorums_of(in.stack, in.layout.quorums)), in, leaves_update_order_open);
+  return all_hints(updated_stack(in, quorums_of(in.stack, in.layout.quorums)), in);
 }
 
 std::vector<text::Finding> check_layout(const Facts& facts) {
   // Docker fills in the defaults, so a running Swarm does not show whether the user has set up updates.
-  const bool has_single = !facts.cluster.live && std::ranges::any_of(facts.stack.services, needs_order_in_plan);
+  const auto is_single = [](const auto& each) { return is_single_without_order(each) || gets_order_from_plan(each); };
+  const bool has_single = !facts.cluster.live && std::ranges::any_of(facts.stack.services, is_single);
   if (!has_single && std::ranges::none_of(facts.stack.services, updates_several_at_once)) return {};
   const UpdatedStack stack = updated_stack(facts);
   if (!has_single || stack.services.empty()) return hints_on_parallelism(stack);
   const stackfile::StackFile file = stackfile::read_stack(facts.stack.tree, facts.file);
-  return all_hints(stack, {file, nullptr, facts.cluster, {&file, 1}}, needs_order_in_plan);
+  const FileAndLayout in{file, nullptr, facts.cluster, {&file, 1}};
+  std::vector<text::Finding> findings = all_hints(stack, in);
+  for (text::Finding& hint : hints_on_only_replicas(stack, in, gets_order_from_plan)) {
+    hint.guessed = true;  // The owner may accept the gap, so it never decides the exit code.
+    findings.push_back(std::move(hint));
+  }
+  return findings;
 }
 
 }  // namespace

@@ -86,10 +86,17 @@ std::string cure_of(std::string_view need) {
 void add_built_image(const model::Cluster& cluster, const model::ComposeChange& change,
                      std::vector<text::Finding>& findings) {
   for (const model::Service& service : cluster.services) {
-    if (change.path != "services." + service.name + ".build" || std::ranges::any_of(service.constraints, is_pin))
-      continue;
+    if (change.path != "services." + service.name + ".build") continue;
+    // Whoever writes a pin into a Compose file builds on that node, but a pin in the spec may be a guess.
+    const auto pin = std::ranges::find_if(service.constraints, is_pin);
+    if (pin != service.constraints.end() && pin->where.file > 0) continue;
     std::optional<text::Finding> finding = built_without_registry(change.path, service.image);
     if (!finding) continue;
+    if (pin != service.constraints.end()) {
+      finding->severity = text::Severity::info;
+      finding->guessed = true;
+      finding->bearing.clause = "you build or load the image {} on the node of its service";
+    }
     finding->file = change.file;
     finding->where = change.where;
     finding->place = service.name;
