@@ -57,13 +57,6 @@ bool is_error(const text::Finding& each) { return each.severity == text::Severit
 
 bool lacks_base(const text::Finding& each) { return each.rule == "image-missing" || each.rule == "object-undefined"; }
 
-/// Keeps only what Docker refuses with any other files.
-void keep_refusals_of_part(std::vector<text::Finding>& findings) {
-  std::erase_if(findings, [](const text::Finding& each) {
-    return !is_error(each) || lacks_base(each) || !rules::find_rule(each.rule)->refused;
-  });
-}
-
 /// Replaces the findings of a template with errors by one hint. So it does for an override that lacks its base, apart
 /// from what Docker refuses with any base. Returns whether it did.
 bool excuse_incomplete(const IncompleteFiles& incomplete, const Found& one, std::vector<text::Finding>& findings) {
@@ -74,8 +67,9 @@ bool excuse_incomplete(const IncompleteFiles& incomplete, const Found& one, std:
   if (!is_template && one.names.size() == 1 && std::ranges::any_of(findings, lacks_base))
     why = incomplete.why_override(name, one.stack);
   if (why.empty()) return false;
-  if (is_template) findings.clear();
-  keep_refusals_of_part(findings);
+  std::erase_if(findings, [&](const text::Finding& each) {
+    return is_template || !is_error(each) || lacks_base(each) || !rules::find_rule(each.rule)->refused;
+  });
   add_to(findings, hint_on_incomplete(name, std::move(why)));
   return true;
 }
@@ -331,7 +325,7 @@ void judge_folders(FolderReader& reader, const StackJudge& judge, std::vector<Fo
       if (one.of_spec) continue;
       std::vector<text::Finding> findings = own_findings(one, counted(std::move(own), reader.linted));
       const bool is_part = parts.contains(one.names.front());
-      if (is_part) keep_refusals_of_part(findings);
+      if (is_part) std::erase_if(findings, [](const auto& each) { return !is_error(each) || lacks_base(each); });
       const bool is_incomplete = is_part || excuse_incomplete(reader.incomplete, one, findings);
       add_to(reader.linted.findings, std::move(findings));
       one.stack.file = one.names.front();

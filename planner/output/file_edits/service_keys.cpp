@@ -8,6 +8,7 @@
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/toml_text/print_toml.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/input/stackfile/mere_pin.hpp"
 #include "planner/output/file_edits/draft_steps.hpp"
 
 namespace planner::file_edits {
@@ -117,8 +118,11 @@ class ServiceKeys {
       if (each.where.file <= 0 && std::ranges::count(dropped, each.where, &model::Text::where) == 0)
         list.push_back(*each);
     list.insert(list.end(), added.begin(), added.end());
-    // An empty list must stay if it replaces that of a base.
-    const bool is_needed = !list.empty() || !input_.cluster.bases.empty();
+    // A pin of swarmplan leaves no trace, unless the list must replace that of a base.
+    const auto is_own_pin = [](const model::Text& each) {
+      return stackfile::is_pin_label(each->substr(0, each->find(' ')));
+    };
+    const bool is_needed = !list.empty() || !input_.cluster.bases.empty() || !std::ranges::all_of(dropped, is_own_pin);
     using Kind = toml_text::KeyChange::Kind;
     draft_.spec.push_back(
         {{is_needed ? Kind::set_list : Kind::remove, input_.keys_in_spec(service_, {"where"}), toml_texts(list)}});

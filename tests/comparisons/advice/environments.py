@@ -19,7 +19,7 @@ class Environments(InOwnFolder):
         write("flat/prod.toml", NODES[:-2] + "5\n" + web.format(2, 81, 'A = "1", B = "2"'))
         for command in ("stack", "labels", "bootstrap"):
             self.assertEqual(swarmplan(command, "prod.toml").stdout, swarmplan(command, "prod.toml", cwd="flat").stdout)
-        self.assertEqual(findings("."), [])
+        self.assertEqual(findings("."), [("common/root.toml", "update-restarts-all-replicas", "info")])
 
     def test_a_path_begins_at_its_file_and_a_finding_stands_there(self):
         stack_file("shop/stack.yml", web=routed("shop"))

@@ -47,7 +47,7 @@ class Fixes(InOwnFolder):
     def test_a_plan_that_keeps_a_socket_on_workers_does_not_rely_on_a_manager(self):
         write("stack.yml", "services:\n  ui: {image: 'ui:1', volumes: ['/var/run/docker.sock:/var/run/docker.sock']}\n")
         self.assertIn("Swarm runs ui on a manager", str(application_of("stack.yml")["only_if"]))
-        swarmplan("init")
+        write("cluster.toml", SPEC)
         conditions = str(application_of("cluster.toml")["only_if"])
         self.assertIn("you can run ui on a worker", conditions)
         self.assertNotIn("on a manager", conditions)

@@ -67,14 +67,14 @@ class RecipeFiles(InOwnFolder):
         fix("cluster.toml")
         self.assertTrue(is_green(application_of("cluster.toml")))
         swarmplan("plan")
-        self.assertIn("db-member1", yaml.safe_load(read("plan/stack.yml"))["services"])
+        self.assertIn("has_service db-member1", read("plan/deploy.sh"))
 
     def test_a_spec_that_lacks_the_recipe_gets_no_plan(self):
         write("stack.yml", WITH_DATABASE.replace(", swarmplan.uses=db", ""))
         swarmplan("init")
         fix("stack.yml")
         self.assertIn(f"it is now in {RECIPE}", one_line(swarmplan("plan", codes=(2,)).stderr))
-        self.assertIn("add that file to compose", one_line(swarmplan("lint", codes=(1,)).stdout))
+        self.assertIn("add that file to files", one_line(swarmplan("lint", codes=(1,)).stdout))
         self.assertIn("could not be read", one_line(swarmplan("report", "--quiet").stdout))
 
     def test_the_recipe_does_not_replace_a_service_of_the_named_files(self):
@@ -113,7 +113,7 @@ class RecipeFiles(InOwnFolder):
         self.assertIn("db, which these files name and do not define", one_line(swarmplan("report").stdout))
 
     def test_the_database_of_a_spec_stands_for_one_host(self):
-        write("stack.yml", "services:\n  web: {image: 'shop:1'}\n")
+        write("compose.yml", "services:\n  web: {image: 'shop:1'}\n")
         swarmplan("init")
         database = 'engine = "postgresql"\nhosting = "managed"\nfailover = "automatic"\nregions = ["fra.a", "fra.b"]\n'
         write("cluster.toml", read("cluster.toml") + "[database]\n" + database)
@@ -123,7 +123,7 @@ class RecipeFiles(InOwnFolder):
                                  ("DB_HOST=db, 'DATABASE_URL=mysql://db/shop'", ["db"]),
                                  ("DB_HOST=10.0.0.9, REDIS_HOST=10.0.0.9, AUDIT_DB_HOST=audit", ["audit"]),
                                  ("DB_HOST=db, AUDIT_DB_HOST=audit", ["audit and db"])):
-            write("stack.yml", f"services:\n  web: {{image: 'shop:1', environment: [{variables}]}}\n")
+            write("compose.yml", f"services:\n  web: {{image: 'shop:1', environment: [{variables}]}}\n")
             report = one_line(swarmplan("report").stdout)
             self.assertEqual(re.findall(r"((?:\w+ and )?\w+), which these files name", report), hosts)
 

@@ -21,10 +21,11 @@ def stacks_of_init():
 
 
 class Init(InOwnFolder):
-    def test_it_names_the_file_for_swarm_beside_the_one_for_compose(self):
+    def test_it_takes_the_file_for_swarm_beside_the_one_for_compose(self):
         stack_file("docker-compose.yaml", web={"image": "acme/web:1"})
         stack_file("docker-compose.swarm.yaml", web=WEB)
-        self.assertIn(b"docker-compose.swarm.yaml was left out", swarmplan("init").stderr)
+        self.assertEqual(list(stacks_of_init().values()), ["docker-compose.swarm.yaml"])
+        self.assertIn(b"skipped docker-compose.yaml", swarmplan("init").stderr)
 
     def test_it_says_how_to_use_a_skipped_file(self):
         stack_file("example/wiki/stack.yml", web=WEB)
@@ -61,7 +62,7 @@ class Init(InOwnFolder):
         swarmplan("fmt", "--check")
         swarmplan("lint", ".")
         swarmplan("plan")
-        self.assertEqual(set(rows()), {"a", "b"})
+        self.assertEqual(set(rows(level="node")), {"a", "b"})
 
     def test_a_broken_stack_is_listed(self):
         stack_file("a/stack.yml", web=WEB)

@@ -47,7 +47,7 @@ TEST_CASE("without a standard name, the only compose or stack file with services
     folder.write(name, kShop);
     for (const char* command : {"report", "lint"}) CHECK(run({command}).out == run({command, name}).out);
     CHECK_FALSE(has(run({"init"}).err, "sample"));
-    CHECK(has(read_file("cluster.toml"), "\ncompose = [\"" + name + "\"]"));
+    CHECK(has(read_file("cluster.toml"), "\nfiles = \"" + name + "\""));
   }
 }
 

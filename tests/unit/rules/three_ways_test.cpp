@@ -34,7 +34,8 @@ bool is_among(const rules::Rule& rule, std::initializer_list<std::string_view> n
 /// not reach the Swarm.
 bool is_corrected(const rules::Rule& rule) {
   return is_among(rule,
-                  {"env-file-literal", "env-file-refused", "external-name-deprecated", "mount-option-ignored",
+                  {"dollar-unescaped",
+                   "env-file-literal", "env-file-refused", "external-name-deprecated", "mount-option-ignored",
                    "network-refused", "port-misread", "proxy-labels-unread", "restart-not-obeyed", "secret-name-fixed",
                    "spread-ignored", "stack-key-ignored", "stack-key-too-new", "word-read-two-ways"});
 }

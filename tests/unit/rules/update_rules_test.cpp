@@ -128,7 +128,8 @@ TEST_CASE("the advice of start-first includes what Traefik needs for it") {
 TEST_CASE("the services of a spec are evaluated with the update settings of its stack") {
   const std::string web =
       kLayout + "[services.app]\nimage = 'example/web:7'\nports = [{ target = 80, published = 80 }]\n";
-  CHECK(only(judge_spec(web + "replicas = 1\n"), kReplicas).empty());
+  CHECK(says(only(judge_spec(web + "replicas = 1\n"), kReplicas), "update.order to start-first"));
+  CHECK(only(judge_spec(web + "replicas = 1\nupdate = { order = 'stop-first' }\n"), kReplicas).empty());
   CHECK(says(only(judge_spec(web + "replicas = 1\nupdate = { delay = '5s' }\n"), kReplicas),
              "update.order to start-first"));
   const std::string quorum = "[quorums.search]\nservices = ['app']\n";

@@ -188,6 +188,7 @@ std::vector<std::string> clauses_of(const file_edits::WrittenInput& input, const
   clauses.reserve(removed.size() + additions.size());
   for (const auto& [what, files] : removed)
     clauses.push_back(fmt::format("take {} out of {}", what, text::enumerate(files)));
+  std::ranges::reverse(clauses);  // The services come before their labels and keys.
   clauses.insert(clauses.end(), additions.begin(), additions.end());
   return clauses;
 }

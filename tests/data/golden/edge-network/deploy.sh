@@ -333,10 +333,14 @@ has_mount() {
   elif [[ $source ]]; then
     source=${volume_named[$source]-$source}
   fi
+  mounted_source=$source
   mount=${target%/}$gap${source%/}${subpath:+/${subpath%/}}
   new_mounts[$service]+=${1%-by-driver}$gap$mount$'\n'
   [[ $1 == *-by-driver ]] || planned_reach[$service$gap$mount]=$1
 }
+
+# The source of the last mount must exist on the nodes of the service.
+needs_its_path() { [[ $mounted_source != /* ]] || needed_paths+=("$service$gap$mounted_source"); }
 
 # needs_files reads|writes VOLUME SUPPLIER...: these services of the stack write its files to a local volume.
 needs_files() { passed_files+=("$service $*"); }
@@ -346,6 +350,7 @@ has_short_mount() {
   local source target written_mount=$2
   expand "$2" || true
   IFS=: read -r source target _ <<<"${text//'$'/'$$'}"
+  mounted_source=''
   [[ -z $target ]] || has_mount "$1" "$target" "$source"
 }
 
@@ -356,6 +361,7 @@ declare -A planned_stack_of=() planned_image=() planned_ports=() checked_image=(
 open_stack() {
   local service
   stack=$1 is_planned='' compose_folder='' files=() services=() needed=() created=() own_networks=() passed_files=()
+  needed_paths=()
   forget_variables
   declare -gA volume_named=() written_image=() new_image=() traits=() new_constraints=() new_mounts=()
   declare -gA new_mode=() new_replicas=() new_limit=() written_pgdata=() planned_settings=()
@@ -875,8 +881,15 @@ fixed_source() {
   [[ $(checksum_of "$path") == "$1" ]] || stale "the file $path has changed since the plan"
 }
 
-# fixed_content DIGEST PATH: the name of a config or secret follows the content of this file.
+# fixed_content DIGEST PATH: the name of a config or secret follows the content of this file. For a folder of
+# as_configs, the digest is that of the names of its files.
 fixed_content() {
+  absolute "$spec_folder" "$2"
+  if [[ $has_spec_folder && -d $path ]]; then
+    (cd "$path" && find -L . -type f ! -name .gitkeep ! -name .gitignore | sort) | has_hash "$1" ||
+      stale "the folder $path has other files than in the plan"
+    return 0
+  fi
   find_source "$2" || return 0
   has_hash "$1" <"$path" && return
   tr -d '\r' <"$path" | has_hash "$1" && return
@@ -1175,7 +1188,7 @@ zone_driver='(^|[^a-z])(ebs|gce|gcepd|cinder|dobs|azureud|azuredisk|hetzner|hclo
 shared_type='(^|[^a-z])(nfs|cifs|smb|smbfs|ceph|cephfs|gluster|glusterfs|efs|juicefs|seaweedfs|moosefs|lizardfs|lustre|beegfs)($|[^a-z])'
 system_path='^(/proc|/sys|/boot|/lib/modules|/usr/share/zoneinfo|/usr/bin|/usr/local/bin|/usr/lib/modules|/etc/ssl/certs|/var/lib/docker/containers|/var/lib/containerd)(/|$)|^(/|/etc|/usr|/tmp|/var/tmp|/var/lib/docker|/var/lib/docker/volumes|/etc/localtime|/etc/timezone|/etc/hostname|/etc/hosts|/etc/machine-id|/etc/os-release|/etc/passwd|/etc/group)/?$|^(/dev|/run|/var/run|/var/log)(/|$)|[.]sock$'
 disk_path='^/dev/(.*[^a-z])?(sd|vd|xvd|nvme|disk|mapper|md|loop)|^(/var)?/run/(.*[^a-z])?(media|mnt|mount)'
-settings_file='[^/][.](conf|cnf|cfg|config|ini|toml|yml|yaml|xml|properties|env|hcl|template|tmpl|sh|py|js|lua|php|html|sql|vcl|rules|pem|crt|cer|key|pub|sock|socket|log)$'
+settings_file='[^/][.](conf|cnf|cfg|config|ini|toml|yml|yaml|xml|properties|env|hcl|template|tmpl|sh|py|js|lua|php|html|sql|vcl|rules|hjson|pem|crt|cer|key|pub|sock|socket|log)$'
 no_data_target='^/var/log(/|$)'
 
 # ---- Local data. The reach of a mount says which nodes have its data: local, zone, region, shared or no-data.
@@ -1466,6 +1479,23 @@ check_constraints() {
   done
 }
 
+# Swarm creates no source of a bind mount, and the API of a manager does not show the files of a node.
+name_needed_paths() {
+  local entry service source id
+  local -A nodes_for=()
+  for entry in "${needed_paths[@]}"; do
+    IFS=$gap read -r service source <<<"$entry"
+    if has_trait "$service" off; then continue; fi
+    find_nodes "${new_constraints[$service]}"
+    for id in ${usable:-$fitting}; do nodes_for[$source]+=${host_name[$id]}$'\n'; done
+  done
+  ((${#nodes_for[@]})) || return 0
+  say "These paths of $stack must exist on the nodes, or Swarm rejects the tasks. This script cannot check that:"
+  for source in "${!nodes_for[@]}"; do
+    printf '  %s on %s\n' "$source" "$(printf %s "${nodes_for[$source]}" | sort -u | paste -s -d ' ' -)"
+  done | sort
+}
+
 # If it gets the same update again, Swarm takes the failing task for the right one.
 check_paused_updates() {
   local service
@@ -1584,6 +1614,7 @@ check_all() {
     ((${#problems[@]} > known)) || check_changes
     check_needs
     check_constraints
+    [[ $only != --check ]] || name_needed_paths
   done
   ((${#problems[@]})) || return 0
   complain 'nothing was changed. Fix this first:'

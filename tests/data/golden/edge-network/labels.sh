@@ -338,7 +338,7 @@ zone_driver='(^|[^a-z])(ebs|gce|gcepd|cinder|dobs|azureud|azuredisk|hetzner|hclo
 shared_type='(^|[^a-z])(nfs|cifs|smb|smbfs|ceph|cephfs|gluster|glusterfs|efs|juicefs|seaweedfs|moosefs|lizardfs|lustre|beegfs)($|[^a-z])'
 system_path='^(/proc|/sys|/boot|/lib/modules|/usr/share/zoneinfo|/usr/bin|/usr/local/bin|/usr/lib/modules|/etc/ssl/certs|/var/lib/docker/containers|/var/lib/containerd)(/|$)|^(/|/etc|/usr|/tmp|/var/tmp|/var/lib/docker|/var/lib/docker/volumes|/etc/localtime|/etc/timezone|/etc/hostname|/etc/hosts|/etc/machine-id|/etc/os-release|/etc/passwd|/etc/group)/?$|^(/dev|/run|/var/run|/var/log)(/|$)|[.]sock$'
 disk_path='^/dev/(.*[^a-z])?(sd|vd|xvd|nvme|disk|mapper|md|loop)|^(/var)?/run/(.*[^a-z])?(media|mnt|mount)'
-settings_file='[^/][.](conf|cnf|cfg|config|ini|toml|yml|yaml|xml|properties|env|hcl|template|tmpl|sh|py|js|lua|php|html|sql|vcl|rules|pem|crt|cer|key|pub|sock|socket|log)$'
+settings_file='[^/][.](conf|cnf|cfg|config|ini|toml|yml|yaml|xml|properties|env|hcl|template|tmpl|sh|py|js|lua|php|html|sql|vcl|rules|hjson|pem|crt|cer|key|pub|sock|socket|log)$'
 no_data_target='^/var/log(/|$)'
 
 # ---- Local data. The reach of a mount says which nodes have its data: local, zone, region, shared or no-data.

@@ -114,7 +114,7 @@ TEST_CASE("variables stay until deploy time unless values are given") {
   CHECK(value_at(valued, "services.a.read_only") == "true");
   CHECK(value_at(valued, "services.a.deploy.replicas") == "7");
   CHECK(wrong(run({service("    user: ${U:+x}\n")})).find("cannot read") != std::string::npos);
-  CHECK(wrong(run({service("    user: a$\n")})).find("starts no variable") != std::string::npos);
+  CHECK(wrong(run({service("    user: a${\n")})).find("starts no variable") != std::string::npos);
   CHECK(wrong(run({.compose = service("    user: ${U:?say who}\n"), .variables = model::Variables{}})) ==
         "services.a.user: U must be set: say who");
 }

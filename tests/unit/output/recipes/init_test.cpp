@@ -19,7 +19,7 @@ using written_recipe::has;
 using written_recipe::has_item;
 using written_recipe::read_as_json;
 
-TEST_CASE("init names the compose file of the folder, with a goal for the application and a schema that exists") {
+TEST_CASE("init names the compose file of the folder, with the goals that it meets and a schema that exists") {
   const TemporaryFolder folder;
   std::filesystem::create_directory(folder.path / "My Shop");
   folder.write("My Shop/docker-compose.yml",
@@ -29,27 +29,23 @@ TEST_CASE("init names the compose file of the folder, with a goal for the applic
   const json report = json::parse(run({"report", path, "--format", "json"}).out);
   CHECK(report["cluster"]["name"] == "myshop");
   CHECK(report["application"]["weakest"] == "db");
-  CHECK(has(run({"lint", path}).out, "application-goal-missed"));
+  CHECK_FALSE(has(run({"lint", path}).out, "goal-missed"));
   CHECK(read_file(path).starts_with("#:schema ./cluster.schema.json\n"));
   CHECK(read_file(folder.file("My Shop/cluster.schema.json")) == run({"schema"}).out);
   CHECK(run({"fmt", path}).out.starts_with("#:schema ./cluster.schema.json\n"));
 }
 
-TEST_CASE("init says that its service is a sample, and names the YAML files that it left out") {
+TEST_CASE("init writes a sample only if it has skipped no file with services") {
   const TemporaryFolder folder;
   const WorkingFolder here(folder.path);
-  const Outcome alone = run({"init", "first.toml"});
-  CHECK(has(alone.err, "only a sample, because no compose file was found"));
-  CHECK_FALSE(has(alone.err, "left out"));
+  CHECK(has(run({"init", "first.toml"}).err, "only a sample, because no Compose file or stack file was found"));
   folder.write("shop.yml", "services: {shop: {image: x}}\n");
-  CHECK(has(run({"init", "second.toml"}).err, "shop.yml was left out"));
+  CHECK(has(run({"init", "second.toml"}).err, "skipped shop.yml"));
   for (const char* name : {"compose.a.yml", "compose.b.yml"}) folder.write(name, "services: {shop: {image: x}}\n");
-  for (const char* spec : {"third.toml", "-"}) {
-    const Outcome several = run({"init", spec});
-    CHECK(several.code == 0);
-    CHECK(has(several.err, "only a sample, because its folder has several compose files"));
-    CHECK(has(several.err, "compose.a.yml, compose.b.yml and shop.yml were left out"));
-  }
+  const Outcome several = run({"init", "-"});
+  CHECK(several.code == 0);
+  CHECK_FALSE(has(several.out, "[services."));
+  for (const char* name : {"compose.a.yml", "compose.b.yml", "shop.yml"}) CHECK(has(several.out, name));
 }
 
 TEST_CASE("init keeps the managers active if a service runs only on them") {
@@ -61,7 +57,8 @@ TEST_CASE("init keeps the managers active if a service runs only on them") {
     const TemporaryFolder folder;
     const WorkingFolder here(folder.path);
     folder.write("compose.yaml",
-                 "services: {web: {image: x, deploy: {placement: {constraints: ['" + each.first + "']}}}}\n");
+                 "services: {web: {image: x, mem_limit: 1g, deploy: {placement: {constraints: ['" + each.first +
+                     "']}}}}\n");
     REQUIRE(run({"init"}).code == 0);
     CHECK(has(read_file("cluster.toml"), "availability = \"active\"") == each.second);
     const Outcome linted = run({"lint"});
