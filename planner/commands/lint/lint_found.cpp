@@ -279,7 +279,9 @@ std::set<std::string> excuse_parts(const FolderReader& reader) {
   const std::vector<DeployLine> lines =
       parts.empty() ? std::vector<DeployLine>() : find_deploy_lines(scripts, reader.sources);
   std::erase_if(parts, [&](const auto& part) {
-    return is_deployed_without(files[part.first].path, files[part.second.supplier].path, lines);
+    const std::string &own = files[part.first].path, &other = files[part.second.supplier].path;
+    // The rules accept a definition in the same folder, so only the hint tells of that.
+    return folder_of(own) != folder_of(other) && is_deployed_without(own, other, lines);
   });
   if (parts.empty()) return {};
 

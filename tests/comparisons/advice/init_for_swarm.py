@@ -125,11 +125,16 @@ class OneInit(InOwnFolder):
         self.assertEqual(findings("."), [("shop.yml", "stack-file-incomplete", "info")])
         stacks, spec, done = init()
         self.assertEqual((stacks, spec.get("services"), done.stderr.count(b"parts of one stack")), ({}, None, 1))
-        write("up.sh", "docker stack deploy -c shop.yml shop\n")
-        self.assertIn(("shop.yml", "object-undefined", "error"), findings(".", code=1))
-        os.remove("up.sh")
         write("shop.yml", read("shop.yml").replace("image: a", "image: a, mem_limit: 1g"))
         findings(".", code=1)
+
+    def test_a_file_that_a_script_deploys_alone_is_not_a_part(self):
+        stack_file("base/stack.yml", db={"image": "b", "volumes": ["data:/data"]})
+        for name in "abc":
+            write(f"{name}/stack.yml", f"services: {{{name}: {{image: a, volumes: ['data:/data']}}}}\n")
+        findings(".")
+        write("up.sh", "docker stack deploy -c b/stack.yml shop\n")
+        self.assertIn(("b/stack.yml", "object-undefined", "error"), findings(".", code=1))
 
     def test_stacks_that_forget_the_network_of_their_proxy_are_not_parts(self):
         write("proxy/stack.yml", "services: {proxy: {image: p, networks: [edge]}}\nnetworks: {edge: {}}\n")
