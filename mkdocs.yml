@@ -27,13 +27,13 @@ markdown_extensions:
       slugify: !!python/object/apply:pymdownx.slugs.slugify {kwds: {case: lower}}  # These are the anchors of GitHub.
 
 nav:
-  - Begin:
+  - Get started:
       - Overview: README.md
       - Install: docs/install.md
       - Guide: docs/guide.md
       - Writing a spec: docs/specs.md
       - In an outage: docs/outage.md
-  - Do a task:
+  - How-to guides:
       - Check an application:
           - Stack files: docs/stack-files.md
           - Several stacks: docs/stacks.md
@@ -41,7 +41,7 @@ nav:
           - Recipes: docs/recipes.md
           - Lint: docs/lint.md
           - Check in CI: docs/ci.md
-      - Try failures:
+      - Test failures:
           - In a browser: docs/page.md
           - On real engines: docs/rehearsal.md
           - With your application: docs/rehearsing-your-application.md
@@ -51,11 +51,11 @@ nav:
           - DNS: docs/dns.md
           - Edges: docs/edges.md
       - Run a Swarm:
-          - Check it: docs/running-swarm.md
-          - Planning again and deploying: docs/deploying.md
+          - Check a running Swarm: docs/running-swarm.md
+          - Deploy: docs/deploying.md
           - Variables and env files: docs/variables.md
-          - Change it: docs/changes.md
-          - Recover it: docs/recovery.md
+          - Migrate, reboot and upgrade: docs/changes.md
+          - Recover a Swarm: docs/recovery.md
       - Run a recipe:
           - PostgreSQL: examples/recipes/postgres/README.md
           - Operate PostgreSQL: examples/recipes/postgres/OPERATIONS.md
@@ -64,25 +64,24 @@ nav:
           - Redis: examples/recipes/redis/README.md
           - Operate Redis: examples/recipes/redis/OPERATIONS.md
           - Traefik: examples/recipes/traefik/README.md
-      - Copy an example:
+      - Examples:
           - A rehearsal: examples/rehearsal/README.md
           - PostgreSQL in three zones: examples/postgres/README.md
           - AWS with OpenTofu: examples/aws-opentofu/README.md
           - Appwrite: examples/appwrite/README.md
           - Appwrite without a Swarm: examples/appwrite/decentralized/README.md
           - Regions and edges: examples/edge/README.md
-      - Report a security fault: SECURITY.md
-  - Look something up:
+      - Report a vulnerability: SECURITY.md
+  - Reference:
       - Commands: docs/commands.md
       - Spec: docs/spec.md
       - Compose files: docs/compose.md
-      - Files and pasted text: docs/inputs.md
       - Rules: docs/rules.md
       - Products: docs/products.md
       - Engine releases: docs/engines.md
       - Glossary: docs/glossary.md
       - Changelog: CHANGELOG.md
-  - Understand:
+  - Concepts:
       - Reports: docs/report.md
       - Availability: docs/availability.md
       - Dependencies: docs/dependencies.md
