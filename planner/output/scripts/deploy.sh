@@ -17,29 +17,31 @@ usage() {
 usage: deploy.sh [OPTION...] [STACK...]
 
 Checks that nothing is missing and that no service would lose its local data.
-Then deploys each stack, or those that you name, and waits until it runs.
+Then deploys all stacks, or those that you name, and waits until they run.
 
-  --check                   only check, and change nothing; also --dry-run
-  --wait                    only wait, after a deploy of your own
-  --timeout SECONDS         give up after so long without progress (default: 300)
-  --prune                   remove the services that a stack no longer has
-  --with-registry-auth      pass your registry login on to the nodes
-  --resolve-image WHEN      look up tags always (default), if changed, or never
-  --allow stale             deploy the plan although its sources have changed
-  --allow swarm             deploy although this seems to be another Swarm
+  --check                   only run the checks (alias: --dry-run)
+  --wait                    only wait; use it after you deploy by hand
+  --timeout SECONDS         fail after SECONDS without progress (default: 300)
+  --prune                   remove services that are no longer in the stack
+  --with-registry-auth      send your registry credentials to the nodes
+  --resolve-image WHEN      resolve tags: always (default), changed or never
+  --allow stale             deploy the plan even if its inputs have changed
+  --allow swarm             deploy even if this seems to be the wrong Swarm
   --allow data:SERVICE      let this service start without its data
-  --allow unpinned:SERVICE  deploy this service although it has no pin
-  --allow down:SERVICE      go on although no node takes this service now
-  --allow new:STACK         create this stack, although one like it runs
-  --allow network:NAME      use this network although it lacks protection
+  --allow unpinned:SERVICE  deploy this service without pinning it to a node
+  --allow down:SERVICE      deploy even if no node can run this service now
+  --allow new:STACK         create this stack even if a similar one is running
+  --allow network:NAME      use this existing network even if it is not
+                            encrypted or internal as the stack file requires
 
 Variables come from your shell, or else from the env files of the plan.
-Unless the spec says variables = "deploy", a converted stack has the values that
-the plan knew. The script stops at a new value, or names it in its last line.
+A stack generated from a Compose file keeps the values that were set when you
+ran swarmplan plan, unless the spec has variables = "deploy". If such a value
+has changed, the script stops, or reports it in its last line.
 Local data is safe only if its service is pinned to one node.
 
 Exit code: 0 if every service runs what was deployed, 1 if the script refused or
-a service failed or was rolled back, and 2 for wrong arguments.
+a service failed or was rolled back, and 2 for invalid arguments.
 END
 }
 ## [main]
@@ -233,7 +235,7 @@ main() {
   find_folders
   share_connections
   trap clean_up EXIT
-  trap 'die "interrupted. Swarm goes on with what it has got. Run deploy.sh again to finish."' INT TERM
+  trap 'die "interrupted. Swarm continues the updates that have started. Run deploy.sh again to finish."' INT TERM
 
   name_manager
   if [[ $only == --wait ]]; then
@@ -250,7 +252,7 @@ main() {
   wait_for_all
   remark_on_images
   if ((${#is_left_down[@]})); then
-    last_line 'Every service that has its nodes runs what was deployed.'
+    last_line 'Every service with enough available nodes runs what was deployed.'
   else
     last_line 'Every service runs what was deployed.'
   fi

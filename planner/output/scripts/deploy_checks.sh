@@ -18,7 +18,7 @@ problem() {
 
 changed_content_fix() {
   if [[ $is_planned ]]; then
-    say 'Swarm cannot change a config or a secret. Plan again, and give it a new `name:` if its file sets one.'
+    say 'Swarm cannot change a config or a secret. If your file sets its `name:`, choose a new one. Plan again.'
   else
     say 'Swarm cannot change a config or a secret. Give it a new `name:` in the stack file, and plan again.'
   fi
@@ -38,7 +38,7 @@ read_objects() {
 
 check_file() {
   absolute "$base" "$1"
-  [[ -r $path ]] || problem "The file $path of $stack cannot be read." 'Put it there.'
+  [[ -r $path ]] || problem "The file $path of $stack cannot be read." 'Create the file, or make it readable.'
 }
 
 # check_object KIND NAME
@@ -85,7 +85,7 @@ check_needs() {
     if [[ $kind == config && $file && -r $path && ${exists[config $name]-} == now && -z $is_edited ]] &&
       [[ -z ${is_stale[$path]-} ]] &&
       [[ $(swarm config inspect --format '{{printf "%s" .Spec.Data}}.' "$name") != "$(cat "$path" && echo .)" ]]; then
-      problem "The config $name has other content than $path." "$(changed_content_fix)"
+      problem "The config $name in the Swarm differs from the file $path." "$(changed_content_fix)"
     fi 2>/dev/null
     : "${exists[$kind $name]:=soon}"
   done
@@ -161,7 +161,7 @@ check_with_client() {
     forget_edited_images
   else
     [[ -z $is_planned || $trouble != *ports*strconv* ]] ||
-      trouble+=$'\n    The variable of this port must be a number. Put any other form into an env file, and plan again.'
+      trouble+=$'\n    A variable in a port must be a number. For any other value, use an env file and plan again.'
     problem "Docker refuses the files of $stack:" "$trouble"
     return 1
   fi
@@ -231,7 +231,7 @@ check_changes() {
   check_data
   check_paused_updates
   if [[ $is_edited ]]; then
-    remark "the files of $stack have changed since the plan, so its networks and nodes are not confirmed"
+    remark "the files of $stack have changed since the plan, so its networks and nodes were not checked"
     return
   fi
   check_modes

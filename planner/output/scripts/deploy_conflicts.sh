@@ -8,7 +8,7 @@
 changes_mode() { [[ ${mode_of[$1]-} && ${new_mode[$1]-} && ${mode_of[$1]} != "${new_mode[$1]}" ]]; }
 
 check_modes() {
-  local service fix='Fix any other problem of it first. Then remove it, which stops it until the deploy:'
+  local service fix='Fix its other problems first. Then remove the service, which is down until you deploy:'
   for service in "${services[@]}"; do
     changes_mode "$service" || continue
     problem "$service is ${mode_of[$service]}, and Swarm cannot change its mode to ${new_mode[$service]}." \
@@ -33,11 +33,12 @@ port_fix() {
   if [[ -z $own_stack && ${is_checked[${stack_of[$1]:-.}]-} ]]; then
     say "Add --prune, which removes $1 first."
   elif [[ -z $own_stack ]]; then
-    say "Publish another port, or remove the service that has this one: docker service rm $1"
+    say "Publish another port, or remove the service that uses it: docker service rm $1"
   elif [[ $'\n'${planned_ports[$1]-} == *$'\n'"$2 "* ]]; then
     say 'Publish another port in one of them, and plan again.'
   elif [[ $own_stack == "$stack" ]]; then
-    say 'Docker updates the services of a stack in any order. Deploy once while neither has the port, and then add it.'
+    say 'Docker updates the services of a stack in any order.' \
+      'Deploy once with the port removed from both services, then add it and deploy again.'
   else
     say "Free the port first: $(quoted "$0") $own_stack"
   fi
@@ -54,7 +55,7 @@ check_port() {
   local holder
   for holder in ${holders_of[$2]-}; do
     if [[ $holder != "$1" ]] && blocks_port "$holder" "$2" "$3"; then
-      problem "$1 publishes the port $2, which $holder has." "$(port_fix "$holder" "$2")"
+      problem "$1 publishes the port $2, which $holder already uses." "$(port_fix "$holder" "$2")"
     fi
   done
 }
@@ -96,16 +97,16 @@ read_networks() {
 check_network() {
   local setting fix wanted=${planned_settings[$1]} present=${settings_of[$1]-}
   if [[ -z $present ]]; then
-    remark "the settings of the network $1 could not be read, and are not confirmed"
+    remark "the settings of the network $1 could not be read, so they were not checked"
     return
   fi
   while IFS= read -r setting; do
     if [[ -z $setting ]] || has_line "$present" "$setting"; then continue; fi
     if [[ $setting == @(encrypted|internal) && -z ${accepted[network:$1]-}${accepted[network:${1#"$stack"_}]-} ]]; then
-      fix="To move the services to a new one, write this under the network in the stack's file, and plan again:"
+      fix="To move the services to a new network, add this under the network in the stack's file, and plan again:"
       fix+="$next_line  name: $1-2${next_line}It needs another subnet too, if the file sets one."
-      fix+=" Or go on without the change with --allow network:$1"
-      problem "The network $1 is not $setting, as its file asks, and Docker cannot change a network." "$fix"
+      fix+=" To keep the existing network, add --allow network:$1"
+      problem "The network $1 is not $setting, but the stack requires that. Docker cannot change a network." "$fix"
     else
       remark "the network $1 lacks the setting $setting, which Docker cannot add"
     fi
@@ -149,7 +150,7 @@ check_room() {
   if is_allowed down "$1"; then
     is_left_down[$1]=yes
     complain "note: when a node for $1 is back, run: $(forced_update "$1")"
-    remark "$1 has too few nodes, and is not confirmed"
+    remark "$1 has too few available nodes, so its state is not confirmed"
     return
   fi
   for id in $fitting; do
@@ -157,15 +158,15 @@ check_room() {
   done
   if [[ $idle ]]; then
     cause="$1 needs the node $(names_of "$idle"), which is down, drained or paused."
-    cause+=' After a deploy, it would not return with that node.'
+    cause+=' If you deploy now, the service will not restart when that node returns.'
     fix='Deploy when the node is Ready and Active'
   elif [[ $fitting ]]; then
     cause="$1 allows ${new_limit[$1]} of its ${new_replicas[$1]} replicas on each node,"
     cause+=' and too few nodes meet its constraints.'
-    fix='Add a node or lower the replicas'
+    fix='Add a node or reduce the number of replicas'
   else
     cause="No node meets the constraints of $1."
-    fix='Correct them and plan again'
+    fix='Correct the placement constraints and plan again'
   fi
-  problem "$cause" "$fix, or go on without this service with --allow down:$1"
+  problem "$cause" "$fix. To deploy anyway and not wait for this service, add --allow down:$1"
 }

@@ -29,7 +29,7 @@ check_mounts() {
       new=${mounts#*"$gap$target$gap"}
       new=${new%%$'\n'*}
       [[ $source$new == */* ]] || fix="Write this under that volume in the stack's file, and plan again: name: $source"
-      new="would get $(place_words "$new") in its place"
+      new="would mount $(place_words "$new") instead"
     elif [[ $mounts == *"$gap$source"$'\n'* ]]; then
       new="would no longer have it at $target"
     else
@@ -45,7 +45,7 @@ pin_fix() {
   local id key=${1#"$stack"_} before='node.hostname == ' after=''
   if has_trait "$1" part; then
     printf %s "Give one node in each zone a label under [cluster.labels], here $(names_of "$homes$earlier")."
-    printf %s "${next_line}Ask for that label in \`where\` of the service, and run swarmplan plan and labels.sh again."
+    printf %s "${next_line}Add that label to the service's \`where\`, and run swarmplan plan and labels.sh again."
     return
   elif [[ $is_planned ]]; then
     before="where = \"$before" after='"'
@@ -56,7 +56,7 @@ pin_fix() {
   fi
   printf %s "$next_line  $before$(names_of "$homes")$after"
   for id in $earlier; do
-    printf %s "${next_line}To go on with the data on $(names_of "$id") instead, add --allow data:$1 and write:"
+    printf %s "${next_line}To use the data on $(names_of "$id") instead, add --allow data:$1 and write:"
     printf %s "$next_line  $before$(names_of "$id")$after"
   done
 }
@@ -75,7 +75,7 @@ check_unknown_home() {
     has_several_lines "$usable" || return 0
   fi
   risk "$2" "Swarm no longer shows where $1 has its data, and it may now start on $(names_of "$usable")." \
-    'Keep its constraints, with their labels on that node alone.'
+    'Keep its placement constraints, and set their labels only on the node that has the data.'
 }
 
 # reorders_mounts SERVICE: `docker service update` sorts the mounts, so the next deploy replaces the tasks to undo that.
@@ -112,7 +112,7 @@ check_pin() {
   if is_allowed unpinned "$2"; then return 0; fi
   if may_get_new_task "$1" "$2"; then
     fix=$(pin_fix "$2")$next_line
-    fix+="A pin to its present node restarts nothing. Or accept the risk with --allow unpinned:$2"
+    fix+="Pinning it to its current node does not restart it. Or accept the risk with --allow unpinned:$2"
     problem "$(data_sentence "$1") $risk_words" "$fix"
     return
   fi
@@ -131,7 +131,7 @@ refuse_to_leave_data() {
   done
   if [[ $chosen ]]; then
     is_allowed data "$2" || problem "$(data_sentence "$1") $consequence." \
-      "If the data on $(names_of "$chosen") counts, add --allow data:$2${next_line}If that on $home counts: $fix"
+      "To use the data on $(names_of "$chosen"), add --allow data:$2${next_line}To use the data on $home: $fix"
     return
   fi
   consequence+=${empty_now:+, and would start without that data on $(names_of "$empty_now")}
@@ -208,7 +208,7 @@ is_removed_in_time() { [[ $prune && ${is_checked[${stack_of[$1]}]-} ]]; }
 
 # check_second_writer RUNNING SERVICE SOURCE: once RUNNING is removed, Swarm no longer shows where its data is.
 check_second_writer() {
-  local fix='Fix any other problem of it first. Then remove the old service, which keeps its data:'
+  local fix='Fix its other problems first. Then remove the old service. This does not delete its data:'
   fix+="${next_line}docker service rm $1"
   if is_removed_in_time "$1"; then return 0; fi
   [[ -z ${is_checked[${stack_of[$1]}]-} ]] || fix='Add --prune, which removes the old service first.'
@@ -264,7 +264,7 @@ check_new_stack() {
   for other in "${!services_in[@]}"; do
     if [[ " ${stacks[*]} " == *" $other "* ]] || ! is_like "$other"; then continue; fi
     problem "The stack $stack is new, but $other runs with the same services and volumes." \
-      "Call the stack $other in the spec, or create a second one with --allow new:$stack"
+      "Rename the stack to $other in the spec, or create a second stack with --allow new:$stack"
   done
 }
 
@@ -291,10 +291,10 @@ check_passed_files() {
     if [[ $usable && -z $homes ]]; then homes=${usable%%$'\n'*} supplier=$name; fi
   done
   [[ $homes || $2 == reads ]] || return 0
-  fix='Give both the same constraint, which only one node meets, and plan again.'
+  fix='Pin both services to the same node with a placement constraint, and plan again.'
   [[ -z $homes ]] || fix=$(pin_fix "$1")$next_line$(pin_fix "$supplier")
   if [[ $1 < $supplier ]]; then names="$1 and $supplier"; else names="$supplier and $1"; fi
-  problem "$names pass files through the local volume $3, and may run on different nodes." \
+  problem "$names share files through the local volume $3, but may run on different nodes." \
     "$fix${next_line}Or accept the risk with --allow unpinned:$1"
 }
 
@@ -357,7 +357,7 @@ check_data() {
         'Run swarmplan plan again.'
     elif [[ ${traits[$running]-} ]]; then
       if reorders_mounts "$running"; then
-        complain "note: a deploy restarts $running to change the order of its mounts, which docker service update sorts."
+        complain "note: a deploy restarts $running, because docker service update changed the order of its mounts."
       fi
       check_postgres "$running" "$running"
       [[ ${data_of[$running]-} ]] || continue

@@ -47,7 +47,7 @@ read_value() {
   template=$text
   expand "$template" || (($? == 1)) || return 1
   if [[ $has_octal_escape ]]; then
-    flaw="Line $number of $path cannot be read.${gap}Write the character in place of \\0.$gap"
+    flaw="Line $number of $path cannot be read.${gap}Replace the \\0 escape with the character itself.$gap"
   fi
 }
 
@@ -115,10 +115,10 @@ read_env_file() {
   local name trouble fix
   absolute "$spec_folder" "$2"
   if [[ -d $path || ! -r $path ]]; then
-    trouble="The env file $path of $stack cannot be read." fix='Put it there.'
+    trouble="The env file $path of $stack cannot be read." fix='Create the file, or make it readable.'
     [[ -e $path ]] || trouble="The env file $path of $stack does not exist."
   elif [[ -f $path ]] && ! is_plain_text "$path"; then
-    trouble="The env file $path of $stack has another encoding or other line ends than Docker reads."
+    trouble="The env file $path of $stack has an encoding or line endings that Docker cannot read."
     fix='Save it as UTF-8, with LF or CRLF.'
   elif read_lines "$1" <"$path"; then
     return 0

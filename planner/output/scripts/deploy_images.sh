@@ -129,7 +129,7 @@ check_images() {
     has_digest "${exact_image_of[$service]-}" || continue
     has_same_repository "$image" "${image_of[$service]}" || continue
     if [[ ${exact_image_of[$service]} == "$image"@* ]]; then
-      problem "$service was given $image by hand, and would lose its digest, because the registry does not answer." \
+      problem "$service was updated to $image by hand. It would lose its digest, as the registry does not answer." \
         "docker service update --detach --label-add com.docker.stack.image=$image $service"
       continue
     fi
@@ -168,7 +168,7 @@ note_images_without_digest() {
 remark_on_images() {
   local list=${unconfirmed_images%$'\n'}
   if [[ $unresolved_stacks ]]; then
-    remark "--resolve-image $unresolved_as was used for $unresolved_stacks, so no new image under an old tag is deployed"
+    remark "--resolve-image $unresolved_as was used for $unresolved_stacks, so unchanged tags keep their old images"
   fi
   [[ $list ]] || return 0
   remark "these images are not confirmed, because no registry answered for them: ${list//$'\n'/, } ($(login_hint))"
@@ -194,7 +194,7 @@ keep_digests() {
     if has_just_lost_digest "$service" && swarm service rollback --detach "$service" >/dev/null; then
       complain "$service is rolled back to its digest."
     else
-      complain "If $service does not start, this gives it its digest again:"
+      complain "If $service does not start, restore its image digest with:"
       say "    docker service update --detach --no-resolve-image --image $image $service" >&2
     fi
   done

@@ -16,7 +16,7 @@ remark() {
 # stale CLAUSE [FIX]
 stale() {
   if [[ ${accepted[stale]-} || $only == --wait ]]; then
-    remark "$1, and that is not deployed"
+    remark "$1, and that change is not deployed"
   else
     problem "${1^}." "${2-Run swarmplan plan again}, or deploy what was planned with --allow stale"
   fi
@@ -128,7 +128,7 @@ fixed_content() {
   absolute "$spec_folder" "$2"
   if [[ $has_spec_folder && -d $path ]]; then
     (cd "$path" && find -L . -type f ! -name .gitkeep ! -name .gitignore | sort) | has_hash "$1" ||
-      stale "the folder $path has other files than in the plan"
+      stale "the folder $path has had files added or removed since the plan"
     return 0
   fi
   find_source "$2" || return 0
@@ -158,13 +158,13 @@ fixed_value() {
     [[ $used_shell == "$name" ]] || shown+=", which uses $used_shell,"
     [[ $variables_at == deploy ]] || fix='Write variables = "deploy" under [stack] and plan again'
     case $2 in
-      refused) stale "your shell has another value for $shown than the plan of $stack" "$fix" ;;
-      named) remark "your shell has another value for $shown than the plan of $stack, and that is not deployed" ;;
+      refused) stale "your shell has a different value for $shown than the plan of $stack" "$fix" ;;
+      named) remark "your shell has a different value for $shown than the plan of $stack, and it is not deployed" ;;
     esac
   elif [[ $1 == files ]]; then
     stale "the value of ${shown_as[${name%_line}]-$name in the env files of $stack} has changed since the plan"
   elif is_set "$name"; then
-    remark "the value of $shown in $stack came from the shell of the plan, and is not confirmed"
+    remark "the value of $shown in $stack came from the shell in which you planned, and was not checked"
   fi
 }
 

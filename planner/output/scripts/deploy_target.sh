@@ -33,8 +33,8 @@ check_swarm() {
   if [[ ${accepted[swarm]-} ]]; then return 0; fi
   has_planned_id '--allow swarm' || exit 1
   if [[ -z $swarm_id ]] && is_of_another_plan; then
-    complain "nothing was changed: the nodes of this Swarm have the labels of a plan, but none has a host name or a" \
-      "zone of this one, such as ${planned_hosts[0]-${planned_zones[0]-}}."
+    complain "nothing was changed: this Swarm seems to belong to another plan. None of its nodes has a host name or" \
+      "a zone from this plan, such as ${planned_hosts[0]-${planned_zones[0]-}}."
     die 'Connect to the right Swarm, or add --allow swarm.'
   fi
   suggest_swarm_id

@@ -144,7 +144,7 @@ check_flaws() {
     if [[ $flaw == *"$gap"* ]]; then
       lacking[${flaw%"$gap"*}]+=${flaw##*"$gap"}$'\n'
     else
-      problem "$flaw" 'Set that variable. If the dollar sign is text, put the value in single quotes.'
+      problem "$flaw" 'Set that variable. For a literal dollar sign, put the value in single quotes.'
     fi
   done
   for flaw in "${!lacking[@]}"; do
@@ -166,8 +166,8 @@ check_variables() {
   report_unset_names
   for name in "${!from_files[@]}"; do
     if [[ -z ${from_shell[$name]+set} ]] && steers_docker "$name" && is_used "$name"; then
-      problem "The variable $name is not taken from an env file, because it also steers the Docker client." \
-        'Give it another name.'
+      problem "The variable $name is not taken from an env file, because it also configures the Docker client." \
+        'Rename the variable.'
     fi
   done
   for name in "${!is_empty[@]}"; do

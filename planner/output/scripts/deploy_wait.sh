@@ -78,7 +78,7 @@ judge_service() {
     [[ ${policy[$1]} == job* ]] ||
       advice='If it is meant to keep running, add swarmplan.optional=false to its deploy.labels.'
   elif [[ ${update[$1]} == updating ]]; then
-    state=watched why='Swarm monitors its update'
+    state=watched why='Swarm is monitoring its update'
     ((up > 0 && age < ${monitor[$1]} + ${delay[$1]} + long_watch)) || state=waiting
   elif ((up > 0 && age < watch)); then
     state=watched why='it has started, and must keep running for a while'
@@ -185,7 +185,7 @@ wait_for_earlier_updates() {
     busy=''
     for name in "${!update[@]}"; do
       [[ ${update[$name]} == @(updating|rollback_started) && ${hindrance[$name]-} != *'pending: '* ]] || continue
-      show "$name" 'an earlier update has not ended'
+      show "$name" 'waiting for an earlier update to finish'
       busy=yes
     done
     [[ $busy ]] || break

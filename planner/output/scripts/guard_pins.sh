@@ -45,13 +45,13 @@ endangered_pins() (
       has_line "${fitted[$name]}" "$id" || gained+=" $id"
     done
     if [[ $left_behind ]]; then
-      say "$name has its data on $(names_of "$left_behind"), and the new labels would make Swarm take it off that node."
+      say "$name has its data on $(names_of "$left_behind"), and the new labels would move it off that node."
     elif [[ $gained && ${was_pinned[$name]-} ]]; then
       say "$name has its data on $(names_of "$homes"). With the new labels it may start empty on $(names_of "$gained")."
     else
       continue
     fi
-    say "  Keep its label on that node alone in the spec, or accept the risk: labels.sh --allow data:$name"
+    say "  In the spec, set its label only on that node, or accept the risk: labels.sh --allow data:$name"
   done
 )
 
@@ -66,7 +66,7 @@ guard_pins() {
     ((${#touched[@]})) || return 0
     # A socket proxy may allow only the calls for nodes, which are enough for the labels of places.
     complain 'docker service ls, inspect or ps failed,' \
-      'so it is not known whether a new label takes one away from its data'
+      'so the script cannot check whether a new label moves a service away from its data'
     for key in "${!touched[@]}"; do [[ $key == @(role|group|region|zone|rack) ]] || return 1; done
     return 0
   fi

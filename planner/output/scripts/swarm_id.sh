@@ -20,7 +20,7 @@ has_planned_id() {
     complain "nothing was changed: $reached_manager is a manager of the Swarm $reached_id," \
       "but the spec has swarm_id = \"$swarm_id\"."
   else
-    complain "nothing was changed: docker info shows no Swarm, so it is not known to be $swarm_id of the spec."
+    complain "nothing was changed: docker info shows no Swarm ID to compare with swarm_id = \"$swarm_id\" in the spec."
   fi
   complain "Connect to the right Swarm, or correct swarm_id${1:+, or add $1}."
   return 1

@@ -43,7 +43,7 @@ class AsConfigs(InProject):
             self.assertIn(words, mounts)
         self.assert_deploys()
         write("init/later.sql", "select 1;")
-        self.assert_refuses("init has other files than in the plan")
+        self.assert_refuses("init has had files added or removed since the plan")
 
     def test_all_of_a_file_counts_for_its_name(self):
         self.project('as_configs = ["page.md"]\n', volumes=["./page.md:/page.md"])

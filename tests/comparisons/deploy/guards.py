@@ -138,7 +138,7 @@ class LocalData(WithSwarm):
         self.plan(shop={"db": service()})
         self.refuses(r"(?s)has run on n2 and then on n1, so each of them may have data.*== n1.*== n2")
         self.plan(shop={"db": service("node.hostname == n2")})
-        self.refuses("If the data on n2 counts, add --allow data:shop_db\n +If that on n1 counts")
+        self.refuses("To use the data on n2, add --allow data:shop_db\n +To use the data on n1")
 
     def test_a_stack_that_is_merged_into_another(self):
         pin, web = "node.hostname == n1", {"image": "web:1", "tasks": [["n1", RUNS]]}
@@ -222,13 +222,13 @@ class OtherRefusals(WithSwarm):
                             "web": service(*reader, image="nginx:1.27", volumes=["data:/srv:ro"])})
 
         plan([], [])
-        self.refuses("(?s)shop_app and shop_web pass files through the local volume data.*node.hostname == n")
+        self.refuses("(?s)shop_app and shop_web share files through the local volume data.*node.hostname == n")
         self.passes("--allow", "unpinned:web")
         self.services = {"shop_web": {"image": "nginx:1.27", "tasks": [["n1", RUNS]]}}
         self.passes()
         self.services = {}
         plan(["node.hostname == n1"], ["node.hostname == n2"])
-        self.refuses("Give both the same constraint")
+        self.refuses("Pin both services to the same node")
         plan(["node.hostname == n2"], ["node.labels.zone == fra.b"])
         self.passes()
 
@@ -245,7 +245,7 @@ class OtherRefusals(WithSwarm):
     def test_the_swarm_of_another_plan(self):
         self.plan(shop={"web": service(image="web:1", volume="")})
         self.nodes = {"x1": {"labels": ["region=lab", "zone=lab.a", "role=manager"]}}
-        self.refuses("none has a host name or a zone of this one")
+        self.refuses("None of its nodes has a host name or a zone from this plan")
         self.passes("--allow", "swarm")
         for labels in ["region=fra", "zone=fra.a", "role=manager"], ["zone=eu-1a", "role=web"], []:
             self.nodes["x1"]["labels"] = labels

@@ -106,7 +106,7 @@ class AtDeploy(InProject):
                      deploy={"mode": "${MODE:-replicated}"})
         swarmplan("plan")
         for name, value in [("DATA", "/srv/b"), ("BIND", "127.0.0.1"), ("MODE", "global")]:
-            self.assert_refuses(f"another value for {name}", shell={name: value})
+            self.assert_refuses(f"a different value for {name}", shell={name: value})
         self.assert_deploys(shell={"PORT": "81", "MODE": "replicated"})
 
     def test_a_later_file_replaces_a_port_by_its_value(self):
@@ -154,8 +154,8 @@ class InPlan(InProject):
         self.assertEqual(planned_web()["environment"], ["DB_PASSWORD=first-secret"])
         edit("prod.env", "UNUSED=a", "UNUSED=b")
         self.assertNotIn("UNUSED", self.assert_deploys(shell={"TAG": "1.0"}))
-        self.assert_refuses("another value for TAG", shell={"TAG": "2"})
-        self.assert_refuses("another value for DB_PASSWORD", shell={"DB_PASSWORD": "second-secret"})
+        self.assert_refuses("a different value for TAG", shell={"TAG": "2"})
+        self.assert_refuses("a different value for DB_PASSWORD", shell={"DB_PASSWORD": "second-secret"})
         self.assert_names("MODE", shell={"MODE": "b"})
         edit("prod.env", "first", "second")
         self.assert_refuses("DB_PASSWORD .* has changed", "--dry-run")
@@ -176,7 +176,7 @@ class InPlan(InProject):
     def test_a_default_is_fixed_by_the_option(self):
         self.project(env="")
         swarmplan("plan", "--env-file", "prod.env")
-        self.assert_refuses("another value for TAG", shell={"TAG": "2"})
+        self.assert_refuses("a different value for TAG", shell={"TAG": "2"})
 
     def test_only_the_stack_has_a_new_digest_of_a_password(self):
         self.project('[stacks.own]\nfiles = "compose.yml"\n', environment={"A": "$DB_PASSWORD"}, command="$DB_PASSWORD")
@@ -318,7 +318,7 @@ class Unchanged(InProject):
     def test_a_value_of_the_shell_that_docker_does_not_pass_on_is_named(self):
         self.project(env="TAG=1\nJAVA_OPTS=\n", environment={"JAVA_OPTS": "-Xmx1g ${JAVA_OPTS}"})
         swarmplan("plan")
-        self.assert_names("another value for JAVA_OPTS", shell={"JAVA_OPTS": "-Dx=1"})
+        self.assert_names("a different value for JAVA_OPTS", shell={"JAVA_OPTS": "-Dx=1"})
 
     def test_a_plan_with_all_its_values_needs_no_env_file(self):
         self.project(healthcheck={"test": ["CMD-SHELL", "check $$DB_PASSWORD"]})

@@ -136,7 +136,7 @@ class Refusals(InLab):
         self.plan(web=service(ports=["8080:80"]))
         self.deploy(0)
         self.plan(other=service(ports=["8080:80"]))
-        self.deploy(1, says="port 8080/tcp, which .*_web has.\n +Add --prune")
+        self.deploy(1, says="port 8080/tcp, which .*_web already uses.\n +Add --prune")
         self.deploy(0, "--prune")
 
     def test_network(self):
@@ -178,9 +178,9 @@ class Refusals(InLab):
             return lab.inside(self.tasks()[0], "echo /in/*")
 
         plan("", "")
-        node = re.search(r"node.hostname == (\w+)", self.deploy(1, says="pass files through the local volume data"))[1]
+        node = re.search(r"node.hostname == (\w+)", self.deploy(1, says="share files through the local volume data"))[1]
         plan(node, next(each for each in lab.WORKERS if each != node))
-        self.deploy(1, says="Give both the same constraint")
+        self.deploy(1, says="Pin both services to the same node")
         self.deploy(0, "--allow", "unpinned:web")
         self.assertNotIn("first", files_of_reader("first"))
         plan(node, node)

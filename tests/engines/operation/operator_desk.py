@@ -5,7 +5,7 @@ import shlex
 import lab
 from project import Project
 
-SUCCESS = "Every service runs what was deployed.", "Every service that has its nodes runs what was deployed."
+SUCCESS = "Every service runs what was deployed.", "Every service with enough available nodes runs what was deployed."
 REFUSAL = "nothing was changed. Fix this first"
 
 

@@ -47,7 +47,7 @@ case_stacks() {
 
   echo two >page
   run 1 deploy.sh
-  says 'The config app_page has other content' 'nothing was changed'
+  says 'The config app_page in the Swarm differs from the file' 'nothing was changed'
   sed -i 's|file: ./page|&, name: page-2|' app.yml && plan
   run 0 deploy.sh app
   [[ $(inside b app_web cat /page) == two ]] || fail 'the task has the old config'
@@ -216,7 +216,7 @@ case_data() {
 
   spec '[cluster.labels]' '"db=false" = ["b"]'
   run 1 labels.sh
-  says 'take it off that node'
+  says 'move it off that node'
   store shop rows '"c"'
   run 1 labels.sh
   says 'may start empty on c' 'labels.sh --allow data:shop_db'
