@@ -31,28 +31,29 @@ usage() {
   cat <<'END'
 usage: bootstrap.sh [--dry-run] [--hosts FILE]
 
-Makes the machines of the plan into one Swarm: init on the first manager, join the other managers one after another,
-then load balancers and workers, all drained; label every node; then set the availability that the spec says.
+Creates a Swarm from the machines of the plan. It runs docker swarm init on the first manager, and joins the other
+managers one at a time, then the load balancers and workers. Nodes join drained. It then labels each node and sets
+its availability as in the spec.
 
-  --dry-run      look at the machines, say what would be done, change nothing
+  --dry-run      check the machines and print the steps, without changing anything
   --hosts FILE   addresses that replace those of the spec, see below. ADDRESS is an IP address that all other machines
                  reach. LISTEN-ADDRESS is needed where ADDRESS is not on the machine itself (1:1 NAT) and the machine
                  has several others.
 
-SWARMPLAN_ON=PROGRAM makes `PROGRAM HOST COMMAND...` the way to run a command on a machine, instead of ssh.
+Set SWARMPLAN_ON=PROGRAM to run remote commands as `PROGRAM HOST COMMAND...` instead of through ssh.
 ssh never prompts for a password, a passphrase or a host key: keys must be in ssh-agent and hosts in known_hosts.
 
-It looks at every machine before it changes one, and stops at the first step that fails. Run it again after the fix,
-at any time: what is done is skipped. It removes and demotes nothing.
+The script checks every machine before it changes any, and stops at the first step that fails. It is safe to run
+again: completed steps are skipped. It never removes or demotes a node.
 
-Exit code: 0 done, 1 refused or failed, 2 arguments or addresses.
+Exit code: 0 done, 1 refused or failed, 2 invalid arguments or addresses.
 END
 }
 ## [docker] follows remote.sh.
 
 if [[ $- == *x* ]]; then
   set +x
-  complain 'tracing would print the join tokens: it is off from here'
+  complain 'tracing (set -x) is now turned off, because it would print the join tokens'
 fi
 
 # Where `on` reaches the machine NAME.
@@ -128,7 +129,7 @@ check_addresses() {
     fi
   done
   if ((${#missing[@]})); then
-    complain "${#missing[@]} managers have no address, and the others must know where to find them:"
+    complain "${#missing[@]} managers have no address, which other nodes need to join the Swarm:"
     for name in "${missing[@]}"; do complain "  $name"; done
     wrong=('give each an `address` in the spec, or all of them with --hosts FILE' "${wrong[@]}")
   fi
@@ -147,13 +148,13 @@ step() {
 
 # probe NAME: one line, NAME|state|is manager|node id|own host name, or NAME|unreachable|reason.
 probe() {
-  local answer line found='' silent='' reason='nothing was said'
+  local answer line found='' silent='' reason='no output'
   local format='swarmplan|{{.Swarm.LocalNodeState}}|{{.Swarm.ControlAvailable}}|{{.Swarm.NodeID}}|{{.Name}}'
   answer=$(docker_on "$1" info --format "$format" 2>&1) || true
   while read -r line; do
     case $line in
       'swarmplan|'[!\|]*) found=${line#swarmplan|} ;;
-      'swarmplan|'*) silent='the docker client is there, its engine does not answer: does it run, may this user ask it?' ;;
+      'swarmplan|'*) silent='the Docker engine does not answer: check that it is running and this user can access it' ;;
       ?*) reason=$line ;;
     esac
   done <<<"$answer"
@@ -190,7 +191,7 @@ judge() {
   case ${state[$name]-unreachable} in
     active)
       if [[ -z $control || -z ${host_name[${node_id[$name]:-none}]-} ]]; then
-        problems+=("$name: belongs to a Swarm that is not the plan's: docker swarm leave, there, if it is not needed")
+        problems+=("$name: belongs to another Swarm: if that one is not needed, run docker swarm leave on this machine")
       elif [[ $is != "${role[$name]}" ]]; then
         problems+=("$name: is a $is of the Swarm, the plan says ${role[$name]}: docker node promote or demote it first")
       fi
@@ -203,10 +204,10 @@ judge() {
       ;;
     pending) ;;
     unreachable) return ;; # check_machines lists it
-    *) problems+=("$name: its engine calls its part of a Swarm ${state[$name]}: see docker info over there") ;;
+    *) problems+=("$name: its Swarm state is ${state[$name]}: run docker info on this machine for details") ;;
   esac
   [[ $own == "$name" ]] ||
-    problems+=("$name: the engine over there has the host name ${own//[^[:print:]]/?}, so labels would not find it")
+    problems+=("$name: its engine has the host name ${own//[^[:print:]]/?}, which must match the plan for labelling")
 }
 
 # list_machines WHAT LINE...: prints one line per machine; nothing if there is none.
@@ -253,7 +254,7 @@ check_machines() {
   for name in "${machines[@]}"; do judge "$name"; done
   ((${#unreachable[@]} + ${#problems[@]})) || return 0
   list_machines 'cannot join as they are' "${problems[@]}"
-  complain 'nothing was changed: every machine must answer and be fit to join first'
+  complain 'nothing was changed: every machine must be reachable and able to join first'
   exit 1
 }
 
@@ -270,8 +271,8 @@ compare_network() {
     network="${found%%]*}]${network#*]}"
   fi
   [[ $found == "$network" ]] ||
-    complain "note: the Swarm was made with address pool, mask and data path port $found; the plan says $network;" \
-      'only a new Swarm can have others'
+    complain "note: the Swarm was created with address pool, mask and data path port $found; the plan says $network;" \
+      'these settings cannot be changed in an existing Swarm'
 }
 
 # wait_until SECONDS WHAT COMMAND...
@@ -345,8 +346,8 @@ make_ingress() {
   step "${would}replace the ingress network by one with an MTU of $ingress_mtu"
   [[ -z $dry_run ]] || return 0
   if [[ $found != none ]] && ! printf 'y\n' | swarm network rm ingress >/dev/null; then
-    complain 'note: it stays as it is, and large answers through published ports may hang: remove the services that' \
-      'publish ports, run this again, then deploy them'
+    complain 'note: the ingress network was not replaced, so large responses through published ports may hang:' \
+      'remove the services that publish ports, run this again, then deploy them'
     return
   fi
   wait_until 120 'the old ingress network to be gone' create_ingress ||
@@ -385,7 +386,7 @@ keeps_availability() {
   if [[ ${wanted[$1]} == active ]]; then
     tasks=$(swarm node ps --quiet "$2") || die "docker node ps failed on $control"
     [[ $tasks ]] || return 1
-    step "$1 has had tasks, so its availability ${availability[$2]} is left as it is. To end that: $command"
+    step "$1 has run tasks before, so its availability stays ${availability[$2]}. To change it: $command"
     return 0
   fi
   [[ ${wanted[$1]} == drain ]] || return 1
@@ -414,10 +415,10 @@ set_availability() {
 explain_pools() {
   local index
   for index in "${!pool_match[@]}"; do
-    say "${pool_title[index]}: these scale by themselves and were not joined. Each of them needs, as it starts, the"
+    say "${pool_title[index]}: these nodes are autoscaled and were not joined. At startup, each of them needs the"
     say '  worker token (`docker swarm join-token worker` on a manager), a manager'\''s address, and'
     say '  `docker swarm join --availability drain --token TOKEN MANAGER:2377`;'
-    say "  then labels.sh, which knows them by ${pool_match[index]:-a match, which the spec must give}; then"
+    say "  then labels.sh, which identifies them by ${pool_match[index]:-a match, which the spec must give}; then"
     say '  `docker node update --availability active NODE`.'
   done
 }
@@ -461,7 +462,7 @@ bootstrap() {
   fi
   if [[ $dry_run ]]; then say 'nothing was changed'; else say "done: ${#machines[@]} machines are one Swarm"; fi
   [[ $dry_run || " ${init_options[*]-} " != *' --autolock '* ]] ||
-    say 'keep what `docker swarm unlock-key` prints on a manager: managers ask for it after each restart'
+    say 'run `docker swarm unlock-key` on a manager and save the key: managers need it after each restart'
 }
 
 main() {

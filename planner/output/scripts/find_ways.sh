@@ -16,13 +16,15 @@ publics_are() {
 ways_usage() {
   cat <<'END'
 
-ssh goes to a machine's public address, else to its address, else to its name. All scripts that use ssh take these options:
+ssh connects to a machine's public address if it has one, otherwise to its address, otherwise to its name.
+All scripts that use ssh take these options:
 
-  --hosts FILE        what `tofu output -json` or `terraform output -json` prints; or one machine a line,
+  --hosts FILE        the output of `tofu output -json` or `terraform output -json`; or one machine per line,
                       NAME ADDRESS [LISTEN-ADDRESS]; or CSV with the columns name, address and public
-  --jump HOST         reach the private addresses through this host, [USER@]HOST[:PORT]; or an output jump_host
+  --jump HOST         reach the private addresses through this jump host, [USER@]HOST[:PORT];
+                      the default is the output jump_host in the --hosts file
   --private           reach the private addresses directly
-  --user NAME         log in as this user, in place of the spec's ssh_user
+  --user NAME         log in as this user, instead of the spec's ssh_user
   --trust-new-hosts   accept the host keys of machines that ssh has not seen before
 END
 }
@@ -35,7 +37,7 @@ way_options() {
       --hosts/given) hosts_files+=("$2") && shift ;;
       --jump/given) jump=$2 && shift ;;
       --user/given) ssh_user=$2 && shift ;;
-      --hosts/) complain '--hosts wants a file' && exit 2 ;;
+      --hosts/) complain '--hosts needs a file' && exit 2 ;;
       --jump/ | --user/) complain "$1 needs a value, see $self --help" && exit 2 ;;
       --private/*) private=yes ;;
       --trust-new-hosts/*) ssh_options+=(-o StrictHostKeyChecking=accept-new) ;;

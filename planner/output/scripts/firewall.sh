@@ -25,23 +25,22 @@ usage() {
 usage: firewall.sh [--dry-run] [--wait SECONDS] [NAME...]
        firewall.sh --print NAME
 
-Loads the firewall of the plan on every machine, or on those named: what the plan does not need is refused.
+Loads the firewall rules on every machine, or on those that you name. Traffic that the plan does not need is blocked.
 
   --dry-run        check the rules on every machine, change nothing
-  --wait SECONDS   how long a machine waits for a new connection before it takes its old rules back (60)
+  --wait SECONDS   how long a machine waits for a new connection before it restores its old rules (default: 60)
   --print NAME     print the rules of a machine, or of all machines of a kind, such as worker
 
-Nobody is locked out: after the rules are loaded, a new connection must get through and confirm them. Without it the
-machine takes its old rules back by itself. Confirmed rules are kept in /etc/swarmplan/firewall.nft and loaded at every
-start.
+To prevent a lockout, the script confirms the new rules over a new connection. If that fails, the machine restores its
+old rules automatically. Confirmed rules are saved in /etc/swarmplan/firewall.nft and loaded at every boot.
 
 The rules are one nftables table, inet swarmplan. Docker's own rules stay as they are. To accept more on a machine, write
-rules such as `tcp dport 9100 accept` to /etc/swarmplan/firewall.d/NAME.nft over there and run this again. To remove the
+rules such as `tcp dport 9100 accept` to /etc/swarmplan/firewall.d/NAME.nft on it and run this again. To remove the
 firewall: rm /etc/swarmplan/firewall.nft; nft delete table inet swarmplan.
 
-ssh is accepted on the port through which this script comes, without ssh on port 22.
+The rules allow ssh on the port that this script connects to, or on port 22 if the script does not use ssh.
 
-Exit code: 0 done, 1 a machine has not got its rules, 2 arguments.
+Exit code: 0 done, 1 the rules were not loaded on some machine, 2 invalid arguments.
 END
 }
 ## [machines] follows remote.sh.

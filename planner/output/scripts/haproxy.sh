@@ -22,13 +22,13 @@ If the reload fails, the host gets its old configuration back.
   --dry-run      let every load balancer check its configuration, say what would change, change nothing
   --print HOST   print the configuration of this load balancer
 
-SWARMPLAN_ON=PROGRAM makes `PROGRAM HOST COMMAND...` the way to run a command on a machine, instead of ssh. The user
-there must be root, or be allowed to use sudo without a password. HAProxy 2.2 or later must be installed there, and
+Set SWARMPLAN_ON=PROGRAM to run remote commands as `PROGRAM HOST COMMAND...` instead of through ssh. The remote user
+must be root, or be allowed to use sudo without a password. HAProxy 2.2 or later must be installed there, and
 started by systemd.
 
 It may be run again at any time: a load balancer that has its configuration is left alone.
 
-Exit code: 0 done, 1 a load balancer was not reached or did not take its configuration, 2 arguments.
+Exit code: 0 done, 1 a load balancer was not reached or rejected its configuration, 2 invalid arguments.
 END
 }
 ## [configuration] follows remote.sh.
@@ -272,7 +272,7 @@ main() {
   ((${#failed[@]})) || exit 0
   complain "${#failed[@]} of ${#load_balancers[@]} load balancers did not take their configuration:"
   for answer in "${failed[@]}"; do complain "  $answer"; done
-  die 'run it again after the fix: it leaves alone those that have theirs'
+  die 'fix the cause and run this again: load balancers that are up to date are skipped'
 }
 
 main "$@"

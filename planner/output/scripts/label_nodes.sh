@@ -132,16 +132,19 @@ resolve_pools() {
         target_set+=("${pool_set[hits[0]]}")
         counts[hits[0]]=$((${counts[hits[0]]-0} + 1))
         ;;
-      0) complain "note: the plan does not know $host ($id): it is left as it is, and skews a spread if it lacks labels" ;;
+      0)
+        complain "note: the plan does not know $host ($id), so its labels are not changed." \
+          'A node without labels makes Swarm spread replicas unevenly.'
+        ;;
       *) problems+=("$host: matches ${#hits[@]} pools, ${pool_title[hits[0]]} and ${pool_title[hits[1]]} among them") ;;
     esac
   done
   for index in "${!pool_match[@]}"; do
     if [[ -z ${pool_match[index]} ]]; then
-      complain "note: ${pool_title[index]}: the spec has no match for it, so its nodes are unknown"
+      complain "note: ${pool_title[index]}: the spec has no match key for this pool, so its nodes cannot be labelled"
     elif ((${counts[index]-0} < pool_minimum[index])); then
       complain "note: ${pool_title[index]}: ${counts[index]-0} Ready nodes match ${pool_match[index]}," \
-        "the spec says at least ${pool_minimum[index]}; run this again when they are there"
+        "the spec says at least ${pool_minimum[index]}; run this again when they have joined"
     fi
   done
 }
@@ -189,7 +192,7 @@ label_all() {
   if ((${#problems[@]})); then
     complain "nothing was labelled: ${#problems[@]} nodes of the plan do not match exactly one Ready node of the Swarm:"
     for problem in "${problems[@]}"; do complain "  $problem"; done
-    complain 'bring them up, or take them out of the spec; docker node rm removes a node that left permanently'
+    complain 'start these nodes, or remove them from the spec; docker node rm removes a node that left permanently'
     return 1
   fi
   guard_pins || return 1

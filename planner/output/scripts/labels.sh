@@ -15,18 +15,18 @@ usage() {
   cat <<'END'
 usage: labels.sh [--dry-run] [--allow WHAT]...
 
-Labels the nodes of a Swarm with their places, their role and the spec's own labels.
+Labels each node of a Swarm with its location (such as region and zone), its role and the custom labels of the spec.
 
-  --dry-run              say what would change, change nothing
-  --allow data:SERVICE   label the nodes, although this service may then start without its data
-  --allow swarm          label the nodes, although the Swarm is not that of swarm_id in the spec
+  --dry-run              print the changes without making them
+  --allow data:SERVICE   label the nodes even if this service may then start without its data
+  --allow swarm          label the nodes even if the Swarm's ID differs from swarm_id in the spec
 
-Every host name of the plan must be that of exactly one Ready node; otherwise all that are missing, not Ready or
-ambiguous are listed and nothing is changed. Nodes that come and go are found by their pool's `match`.
-Run again, it changes only what is not right: a second run changes nothing. It adds and corrects labels; it never
-removes one, so a label that the spec has dropped stays until `docker node update --label-rm KEY NODE`.
-A label that changes can move running tasks, where a constraint speaks of it. So the script stops before it moves
-or repeats a label that keeps a service with its local data.
+Each host name in the plan must match exactly one Ready node. Otherwise the script lists the host names that do not,
+and changes nothing. Autoscaled nodes are identified by their pool's `match`.
+The script is safe to run again: it only adds missing labels and corrects wrong ones, and it never
+removes one. To remove a label that is no longer in the spec, run `docker node update --label-rm KEY NODE`.
+Changing a label that a placement constraint uses can move running tasks. If a label pins a service to its local data,
+the script refuses to move that label or to add it to a second node.
 
 Exit code: 0 done, 1 refused or failed, 2 unknown arguments.
 END

@@ -16,12 +16,12 @@ usage() {
   cat <<'END'
 usage: mend.sh [--dry-run]
 
-Changes a running Swarm to what its spec says, one step after the other.
+Changes a running Swarm to match its spec, one step at a time.
 
-  --dry-run   say what would be run, change nothing
+  --dry-run   print the commands without running them
 
-It changes no manager while another one is unreachable, and waits after each change until the managers and the service
-are settled. The first step that fails ends it. It can be run again.
+The script changes no manager while another one is unreachable. After each change, it waits until the managers and the
+service are stable. It stops at the first step that fails, and is safe to run again.
 
 Exit code: 0 done, 1 refused or failed, 2 unknown arguments.
 END
@@ -58,7 +58,7 @@ wait_until() {
   shift
   [[ $dry_run ]] && return
   until "$@"; do
-    ((SECONDS < end)) || { complain "$what: not so within 3 minutes; nothing more was changed" && exit 1; }
+    ((SECONDS < end)) || { complain "waited 3 minutes, but cannot confirm that $what; stopping here" && exit 1; }
     sleep 1
   done
 }
@@ -98,7 +98,7 @@ demote() {
   local id
   id=$(id_of "$1")
   if [[ $(swarm info --format '{{.Swarm.NodeID}}') == "$id" ]]; then
-    complain "$1 is the manager that docker speaks to: run this again through another one to demote it"
+    complain "$1 is the manager that docker is connected to: connect to another manager and run this again to demote it"
     exit 1
   fi
   need_managers "$id" "the demotion of $1"

@@ -23,10 +23,10 @@ each node the interface `swarmplan` with the addresses of the spec. Run it again
 
   --dry-run           say which nodes would change; change nothing
   --print NODE        print the configuration of one node; needs wireguard.keys
-  --accept-new-keys   take the public keys of nodes that have new ones, for example because they were installed anew
+  --accept-new-keys   accept changed public keys, for example after a node was reinstalled
 
 The public keys are kept in wireguard.keys, next to this script. Private keys never leave their node.
-Exit code: 0 done, 1 refused, failed or out of reach, 2 arguments.
+Exit code: 0 done, 1 refused, failed or unreachable, 2 invalid arguments.
 END
 }
 ## [main] follows remote.sh and the data: the function `plan`, `port`, `mtu` and `relays`.
@@ -149,9 +149,9 @@ write_keys() {
 check_keys() {
   local line
   if ((${#changed[@]})) && [[ -z $accept ]]; then
-    complain "${#changed[@]} nodes have another key than in $keys_file; was each installed anew, or is it another machine?"
+    complain "${#changed[@]} nodes have another key than in $keys_file; were they reinstalled or replaced?"
     for line in "${!changed[@]}"; do complain "  $line"; done
-    die 'nothing was changed; --accept-new-keys takes the new keys'
+    die 'nothing was changed; to accept the new keys, add --accept-new-keys'
   fi
   for line in "${!changed[@]}"; do key[$line]=${changed[$line]}; done
   ((${#silent[@]} == 0)) || complain "${#silent[@]} of ${#nodes[@]} nodes gave no key:"

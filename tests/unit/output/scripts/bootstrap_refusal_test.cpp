@@ -142,10 +142,10 @@ TEST_CASE("all unsuitable machines are listed before any is changed") {
   CHECK(has(run.output, "1 of 6 machines did not answer:"));
   CHECK(has(run.output, "3 of 6 machines cannot join as they are:"));
   CHECK(has(run.output, "nothing was changed"));
-  CHECK(has(run.output, "north-a-worker-1: the engine over there has the host name ip-192-0-2-2"));
-  CHECK(has(run.output, "north-a-worker-2, 192.0.2.3: the docker client is there, its engine does not answer"));
-  CHECK(has(run.output, "north-b-manager-2: its engine calls its part of a Swarm locked"));
-  CHECK(has(run.output, "north-b-loadbalancer-1: belongs to a Swarm that is not the plan's"));
+  CHECK(has(run.output, "north-a-worker-1: its engine has the host name ip-192-0-2-2"));
+  CHECK(has(run.output, "north-a-worker-2, 192.0.2.3: the Docker engine does not answer"));
+  CHECK(has(run.output, "north-b-manager-2: its Swarm state is locked"));
+  CHECK(has(run.output, "north-b-loadbalancer-1: belongs to another Swarm"));
   CHECK(swarm.state() == before);
 }
 

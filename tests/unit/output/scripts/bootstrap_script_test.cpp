@@ -131,7 +131,7 @@ TEST_CASE("where less than 1500 bytes pass, the ingress network is made anew bef
   swarm.write("published", "");
   const Run used = swarm.run(script, "", kOn);
   CHECK(used.code == 0);
-  CHECK(has(used.output, "note: it stays as it is"));
+  CHECK(has(used.output, "note: the ingress network was not replaced"));
   CHECK(swarm.read("ingress") == "");
 }
 
@@ -304,8 +304,8 @@ TEST_CASE("autoscaled pools and nodes outside the Swarm do not join") {
   const Run run = swarm.run(bootstrap_of(cluster), "", kOn);
   CHECK_MESSAGE(run.code == 0, run.output);
   CHECK(swarm.id_of("north-b-loadbalancer-1").empty());
-  CHECK(has(run.output, "north.a workers: these scale by themselves and were not joined"));
-  CHECK(has(run.output, "then labels.sh, which knows them by 198.51.100.0/24; then"));
+  CHECK(has(run.output, "north.a workers: these nodes are autoscaled and were not joined"));
+  CHECK(has(run.output, "then labels.sh, which identifies them by 198.51.100.0/24; then"));
 }
 
 }  // namespace planner::test::bootstrap_script_test

@@ -93,7 +93,7 @@ TEST_CASE("without a pool in the spec, a new Swarm gets the first one that holds
     CHECK(has(run.output, std::string("The address pool for overlay networks is ") + pool));
     const Run again = cloud.run(bootstrap_of(kSpec), "--hosts hosts", kOn);
     CHECK_MESSAGE(again.code == 0, again.output);
-    CHECK_FALSE(has(again.output, "the Swarm was made with"));
+    CHECK_FALSE(has(again.output, "the Swarm was created with"));
   }
 }
 

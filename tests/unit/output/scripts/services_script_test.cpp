@@ -81,7 +81,7 @@ TEST_CASE("services.sh stops at the first host where Docker fails") {
   const test::Run run = hosts.run(services_of(four_hosts()), "", kHere);
   CHECK(run.code == 1);
   CHECK(contains(run.output, "fra-a-service-2, fra-a-service-2: fake docker"));
-  CHECK(contains(run.output, "stopped at host 2 of 4: those after it keep what they have"));
+  CHECK(contains(run.output, "stopped at host 2 of 4: the remaining hosts were not changed"));
   CHECK(hosts.calls("compose up") == 2);
 }
 
