@@ -8,7 +8,7 @@
 namespace cli {
 namespace {
 
-constexpr const char* kContext = "Docker context to ask; default: the current one";
+constexpr const char* kContext = "Docker context to use; default: the current one";
 constexpr const char* kSpec = "Spec of the layout, a TOML file; - reads standard input";
 constexpr const char* kFormat = "Output format";
 constexpr const char* kOnlyResult = "Print only the line that begins with Result:";
@@ -24,21 +24,21 @@ void add_spec(Options& options, std::string& spec) {
 
 void add_live(Options& options, LiveArguments& swarm) {
   options.push_back(
-      {"--live", &swarm.live, "", "Judge the running Swarm that the docker client reaches; changes nothing"});
+      {"--live", &swarm.live, "", "Analyse the running Swarm that the Docker client connects to; changes nothing"});
   options.push_back({"--context", &swarm.context, "NAME", "The same for the Swarm of this Docker context"});
 }
 
 void add_parts(Options& options, LiveArguments& swarm) {
   options.push_back(
-      {"PART", &swarm.parts, "", "Further files of the same dump: services, tasks, networks", {.several = true}});
+      {"PART", &swarm.parts, "", "More files of the same Swarm dump: services, tasks, networks", {.several = true}});
 }
 
 /// For commands that judge a layout, planned or running. `swarm`: null if the command asks no engine.
 void add_layout(Options& options, std::string& spec, LiveArguments* swarm) {
   Option file{
       "SPEC", &spec, "",
-      "Spec of the layout, a TOML file, or a running Swarm, as docker node inspect or swarmplan snapshot prints "
-      "it; - reads standard input"};
+      "A spec (TOML), or a Swarm dump: the output of docker node inspect or swarmplan snapshot; "
+      "- reads standard input"};
   file.more.preset = kDefaultSpec;
   if (swarm == nullptr) {
     options.push_back(std::move(file));
@@ -61,13 +61,13 @@ void add_node_places(Options& options, planner::model::PlaceLabels& places) {
   options.push_back(
       {"--by", &places.by, "LEVEL=LABEL",
        "For a running Swarm: the node label that gives the group, region, zone or rack, such as zone=az; repeatable. "
-       "Default: the labels that are common for these; `swarmplan import` shows what they give"});
+       "Default: commonly used label names; `swarmplan import` shows the result"});
   options.push_back(
       {"--hosts", &places.hosts, "REGEX",
        "For a running Swarm: a regular expression for host names; --by 'zone={1}' takes the zone from its first "
        "group"});
   options.push_back({"--places", &places.file, "FILE",
-                     "For a running Swarm: the places of its nodes, as a spec (.toml), or as CSV with columns such as "
+                     "For a running Swarm: its node locations, as a spec (.toml), or as CSV with columns such as "
                      "host, region and zone"});
 }
 
@@ -91,8 +91,8 @@ void add_variables(Options& options, VariableArguments& variables) {
       {"--env-file",
        &variables.env_files,
        "FILE",
-       "Read values for variables in stack files and compose files from FILE; repeatable, later files win, also "
-       "over env_file in the spec",
+       "Read values for variables in stack files and compose files from FILE; repeatable. Later files override "
+       "earlier ones and env_file in the spec",
        {.several = true}});
   options.push_back(
       {"--interpolate", &variables.from_environment, "",
@@ -102,26 +102,26 @@ void add_variables(Options& options, VariableArguments& variables) {
 
 void add_named_stacks(Options& options, LiveArguments& swarm) {
   options.push_back({"--stack", &swarm.stacks, "NAME=FILE",
-                     "FILE is a stack file of the stack NAME, whose services are called NAME_service; repeatable, for "
-                     "more stacks or for more files of one"});
+                     "Read FILE as the stack NAME, whose services are named NAME_service; repeat it for more stacks, "
+                     "or for more files of one stack"});
 }
 
 /// For the commands that give a verdict, after add_layout.
 void add_stack_files(Options& options, LiveArguments& swarm, VariableArguments& variables) {
   options.front().help =
-      "A stack file, a spec of the layout in TOML, or a running Swarm, as docker node ls, docker node inspect or "
-      "swarmplan snapshot prints it; - reads standard input";
+      "A stack file, a spec (TOML), or a Swarm dump: the output of docker node ls, docker node inspect or "
+      "swarmplan snapshot; - reads standard input";
   options.front().more.required = false;  // --stack may take its place
   if (options.size() == 1) add_parts(options, swarm);
-  options.back().help = "Stack files, which are judged as they are written, and further files of the same dump";
+  options.back().help = "Stack files, which are analysed without conversion, and more files of the same Swarm dump";
   add_named_stacks(options, swarm);
   add_variables(options, variables);
 }
 
 void add_root(Options& options, std::string& root, const std::string& preset = "anywhere") {
   options.push_back({"--root", &root, "DIR",
-                     "Follow no symbolic link out of DIR, and read no file outside of it that another file names; for "
-                     "files from somebody else. Default: " +
+                     "Do not follow symbolic links or file references that lead outside DIR; use it for untrusted "
+                     "files. Default: " +
                          preset});
 }
 
@@ -146,30 +146,33 @@ void add_report(Options& options, Arguments& arguments) {
   add_layout(options, report.spec, &report.swarm);
   add_stack_files(options, report.swarm, report.variables);
   options.front().help =
-      "A stack file, a folder with stacks, a spec of the layout in TOML, or a running Swarm, as docker node ls, docker "
-      "node inspect or swarmplan snapshot prints it; - reads standard input";
+      "A stack file, a folder with stacks, a spec (TOML), or a Swarm dump: the output of docker node ls, docker "
+      "node inspect or swarmplan snapshot; - reads standard input";
   std::ranges::find(options, "--stack", &Option::names)->help =
-      "FILE is a stack file of the stack NAME, whose services are called NAME_service; repeatable, for more stacks or "
-      "for more files of one. NAME alone limits the report to that stack";
+      "Read FILE as the stack NAME, whose services are named NAME_service; repeat it for more stacks, or "
+      "for more files of one stack. NAME alone limits the report to that stack";
   add_places(options, report.places);
   options.push_back(choice("--format", report.format, kFormat, {"text", "json", "markdown", "html"}));
   options.push_back({"--details", &report.details, "",
                      "Print everything: the reasons, all steps with the lines to paste, the assumptions, latency, "
                      "capacity, and the steps for a lost quorum"});
   options.push_back({"--fix", &report.fix, "",
-                     "Make the edits of the advice, in all files or in none. With --shared, data moves to that path"});
+                     "Apply the recommended edits to all files, or to none if one fails. With --shared, data moves "
+                     "to that path"});
   options.push_back({"--diff",
                      &report.diff,
                      "",
                      "Print these edits as a patch for git apply, and write nothing; exit with 1 if there are any",
                      {.excludes = "--fix"}});
   options.push_back({"--only", &report.only, "PART",
-                     "With --fix or --diff: only the edits for this service or data quorum; repeatable"});
+                     "With --fix or --diff: limit the edits to this service or data quorum; repeatable"});
   options.push_back(
       {"--allow", &report.allowed, "EDIT:SERVICE",
-       "With --fix or --diff: answer a question. EDIT is restart, replicas, pin, recipe or move; repeatable"});
+       "With --fix or --diff: approve an edit that needs your consent. EDIT is restart, replicas, pin, recipe or "
+       "move; repeatable"});
   options.push_back({"--unsafe", &report.unsafe, "",
-                     "With --fix or --diff: also move a store to shared storage where a network cut can corrupt it"});
+                     "With --fix or --diff: also move a data store to shared storage where a network partition can "
+                     "corrupt it"});
   options.push_back({"--against", &report.against, "FILE",
                      "Print only what changed since this JSON report, and exit with 1 if something got worse"});
   options.push_back({"-q,--quiet", &report.quiet, "", kOnlyResult, {.excludes = "--against"}});
@@ -183,8 +186,8 @@ void add_lint(Options& options, Arguments& arguments) {
   options.push_back({"PATH",
                      &lint.paths,
                      "",
-                     "Specs (.toml), stack files (.yml, .yaml), running Swarms (.json), as docker node inspect or "
-                     "swarmplan snapshot prints them, and folders that have such files",
+                     "Specs (.toml), stack files (.yml, .yaml), Swarm dumps (.json) from docker node inspect or "
+                     "swarmplan snapshot, and folders that contain such files",
                      {.several = true, .preset = kDefaultSpec}});
   options.push_back(
       {"-c,--compose-file", &lint.merged, "FILE",
@@ -194,13 +197,13 @@ void add_lint(Options& options, Arguments& arguments) {
   options.push_back({"--select",
                      &lint.select,
                      "RULE",
-                     "Turn a rule on, or a group of rules, or all; practice gives advice that many good stack files do "
-                     "not follow; repeatable",
+                     "Enable a rule, a group of rules, or all; the group practice has optional best practices; "
+                     "repeatable",
                      {.variable = "SWARMPLAN_SELECT"}});
   options.push_back({"--ignore",
                      &lint.ignore,
                      "RULE",
-                     "Turn a rule off, or a group of rules, or all; repeatable",
+                     "Disable a rule, a group of rules, or all; repeatable",
                      {.variable = "SWARMPLAN_IGNORE"}});
   options.push_back({"--exclude", &lint.exclude, "PATTERN",
                      "Skip these files in the folders, with a pattern as in .gitignore; repeatable"});
@@ -212,21 +215,22 @@ void add_lint(Options& options, Arguments& arguments) {
   options.push_back({"--config",
                      &lint.config,
                      "FILE",
-                     "Read the settings [lint] from FILE; default: swarmplan.toml, here or above in the repository",
+                     "Read the [lint] settings from FILE; default: swarmplan.toml in this folder or a parent folder "
+                     "in the repository",
                      {.variable = "SWARMPLAN_CONFIG"}});
-  options.push_back({"--no-config", &lint.no_config, "", "Read no settings, also none of the specs"});
-  options.push_back({"--fix", &lint.fix, "", "Change stack files so that findings disappear, where it is safe"});
+  options.push_back({"--no-config", &lint.no_config, "", "Ignore all lint settings, including those in specs"});
+  options.push_back({"--fix", &lint.fix, "", "Apply the safe fixes to stack files"});
   options.push_back({"--diff",
                      &lint.diff,
                      "",
-                     "Print what --fix would change, and write nothing; exit with 1 if there is something",
+                     "Print what --fix would change, and write nothing; exit with 1 if there are changes",
                      {.excludes = "--fix"}});
   options.push_back(
       {"--unsafe", &lint.unsafe, "",
-       "With --fix or --diff: also where what was meant is a guess, or docker compose would lose something"});
-  options.push_back({"-q,--quiet", &lint.quiet, "", "Print findings alone: no summary, no notes"});
+       "With --fix or --diff: include fixes that guess your intent or change what docker compose does"});
+  options.push_back({"-q,--quiet", &lint.quiet, "", "Print only findings, without the summary and notes"});
   options.push_back(
-      {"--verbose", &lint.verbose, "", "Also list minor hints, and say what each file of a folder was taken for"});
+      {"--verbose", &lint.verbose, "", "Also list minor hints, and the detected type of each file in a folder"});
   add_live(options, lint.swarm);
   add_places(options, lint.places);
   options.push_back({"--format",
@@ -236,7 +240,7 @@ void add_lint(Options& options, Arguments& arguments) {
                      {.choices = {"text", "json", "sarif", "junit", "checkstyle", "github", "gitlab", "markdown"},
                       .preset = "text"}});
   options.push_back(
-      {"--baseline", &lint.baseline, "FILE", "Pass over the findings that FILE lists; only new ones count"});
+      {"--baseline", &lint.baseline, "FILE", "Ignore the findings listed in FILE, and report only new ones"});
   options.push_back({"--strict-baseline",
                      &lint.strict_baseline,
                      "",
@@ -258,15 +262,15 @@ void add_simulate(Options& options, Arguments& arguments) {
   add_places(options, simulate.places);
   options.push_back(
       {"--fail", &simulate.fail, "REF",
-       "REF fails: a place, a host name, a declared domain, or PLACE:ROLE. The end of a name is enough if "
-       "no other name has it. Repeatable, or joined by commas: all fail together"});
+       "Simulate a failure of REF: a place (such as a zone), a host name, a declared failure domain, or PLACE:ROLE. A "
+       "unique suffix of the name is enough. Repeat it or use commas for simultaneous failures"});
   options.push_back(
-      {"--drain", &simulate.drain, "REF", "REF is drained: it runs no tasks and stays a Raft member; repeatable"});
+      {"--drain", &simulate.drain, "REF", "Simulate draining REF: it runs no tasks but stays in Raft; repeatable"});
   options.push_back({"--cut", &simulate.cut, "A:B",
-                     "All traffic between A and B stops, with or without a declared link; each is a place or a domain "
-                     "of places; repeatable"});
+                     "Simulate a network partition between A and B, with or without a declared link; each is a place "
+                     "or a failure domain of places; repeatable"});
   options.push_back({"--max", &simulate.max, "LEVEL",
-                     "Find the largest set of domains of LEVEL that you may stop in addition: group, region, zone, "
+                     "Find the most failure domains that you can also stop at once. LEVEL is group, region, zone, "
                      "rack, node, or a declared kind"});
   options.push_back(
       {"--seeds", &simulate.seeds, "N", "Number of random scheduling runs; default 1000, fewer for a large layout"});
@@ -278,13 +282,13 @@ void add_own_application(Options& options, RehearseArguments& rehearse) {
   options.push_back({"--images", &rehearse.images, "FILE",
                      "Run your own images, as root, from FILE, which docker save has written; repeatable"});
   options.push_back({"--probe", &rehearse.probe, "[HOST:]PORT/PATH",
-                     "Send up to ten HTTP requests a second to the nodes that are left; a status below 400 is an "
-                     "answer"});
+                     "Send up to ten HTTP requests a second to the surviving nodes; a status below 400 counts as "
+                     "success"});
   options.push_back({"--write", &rehearse.write, "COMMAND",
                      "Run COMMAND as root again and again, with a new number as its argument and the address of a node "
                      "in SWARMPLAN_ENTRY; exit code 0 acknowledges the number"});
   options.push_back({"--read", &rehearse.read, "COMMAND",
-                     "COMMAND prints the stored numbers, one on each line; acknowledged ones that it lacks are lost"});
+                     "COMMAND prints the stored numbers, one per line; a missing acknowledged number is a lost write"});
   options.push_back({"--secret", &rehearse.secrets, "NAME=FILE",
                      "The external secret NAME gets the content of FILE in place of a random value; repeatable"});
   options.push_back({"--config", &rehearse.configs, "NAME=FILE", "The same for an external config"});
@@ -333,7 +337,7 @@ void add_rehearse(Options& options, Arguments& arguments) {
 void add_explain(Options& options, Arguments& arguments) {
   ExplainArguments& explain = std::get<ExplainArguments>(arguments);
   options.push_back({"RULE", &explain.rule, "",
-                     "Name of a rule, or engines: what depends on their release; without it, lists all rules"});
+                     "Name of a rule, or engines: differences between Docker releases; omit it to list all rules"});
   options.push_back(choice("--format", explain.format,
                            "Output format; markdown prints the reference of all rules, or of the engines",
                            {"text", "markdown"}));
@@ -348,8 +352,8 @@ void add_stack(Options& options, Arguments& arguments) {
                      {.preset = kDefaultSpec}});
   options.push_back({"--stack", &print.stack, "NAME", "Print this stack of a spec that has several"});
   options.push_back({"--from-live", &print.from_live, "NAME",
-                     "Print the stack NAME as it runs, from a dump, or from the Swarm that the docker client reaches; "
-                     "with its environment variables"});
+                     "Print the running stack NAME with its environment variables, from a dump or from the Swarm that "
+                     "the Docker client connects to"});
   options.push_back({"--context", &print.context, "NAME", kContext, {.needs = "--from-live"}});
   options.push_back({"--explain", &print.explain, "",
                      "Print the changes to the compose files, with line numbers, in place of the stack"});
@@ -389,7 +393,7 @@ void add_diagram(Options& options, Arguments& arguments) {
                      "declared domain, or PLACE:ROLE; repeatable"});
   options.push_back(choice("--format", diagram.format,
                            "Output format: svg for a browser, mermaid for Markdown, dot for Graphviz. With -o, the "
-                           "ending of the file gives the default",
+                           "file extension sets the default",
                            {"svg", "mermaid", "dot"}));
   options.back().more.preset = "mermaid";
   options.push_back({"-o,--out", &diagram.out, "FILE", "Write the picture into FILE instead of printing it"});
@@ -408,7 +412,7 @@ void add_dump(Options& options, std::string& dump, LiveArguments& swarm) {
   options.push_back({"DUMP",
                      &dump,
                      "",
-                     "Dump of a running Swarm, what swarmplan snapshot prints; - reads standard input",
+                     "Dump of a running Swarm: the output of swarmplan snapshot; - reads standard input",
                      {.excludes = "--live"}});
   add_live(options, swarm);
   add_parts(options, swarm);
@@ -426,7 +430,7 @@ void add_drift(Options& options, Arguments& arguments) {
   add_spec(options, drift.spec);
   add_dump(options, drift.dump, drift.swarm);
   options.push_back(choice("--format", drift.format,
-                           "Output format; sh is a script that fixes the Swarm, with --dry-run",
+                           "Output format; sh prints a script that fixes the Swarm and supports --dry-run",
                            {"text", "json", "sh"}));
   add_root(options, drift.root);
 }
@@ -434,15 +438,16 @@ void add_drift(Options& options, Arguments& arguments) {
 void add_migrate(Options& options, Arguments& arguments) {
   MigrateArguments& migrate = std::get<MigrateArguments>(arguments);
   options.push_back({"FROM", &migrate.spec, "",
-                     "The layout now: a spec, or a dump of a running Swarm; - reads standard input. Leave it out with "
+                     "The current layout: a spec, or a dump of a running Swarm; - reads standard input. Omit it with "
                      "--live"});
   options.push_back({"TO", &migrate.to, "", "The layout that you want: a spec or a dump", {.preset = kDefaultSpec}});
   options.push_back(
-      {"--live", &migrate.swarm.live, "", "Start from the running Swarm that the docker client reaches; changes nothing"});
+      {"--live", &migrate.swarm.live, "", "Start from the Swarm that the Docker client connects to; changes nothing"});
   options.push_back({"--context", &migrate.swarm.context, "NAME", "The same for the Swarm of this Docker context"});
   add_places(options, migrate.places);
   options.push_back(choice("--format", migrate.format,
-                           "Output format; sh is a script that runs the steps, with --dry-run", {"text", "json", "sh"}));
+                           "Output format; sh prints a script that runs the steps and supports --dry-run",
+                           {"text", "json", "sh"}));
   add_root(options, migrate.root);
 }
 
@@ -455,7 +460,7 @@ void add_suggest(Options& options, Arguments& arguments) {
       choice("--format", suggest.format, "Output format; toml prints the changed spec", {"text", "json", "toml"}));
   options.push_back({"--write", &suggest.write, "", "Change the managers in the spec, and keep its comments and notation"});
   options.push_back({"--new-site", &suggest.new_site, "NAME",
-                     "Take the layout with one more site, and give its zone this name, such as ap.south.az-1"});
+                     "Use the suggestion that adds a site, and give its zone this name, such as ap.south.az-1"});
   add_root(options, suggest.root);
 }
 
@@ -467,7 +472,8 @@ void add_maintain(Options& options, Arguments& arguments) {
   options.push_back({"--engine", &maintain.engine, "VERSION",
                      "Plan an upgrade to this release of Docker Engine, such as 29.10.1, and say what it breaks"});
   options.push_back(choice("--format", maintain.format,
-                           "Output format; sh is a script that drains, reboots or upgrades, and waits, with --dry-run",
+                           "Output format; sh prints a script that drains, reboots or upgrades the nodes and supports "
+                           "--dry-run",
                            {"text", "json", "sh"}));
   add_root(options, maintain.root);
 }
@@ -476,7 +482,7 @@ void add_rebalance(Options& options, Arguments& arguments) {
   RebalanceArguments& rebalance = std::get<RebalanceArguments>(arguments);
   add_dump(options, rebalance.dump, rebalance.swarm);
   options.push_back(
-      choice("--format", rebalance.format, "Output format; sh prints the commands alone", {"text", "sh"}));
+      choice("--format", rebalance.format, "Output format; sh prints only the commands", {"text", "sh"}));
   add_shared(options, rebalance.places);
   add_root(options, rebalance.root);
 }
@@ -486,11 +492,11 @@ void add_init(Options& options, Arguments& arguments) {
   options.push_back({"PATH",
                      &init.path,
                      "",
-                     "File to write; - prints it. With --recipe a folder, and recipes/NAME by default",
+                     "File to write; - prints it. With --recipe, the folder to write (default: recipes/NAME)",
                      {.preset = kDefaultSpec}});
   options.push_back({"--live", &init.swarm.live, "",
-                     "Take the nodes, their labels and the names of the stacks from the running Swarm that the docker "
-                     "client reaches; changes nothing there",
+                     "Take the nodes, their labels and the names of the stacks from the running Swarm that the Docker "
+                     "client connects to; changes nothing there",
                      {.excludes = "--recipe"}});
   options.push_back({"--context", &init.swarm.context, "NAME", "The same for the Swarm of this Docker context",
                      {.excludes = "--recipe"}});
@@ -505,8 +511,8 @@ void add_init(Options& options, Arguments& arguments) {
   options.push_back({"--replace",
                      &init.replace,
                      "SERVICE",
-                     "The service whose name, networks, ports and passwords the recipe takes. Default: the only one "
-                     "that runs the same program",
+                     "The service to replace; the recipe keeps its name, networks, ports and passwords. Default: the "
+                     "only service that runs the same software",
                      {.needs = "--recipe"}});
   options.push_back({"--in",
                      &init.in,
@@ -557,7 +563,7 @@ void add_dns(Options& options, Arguments& arguments) {
                      "Where the client is: a country (FR), degrees north and east (48.9,2.3), or an address",
                      {.required = true}});
   options.push_back({"--database", &dns.database, "FILE",
-                     "Finds the country of an address: GeoLite2-Country.mmdb, or one of that form"});
+                     "GeoIP database for the country of an address, such as GeoLite2-Country.mmdb"});
   options.push_back(
       {"--down", &dns.down, "REF",
        "The load balancers of REF are down: a place, a host name, a declared domain, or PLACE:ROLE; repeatable"});
@@ -589,29 +595,29 @@ constexpr Example kReport[] = {
     {"report nodes.txt stack.yml", "a stack file, alone or after the output of docker node ls", 0},
     {"report --stack edge=traefik.yml --stack shop=stack.yml", "separate stacks that work together", 0},
     {"report cluster.toml --details", "also latency, links, capacity and the steps for an outage", 0},
-    {"report cluster.toml --fix --shared /mnt/shared", "make the edits of the advice; --diff shows them", 0},
-    {"report cluster.toml --format json", "the same for programs", 0},
+    {"report cluster.toml --fix --shared /mnt/shared", "apply the recommended edits; --diff previews them", 0},
+    {"report cluster.toml --format json", "machine-readable output", 0},
     {"report cluster.toml --against before.json", "what changed since that JSON report", 0},
-    {"report cluster.toml --format html >report.html", "a page on which a click fails a place", 0},
-    {"report --live", "the running Swarm that the docker client reaches", 0}};
+    {"report cluster.toml --format html >report.html", "an interactive page: click a zone to simulate its failure", 0},
+    {"report --live", "the running Swarm that the Docker client connects to", 0}};
 constexpr Example kLint[] = {{"lint cluster.toml", "risks in the layout", 10},
                              {"lint stack.yml", "what docker stack deploy refuses or ignores", 0},
-                             {"lint cluster.toml stack.yml", "the stack on this layout", 0},
-                             {"lint .", "all of these files in a folder, without those that .gitignore names", 0},
-                             {"lint . --format github --format sarif=lint.sarif", "in GitHub's CI", 0},
+                             {"lint cluster.toml stack.yml", "check the stack against this layout", 0},
+                             {"lint .", "all specs, stack files and dumps in a folder, except those in .gitignore", 0},
+                             {"lint . --format github --format sarif=lint.sarif", "in GitHub Actions", 0},
                              {"lint . --fix", "fix what can be fixed safely", 0},
                              {"lint . --ignore all --select stackfile", "one group of rules", 0},
                              {"lint . --baseline known.txt", "only findings that are new since --write-baseline", 0},
                              {"lint -c base.yml -c production.yml", "several files that are deployed together", 0}};
 constexpr Example kSimulate[] = {{"simulate cluster.toml --fail fra.a", "zone fra.a fails", 12},
-                                 {"simulate cluster.toml --fail fra.a --drain fra-b-manager-1", "at the same time", 0},
+                                 {"simulate cluster.toml --fail fra.a --drain fra-b-manager-1", "both at once", 0},
                                  {"simulate cluster.toml --max node", "how many nodes you may stop together", 0}};
 constexpr Example kRehearse[] = {
-    {"rehearse cluster.toml --scale worker=1", "needs root: try every group, region and the worst zones", 0},
+    {"rehearse cluster.toml --scale worker=1", "test losing each group, region and the worst zones; needs root", 0},
     {"rehearse cluster.toml --fail fra.a --fail fra.a,fra.b", "two drills", 0},
     {"rehearse stack.yml --images images.tar --probe 80/health", "your own application, with requests", 0},
     {"rehearse cluster.toml stack.yml --images images.tar --write ./put.sh --read ./list.sh", "count lost writes", 0},
-    {"rehearse network.toml --network", "edges: stop one home after another", 0}};
+    {"rehearse network.toml --network", "test failover at the edges: stop each home region in turn", 0}};
 constexpr Example kDns[] = {{"dns resolve cluster.toml --from FR", "for clients in France", 0},
                             {"dns resolve cluster.toml --from BR --down us.iad", "while us.iad is down", 0}};
 constexpr Example kExplain[] = {{"explain quorum-lost-with-domain", "one rule", 12},
@@ -619,18 +625,18 @@ constexpr Example kExplain[] = {{"explain quorum-lost-with-domain", "one rule", 
                                 {"explain engines", "what changes with the release of Docker Engine", 6}};
 constexpr Example kStack[] = {{"stack cluster.toml", "the stack file on standard output", 24},
                               {"stack cluster.toml --explain", "the changes to the compose files", 0},
-                              {"stack --from-live shop >shop.yml", "of a stack whose file is lost", 0}};
+                              {"stack --from-live shop >shop.yml", "recover the file of a running stack", 0}};
 constexpr Example kLabels[] = {{"labels cluster.toml --format json", "the labels of every node", 10},
                                {"labels cluster.toml", "the script", 0}};
-constexpr Example kMachines[] = {{"machines cluster.toml", "what to order", 12},
+constexpr Example kMachines[] = {{"machines cluster.toml", "the machines to provision", 12},
                                  {"machines cluster.toml --format tfvars", "the same for OpenTofu or Terraform", 0},
                                  {"machines cluster.toml --format cloud-init", "user data that installs Docker", 0}};
 constexpr Example kBootstrap[] = {{"bootstrap cluster.toml", "the script on standard output", 6}};
 constexpr Example kDiagram[] = {{"diagram cluster.toml", "Mermaid, for a Markdown page", 8},
                                 {"diagram cluster.toml -o layout.svg", "for a browser", 0}};
-constexpr Example kSnapshot[] = {{"snapshot >swarm.json", "save what runs, to judge it later or elsewhere", 0},
-                                 {"snapshot --context production >swarm.json", "of another context", 0}};
-constexpr Example kImport[] = {{"import swarm.json >cluster.toml", "a spec of the Swarm that runs", 0},
+constexpr Example kSnapshot[] = {{"snapshot >swarm.json", "save the state of the Swarm for later analysis", 0},
+                                 {"snapshot --context production >swarm.json", "use another Docker context", 0}};
+constexpr Example kImport[] = {{"import swarm.json >cluster.toml", "generate a spec from a snapshot", 0},
                                {"import --live >cluster.toml", "the same without a file", 0}};
 constexpr Example kDrift[] = {{"drift cluster.toml swarm.json", "how the Swarm differs from its spec", 0},
                               {"drift cluster.toml --live", "exit with 1 if it does, in CI or cron", 0},
@@ -643,11 +649,12 @@ constexpr Example kSuggest[] = {{"suggest centralized.toml", "where the managers
 constexpr Example kMaintain[] = {{"maintain cluster.toml", "the order in which to reboot all nodes", 12},
                                  {"maintain --live --engine 29.10.1", "what this upgrade breaks, and its order", 0},
                                  {"maintain --live --format sh >maintain.sh", "a script that does it", 0}};
-constexpr Example kRebalance[] = {{"rebalance swarm.json", "which services are uneven, and what evens them out", 0},
-                                  {"rebalance --live --format sh | sh", "do it", 0}};
+constexpr Example kRebalance[] = {{"rebalance swarm.json", "unbalanced services, and the commands to fix them", 0},
+                                  {"rebalance --live --format sh | sh", "run these commands", 0}};
 constexpr Example kInit[] = {{"init", "write cluster.toml, for the compose file of this folder if it has one", 2},
-                             {"init --recipe postgres", "a PostgreSQL for three nodes, in place of yours", 0}};
-constexpr Example kFmt[] = {{"fmt cluster.toml", "print", 14}, {"fmt cluster.toml --check", "check in CI", 0}};
+                             {"init --recipe postgres", "a three-node PostgreSQL cluster to replace yours", 0}};
+constexpr Example kFmt[] = {{"fmt cluster.toml", "print the formatted spec", 14},
+                            {"fmt cluster.toml --check", "check in CI", 0}};
 constexpr Example kSchema[] = {{"schema", "JSON Schema of a spec", 8},
                                {"schema reference", "every key of a spec", 0},
                                {"schema man | man -l -", "the manual page", 0}};
@@ -657,25 +664,25 @@ constexpr Example kCompletion[] = {
     {"completion fish >~/.config/fish/completions/swarmplan.fish", "fish", 0}};
 
 constexpr std::string_view kEveryday = "Everyday commands";
-constexpr std::string_view kLook = "Look closer";
-constexpr std::string_view kOperate = "Look after a running Swarm";
-constexpr std::string_view kParts = "Single parts of a plan, and other tools";
+constexpr std::string_view kLook = "Analyse and test failures";
+constexpr std::string_view kOperate = "Operate a running Swarm";
+constexpr std::string_view kParts = "Individual files of a plan, and other tools";
 
 constexpr std::array<CommandEntry, 23> kCommands{{
-    {kEveryday, "init", "Write a spec to start from, or a tested stack", start<InitArguments>, add_init, kInit},
-    {kEveryday, "plan", "Write every file needed to run the layout, and print the report", start<PlanArguments>,
+    {kEveryday, "init", "Create a starter spec, or a stack from a recipe", start<InitArguments>, add_init, kInit},
+    {kEveryday, "plan", "Generate the stack files and scripts, and print the report", start<PlanArguments>,
      add_plan, kPlan},
-    {kEveryday, "report", "Print what stops first, what each loss does, and what to change", start<ReportArguments>,
+    {kEveryday, "report", "Report which failures cause an outage, and what to change", start<ReportArguments>,
      add_report, kReport},
     {kEveryday, "lint", "Find mistakes and risks in specs, stack files and running Swarms", start<LintArguments>,
      add_lint, kLint},
-    {kEveryday, "explain", "Explain a rule of lint: its reason, an example and the fix", start<ExplainArguments>,
+    {kEveryday, "explain", "Explain a lint rule: its reason, an example and the fix", start<ExplainArguments>,
      add_explain, kExplain},
-    {kLook, "simulate", "Print what is left after failures, drains or network cuts", start<SimulateArguments>,
+    {kLook, "simulate", "Simulate failures, drains or network partitions", start<SimulateArguments>,
      add_simulate, kSimulate},
-    {kLook, "suggest", "Print the best places for managers and data quorums", start<SuggestArguments>, add_suggest,
+    {kLook, "suggest", "Suggest where to place managers and data quorums", start<SuggestArguments>, add_suggest,
      kSuggest},
-    {kLook, "rehearse", "Try failures on real engines that it boots on this machine", start<RehearseArguments>,
+    {kLook, "rehearse", "Test failures on real Docker engines started on this machine", start<RehearseArguments>,
      add_rehearse, kRehearse},
     {kLook, "dns", "Print which load balancers clients get from DNS", start<DnsArguments>, add_dns, kDns},
     {kOperate, "drift", "Print how a running Swarm differs from its spec, and the fixes", start<DriftArguments>,
@@ -686,9 +693,9 @@ constexpr std::array<CommandEntry, 23> kCommands{{
      kMaintain},
     {kOperate, "rebalance", "Print the updates that spread the tasks evenly again", start<RebalanceArguments>,
      add_rebalance, kRebalance},
-    {kOperate, "snapshot", "Print what runs in a Swarm, as one file that other commands read", start<SnapshotArguments>,
+    {kOperate, "snapshot", "Print the state of a Swarm as JSON that other commands can read", start<SnapshotArguments>,
      add_snapshot, kSnapshot},
-    {kOperate, "import", "Print a running Swarm as a spec", start<ImportArguments>, add_import, kImport},
+    {kOperate, "import", "Generate a spec from a running Swarm", start<ImportArguments>, add_import, kImport},
     {kParts, "stack", "Print the stack file for docker stack deploy", start_stack, add_stack, kStack},
     {kParts, "machines", "Print the machines to create, and their user data", start_machines, add_machines, kMachines},
     {kParts, "bootstrap", "Print the script that creates the Swarm", start_bootstrap, add_bootstrap, kBootstrap},

@@ -13,12 +13,12 @@ namespace cli {
 namespace {
 
 constexpr std::string_view kAbout =
-    "Plans a Docker Swarm across regions and zones from a TOML spec. Says what it survives, lints it in CI, and writes "
-    "the files to deploy it.";
+    "Plans a Docker Swarm across regions and zones from a TOML spec. Reports which failures it survives, lints it in "
+    "CI, and generates the files to deploy it.";
 
 constexpr std::string_view kInputs =
-    "A running Swarm works in place of a spec: give --live to report, lint or simulate, or name a file that snapshot "
-    "has printed. Without an argument, commands read cluster.toml; if there is none, report and lint read "
+    "A running Swarm works in place of a spec: give --live to report, lint or simulate, or name a file created with "
+    "snapshot. Without an argument, commands read cluster.toml; if there is none, report and lint read "
     "the compose or stack file of the folder.";
 
 constexpr ExitCodeDescription kExitCodes[] = {
@@ -30,14 +30,14 @@ constexpr ExitCodeDescription kExitCodes[] = {
      "report --against: something got worse; "
      "drift: there is a difference; dns: no load balancer is left; --check, and --diff except in plan: a file would "
      "change"},
-    {ExitCode::bad_input, "wrong arguments, or a file that is missing or invalid"},
-    {ExitCode::machine, "a problem of the machine: a file cannot be written, no root, no Docker"},
+    {ExitCode::bad_input, "invalid arguments, or a file that is missing or invalid"},
+    {ExitCode::machine, "a system error: a file cannot be written, no root, no Docker"},
 };
 
 constexpr std::string_view kFooter =
     "Most commands read cluster.toml unless you give --live, a spec or stack files.\n"
     "In an outage, begin on a manager with: swarmplan report --live\n"
-    "Exit codes: 0 done, 1 a check failed, 2 wrong input, 3 a problem of the machine.\n"
+    "Exit codes: 0 done, 1 a check failed, 2 invalid input, 3 a system error.\n"
     "Options and examples of a command: swarmplan COMMAND --help\n";
 
 /// CLI11 handles --help and --version itself, so their values go nowhere.
