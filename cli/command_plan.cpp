@@ -106,7 +106,8 @@ Message left_out_words(const std::vector<std::string>& left_out, const std::stri
 void print_outcome(const PlanArguments& arguments, const planner::pipeline::Planned& planned, const Written& written,
                    const PlanDifference& difference, const Message& notes, Streams& streams) {
   const auto [body, result] = planner::report::split_off_result(planned.summary);
-  if (!arguments.diff && !arguments.quiet && difference.text.empty()) print(streams, body, Look::report);
+  const bool is_unchanged = written.changed.empty() && written.removed.empty();
+  if (!arguments.diff && !arguments.quiet && difference.text.empty() && !is_unchanged) print(streams, body, Look::report);
   print_difference(arguments, difference, streams);
   tell(streams, notes);
   if (!arguments.diff) print(streams, result, Look::report);
@@ -246,7 +247,7 @@ ExitCode command(const PlanArguments& arguments, Streams& streams) {
     notes += Message("Fix the errors of this plan before you deploy: swarmplan lint {}\n", file);
   const auto is_new_labels_script = [](const Difference& each) { return each.path == "labels.sh" && each.before; };
   if (!planned.relabel.empty() && std::ranges::any_of(written.changed, is_new_labels_script))
-    notes += Message("note: {}.\nRun {}/labels.sh again before the deploy.\n", planned.relabel, arguments.directory);
+    notes += Message("note: {}.\nRun {}/labels.sh before you deploy.\n", planned.relabel, arguments.directory);
   print_outcome(arguments, planned, written, difference, notes, streams);
   tell_of_merged_applications(planned.findings, streams);
   return exit_code_of(planned.findings, arguments.fail_on);

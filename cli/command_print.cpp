@@ -47,7 +47,7 @@ ExitCode command(const PrintArguments& arguments, Streams& streams) {
     print(streams, printed.content, Look::source);
   if (!printed.relabel.empty()) {
     streams.out.flush();
-    tell(streams, "note: {}.\nRun labels.sh again before the deploy; swarmplan labels {} prints it.\n", printed.relabel,
+    tell(streams, "note: {}.\nRun labels.sh before you deploy; swarmplan labels {} prints it.\n", printed.relabel,
          arguments.spec);
   }
   if (printed.needs_script) {

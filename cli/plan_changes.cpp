@@ -60,7 +60,7 @@ Message written_words(const Written& written, const std::string& directory, bool
   constexpr std::size_t kFilesNamed = 3;
   const std::size_t all = written.changed.size() + written.unchanged.size();
   if (written.changed.empty())
-    return Message("All {0} files in {1} were up to date. Begin with {1}/NEXT.md.\n", all, directory);
+    return Message("No changes. All {} files in {} are up to date.\n", all, directory);
   std::vector<std::string> names;
   names.reserve(written.changed.size());
   for (const Difference& each : written.changed) names.push_back(each.path);

@@ -61,7 +61,7 @@ std::string relabel_words(const rules::Facts& facts) {
   constexpr std::size_t kLabelsAtOnce = 3;
   const std::vector<std::string> keys = stackfile::derived_spread_labels(facts.cluster.topology, facts.stack);
   if (keys.empty()) return "";
-  return fmt::format("the stack spreads over the node {} {}, which an earlier labels.sh may not have set",
+  return fmt::format("the stack spreads over the node {} {}, which labels.sh sets",
                      keys.size() == 1 ? "label" : "labels", text::folded(keys, kLabelsAtOnce));
 }
 

@@ -64,11 +64,11 @@ std::string machine_change(const Settings& before, const Settings& after) {
     else if (!before.contains(key))
       gained.push_back(setting_words(key, after.at(key)));
     else if (key != "label role" && key != "zone")
-      gained.push_back(fmt::format("{} in place of {}", setting_words(key, after.at(key)), before.at(key)));
+      clauses.push_back(fmt::format("{}: {} -> {}", key, before.at(key), after.at(key)));
   }
   if (!lost.empty()) clauses.push_back("loses " + text::enumerate(lost));
   if (!gained.empty()) clauses.push_back("gets " + text::enumerate(gained));
-  return clauses.empty() ? "is now in " + value_in(after, "zone") : text::join(clauses, ", and ");
+  return clauses.empty() ? "is now in " + value_in(after, "zone") : fmt::to_string(fmt::join(clauses, "; "));
 }
 
 std::string service_change(const Settings& before, const Settings& after) {
@@ -76,7 +76,7 @@ std::string service_change(const Settings& before, const Settings& after) {
   std::vector<std::string> clauses, others;
   for (const std::string& key : changed_keys(before, after))
     if ((key == "image" || key == "replicas") && before.contains(key) && after.contains(key))
-      clauses.push_back(fmt::format("{} in place of {}", setting_words(key, after.at(key)), before.at(key)));
+      clauses.push_back(fmt::format("{}: {} -> {}", key, before.at(key), after.at(key)));
     else
       others.push_back(key);
   if (!others.empty()) clauses.push_back("changes in " + text::enumerate(others));

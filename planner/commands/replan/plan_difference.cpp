@@ -65,13 +65,13 @@ std::string headline_of(const std::vector<ReportChange>& risks) {
 }
 
 std::string verdict_words(const std::optional<std::vector<ReportChange>>& changes) {
-  if (!changes) return "The last plan has no report that can be compared, so data and losses were not.";
+  if (!changes) return "Data and losses were not compared, because the last plan has no report that can be read.";
   bool better = false;
   for (const ReportChange& change : *changes) {
     if (change.worse && change.aspect != Aspect::data_left) return "";
     better = better || (change.aspect != Aspect::data_left && change.aspect <= Aspect::managers);
   }
-  return better ? "Nothing that the application needs survives less than before."
+  return better ? "The application survives at least the same losses as before."
                 : "The Swarm and the application survive the same losses as before.";
 }
 
@@ -137,7 +137,7 @@ class Screen {
       }
     std::string rows = machines_.text() + services_.text(), text = data_.text() + worse_.text();
     if (left > 0)
-      rows += fmt::format("  and {}; with --diff, a plan lists all\n",
+      rows += fmt::format("  and {}; add --diff to see all\n",
                           text::counted(static_cast<int>(left), "more change"));
     if (text.empty()) text = "This plan differs from the last one:\n";
     return {fmt::format("{}\n{}{}{}{}", text, rows, rows.empty() ? "" : "\n", findings_.text(), advice_),
@@ -164,7 +164,7 @@ class Screen {
     if (row.words.empty()) return wrapped(names, start);
     if (names.size() <= width_)
       return wrapped(row.words, fmt::format("{}{:{}}  ", start, text::visible_text(names), width_));
-    return wrapped(fmt::format("{}{}: {}", names, row.names.size() > 1 ? ", each" : "", row.words), start);
+    return wrapped(names + ":", start) + wrapped(row.words, "      ");
   }
 
   const DifferenceLook& look_;
@@ -191,7 +191,7 @@ PlanDifference plan_difference(const PlanFiles& before, const PlanFiles& after, 
     return !each.second.empty() && !contents.after.services.contains(each.first);
   };
   if (after.contains("deploy.sh") && std::ranges::any_of(old_services, is_removed))
-    screen.add_advice("Only deploy.sh --prune removes a service, and only docker stack rm a stack.");
+    screen.add_advice("To remove a service, run deploy.sh --prune. To remove a stack, run docker stack rm.");
   for (const std::string& sentence : new_findings(before, after)) screen.add_finding(sentence);
   screen.add_advice(verdict_words(changes));
   PlanDifference difference = screen.finish();

@@ -107,7 +107,7 @@ std::string condition_words(const ReportChange& change) {
 
 std::string part_change_words(const ReportChange& change) {
   if (!is_given(change.after))
-    return fmt::format("The report no longer has {}{}{}.", subject_of(change), change.why.empty() ? "" : ", ",
+    return fmt::format("This change removes {}{}{}.", subject_of(change), change.why.empty() ? "" : ", ",
                        change.why);
   const bool required = change.after == ChangedValue("required");
   if (is_given(change.before))

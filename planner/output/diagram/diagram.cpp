@@ -7,6 +7,7 @@
 #include <array>
 #include <cmath>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "planner/analysis/edges/network.hpp"
@@ -59,9 +60,13 @@ void add_declared(const failure::Failure& failure, Diagram& diagram) {
 /// Marks what stops the Swarm alone. What a further loss does after a failure is not known here.
 void mark_fatal(const quorum::Quorum& quorum, Diagram& diagram) {
   const model::Topology& topology = diagram.cluster.topology;
+  const int all_nodes = model::count_roles(topology).total();
   for (const quorum::DomainQuorum& entry : quorum.domains)
-    if (const std::optional<model::PlaceIndex> place = topology.domains[entry.domain].place)
-      diagram.places[*place].fatal = !entry.kept;
+    if (const std::optional<model::PlaceIndex> place = topology.domains[entry.domain].place) {
+      // The report does not count a region that has all nodes, but it names the only zone.
+      const bool has_all = diagram.places[*place].nodes.total() == all_nodes;
+      diagram.places[*place].fatal = !entry.kept && (!has_all || topology.places[*place].level >= model::Level::zone);
+    }
   for (Declared& declared : diagram.declared) declared.shown.fatal = !quorum.domains[declared.domain].kept;
 }
 
@@ -100,6 +105,29 @@ std::string stopped_words(const application::Application& application, std::span
   if (!unknown.empty())
     sentences.push_back(fmt::format("The result is not known for {}.", text::folded(unknown, kFailedNames)));
   return fmt::to_string(fmt::join(sentences, " "));
+}
+
+/// Marks the nodes to which a required service is pinned, if their loss stops it.
+void mark_fatal_nodes(const application::Application& application, Diagram& diagram) {
+  constexpr std::size_t kMostNodesTried = 20;
+  const model::Topology& topology = diagram.cluster.topology;
+  std::set<model::NodeIndex> nodes;
+  for (const Resident& resident : diagram.residents)
+    if (resident.node && !resident.member && nodes.size() < kMostNodesTried) nodes.insert(*resident.node);
+  const application::HostLoss none = failure::loss_of(diagram.cluster, application, failure::read_failure(topology, {}).failure);
+  for (const model::NodeIndex node : nodes) {
+    const std::string& name = topology.nodes[node].id;
+    const application::HostLoss loss =
+        failure::loss_of(diagram.cluster, application, failure::read_failure(topology, {{name}, {}, {}}).failure);
+    std::vector<std::string> stopped;
+    for (const application::Part& part : application.parts)
+      if (part.kind == application::PartKind::service && part.required && part.service.pinned &&
+          application::outcome_of(application, part, loss).state == application::State::stops &&
+          !application::outcome_of(application, part, none).stops())
+        stopped.push_back(part.id);
+    if (!stopped.empty())
+      diagram.fatal_nodes.emplace_back(node, fmt::format("losing {} stops {}", name, text::folded(stopped, 2)));
+  }
 }
 
 void add_parts(const application::Application& application, const failure::Failure& failure, Diagram& diagram) {
@@ -154,6 +182,7 @@ Diagram make_diagram(const model::Cluster& cluster, const quorum::Quorum* quorum
   diagram.edges = edges::edges_after(cluster, failure.failure);
   diagram.residents = residents_of(cluster.topology, application);
   add_parts(application, failure.failure, diagram);
+  if (cluster.has_layout() && diagram.failed.empty()) mark_fatal_nodes(application, diagram);
   if (!cluster.dns) return diagram;
   diagram.load = geodns::load_after(cluster, failure.failure, diagram.edges);
   diagram.load_before =

@@ -3,6 +3,7 @@
 // needs whom.
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "planner/analysis/edges/edges_after.hpp"
@@ -50,6 +51,8 @@ struct Diagram {
   std::vector<Resident> residents = {};                  // by place
   std::string stopped = {};                              // "etcd and db stop."; empty if no other part does
   PartGraph graph = {};                                  // all that is drawn if the cluster has no layout
+  /// Each sentence says which services stop with the node.
+  std::vector<std::pair<model::NodeIndex, std::string>> fatal_nodes = {};
 };
 
 /// Keeps a reference to the cluster. `quorum` says which losses stop the Swarm; null: unknown.

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "planner/analysis/failure/failure.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/output/diagram/diagram_words.hpp"
 
@@ -56,7 +57,11 @@ void add_edge_notes(const Cards& cards, model::PlaceIndex index, Card& card) {
 
 void add_notes(const Cards& cards, model::PlaceIndex index, Card& card) {
   const Shown& shown = cards.diagram.places[index];
-  if (shown.fatal) card.notes.push_back({"losing it stops the swarm", kAlarmLook});
+  if (shown.fatal) card.notes.push_back({fmt::format("losing {} stops the Swarm", cards.place(index).id), kAlarmLook});
+  const model::Topology& topology = cards.diagram.cluster.topology;
+  for (const auto& [node, words] : cards.diagram.fatal_nodes)
+    if (card.notes.size() < kCardLinks && failure::place_inside(topology, model::place_of(topology, node), index))
+      card.notes.push_back({words, kAlarmLook});
   if (const int lost = shown.nodes.total() - shown.up.total(); lost > 0 && !shown.down)
     card.notes.push_back({text::counted(lost, "node") + " down", kAlarmLook});
   if (cards.place(index).edge)

@@ -56,9 +56,9 @@ Markdown route53_way(const rules::Facts& facts) {
   const bool large = route53_template(facts).size() > kMostBytesWithoutBucket;
   return Markdown(
              "- Route 53, where the zone exists already{}:\n\n  ```sh\n  aws cloudformation deploy --stack-name {} "
-             "--template-file route53.json --parameter-overrides HostedZoneId=ITS-ID{}\n  ```\n\n  If an earlier plan "
-             "deployed these records under another stack name, such as `dns`, keep that name: a second stack cannot "
-             "create them again.\n\n",
+             "--template-file route53.json --parameter-overrides HostedZoneId=ITS-ID{}\n  ```\n\n  If a "
+             "CloudFormation stack such as `dns` already has these records, use its name, because a second stack "
+             "cannot create them.\n\n",
              large ? Markdown(". The template has over 51,200 bytes, so it goes through an S3 bucket of yours") : "",
              Markdown::of(cloudformation_stack(facts.cluster)), large ? Markdown(" --s3-bucket YOUR-BUCKET") : "") +
          warning_of(geodns::route53_quota_exceeded(facts.cluster, *facts.dns));

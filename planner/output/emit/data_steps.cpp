@@ -62,9 +62,8 @@ Markdown data_step(const model::Cluster& cluster, int number) {
 
 Markdown unplanned_data_step(int number) {
   return Markdown(
-      "{}. Set up the database and the storage for files first. They are outside this plan, and all machines use the "
-      "same ones, so both must outlive the loss of any place that the services survive. With `[database]` and "
-      "`[storage]` in the spec, the report checks that.\n\n",
+      "{}. Set up your database and file storage, which are not part of this plan. To include them in the report, add "
+      "`[database]` and `[storage]` to the spec.\n\n",
       number);
 }
 

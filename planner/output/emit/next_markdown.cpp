@@ -96,42 +96,45 @@ Markdown resources_note(const model::Topology& topology) {
          lines;
 }
 
+bool has_existing_machines(const model::Topology& topology) {
+  return !topology.nodes.empty() &&
+         std::ranges::none_of(topology.nodes, [](const model::Node& node) { return node.address.empty(); });
+}
+
 Markdown machines_step(const report::Report& report) {
   const rules::Facts& facts = report.facts;
   const model::Network& network = facts.cluster.network;
-  const Markdown login =
-      network.ssh_keys.empty()
-          ? Markdown("The spec has no `ssh_keys` under `[network]`, so give your key to the provider.")
-          : Markdown("It adds the user {} with your keys.", markdown_code(network.ssh_user));
+  const bool exist = has_existing_machines(facts.cluster.topology);
+  const Markdown login = network.ssh_keys.empty()
+                             ? Markdown("Add your SSH key at your provider, or as `ssh_keys` under `[network]`.")
+                             : Markdown("It adds the user {} with your keys.", markdown_code(network.ssh_user));
   return Markdown(
-      "1. Create the machines:\n\n"
-      "   - {}, in the folder of the spec, lists them. For OpenTofu or Terraform, {} has them with the ports to open.\n"
-      "   - Give each its planned name as its host name.\n"
-      "   - Give each {} as its user data: it installs Docker Engine on Debian or Ubuntu in a few minutes. {}\n{}"
-      "   - The user data installs the newest containerd.io with every engine. A container may then open only 1024 "
-      "files, unless its service sets `ulimits`.\n"
-      "   - Add `--trust-new-hosts` to the first script that you run, and `--jump HOST` to each if the machines have "
-      "no public addresses.\n\n",
+      "1. {}\n\n"
+      "   - To list them, run {} in the folder of the spec. For OpenTofu or Terraform, use {}.\n"
+      "   - Each needs its planned host name, and Docker Engine.\n"
+      "   - On a new Debian or Ubuntu machine, use {} as the user data to install Docker Engine. {}\n{}"
+      "   - Add `--trust-new-hosts` to the first script that you run. If the machines have no public addresses, add "
+      "`--jump HOST` to every script.\n\n",
+      exist ? Markdown("Check the machines, and create those that do not exist yet:") : Markdown("Create the machines:"),
       command_on_spec(facts, "machines"), machines_file(report, "machines.auto.tfvars.json", " --format tfvars"),
       machines_file(report, "cloud-init.yaml", " --format cloud-init"), login,
       other_release_note(facts.cluster.topology) + resources_note(facts.cluster.topology));
 }
 
 Markdown review_words() {
-  return "The commands below are run in this folder. `report.txt` says what stops first, and what to change. "
-         "`report.json` holds all of it for programs, and in `report.html` a click fails a place. "
-         "These steps make a new Swarm; see also \"If the Swarm already runs\" below.\n\n";
+  return "Read `report.txt` first, or open `report.html` and click a zone to simulate its failure. Then run these steps "
+         "in this folder to create a new Swarm. To change a Swarm, see \"If the Swarm already runs\".\n\n";
 }
 
 /// Which networks the overlays are cut from, where that is not Swarm's own default and nobody wrote it.
 Markdown address_pool_note(const model::Network& network) {
   if (network.address_pool_written || network.address_pool_is_swarms_default) return "";
   if (network.address_pools.empty())
-    return "   Every private network holds addresses of nodes, so none is left to cut overlay networks from: say "
-           "`address_pool` under `[network]` first; `bootstrap.sh` refuses until then.\n\n";
+    return "   Set `address_pool` under `[network]` first. Your nodes have addresses in every private range, so "
+           "`bootstrap.sh` cannot choose one for the overlay networks.\n\n";
   return Markdown(
-      "   Overlay networks are cut from {}: some node's address lies in Swarm's own 10.0.0.0/8. It is given at init "
-      "and cannot be changed later; `address_pool` under `[network]` chooses another.\n\n",
+      "   The overlay networks use {}, because a node has an address in Swarm's default range, 10.0.0.0/8. This "
+      "cannot be changed later. To choose another range, set `address_pool` under `[network]`.\n\n",
       network.address_pools.front());
 }
 
@@ -140,46 +143,38 @@ Markdown ingress_note(const model::Cluster& cluster) {
   const std::optional<int> mtu = stackfile::underlay_mtu(cluster);
   if (!mtu || *mtu >= docker::kDefaultMtu) return "";
   return Markdown(
-      "   It also replaces the ingress network by one with an MTU of {}: with the usual {} large answers through "
-      "published "
-      "ports hang. That works until a port is published: in a Swarm that runs services already, remove those that "
-      "publish ports first.\n\n",
+      "   The script also recreates the ingress network with an MTU of {}, because large responses hang with the "
+      "default of {}. If services already publish ports, remove them first.\n\n",
       *mtu, docker::kDefaultMtu);
 }
 
 /// The nodes reach each other through the tunnels, so these come before the Swarm.
 Markdown tunnel_note(const model::Cluster& cluster) {
   if (!scripts::no_tunnels(cluster).empty()) return "";
-  return "   First join the nodes by WireGuard tunnels. `wireguard-tools` must be on every node; run it again after "
-         "every "
-         "change of the plan:\n\n   ```sh\n   ./wireguard.sh\n   ```\n\n";
+  return "   First connect the nodes with WireGuard. Install `wireguard-tools` on every node, and run this now and "
+         "whenever the nodes change:\n\n   ```sh\n   ./wireguard.sh\n   ```\n\n";
 }
 
 Markdown bootstrap_step(const model::Cluster& cluster) {
   const model::Topology& topology = cluster.topology;
-  Markdown text = "2. Make the Swarm, from a machine that reaches every host by `ssh`:\n\n" + tunnel_note(cluster) +
+  Markdown text = "2. Create the Swarm and label its nodes, from a machine that reaches every host over SSH:\n\n" + tunnel_note(cluster) +
                   address_pool_note(cluster.network) + ingress_note(cluster);
   const Shell flag = runbook::hosts_option(topology);
   if (!flag.empty()) {
     text += Markdown(
-        "   The spec lacks the `address` of a manager, so write `hosts.txt` first: a line `NAME ADDRESS` for each "
-        "machine, or what `tofu output -json` prints for an output that has `address` and `public` under each name. "
-        "{}\n\n",
+        "   First write `hosts.txt`, with a line `NAME ADDRESS` for each machine. You can also save the output of "
+        "`tofu output -json`, if it has `address` and `public` for each name.{}\n\n",
         cluster.network.address_pool_written
-            ? Markdown("The private network must not overlap the Swarm's address pool, {}.",
+            ? Markdown(" The private network must not overlap the Swarm's address pool, {}.",
                        fmt::to_string(fmt::join(cluster.network.address_pools, ", ")))
-            : Markdown("The script picks an address pool for the overlay networks that holds none of these addresses. "
-                       "`address_pool` under `[network]` sets one that also avoids your other networks."));
+            : Markdown());
   }
   return text + markdown_commands(Shell("./bootstrap.sh --dry-run{0}\n./bootstrap.sh{0}\n", flag), 1) +
-         "\n   It may be run again after a failure.\n";
+         "\n   If it fails, fix the cause and run it again.\n\n";
 }
 
 Markdown labels_step() {
-  return "3. Point `docker` at a manager: `export DOCKER_HOST=ssh://USER@MANAGER`. `bootstrap.sh` has labelled the "
-         "nodes. Label them again after "
-         "every node that joins, managers too: an unlabelled node skews every spread.\n\n"
-         "   ```sh\n   ./labels.sh --dry-run\n   ./labels.sh\n   ```\n";
+  return "3. Point `docker` at a manager:\n\n   ```sh\n   export DOCKER_HOST=ssh://USER@MANAGER\n   ```\n\n";
 }
 
 Markdown grants_step(const stackfile::Stack& stack) {
@@ -191,7 +186,8 @@ Markdown grants_step(const stackfile::Stack& stack) {
     commands += Shell("docker secret create {} FILE\n", text::visible_text(name));
   for (const std::string& name : deployment::expected_objects(stack.configs, stack.definitions.configs))
     commands += Shell("docker config create {} FILE\n", text::visible_text(name));
-  return "4. Create what the services name and the stack does not hold:\n\n" + markdown_commands(commands, 1);
+  return "4. Create the external secrets and configs. Replace FILE with a file that has the content:\n\n" +
+         markdown_commands(commands, 1) + "\n";
 }
 
 Markdown as_code(const std::vector<std::string>& names) {
@@ -207,10 +203,10 @@ Markdown variables_note(const rules::Facts& facts, std::vector<std::string> unse
   Markdown text;
   if (!env.names.empty())
     text += Markdown(
-        "\n   Give {} to the shell first: Compose takes {} from {}, which docker stack deploy does not read.\n",
+        "\n   First export {}. Compose takes {} from {}, which `docker stack deploy` does not read.\n",
         as_code(env.names), env.names.size() == 1 ? "it" : "them", markdown_code(env.file));
   if (!unset.empty())
-    text += Markdown("\n   Give {} to the shell first: `stack.yml` has no default for {}.\n", as_code(unset),
+    text += Markdown("\n   First export {}, because `stack.yml` has no default for {}.\n", as_code(unset),
                      unset.size() == 1 ? "it" : "them");
   return text;
 }
@@ -237,29 +233,19 @@ Markdown login_note(const stackfile::Stack& stack) {
                          : Markdown());
   if (!possible.empty())
     text +=
-        Markdown("\n   If {} asks for a login: `docker login` first{}.\n", as_code({possible.begin(), possible.end()}),
+        Markdown("\n   If {} needs a login, first run `docker login`{}.\n",
+                 as_code({possible.begin(), possible.end()}),
                  certain.empty() ? Markdown(", and add `--with-registry-auth` to the command") : Markdown());
   return text;
 }
 
 /// How stack.yml differs from the compose files.
 Markdown changes_note(const rules::Facts& facts) {
-  constexpr std::size_t kMostListed = 6;
   const model::Cluster& cluster = facts.cluster;
   if (cluster.compose.empty()) return "";
-  Markdown text(
-      "\n   The `stack.yml` in this folder is made from your file {}, with some settings changed for Swarm ({}). {}, "
-      "in "
-      "the folder of the spec, lists each.\n",
-      cluster.compose.front().name + (cluster.compose.size() > 1 ? " and others" : ""),
-      deployment::changes_in_short(cluster, facts.stack), command_on_spec(facts, "stack", " --explain"));
-  const std::vector<deployment::AddedSetting> added = deployment::added_settings(cluster, facts.stack);
-  if (added.empty()) return text;
-  text += "\n   These were added under `deploy`:\n\n";
-  for (const auto& [setting, services] : std::span(added).first(std::min(added.size(), kMostListed)))
-    text += Markdown("   - {}, for {}\n", markdown_code(text::visible_text(setting)), services);
-  if (added.size() > kMostListed) text += Markdown("   - and {} more\n", added.size() - kMostListed);
-  return text + "\n";
+  return Markdown("\n   `stack.yml` is generated from {}. To list the settings that were changed for Swarm ({}), run {}.\n",
+                  cluster.compose.front().name + (cluster.compose.size() > 1 ? " and others" : ""),
+                  deployment::changes_in_short(cluster, facts.stack), command_on_spec(facts, "stack", " --explain"));
 }
 
 Markdown deploy_step(const report::Report& report, int number) {
@@ -292,34 +278,33 @@ Markdown deploy_step(const report::Report& report, int number) {
     text += "\n   It runs in the folder of the spec, where the paths in `stack.yml` start.\n";
   for (const stackfile::UnpublishedPorts& each : facts.stack.unpublished)
     text += Markdown(
-        "\n   {} of {} {} not published: Swarm gives an ingress port to one service only, and this is one service a "
-        "zone. `mode = \"host\"` publishes on each node that runs a task; or publish a service in front of it.\n",
+        "\n   {} of {} {} not published, because the plan has one service for each zone, and only one service can have "
+        "an ingress port. Set `mode = \"host\"` on the port, or put a proxy in front of the service.\n",
         fmt::to_string(fmt::join(each.ports, ", ")), Markdown::of(each.service), each.ports.size() == 1 ? "is" : "are");
   text += variables_note(facts, unset);
   text += login_note(facts.stack);
   text += changes_note(facts);
   if (placeholder)
     text +=
-        "\n   The spec names no services: `stack.yml` holds placeholders, and `APP_IMAGE` is the image of yours. "
-        "Describe "
-        "the real ones under `[services.NAME]` and plan again.\n";
+        "\n   The spec has no services, so `stack.yml` has placeholders that run the image in `APP_IMAGE`. Describe "
+        "your services under `[services.NAME]`, and plan again.\n";
   return text;
 }
 
 Markdown verify_step(const rules::Facts& facts, int number) {
   return Markdown(
-      "{}. Verify:\n\n{}\n"
-      "   Every node is Ready, {} are Leader or Reachable, every service has all its replicas.\n\n",
-      number, markdown_commands("docker node ls\n" + runbook::list_services(facts.stack) + "\n", 1),
-      facts.quorum ? text::counted(facts.quorum->managers, "manager") : "the managers");
+      "\n{}. Verify that every node is Ready, that {} are Leader or Reachable, and that every service has all its "
+      "replicas:\n\n{}\n",
+      number, facts.quorum ? text::counted(facts.quorum->managers, "manager") : "the managers",
+      markdown_commands("docker node ls\n" + runbook::list_services(facts.stack) + "\n", 1));
 }
 
 /// After all steps, because each is easier to check without it.
 Markdown firewall_section(const model::Cluster& cluster) {
   if (!scripts::unknown_addresses(cluster).empty()) return "";
-  return "## Refuse everything else\n\nOnce all of this works, let every machine accept only what the plan needs:\n\n"
+  return "## Turn on the firewall\n\nWhen everything works, let each machine accept only the traffic that it needs:\n\n"
          "```sh\n./firewall.sh --dry-run\n./firewall.sh\n```\n\n"
-         "A machine that no new connection reaches afterwards takes its old rules back within a minute.\n\n";
+         "If the new rules lock you out of a machine, it restores its old rules within a minute.\n\n";
 }
 
 /// Empty unless a Swarm has edges with load balancers. `why`: the plan has no haproxy.sh.
@@ -329,9 +314,9 @@ Markdown edges_by_hand_step(const model::Cluster& cluster, int number, const std
   });
   if (!any || cluster.control != model::Control::centralized) return "";
   return Markdown(
-      "{}. Configure the load balancers of the edges before clients are sent there: each must pass requests on to the "
-      "load balancers of its homes. `plan` writes `haproxy.sh`, which does it, once each of these machines has an "
-      "`address` and a service publishes a TCP port. It has not, because {}.\n\n",
+      "{}. Configure the load balancers of the edges to forward requests to those of their home regions. `plan` "
+      "generates `haproxy.sh` for this if each of these machines has an `address` and a service publishes a TCP port. "
+      "This plan lacks the script, because {}.\n\n",
       number, why);
 }
 
@@ -340,7 +325,7 @@ Markdown load_balancer_step(const model::Cluster& cluster, int number) {
   if (const std::string why = scripts::missing_haproxy_script(cluster); !why.empty())
     return edges_by_hand_step(cluster, number, why);
   return Markdown(
-      "{}. Configure the load balancers{}, from a machine that reaches them by `ssh`. HAProxy must be installed "
+      "{}. Configure the load balancers{}, from a machine that reaches them over SSH. HAProxy must be installed "
       "there:\n\n   ```sh\n   ./haproxy.sh --dry-run\n   ./haproxy.sh\n   ```\n\n",
       number, cluster.control == model::Control::centralized ? " of the edges" : "");
 }
@@ -349,7 +334,7 @@ Markdown load_balancer_step(const model::Cluster& cluster, int number) {
 Markdown edge_services_step(const model::Cluster& cluster, int number) {
   if (!deployment::missing_edge_yaml(cluster).empty()) return "";
   return Markdown(
-      "{}. Start the services at the edges, which are outside the Swarm, from a machine that reaches them by `ssh`:\n\n"
+      "{}. Start the services at the edges, which are outside the Swarm, from a machine that reaches them over SSH:\n\n"
       "   ```sh\n   ./services.sh --dry-run\n   ./services.sh\n   ```\n\n",
       number);
 }
@@ -362,23 +347,6 @@ Markdown unplanned_dns_step(int number) {
       "Clients may keep the address of a lost one for as long as the TTL. With `[dns]` in the spec, `plan` writes the "
       "configuration for it.\n\n",
       number);
-}
-
-Markdown mesh_section(const rules::Facts& facts) {
-  Markdown rows;
-  for (const edges::MeshTraffic& each : facts.mesh)
-    if (each.leaves_zone > 0)
-      rows += Markdown("| {} | {:.0f} % | {:.0f} % |\n", Markdown::of(each.service), 100 * each.leaves_zone,
-                       100 * each.leaves_region);
-  if (rows.empty()) return "";
-  return "## Traffic between zones\n\nThe routing mesh gives each request to the next task of its service, wherever "
-         "that runs. If requests "
-         "arrive evenly, these shares wait for a round trip to another place:\n\n| service | to another zone | to "
-         "another region |\n|---|---|---|\n" +
-         rows +
-         "\nSwarm has no setting that prefers a task nearby. Requests stay where they arrive if the service has `on = "
-         "\"loadbalancer\"`, "
-         "`global = true` and its ports in `mode = \"host\"`.\n\n";
 }
 
 /// The owner of stack files, or of a Swarm with an ID, most likely has one that runs.
@@ -432,7 +400,7 @@ Markdown centralized(const report::Report& report) {
   text += at_edges + balance;
   if (!facts.cluster.dns && model::count_roles(facts.cluster.topology).loadbalancer > 1)
     text += unplanned_dns_step(number);
-  text += dns::dns_section(facts) + mesh_section(facts) + firewall_section(facts.cluster);
+  text += dns::dns_section(facts) + firewall_section(facts.cluster);
   return text + running_swarm_section(report) +
          "## Before the first outage\n\nBack up the state of the Swarm as `RUNBOOK.md` describes, and keep that file "
          "where you can read it when the Swarm is down.\n";
@@ -448,10 +416,10 @@ Markdown decentralized(const report::Report& report) {
   const bool placeholder = has_placeholder(facts.cluster.services);
   if (scripts::missing_services_script(facts.cluster).empty())
     text += Markdown(
-        "3. Run `compose.yml` on every service host, from a machine that reaches them by `ssh`:\n\n   ```sh\n{}   "
+        "3. Run `compose.yml` on every service host, from a machine that reaches them over SSH:\n\n   ```sh\n{}   "
         "./services.sh "
-        "--dry-run\n   ./services.sh\n   ```\n\n   No Swarm is made, and none is needed: a host knows nothing of the "
-        "others.\n",
+        "--dry-run\n   ./services.sh\n   ```\n\n   The hosts do not form a Swarm, and each runs "
+        "by itself.\n",
         placeholder ? "   echo APP_IMAGE=YOUR-IMAGE:TAG >.env    # copied to every host, next to compose.yml\n"
                     : Markdown());
   else

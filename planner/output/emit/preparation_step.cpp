@@ -56,6 +56,7 @@ Markdown mount_items(const stackfile::Stack& stack) {
   return items_of(needs.shared_roots, "Mount the shared storage at", "before Docker starts, on") +
          items_of(needs.network_paths, "Mount the network storage that has", "before Docker starts, on") +
          items_of(needs.paths, "The path", "must exist on") +
+         (needs.paths.empty() ? Markdown() : "   - `./deploy.sh --check` prints the absolute paths and their nodes.\n") +
          items_of(needs.servers, "The file server", "must export its folder to") +
          items_of(needs.drivers, "Install the volume driver", "on") +
          items_of(needs.external_volumes, "Create the external volume", "on");
@@ -86,7 +87,7 @@ Markdown condition_items(const rules::Facts& facts) {
 Markdown preparation_step(const rules::Facts& facts, int number) {
   const Markdown items = mount_items(facts.stack) + network_items(facts.stack) + condition_items(facts);
   if (items.empty()) return "";
-  return Markdown("{}. Prepare what the stack needs. No script of this plan does that:\n\n{}\n", number, items);
+  return Markdown("{}. Prepare these by hand:\n\n{}\n", number, items);
 }
 
 }  // namespace planner::emit

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "planner/output/emit/emitter.hpp"
+#include "planner/output/runbook/application_stops.hpp"
 #include "planner/output/runbook/quorum_lost.hpp"
 #include "planner/output/runbook/runbook_headings.hpp"
 #include "planner/output/runbook/runbook_steps.hpp"
@@ -20,18 +21,20 @@ Markdown tunnels_note() {
 
 Markdown swarm_runbook(const rules::Facts& facts) {
   const Markdown tight = runbook::nothing_to_spare(facts.cluster, *facts.quorum).text;
+  const Markdown stopped = runbook::application_stops(facts);
   Markdown text =
-      "Run the commands in this folder, on a machine that reaches every host by `ssh`. A restart of docker stops the "
+      "Run the commands in this folder, on a machine that reaches every host over SSH. Restarting Docker stops the "
       "containers on that host.\n\n";
   if (facts.cluster.network.wireguard_port) text += tunnels_note();
   text += "| situation | section |\n| --- | --- |\n";
+  if (!stopped.empty()) text += Markdown("| A node is down, and a service with it | {} |\n", runbook::kApplicationStops);
   if (!tight.empty())
     text += Markdown("| Managers are down, and `docker node ls` still works | {} |\n", runbook::kNothingToSpare);
   text += Markdown(
-      "| `docker node ls` says that the Swarm does not have a leader | quorum-lost |\n"
+      "| `docker node ls` says that the Swarm does not have a leader | {} |\n"
       "| Nothing has failed yet | {} |\n| No manager is left | {} |\n\n",
-      runbook::kBackUp, runbook::kRestore);
-  return text + tight + runbook::quorum_lost_runbook(facts).text + "\n" +
+      runbook::kNoLeader, runbook::kBackUp, runbook::kRestore);
+  return text + stopped + tight + runbook::quorum_lost_runbook(facts).text + "\n" +
          runbook::state_backup(facts.cluster, *facts.quorum);
 }
 

@@ -21,8 +21,8 @@ Markdown deploy_script_step(const report::Report& report, int number, const Shel
                                              : Markdown(" It takes variables from your shell, or else from {}.",
                                                         text::enumerate({env_files.begin(), env_files.end()}));
   return Markdown(
-      "{}. Deploy the {}:\n\n{}\n   The script lists what is missing before it changes anything, and waits until every "
-      "service runs. Around a deploy of your own, run it with `--check` and then with `--wait`.{}\n",
+      "{}. Deploy the {}:\n\n{}\n   The script first checks that nothing is missing, then deploys, and waits until every "
+      "service runs. If you deploy by hand, run it with `--check` before and with `--wait` after.{}\n",
       number, report.facts.cluster.stacks.size() > 1 ? "stacks" : "stack",
       markdown_commands(variables + "./deploy.sh\n", 1), sources);
 }
@@ -33,16 +33,15 @@ Markdown running_swarm_section(const report::Report& report) {
   return Markdown(
       "## If the Swarm already runs\n\n"
       "Point `docker` at a manager, and run `swarmplan` in the folder of the spec.\n\n"
-      "- Create the new machines, but destroy none yet. Terraform destroys a machine as soon as its variables lack "
-      "it. "
-      "If machines come, go or change their role, follow {}. Destroy a machine only after it has left the Swarm.\n"
-      "- Run `./labels.sh`. It stops before a label takes a service away from its data, and it removes no label.\n"
+      "- If you add or remove machines, or change their roles, follow the steps that {} prints. Destroy a machine only "
+      "after it has left the Swarm. Terraform destroys it as soon as you apply the new variables.\n"
+      "- Run `./labels.sh`, also after a node has joined. It refuses to move a service away from its data.\n"
       "- {}\n"
       "- {} lists what still differs, such as old labels.\n\n",
       markdown_code(Shell("swarmplan migrate --live {}", spec).text()),
       has_script
-          ? Markdown("Run `./deploy.sh`. It stops before a pinned service loses its local data, and removes services "
-                     "only with `--prune`.")
+          ? Markdown("Run `./deploy.sh`. It refuses a deploy that loses the data of a pinned service. To remove "
+                     "old services, add `--prune`.")
           : Markdown("Deploy as above."),
       markdown_code(Shell("swarmplan drift {} --live", spec).text()));
 }

@@ -6,18 +6,8 @@
 #include "planner/output/report/verdict/goal_headlines.hpp"
 #include "planner/output/report/verdict/verdict_sections.hpp"
 #include "planner/rules/wording/down_together.hpp"
-#include "planner/rules/wording/worker_words.hpp"
 
 namespace planner::page {
-namespace {
-
-/// The verdict has no level for these losses: the only node, the only zone, a link.
-bool one_loss_stops_all(const report::ReportContext& context) {
-  return model::count_roles(context.facts.cluster.topology).total() == 1 || report::only_zone(context) != nullptr ||
-         !report::fatal_links(context).empty();
-}
-
-}  // namespace
 
 application::State first_verdict(const rules::Facts& facts) {
   using application::State;
@@ -25,10 +15,7 @@ application::State first_verdict(const rules::Facts& facts) {
   if (cluster.control == model::Control::centralized && cluster.has_layout() && !facts.quorum)
     return cluster.live ? State::unknown : State::stops;
   const report::ReportContext context(facts, report::Length::page);
-  if (!facts.verdict.stopped.empty() || one_loss_stops_all(context) || !report::count_missed_goals(context).empty())
-    return State::stops;
-  const bool promised = report::goals_promise_application(context);
-  if (!promised && rules::domain_of_all_workers(facts) != nullptr) return State::stops;
+  if (report::has_bad_news(context) || !report::count_missed_goals(context).empty()) return State::stops;
   if (const auto down = facts.dump ? rules::down_together(*facts.dump) : std::nullopt; down && down->with_managers)
     return State::stops;
   State worst = State::works;
@@ -47,9 +34,7 @@ application::State first_verdict(const rules::Facts& facts) {
       !facts.verdict.weaknesses.empty() && std::ranges::all_of(facts.verdict.weaknesses, is_beyond);
   for (const auto& [level, state] : facts.verdict.states)
     if (!within_goals || state <= State::recovers) worst = std::max(worst, state);
-  // The report says "STOPS" where it can name the loss, and "CAN STOP" otherwise. Both are bad.
-  const auto stops = [&](const application::Weakness& each) { return each.hit.outcome.stops() && !is_beyond(each); };
-  return std::ranges::any_of(facts.verdict.weaknesses, stops) ? State::stops : worst;
+  return worst;
 }
 
 }  // namespace planner::page

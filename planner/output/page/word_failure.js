@@ -127,7 +127,7 @@ function workersRows(facts, { loss }) {
   if (facts.workers.length === 0) return [];
   const { lost, left } = countIn(loss, facts.workers);
   const least = countIn(withUnplaced(facts, loss), facts.workers).left;
-  const row = { id: "workers", name: "Workers", detail: `${leftWords(left, lost + left, "worker")}.` };
+  const row = { id: "workers", name: "Nodes that run tasks", detail: `${leftWords(left, lost + left, "node")}.` };
   if (left === 0) return [{ ...row, fate: "stops", words: "none left" }];
   if (least === left) return [{ ...row, fate: "works", words: `${left} left` }];
   const detail = `${row.detail} Workers without a label may be in a place that is down.`;

@@ -91,9 +91,10 @@ function applicationWords({ parts }, { outcomes, managers }) {
       return `The application ${is} split: it ${fails} for those who cannot reach ${listed(names)}.`;
     }
     const verb = state === "stops" ? "stops" : "may stop";
-    const sentences = [`The application ${verb}: ${names[0]} ${verb}${chainWords(parts, hit[0])}.`];
-    const also = state === "stops" ? "also stops" : "may also stop";
-    if (names.length > 1) sentences.push(`This ${also} ${listed(names.slice(1))}.`);
+    const sentences = [
+      names.length === 1 ? `The application ${verb}: ${names[0]} ${verb}${chainWords(parts, hit[0])}.`
+                         : `The application ${verb}: ${listed(names)} ${state === "stops" ? "stop" : verb}.`,
+    ];
     if (managers && !managers.kept) sentences.push("The managers have lost their quorum.");
     return sentences.join(" ");
   }

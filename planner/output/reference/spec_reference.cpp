@@ -4,6 +4,7 @@
 
 #include <set>
 
+#include "planner/input/layout/place_names.hpp"
 #include "planner/input/layout/records.hpp"
 #include "planner/output/reference/reference_texts.hpp"
 
@@ -65,7 +66,8 @@ std::string type_of(const layout::Field& field) {
 
 void row(std::string& page, const layout::Field& field) {
   std::string doc(field.doc);
-  if (field.extra.grammar) doc += fmt::format(" Must be {}.", field.extra.grammar->words);
+  if (field.extra.grammar != nullptr && field.extra.grammar != &layout::kNotEmpty)
+    doc += fmt::format(" Must be {}.", field.extra.grammar->words);
   if (!field.extra.unit.empty()) doc += fmt::format(" In {}.", field.extra.unit);
   const std::string_view fallback = field.extra.required ? "**required**" : field.extra.fallback;
   page += fmt::format("| `{}` | {} | {} | {} |\n", field.name, escape(type_of(field)), escape(fallback), escape(doc));

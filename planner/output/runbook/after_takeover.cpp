@@ -68,8 +68,8 @@ Markdown services(const rules::Facts& facts, const report::Outlook& outlook) {
   Markdown text = "### 5. Check the services\n\n" + steps.text() + services_without_node(facts, outlook);
   if (!local.empty())
     text += Markdown(
-        "**Data on the lost hosts is lost.** {} {} volumes on the disk of the node: a task that moved started with an "
-        "empty one. Restore a backup before clients write to it.\n\n",
+        "**Data on the lost hosts is lost.** {} {} data on the disk of a node. A pinned task waits for its node, and "
+        "any other starts empty elsewhere. Restore a backup before clients write to it.\n\n",
         deployed_names(facts, local), local.size() == 1 ? "keeps" : "keep");
   return text;
 }

@@ -82,9 +82,9 @@ Markdown named(const std::vector<std::string>& managers) {
 }
 
 void add_fence(RunbookSteps& steps, const std::vector<std::string>& dead) {
-  steps.add("Are they dead?",
+  steps.add("Make sure that the lost managers are off.",
             Markdown(" A host that answers from any network is only cut off, and may still lead: go back to step 1. "
-                     "Switch off at the provider, so that none returns by itself: {}. If you cannot be certain that "
+                     "Switch these off at your provider, so that none returns: {}. If you cannot be certain that "
                      "they are off, stop here, or there will be two Swarms.",
                      dead.empty() ? "every manager that you give up" : named(dead)));
 }
@@ -110,7 +110,7 @@ void add_restart_of_others(RunbookSteps& steps, const std::vector<Host>& others)
 }
 
 void add_take_over(RunbookSteps& steps, const Host& host, const std::vector<Host>& others) {
-  steps.add("Is its key readable?",
+  steps.add("Check that the Swarm is not locked.",
             " This must print `0`. If not, the Swarm is locked and no manager can take over: go back to step 1.",
             on(host, kCountLockedKeys), {.expected = "0"});
   add_restart_of_others(steps, others);
@@ -134,9 +134,9 @@ void add_removal(RunbookSteps& steps, const Host& host, const std::vector<std::s
   for (const std::string& name : dead)
     if (fits) command += " " + Shell::of(name);
   if (fits)
-    steps.add("Remove the dead.", " This prints their names:", on(host, command));
+    steps.add("Remove the lost nodes.", " This prints their names:", on(host, command));
   else
-    steps.add("Remove the dead",
+    steps.add("Remove the lost nodes",
               ", one after another, the managers first. This prints the name:", on(host, command + " NODE"));
 }
 
@@ -219,16 +219,16 @@ Runbook new_swarm(const model::Topology& topology, const quorum::Quorum& quorum)
 Runbook mend_others() {
   const Host host{"HOST", ""}, leader{"LEADER", ""};
   RunbookSteps steps;
-  steps.add("What does it print?", "", membership_check(host));
+  steps.add("Check its state.", "", membership_check(host));
   steps.add(Markdown("If it prints `{}`", docker::kCountedManager),
             ", restart docker there, and check again after a minute. Go on only if it prints anything else:",
             on(host, "sudo systemctl restart docker"), {.only_if = std::string(docker::kCountedManager)});
-  steps.add("Let it go.",
+  steps.add("Remove the node.",
             " If this refuses because NAME \"is a member of the raft cluster\", do not go on: it counts, and leaving "
             "would take the quorum away. Restart docker there instead.",
             on(leader, "docker node rm --force NAME"));
-  steps.add("It leaves:", "", on(host, "docker swarm leave --force"));
-  steps.add("It joins again.", " Run on HOST what this prints, and then `labels.sh` here: it is a new node.",
+  steps.add("Leave the Swarm on that host:", "", on(host, "docker swarm leave --force"));
+  steps.add("Join it again.", " Run the printed command on HOST. Then run `labels.sh`, because it is a new node.",
             on(leader, "docker swarm join-token manager"), {.hands_over = true});
   return steps.section(kFixManager,
                        Markdown("### 3. {1} `{0}`\n\nOne host after another, each until it prints `{0}`. HOST is the "

@@ -59,25 +59,24 @@ Runbook nothing_to_spare(const model::Cluster& cluster, const quorum::Quorum& qu
   }
   const Host leader{"LEADER", ""};
   RunbookSteps steps;
-  steps.add("Stop nothing else.", " Restart, drain and upgrade no manager until all are back.");
-  steps.add("Who is missing?", " LEADER is any manager that is left. This calls the missing ones Unreachable:",
+  steps.add("Stop nothing else.", " Do not restart, drain or upgrade a manager until all are back.");
+  steps.add("Find the missing managers.", " LEADER is any manager that is up. They are listed as Unreachable:",
             on(leader, "docker node ls"));
   steps.add("Start them, or repair the link.",
             cluster.autolock ? " Each manager that starts asks for the unlock key, and counts only when it has it: "
                                "`docker swarm unlock`. Nothing is lost."
                              : Markdown(" They return by themselves, with nothing lost."));
-  steps.add("Only if a manager never comes back", ", demote it. DEAD is its host name. One dead manager after another:",
+  steps.add("Only if a manager never comes back", ", demote it. DEAD is its host name. Do this for one manager at a time:",
             on(leader, "docker node demote DEAD"));
   steps.add("Remove it", ", and each other NODE that never comes back:", on(leader, "docker node rm --force NODE"));
   add_replacement(steps, cluster);
-  steps.add("When new hosts of the same names are there", ", go on:");
+  steps.add("When you have replaced the hosts", " with new ones of the same names, continue:");
   add_way_back(steps, cluster);
   return steps.section(
       kNothingToSpare,
-      Markdown("## {}\n\nAfter the loss of {} the Swarm still has a leader, with {} of {} managers, and none to spare: "
-               "if "
-               "one more is lost, see quorum-lost. These are:\n\n{}\n",
-               kNothingToSpare, text::join(levels, " or "), quorum.majority, quorum.managers, list));
+      Markdown("## {}\n\nAfter the loss of {}, the Swarm still has a leader, with {} of {} managers. If one more "
+               "manager fails, see \"{}\". This applies to the loss of:\n\n{}\n",
+               kNothingToSpare, text::join(levels, " or "), quorum.majority, quorum.managers, kNoLeader, list));
 }
 
 }  // namespace planner::runbook

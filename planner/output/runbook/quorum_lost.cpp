@@ -10,6 +10,7 @@
 #include "planner/output/languages/markdown_text.hpp"
 #include "planner/output/report/moves/rebalance_formats.hpp"
 #include "planner/output/report/story/outlook.hpp"
+#include "planner/output/runbook/runbook_headings.hpp"
 #include "planner/output/runbook/runbook_steps.hpp"
 
 namespace planner::runbook {
@@ -19,10 +20,11 @@ constexpr std::size_t kManagersAtMost = 200;
 
 Markdown signs(const quorum::Quorum& quorum) {
   return Markdown(
-      "## quorum-lost\n\n"
+      "## {}\n\n"
       "Signs: `docker node ls` on a manager says \"The swarm does not have a leader. It's possible that too few "
-      "managers are online.\", or a command ends with \"context deadline exceeded\". {} Containers keep serving; "
-      "nothing is restarted, moved, scaled or deployed.\n\n",
+      "managers are online.\", or a command ends with \"context deadline exceeded\". {} Containers keep running, "
+      "but Swarm cannot restart, move, scale or deploy anything.\n\n",
+      kNoLeader,
       quorum.managers == 1
           ? Markdown("The only manager is down.")
           : Markdown("Fewer than {} of {} managers are up and see each other.", quorum.majority, quorum.managers));
@@ -66,7 +68,7 @@ Markdown manager_table(const model::Topology& topology) {
 
 /// Only services with several tasks that may move: one task is even, and data does not move with it.
 Markdown even_out(int step, const model::Cluster& cluster, const stackfile::Stack& stack) {
-  Markdown text = Markdown("### {}. Even out the spread\n\n", step);
+  Markdown text = Markdown("### {}. Rebalance the tasks\n\n", step);
   Shell commands;
   std::vector<std::string> held, members;
   bool changes_order = false;
@@ -85,7 +87,7 @@ Markdown even_out(int step, const model::Cluster& cluster, const stackfile::Stac
   if (commands.empty())
     text += "Nothing to do: no service has several tasks that may move.\n";
   else
-    text += Markdown("Nothing moves back by itself. For each service, when all nodes are up:\n\n{}",
+    text += Markdown("Swarm does not move tasks back by itself. When all nodes are up, run:\n\n{}",
                      markdown_commands(commands));
   if (!held.empty())
     text += Markdown("\nDo not force an update of {}: a task that moves to another node leaves its data behind.\n",

@@ -7,7 +7,9 @@
 namespace planner::runbook {
 
 /// This section applies if the quorum still holds, but no further manager may fail.
-inline constexpr std::string_view kNothingToSpare = "nothing-to-spare";
+inline constexpr std::string_view kNothingToSpare = "Managers are down, and the Swarm has a leader";
+inline constexpr std::string_view kNoLeader = "The Swarm has no leader";
+inline constexpr std::string_view kApplicationStops = "The application has stopped";
 /// This section restores a lost quorum, with placeholders for the host names.
 inline constexpr std::string_view kAnyLoss = "After any loss: fill in the hosts";
 /// This section applies if an autolocked Swarm has lost its quorum permanently, and there is no backup. "They" are the

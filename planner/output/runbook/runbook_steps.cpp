@@ -54,14 +54,13 @@ void add_promotion(RunbookSteps& steps, const model::Cluster& cluster) {
                      quorums.empty() ? Markdown() : " (" + markdown_sentence(text::enumerate(quorums)) + ")"),
             on(host, "docker ps") + on(leader, "docker service ls"));
   steps.add("Restart docker there.",
-            " Otherwise it may ask a dead manager:", on(host, "sudo systemctl restart docker"));
+            " Otherwise it may try to join through a failed manager:", on(host, "sudo systemctl restart docker"));
   const bool has_firewall =
       std::ranges::none_of(cluster.topology.nodes, [](const model::Node& node) { return node.address.empty(); });
   steps.add("Promote it.",
             Markdown(" Its port 2377/tcp must be open for the managers, or it hangs and cannot be demoted.{} This "
                      "prints that it is promoted:",
-                     has_firewall ? Markdown(" If it has the firewall of an earlier release of swarmplan, which closed "
-                                             "that port on workers, run `./firewall.sh NAME` first.")
+                     has_firewall ? Markdown(" If its firewall blocks that port, run `./firewall.sh NAME` first.")
                                   : Markdown()),
             on(leader, "docker node promote NAME"));
 }

@@ -81,13 +81,13 @@ Markdown expired(const model::Cluster& cluster) {
 Markdown expired_host() {
   const Host host{"HOST", ""}, leader{"LEADER", ""};
   RunbookSteps steps;
-  steps.add("Let it go.", " The first half may say that NAME is not a manager any more:",
+  steps.add("Remove the node.", " The first half may say that NAME is not a manager any more:",
             on(leader, "'docker node demote NAME; docker node rm --force NAME'"));
-  steps.add("It leaves:", "", on(host, "docker swarm leave --force"));
+  steps.add("Leave the Swarm on that host:", "", on(host, "docker swarm leave --force"));
   steps.add(
-      "It joins again.",
-      " Run on HOST what this prints, and then `labels.sh` here: it is a new node. For a worker it is `join-token "
-      "worker`:",
+      "Join it again.",
+      " Run the printed command on HOST. Then run `labels.sh`, because it is a new node. For a worker, use "
+      "`join-token worker`:",
       on(leader, "docker swarm join-token manager"), {.hands_over = true});
   return Markdown(
              "#### {}\n\nFor one host after another whose certificate has expired. HOST is its address, NAME its host "

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "planner/base/text/wording.hpp"
+#include "planner/output/report/verdict/verdict_sections.hpp"
 #include "planner/rules/wording/worker_words.hpp"
 
 namespace planner::report {
@@ -113,6 +114,23 @@ bool has_met_goal(const ReportContext& context, auto&& fits) {
 
 }  // namespace
 
+Paragraph met_goals_after_worse(const ReportContext& context) {
+  std::vector<std::string> others;
+  for (const GoalResult& result : context.goals)
+    if (result.state == GoalState::met && result.survival == nullptr) others.push_back(result.goal);
+  std::string words = survivors_of_goals(context).sentence;
+  if (!words.empty())
+    words = fmt::format("{}{}, as the {}.", text::upper(words.substr(0, 1)), words.substr(1),
+                        context.goals.size() == 1 ? "goal asks" : "goals ask");
+  if (!others.empty())
+    words += fmt::format("{}Goals met: {}.", words.empty() ? "" : " ", fmt::join(others, "; "));
+  return plain(words);
+}
+
+bool begins_with_met_goals(const ReportContext& context) {
+  return count_goals(context, GoalState::missed) == 0 && count_goals(context, GoalState::met) > 0;
+}
+
 std::vector<Block> goal_headlines(const ReportContext& context) {
   std::vector<Block> blocks;
   for (const GoalResult& result : context.goals)
@@ -121,7 +139,7 @@ std::vector<Block> goal_headlines(const ReportContext& context) {
                                         ? result.goal + "."
                                         : fmt::format("{}. {}.", result.goal, result.why),
                                     "GOAL MISSED:", "", 0});
-  if (blocks.empty() && count_goals(context, GoalState::met) > 0) blocks.emplace_back(met_headline(context));
+  if (begins_with_met_goals(context)) blocks.emplace_back(met_headline(context));
   for (const GoalResult& result : context.goals)
     if (result.state == GoalState::not_checked)
       blocks.emplace_back(
@@ -171,6 +189,7 @@ std::string result_with_goals(const ReportContext& context, const std::string& v
   if (const std::string missed = count_missed_goals(context); !missed.empty()) return verdict + "; " + missed;
   if (const int open = count_goals(context, GoalState::not_checked); open > 0)
     return fmt::format("{}; {} not checked", verdict, text::counted(open, "goal"));
+  if (!is_all_clear(context) && !goals_promise_application(context)) return verdict;
   const std::string both = met_goals_words(context) + "; " + verdict;
   return text::width_of(both) <= kRoomOfResult ? both : verdict;
 }

@@ -10,6 +10,12 @@ namespace planner::report {
 /// Returns the paragraphs on the goals that are missed or else met, and then on those that were not checked.
 std::vector<Block> goal_headlines(const ReportContext& context);
 
+/// Returns true if the first of those paragraphs says that goals are met.
+bool begins_with_met_goals(const ReportContext& context);
+
+/// Returns the paragraph that takes its place, without capitals, after a headline that is bad news.
+Paragraph met_goals_after_worse(const ReportContext& context);
+
 /// Returns true if no goal is missed, and one that is met covers the part. A loss that stops the part is then larger
 /// than, or of another kind than, the losses that the user cares about.
 bool is_beyond_goals(const ReportContext& context, const application::Part& part);

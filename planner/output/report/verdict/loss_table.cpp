@@ -234,7 +234,7 @@ bool repeats(const LevelLosses& inner, const LevelLosses& outer, const model::To
   });
 }
 
-/// In the row of nodes, "STOPS with db-1" says more than "may stop".
+/// In the row of nodes, "STOPS if db-1 fails" says more than "may stop".
 void name_fatal_nodes(const ReportContext& survey, const std::vector<PartColumn>& columns, Table& table) {
   for (const Weakness& weak : survey.verdict.weaknesses) {
     const auto column = std::ranges::find(columns, weak.hit.part, &PartColumn::part);
@@ -300,7 +300,7 @@ void add_application_column(const ReportContext& survey, Table& table) {
   const std::string names = text::join({nodes.begin(), nodes.end()}, " or ");
   const bool fits = text::width_of(names) <= kNamesInACell;
   if (survey.is_short() && !(named && fits)) return;
-  table.rows.front()[1] = "STOPS with " + (fits ? names : "some");
+  table.rows.front()[1] = fits ? "STOPS if " + names + " fails" : "STOPS for some nodes";
   table.fates.front().front() = State::stops;
 }
 

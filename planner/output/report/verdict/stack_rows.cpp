@@ -143,7 +143,7 @@ void add_stack_row(const ReportContext& context, const StackVerdict& stack, std:
   const PartOutcome& hit = stack.worst[level];
   const bool is_certain = hit.outcome.state == State::stops && !is_down_now(hit);
   const std::string lost = is_certain ? only_fatal_loss(context, stack, level) : "";
-  table.rows.push_back({name_in_row(stack), outcome_words(hit, false) + (lost.empty() ? "" : " with " + lost),
+  table.rows.push_back({name_in_row(stack), outcome_words(hit, false) + (lost.empty() ? "" : " if " + lost + " fails"),
                         reason_of_row(context, stack, hit)});
   table.fates.push_back({hit.outcome.state});
 }
@@ -179,7 +179,8 @@ Section stacks_headline(const ReportContext& context) {
     if (goal.state != rules::GoalState::met)
       section.blocks.emplace_back(Paragraph{
           goal.goal + ".", goal.state == rules::GoalState::missed ? "GOAL MISSED:" : "GOAL NOT CHECKED:", "", 0});
-  if (section.blocks.empty()) section.blocks = goal_headlines(context);
+  const bool goals_follow = section.blocks.empty() && begins_with_met_goals(context) && has_bad_news(context);
+  if (section.blocks.empty() && !goals_follow) section.blocks = goal_headlines(context);
 
   const std::size_t shown = level_of_rows(context);
   const auto sentence = [&](std::size_t level) {
@@ -200,6 +201,7 @@ Section stacks_headline(const ReportContext& context) {
     words += fmt::format(" Even now, {}.", capacity::shortage_clause(context.facts.capacity->now));
   section.blocks.emplace_back(
       Paragraph{words.substr(words.starts_with(' ') ? 1 : 0), text::upper(sentence(shown)), "", 0});
+  if (goals_follow) section.blocks.emplace_back(met_goals_after_worse(context));
 
   const std::vector<std::string> conditions = conditions_told(context);
   if (count_survivors(context, shown) == 0) return section;

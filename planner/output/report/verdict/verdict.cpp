@@ -327,6 +327,16 @@ const model::FailureDomain* only_zone(const ReportContext& survey) {
   return nullptr;
 }
 
+bool has_bad_news(const ReportContext& survey) {
+  const auto stops = [&](const Weakness& each) {
+    return each.hit.outcome.stops() && !is_beyond_goals(survey, *each.hit.part);
+  };
+  return !survey.verdict.stopped.empty() || std::ranges::any_of(survey.verdict.weaknesses, stops) ||
+         model::count_roles(survey.facts.cluster.topology).total() == 1 || only_zone(survey) != nullptr ||
+         !fatal_links(survey).empty() ||
+         (!goals_promise_application(survey) && rules::domain_of_all_workers(survey.facts) != nullptr);
+}
+
 bool is_all_clear(const ReportContext& survey) {
   const application::Verdict& verdict = survey.verdict;
   const auto has_tasks = [](const application::Part* part) { return part->kind > application::PartKind::entry; };
@@ -377,6 +387,11 @@ Section verdict_section(const ReportContext& survey) {
   const std::size_t on_goals = section.blocks.size();
   add_stopped(survey, section);
   if (!leaderless) add_losses(survey, on_goals, section);
+  if (begins_with_met_goals(survey) && has_bad_news(survey)) {
+    section.blocks.front() = met_goals_after_worse(survey);
+    std::rotate(section.blocks.begin(), section.blocks.begin() + static_cast<std::ptrdiff_t>(on_goals),
+                section.blocks.end());
+  }
   return section;
 }
 

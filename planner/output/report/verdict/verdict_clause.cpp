@@ -40,7 +40,9 @@ std::string weakness_clause(const ReportContext& context, const Weakness& weak) 
       names_the_loss(context, weak) && std::ranges::none_of(context.verdict.weaknesses, has_other_losses);
   const std::string lost = named ? names_or(weak.lost, " or ", any) : any;
   const std::string_view verb = lost == any ? "may stop" : managers ? "stop" : "stops";
-  return fmt::format("{}{} if {} fails", managers ? "the managers " : "", verb, lost);
+  // A count of missed goals needs the rest of the line.
+  const char* subject = managers ? "the managers " : begins_with_met_goals(context) ? "the application " : "";
+  return fmt::format("{}{} if {} fails", subject, verb, lost);
 }
 
 std::string guarantee_clause(const ReportContext& context, const std::string& loss, bool only_managers) {

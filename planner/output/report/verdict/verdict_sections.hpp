@@ -100,6 +100,9 @@ std::string verdict_in_a_clause(const ReportContext& context);
 /// Returns the opening section, which says what stops first and what survives.
 Section verdict_section(const ReportContext& context);
 
+/// Returns true if something stops, now or after one loss, and no goal excuses that. The page is then red.
+bool has_bad_news(const ReportContext& context);
+
 /// Returns the sentences that explain the table of losses, and that say what recovers by itself and after how long.
 std::vector<std::string> loss_notes(const ReportContext& context, const Table& table);
 

@@ -21,7 +21,7 @@ std::string consequence(const quorum::Quorum& now) {
 std::string take_over(const model::Cluster& cluster, bool one_down) {
   const std::vector<model::NodeIndex> up = model::managers_up(cluster.topology);
   if (cluster.autolock || up.empty())
-    return "restore a backup or make a new Swarm, as RUNBOOK.md of a plan says under quorum-lost";
+    return "restore a backup or make a new Swarm, as RUNBOOK.md of a plan describes";
   const model::Node& survivor = cluster.topology.nodes[up.front()];
   return fmt::format("switch {} off, then run on {} and on no other manager: {}", one_down ? "it" : "them", survivor.id,
                      docker::force_command(survivor.address));

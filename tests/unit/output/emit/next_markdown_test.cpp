@@ -56,15 +56,14 @@ TEST_CASE("the deploy step passes the login on for every registry that lint warn
     CHECK(contains(text, "`docker login` for `" + name.substr(0, name.find('/')) + "`"));
     CHECK(contains(text, "ends after 12 hours") == contains(name, ".ecr."));
   }
-  CHECK(contains(next_for_image("registry.example.com/app:${TAG}"), "If `registry.example.com` asks for a login"));
+  CHECK(contains(next_for_image("registry.example.com/app:${TAG}"), "If `registry.example.com` needs a login"));
   CHECK_FALSE(contains(next_for_image("nginx:1.27"), "--with-registry-auth"));
 }
 
 TEST_CASE("NEXT.md names the spec and what was added to the stack, and Appwrite only to its users") {
   const std::string text = next_for_image("nginx:1.27", "[database]\nengine = \"postgresql\"\n");
   CHECK(contains(text, "`swarmplan machines 'my shop.toml'`"));
-  CHECK(contains(text, "- `placement.constraints: node.labels.role == worker`, for every service"));
-  CHECK(contains(text, "failure_action: rollback"));
+  CHECK(contains(text, "4 added), run `swarmplan stack 'my shop.toml' --explain`"));
   CHECK(contains(text, "Create the database in PostgreSQL"));
   for (const char* word : {"SPEC", "Appwrite", "GeoDNS"}) CHECK_FALSE(contains(text, word));
 }
@@ -110,7 +109,7 @@ TEST_CASE("NEXT.md does not ask for known values") {
   CHECK_FALSE(contains(text, "--hosts"));
   CHECK_FALSE(contains(text, "APP_IMAGE"));
   CHECK_FALSE(contains(text, "docker secret"));
-  CHECK(contains(text, "4. Prepare what the stack needs"));
+  CHECK(contains(text, "4. Prepare these by hand"));
   CHECK(contains(text, "5. Deploy the stack"));
   const std::string runbook = emit::emit_runbook_markdown(report);
   CHECK_FALSE(contains(runbook.substr(0, runbook.find("After any loss")), "ITS-IP"));
@@ -131,11 +130,11 @@ a = { managers = 1, workers = 1, nodes = [{ hostname = "lb", role = "loadbalance
   REQUIRE(assessed.report);
   const std::string text = emit::emit_next_markdown(*assessed.report);
   CHECK(contains(text, "--stack-name dns-my-shop-cdn-example --template-file"));
-  CHECK(contains(text, "such as `dns`, keep that name"));
+  CHECK(contains(text, "such as `dns` already has these records"));
 }
 
 TEST_CASE("without a manager there is no runbook, decentralized there is no Swarm") {
-  CHECK_FALSE(contains(emit::emit_runbook_markdown(report_of(test::layout({{"r.a", 0, 1, 1}}))), "quorum-lost"));
+  CHECK_FALSE(contains(emit::emit_runbook_markdown(report_of(test::layout({{"r.a", 0, 1, 1}}))), "The Swarm has no leader"));
   model::Cluster cluster = test::layout({{"r.a", 0, 1, 0, 10}, {"r.b", 0, 1, 0, 10}});
   cluster.services = {placeholder()};
   const std::string text = emit::emit_next_markdown(report_of(cluster));
@@ -143,7 +142,7 @@ TEST_CASE("without a manager there is no runbook, decentralized there is no Swar
   CHECK(contains(text, "./services.sh --dry-run"));
   CHECK(contains(text, "4. Point each zone's load balancer (2 in all)"));
   CHECK_FALSE(contains(text, "bootstrap.sh"));
-  CHECK_FALSE(contains(text, "quorum-lost"));
+  CHECK_FALSE(contains(text, "The Swarm has no leader"));
   CHECK(contains(emit::emit_runbook_markdown(report_of(cluster)), "There is no quorum"));
   for (model::Node& node : cluster.topology.nodes) node.address = "10.0.0.9";
   cluster.services.front().on = {model::Role::service};
@@ -166,12 +165,12 @@ TEST_CASE("variables without a default are requested before the deploy, each onc
   report.facts.stack.tree = stackfile::stack_tree(report.facts.stack, report.facts.cluster);
   report.facts.cluster.services.front().placeholder = false;
   CHECK(
-      contains(emit::emit_next_markdown(report), "Give `TAG` to the shell first: `stack.yml` has no default for it."));
+      contains(emit::emit_next_markdown(report), "First export `TAG`, because `stack.yml` has no default for it."));
   CHECK(contains(deployment::emit_stack_yaml(report),
                  "# Set these variables before the deploy, because they have no default: TAG.\n"));
   report.facts.cluster.dot_env = {".env", {"TAG"}};
   const std::string text = emit::emit_next_markdown(report);
-  CHECK(contains(text, "Give `TAG` to the shell first: Compose takes it from `.env`"));
+  CHECK(contains(text, "First export `TAG`. Compose takes it from `.env`"));
   CHECK_FALSE(contains(text, "no default"));
 }
 
