@@ -36,7 +36,7 @@ Several commands of one kind run in the order in which they are given.
   --progress FILE    where it records what is done; default ./maintain.progress, removed at the end
 
 It stops unless the managers, nodes and services are as the plan expects. After an interruption run it again.
-SWARMPLAN_ON=PROGRAM makes `PROGRAM HOST COMMAND...` the way to run a command on a machine, instead of ssh.
+Set SWARMPLAN_ON=PROGRAM to run remote commands as `PROGRAM HOST COMMAND...` instead of through ssh.
 
 Exit code: 0 done, 1 stopped or incomplete, 2 wrong arguments.
 END

@@ -31,7 +31,7 @@ Changes a running Swarm from one layout to another, one step at a time.
   --timeout SECONDS  how long to wait for a node, a service or the next task of an update; default 300
 
 It stops unless the managers, nodes and services are as the plan expects. After an interruption run it again.
-SWARMPLAN_ON=PROGRAM makes `PROGRAM HOST COMMAND...` the way to run a command on a machine, instead of ssh.
+Set SWARMPLAN_ON=PROGRAM to run remote commands as `PROGRAM HOST COMMAND...` instead of through ssh.
 
 Exit code: 0 done, 1 stopped or incomplete, 2 wrong arguments.
 END

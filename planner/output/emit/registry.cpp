@@ -26,7 +26,7 @@ const auto kEmitters = std::to_array<Emitter>({
     {"report-text", "", "the same on one screen", For::both, Needs::verdict, false, report::emit_report_text},
     {"report-json", "report.json", "the same for programs", For::both, Needs::everything, false,
      report::emit_report_json},
-    {"report-html", "report.html", "the same for a browser, where a click fails a place", For::both, Needs::verdict,
+    {"report-html", "report.html", "the same as a page that simulates failures", For::both, Needs::verdict,
      false, page::emit_report_html},
     {"report-markdown", "", "the same for a merge request", For::both, Needs::verdict, false,
      report::emit_report_markdown},

@@ -1,7 +1,7 @@
 """follow_advice.py SWARMPLAN [FOLDER]: turns a compose file into a stack that survives the loss of a zone, by following
 only the printed advice.
 
-One run uses `report --fix`, as docs/guide.md shows. FOLDER gets its files, for a rehearsal. The other runs read
+One run uses `report --fix`. FOLDER gets its files, for a rehearsal. The other runs read
 `--details` as a user does, and know nothing of the application. They run with and without the step that pins services
 to their data, and with the recipe or a managed database. The manual edits must produce the same files as `--fix`.
 """
@@ -47,20 +47,18 @@ def steps_of(report):
 class User:
     def __init__(self, folder, holds, managed):
         self.folder, self.holds, self.managed = folder, holds, managed
-        self.seen = []  # The list collects every text that the user has read.
         shutil.copytree(TOP / "examples/django", folder, dirs_exist_ok=True)
         self.run("report", "docker-compose.yml")
         # There is no spec yet, so lint reports what `docker stack deploy` rejects in the compose file.
         self.run("lint", code=1)
         self.ask = shlex.split(re.search(r"then: swarmplan (.*)", self.run("init").stderr).group(1))
         spec = folder / "cluster.toml"
-        self.seen.append(spec.read_text(encoding="utf-8"))
-        spec.write_text(self.seen[-1].replace("# application =", "application ="), encoding="utf-8")
+        with_goal = spec.read_text(encoding="utf-8").replace("# application =", "application =")
+        spec.write_text(with_goal, encoding="utf-8")
 
     def run(self, *words, code=0):
         done = subprocess.run([SWARMPLAN, *words], cwd=self.folder, capture_output=True, text=True, check=False)
         assert done.returncode == code, f"swarmplan {shlex.join(words)}:\n{done.stdout}{done.stderr}"
-        self.seen.append(f"$ swarmplan {shlex.join(words)}\n{done.stdout}{done.stderr}")
         return done
 
     def edit(self, name, change):
@@ -123,29 +121,6 @@ class User:
         self.run("plan", *self.ask[1:])
 
 
-def shows(text, excerpt):
-    """Returns whether the text contains the excerpt, in which a line with … stands for any lines."""
-    pieces = (re.escape(piece) for piece in excerpt.split("…\n"))
-    return re.search(".*".join(pieces), text, re.S) is not None
-
-
-def check_guide(user):
-    guide = (TOP / "docs/guide.md").read_text(encoding="utf-8")
-    # The first block is skipped, because it is the spec of the README.
-    excerpts = re.findall(r"^```(?:toml|text)\n(.*?)^```", guide, re.M | re.S)[1:]
-    spec = user.folder / "cluster.toml"
-    planned = spec.read_text(encoding="utf-8")
-    spec.write_text(planned.replace("workers = 1", "workers = 2", 1), encoding="utf-8")
-    user.run("plan", *user.ask[1:], "--check", code=1)
-    spec.write_text(planned, encoding="utf-8")
-    assert len(excerpts) >= 3, excerpts
-    for excerpt in excerpts:
-        assert any(shows(text, excerpt) for text in user.seen), f"the guide shows what was never printed:\n{excerpt}"
-    user.run("simulate", *user.ask[1:], "--fail", "fra.a")
-    for file in (user.folder / "plan").iterdir():
-        assert file.name.startswith(".") or f"`{file.name}`" in guide, f"the guide does not name {file.name}"
-
-
 def go_by_one_command(folder):
     user = User(folder, holds=False, managed=False)
     user.run("lint", *user.ask[1:], code=1)
@@ -179,7 +154,6 @@ if len(sys.argv) > 2:
 else:
     with tempfile.TemporaryDirectory() as temporary:
         fixed = go_by_one_command(pathlib.Path(temporary, "shop"))
-        check_guide(fixed)
         by_hand = go(pathlib.Path(temporary, "by-hand", "shop"))
         assert content_of(by_hand) == content_of(fixed), f"{content_of(by_hand)}\n{content_of(fixed)}"
         go(pathlib.Path(temporary, "held"), holds=True)

@@ -12,6 +12,8 @@ add_script_test(operation_cases PART engines MINUTES 8 NEEDS newer_engine COMMAN
 add_script_test(operation_cases_on_second_engine PART second-engine MINUTES 8 COMMAND ${IN_LAB} system ${CASES})
 add_script_test(first_deploy PART engines MINUTES 4 NEEDS newer_engine COMMAND ${IN_LAB} ${NEWER_ENGINE} ${FIRST})
 add_script_test(first_deploy_on_second_engine PART second-engine MINUTES 4 COMMAND ${IN_LAB} system ${FIRST})
+add_script_test(tasks_of_manual PART engines MINUTES 8 NEEDS newer_engine
+  COMMAND ${IN_LAB} ${NEWER_ENGINE} ${PYTHON} ${CMAKE_CURRENT_LIST_DIR}/tasks_of_manual.py ${SWARMPLAN})
 foreach(seed 1 2 3 4)
   add_script_test(months_of_operation_${seed} PART second-engine MINUTES 25 NEEDS newer_engine
     COMMAND ${IN_LAB} ${NEWER_ENGINE} ${MONTHS} ${seed} 50)

@@ -191,10 +191,13 @@ TEST_CASE("the documents' layout on its present sites gets 4 and 3 managers, at 
   CHECK(suggested_text(spec).find("keeps its quorum with 3 managers down, where it does with 5") != std::string::npos);
 }
 
-TEST_CASE("the three commands of the guide make its example better") {
+TEST_CASE("suggest, migrate and report make the lopsided example better") {
   const TemporaryFolder folder;
-  const std::string guide = read_file(repository("docs/guide.md")), better = (folder.path / "better.toml").string();
-  std::istringstream lines(guide.substr(guide.find("swarmplan suggest examples/")));
+  const std::string better = (folder.path / "better.toml").string();
+  std::istringstream lines(
+      "swarmplan suggest examples/lopsided.toml --format toml >better.toml\n"
+      "swarmplan migrate examples/lopsided.toml better.toml\n"
+      "swarmplan report better.toml\n");
   std::vector<std::string> printed;
   for (std::string line; std::getline(lines, line) && line.starts_with("swarmplan ");) {
     std::istringstream words(line.substr(0, line.find('#')));
