@@ -137,8 +137,7 @@ class Screen {
       }
     std::string rows = machines_.text() + services_.text(), text = data_.text() + worse_.text();
     if (left > 0)
-      rows += fmt::format("  and {}; add --diff to see all\n",
-                          text::counted(static_cast<int>(left), "more change"));
+      rows += fmt::format("  and {}; add --diff to see all\n", text::counted(static_cast<int>(left), "more change"));
     if (text.empty()) text = "This plan differs from the last one:\n";
     return {fmt::format("{}\n{}{}{}{}", text, rows, rows.empty() ? "" : "\n", findings_.text(), advice_),
             data_.all.empty() ? "" : data_.all.front()};

@@ -107,8 +107,7 @@ std::string condition_words(const ReportChange& change) {
 
 std::string part_change_words(const ReportChange& change) {
   if (!is_given(change.after))
-    return fmt::format("This change removes {}{}{}.", subject_of(change), change.why.empty() ? "" : ", ",
-                       change.why);
+    return fmt::format("This change removes {}{}{}.", subject_of(change), change.why.empty() ? "" : ", ", change.why);
   const bool required = change.after == ChangedValue("required");
   if (is_given(change.before))
     return fmt::format("The application {} {}.", required ? "now needs" : "no longer needs", subject_of(change));

@@ -56,7 +56,8 @@ Markdown mount_items(const stackfile::Stack& stack) {
   return items_of(needs.shared_roots, "Mount the shared storage at", "before Docker starts, on") +
          items_of(needs.network_paths, "Mount the network storage that has", "before Docker starts, on") +
          items_of(needs.paths, "The path", "must exist on") +
-         (needs.paths.empty() ? Markdown() : "   - `./deploy.sh --check` prints the absolute paths and their nodes.\n") +
+         (needs.paths.empty() ? Markdown()
+                              : "   - `./deploy.sh --check` prints the absolute paths and their nodes.\n") +
          items_of(needs.servers, "The file server", "must export its folder to") +
          items_of(needs.drivers, "Install the volume driver", "on") +
          items_of(needs.external_volumes, "Create the external volume", "on");

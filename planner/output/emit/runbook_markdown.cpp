@@ -27,7 +27,8 @@ Markdown swarm_runbook(const rules::Facts& facts) {
       "containers on that host.\n\n";
   if (facts.cluster.network.wireguard_port) text += tunnels_note();
   text += "| situation | section |\n| --- | --- |\n";
-  if (!stopped.empty()) text += Markdown("| A node is down, and a service with it | {} |\n", runbook::kApplicationStops);
+  if (!stopped.empty())
+    text += Markdown("| A node is down, and a service with it | {} |\n", runbook::kApplicationStops);
   if (!tight.empty())
     text += Markdown("| Managers are down, and `docker node ls` still works | {} |\n", runbook::kNothingToSpare);
   text += Markdown(

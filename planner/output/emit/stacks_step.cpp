@@ -21,7 +21,8 @@ Markdown deploy_script_step(const report::Report& report, int number, const Shel
                                              : Markdown(" It takes variables from your shell, or else from {}.",
                                                         text::enumerate({env_files.begin(), env_files.end()}));
   return Markdown(
-      "{}. Deploy the {}:\n\n{}\n   The script first checks that nothing is missing, then deploys, and waits until every "
+      "{}. Deploy the {}:\n\n{}\n   The script first checks that nothing is missing, then deploys, and waits until "
+      "every "
       "service runs. If you deploy by hand, run it with `--check` before and with `--wait` after.{}\n",
       number, report.facts.cluster.stacks.size() > 1 ? "stacks" : "stack",
       markdown_commands(variables + "./deploy.sh\n", 1), sources);
@@ -39,10 +40,9 @@ Markdown running_swarm_section(const report::Report& report) {
       "- {}\n"
       "- {} lists what still differs, such as old labels.\n\n",
       markdown_code(Shell("swarmplan migrate --live {}", spec).text()),
-      has_script
-          ? Markdown("Run `./deploy.sh`. It refuses a deploy that loses the data of a pinned service. To remove "
-                     "old services, add `--prune`.")
-          : Markdown("Deploy as above."),
+      has_script ? Markdown("Run `./deploy.sh`. It refuses a deploy that loses the data of a pinned service. To remove "
+                            "old services, add `--prune`.")
+                 : Markdown("Deploy as above."),
       markdown_code(Shell("swarmplan drift {} --live", spec).text()));
 }
 

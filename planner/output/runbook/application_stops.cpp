@@ -14,7 +14,7 @@ namespace {
 Markdown row_of(const application::Weakness& weak) {
   constexpr std::size_t kMostNamed = 3;
   const application::Part& part = *weak.hit.part;
-  const std::string lost = weak.hit.outcome.by_choice() ? "the " + weak.level + " that runs it"
+  const std::string lost = weak.hit.outcome.by_choice()    ? "the " + weak.level + " that runs it"
                            : weak.lost.size() > kMostNamed ? text::folded(weak.lost, kMostNamed)
                                                            : text::join(weak.lost, " or ");
   return {"| {} | {} | {} |\n", application::part_name(part), lost, application::why_it_stops(weak.hit)};
@@ -52,11 +52,11 @@ Markdown application_stops(const rules::Facts& facts) {
 
   const Host leader{"LEADER", ""};
   RunbookSteps steps;
-  steps.add("Find what is down.", " LEADER is any manager that is up:",
-            on(leader, "docker node ls") + on(leader, "docker service ls"));
+  steps.add("Find what is down.",
+            " LEADER is any manager that is up:", on(leader, "docker node ls") + on(leader, "docker service ls"));
   steps.add("Start the node, or repair its network.", " A service that waits for its node then starts with its data.");
-  steps.add("If a task stays Pending although its node is back", ", restart its service:",
-            on(leader, "docker service update --force SERVICE"));
+  steps.add("If a task stays Pending although its node is back",
+            ", restart its service:", on(leader, "docker service update --force SERVICE"));
   add_steps_for_data(steps, pinned, unpinned);
   return Markdown("## {}\n\n| what stops | if this fails | why |\n| --- | --- | --- |\n{}\n", kApplicationStops, rows) +
          steps.text();

@@ -122,8 +122,7 @@ Paragraph met_goals_after_worse(const ReportContext& context) {
   if (!words.empty())
     words = fmt::format("{}{}, as the {}.", text::upper(words.substr(0, 1)), words.substr(1),
                         context.goals.size() == 1 ? "goal asks" : "goals ask");
-  if (!others.empty())
-    words += fmt::format("{}Goals met: {}.", words.empty() ? "" : " ", fmt::join(others, "; "));
+  if (!others.empty()) words += fmt::format("{}Goals met: {}.", words.empty() ? "" : " ", fmt::join(others, "; "));
   return plain(words);
 }
 

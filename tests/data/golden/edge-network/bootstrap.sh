@@ -29,21 +29,22 @@ usage() {
   cat <<'END'
 usage: bootstrap.sh [--dry-run] [--hosts FILE]
 
-Makes the machines of the plan into one Swarm: init on the first manager, join the other managers one after another,
-then load balancers and workers, all drained; label every node; then set the availability that the spec says.
+Creates a Swarm from the machines of the plan. It runs docker swarm init on the first manager, and joins the other
+managers one at a time, then the load balancers and workers. Nodes join drained. It then labels each node and sets
+its availability as in the spec.
 
-  --dry-run      look at the machines, say what would be done, change nothing
+  --dry-run      check the machines and print the steps, without changing anything
   --hosts FILE   addresses that replace those of the spec, see below. ADDRESS is an IP address that all other machines
                  reach. LISTEN-ADDRESS is needed where ADDRESS is not on the machine itself (1:1 NAT) and the machine
                  has several others.
 
-SWARMPLAN_ON=PROGRAM makes `PROGRAM HOST COMMAND...` the way to run a command on a machine, instead of ssh.
+Set SWARMPLAN_ON=PROGRAM to run remote commands as `PROGRAM HOST COMMAND...` instead of through ssh.
 ssh never prompts for a password, a passphrase or a host key: keys must be in ssh-agent and hosts in known_hosts.
 
-It looks at every machine before it changes one, and stops at the first step that fails. Run it again after the fix,
-at any time: what is done is skipped. It removes and demotes nothing.
+The script checks every machine before it changes any, and stops at the first step that fails. It is safe to run
+again: completed steps are skipped. It never removes or demotes a node.
 
-Exit code: 0 done, 1 refused or failed, 2 arguments or addresses.
+Exit code: 0 done, 1 refused or failed, 2 invalid arguments or addresses.
 END
 }
 
@@ -139,13 +140,15 @@ publics_are() {
 ways_usage() {
   cat <<'END'
 
-ssh goes to a machine's public address, else to its address, else to its name. All scripts that use ssh take these options:
+ssh connects to a machine's public address if it has one, otherwise to its address, otherwise to its name.
+All scripts that use ssh take these options:
 
-  --hosts FILE        what `tofu output -json` or `terraform output -json` prints; or one machine a line,
+  --hosts FILE        the output of `tofu output -json` or `terraform output -json`; or one machine per line,
                       NAME ADDRESS [LISTEN-ADDRESS]; or CSV with the columns name, address and public
-  --jump HOST         reach the private addresses through this host, [USER@]HOST[:PORT]; or an output jump_host
+  --jump HOST         reach the private addresses through this jump host, [USER@]HOST[:PORT];
+                      the default is the output jump_host in the --hosts file
   --private           reach the private addresses directly
-  --user NAME         log in as this user, in place of the spec's ssh_user
+  --user NAME         log in as this user, instead of the spec's ssh_user
   --trust-new-hosts   accept the host keys of machines that ssh has not seen before
 END
 }
@@ -158,7 +161,7 @@ way_options() {
       --hosts/given) hosts_files+=("$2") && shift ;;
       --jump/given) jump=$2 && shift ;;
       --user/given) ssh_user=$2 && shift ;;
-      --hosts/) complain '--hosts wants a file' && exit 2 ;;
+      --hosts/) complain '--hosts needs a file' && exit 2 ;;
       --jump/ | --user/) complain "$1 needs a value, see $self --help" && exit 2 ;;
       --private/*) private=yes ;;
       --trust-new-hosts/*) ssh_options+=(-o StrictHostKeyChecking=accept-new) ;;
@@ -570,7 +573,7 @@ ssh_user='' tunnels=yes
 
 if [[ $- == *x* ]]; then
   set +x
-  complain 'tracing would print the join tokens: it is off from here'
+  complain 'tracing (set -x) is now turned off, because it would print the join tokens'
 fi
 
 # Where `on` reaches the machine NAME.
@@ -599,7 +602,7 @@ has_planned_id() {
     complain "nothing was changed: $reached_manager is a manager of the Swarm $reached_id," \
       "but the spec has swarm_id = \"$swarm_id\"."
   else
-    complain "nothing was changed: docker info shows no Swarm, so it is not known to be $swarm_id of the spec."
+    complain "nothing was changed: docker info shows no Swarm ID to compare with swarm_id = \"$swarm_id\" in the spec."
   fi
   complain "Connect to the right Swarm, or correct swarm_id${1:+, or add $1}."
   return 1
@@ -998,13 +1001,13 @@ endangered_pins() (
       has_line "${fitted[$name]}" "$id" || gained+=" $id"
     done
     if [[ $left_behind ]]; then
-      say "$name has its data on $(names_of "$left_behind"), and the new labels would make Swarm take it off that node."
+      say "$name has its data on $(names_of "$left_behind"), and the new labels would move it off that node."
     elif [[ $gained && ${was_pinned[$name]-} ]]; then
       say "$name has its data on $(names_of "$homes"). With the new labels it may start empty on $(names_of "$gained")."
     else
       continue
     fi
-    say "  Keep its label on that node alone in the spec, or accept the risk: labels.sh --allow data:$name"
+    say "  In the spec, set its label only on that node, or accept the risk: labels.sh --allow data:$name"
   done
 )
 
@@ -1019,7 +1022,7 @@ guard_pins() {
     ((${#touched[@]})) || return 0
     # A socket proxy may allow only the calls for nodes, which are enough for the labels of places.
     complain 'docker service ls, inspect or ps failed,' \
-      'so it is not known whether a new label takes one away from its data'
+      'so the script cannot check whether a new label moves a service away from its data'
     for key in "${!touched[@]}"; do [[ $key == @(role|group|region|zone|rack) ]] || return 1; done
     return 0
   fi
@@ -1153,16 +1156,19 @@ resolve_pools() {
         target_set+=("${pool_set[hits[0]]}")
         counts[hits[0]]=$((${counts[hits[0]]-0} + 1))
         ;;
-      0) complain "note: the plan does not know $host ($id): it is left as it is, and skews a spread if it lacks labels" ;;
+      0)
+        complain "note: the plan does not know $host ($id), so its labels are not changed." \
+          'A node without labels makes Swarm spread replicas unevenly.'
+        ;;
       *) problems+=("$host: matches ${#hits[@]} pools, ${pool_title[hits[0]]} and ${pool_title[hits[1]]} among them") ;;
     esac
   done
   for index in "${!pool_match[@]}"; do
     if [[ -z ${pool_match[index]} ]]; then
-      complain "note: ${pool_title[index]}: the spec has no match for it, so its nodes are unknown"
+      complain "note: ${pool_title[index]}: the spec has no match key for this pool, so its nodes cannot be labelled"
     elif ((${counts[index]-0} < pool_minimum[index])); then
       complain "note: ${pool_title[index]}: ${counts[index]-0} Ready nodes match ${pool_match[index]}," \
-        "the spec says at least ${pool_minimum[index]}; run this again when they are there"
+        "the spec says at least ${pool_minimum[index]}; run this again when they have joined"
     fi
   done
 }
@@ -1210,7 +1216,7 @@ label_all() {
   if ((${#problems[@]})); then
     complain "nothing was labelled: ${#problems[@]} nodes of the plan do not match exactly one Ready node of the Swarm:"
     for problem in "${problems[@]}"; do complain "  $problem"; done
-    complain 'bring them up, or take them out of the spec; docker node rm removes a node that left permanently'
+    complain 'start these nodes, or remove them from the spec; docker node rm removes a node that left permanently'
     return 1
   fi
   guard_pins || return 1
@@ -1371,7 +1377,7 @@ check_addresses() {
     fi
   done
   if ((${#missing[@]})); then
-    complain "${#missing[@]} managers have no address, and the others must know where to find them:"
+    complain "${#missing[@]} managers have no address, which other nodes need to join the Swarm:"
     for name in "${missing[@]}"; do complain "  $name"; done
     wrong=('give each an `address` in the spec, or all of them with --hosts FILE' "${wrong[@]}")
   fi
@@ -1390,13 +1396,13 @@ step() {
 
 # probe NAME: one line, NAME|state|is manager|node id|own host name, or NAME|unreachable|reason.
 probe() {
-  local answer line found='' silent='' reason='nothing was said'
+  local answer line found='' silent='' reason='no output'
   local format='swarmplan|{{.Swarm.LocalNodeState}}|{{.Swarm.ControlAvailable}}|{{.Swarm.NodeID}}|{{.Name}}'
   answer=$(docker_on "$1" info --format "$format" 2>&1) || true
   while read -r line; do
     case $line in
       'swarmplan|'[!\|]*) found=${line#swarmplan|} ;;
-      'swarmplan|'*) silent='the docker client is there, its engine does not answer: does it run, may this user ask it?' ;;
+      'swarmplan|'*) silent='the Docker engine does not answer: check that it is running and this user can access it' ;;
       ?*) reason=$line ;;
     esac
   done <<<"$answer"
@@ -1433,7 +1439,7 @@ judge() {
   case ${state[$name]-unreachable} in
     active)
       if [[ -z $control || -z ${host_name[${node_id[$name]:-none}]-} ]]; then
-        problems+=("$name: belongs to a Swarm that is not the plan's: docker swarm leave, there, if it is not needed")
+        problems+=("$name: belongs to another Swarm: if that one is not needed, run docker swarm leave on this machine")
       elif [[ $is != "${role[$name]}" ]]; then
         problems+=("$name: is a $is of the Swarm, the plan says ${role[$name]}: docker node promote or demote it first")
       fi
@@ -1446,10 +1452,10 @@ judge() {
       ;;
     pending) ;;
     unreachable) return ;; # check_machines lists it
-    *) problems+=("$name: its engine calls its part of a Swarm ${state[$name]}: see docker info over there") ;;
+    *) problems+=("$name: its Swarm state is ${state[$name]}: run docker info on this machine for details") ;;
   esac
   [[ $own == "$name" ]] ||
-    problems+=("$name: the engine over there has the host name ${own//[^[:print:]]/?}, so labels would not find it")
+    problems+=("$name: its engine has the host name ${own//[^[:print:]]/?}, which must match the plan for labelling")
 }
 
 # list_machines WHAT LINE...: prints one line per machine; nothing if there is none.
@@ -1496,7 +1502,7 @@ check_machines() {
   for name in "${machines[@]}"; do judge "$name"; done
   ((${#unreachable[@]} + ${#problems[@]})) || return 0
   list_machines 'cannot join as they are' "${problems[@]}"
-  complain 'nothing was changed: every machine must answer and be fit to join first'
+  complain 'nothing was changed: every machine must be reachable and able to join first'
   exit 1
 }
 
@@ -1513,8 +1519,8 @@ compare_network() {
     network="${found%%]*}]${network#*]}"
   fi
   [[ $found == "$network" ]] ||
-    complain "note: the Swarm was made with address pool, mask and data path port $found; the plan says $network;" \
-      'only a new Swarm can have others'
+    complain "note: the Swarm was created with address pool, mask and data path port $found; the plan says $network;" \
+      'these settings cannot be changed in an existing Swarm'
 }
 
 # wait_until SECONDS WHAT COMMAND...
@@ -1588,8 +1594,8 @@ make_ingress() {
   step "${would}replace the ingress network by one with an MTU of $ingress_mtu"
   [[ -z $dry_run ]] || return 0
   if [[ $found != none ]] && ! printf 'y\n' | swarm network rm ingress >/dev/null; then
-    complain 'note: it stays as it is, and large answers through published ports may hang: remove the services that' \
-      'publish ports, run this again, then deploy them'
+    complain 'note: the ingress network was not replaced, so large responses through published ports may hang:' \
+      'remove the services that publish ports, run this again, then deploy them'
     return
   fi
   wait_until 120 'the old ingress network to be gone' create_ingress ||
@@ -1628,7 +1634,7 @@ keeps_availability() {
   if [[ ${wanted[$1]} == active ]]; then
     tasks=$(swarm node ps --quiet "$2") || die "docker node ps failed on $control"
     [[ $tasks ]] || return 1
-    step "$1 has had tasks, so its availability ${availability[$2]} is left as it is. To end that: $command"
+    step "$1 has run tasks before, so its availability stays ${availability[$2]}. To change it: $command"
     return 0
   fi
   [[ ${wanted[$1]} == drain ]] || return 1
@@ -1657,10 +1663,10 @@ set_availability() {
 explain_pools() {
   local index
   for index in "${!pool_match[@]}"; do
-    say "${pool_title[index]}: these scale by themselves and were not joined. Each of them needs, as it starts, the"
+    say "${pool_title[index]}: these nodes are autoscaled and were not joined. At startup, each of them needs the"
     say '  worker token (`docker swarm join-token worker` on a manager), a manager'\''s address, and'
     say '  `docker swarm join --availability drain --token TOKEN MANAGER:2377`;'
-    say "  then labels.sh, which knows them by ${pool_match[index]:-a match, which the spec must give}; then"
+    say "  then labels.sh, which identifies them by ${pool_match[index]:-a match, which the spec must give}; then"
     say '  `docker node update --availability active NODE`.'
   done
 }
@@ -1704,7 +1710,7 @@ bootstrap() {
   fi
   if [[ $dry_run ]]; then say 'nothing was changed'; else say "done: ${#machines[@]} machines are one Swarm"; fi
   [[ $dry_run || " ${init_options[*]-} " != *' --autolock '* ]] ||
-    say 'keep what `docker swarm unlock-key` prints on a manager: managers ask for it after each restart'
+    say 'run `docker swarm unlock-key` on a manager and save the key: managers need it after each restart'
 }
 
 main() {

@@ -15,29 +15,31 @@ usage() {
 usage: deploy.sh [OPTION...] [STACK...]
 
 Checks that nothing is missing and that no service would lose its local data.
-Then deploys each stack, or those that you name, and waits until it runs.
+Then deploys all stacks, or those that you name, and waits until they run.
 
-  --check                   only check, and change nothing; also --dry-run
-  --wait                    only wait, after a deploy of your own
-  --timeout SECONDS         give up after so long without progress (default: 300)
-  --prune                   remove the services that a stack no longer has
-  --with-registry-auth      pass your registry login on to the nodes
-  --resolve-image WHEN      look up tags always (default), if changed, or never
-  --allow stale             deploy the plan although its sources have changed
-  --allow swarm             deploy although this seems to be another Swarm
+  --check                   only run the checks (alias: --dry-run)
+  --wait                    only wait; use it after you deploy by hand
+  --timeout SECONDS         fail after SECONDS without progress (default: 300)
+  --prune                   remove services that are no longer in the stack
+  --with-registry-auth      send your registry credentials to the nodes
+  --resolve-image WHEN      resolve tags: always (default), changed or never
+  --allow stale             deploy the plan even if its inputs have changed
+  --allow swarm             deploy even if this seems to be the wrong Swarm
   --allow data:SERVICE      let this service start without its data
-  --allow unpinned:SERVICE  deploy this service although it has no pin
-  --allow down:SERVICE      go on although no node takes this service now
-  --allow new:STACK         create this stack, although one like it runs
-  --allow network:NAME      use this network although it lacks protection
+  --allow unpinned:SERVICE  deploy this service without pinning it to a node
+  --allow down:SERVICE      deploy even if no node can run this service now
+  --allow new:STACK         create this stack even if a similar one is running
+  --allow network:NAME      use this existing network even if it is not
+                            encrypted or internal as the stack file requires
 
 Variables come from your shell, or else from the env files of the plan.
-Unless the spec says variables = "deploy", a converted stack has the values that
-the plan knew. The script stops at a new value, or names it in its last line.
+A stack generated from a Compose file keeps the values that were set when you
+ran swarmplan plan, unless the spec has variables = "deploy". If such a value
+has changed, the script stops, or reports it in its last line.
 Local data is safe only if its service is pinned to one node.
 
 Exit code: 0 if every service runs what was deployed, 1 if the script refused or
-a service failed or was rolled back, and 2 for wrong arguments.
+a service failed or was rolled back, and 2 for invalid arguments.
 END
 }
 
@@ -175,7 +177,7 @@ has_planned_id() {
     complain "nothing was changed: $reached_manager is a manager of the Swarm $reached_id," \
       "but the spec has swarm_id = \"$swarm_id\"."
   else
-    complain "nothing was changed: docker info shows no Swarm, so it is not known to be $swarm_id of the spec."
+    complain "nothing was changed: docker info shows no Swarm ID to compare with swarm_id = \"$swarm_id\" in the spec."
   fi
   complain "Connect to the right Swarm, or correct swarm_id${1:+, or add $1}."
   return 1
@@ -510,7 +512,7 @@ check_flaws() {
     if [[ $flaw == *"$gap"* ]]; then
       lacking[${flaw%"$gap"*}]+=${flaw##*"$gap"}$'\n'
     else
-      problem "$flaw" 'Set that variable. If the dollar sign is text, put the value in single quotes.'
+      problem "$flaw" 'Set that variable. For a literal dollar sign, put the value in single quotes.'
     fi
   done
   for flaw in "${!lacking[@]}"; do
@@ -532,8 +534,8 @@ check_variables() {
   report_unset_names
   for name in "${!from_files[@]}"; do
     if [[ -z ${from_shell[$name]+set} ]] && steers_docker "$name" && is_used "$name"; then
-      problem "The variable $name is not taken from an env file, because it also steers the Docker client." \
-        'Give it another name.'
+      problem "The variable $name is not taken from an env file, because it also configures the Docker client." \
+        'Rename the variable.'
     fi
   done
   for name in "${!is_empty[@]}"; do
@@ -620,7 +622,7 @@ read_value() {
   template=$text
   expand "$template" || (($? == 1)) || return 1
   if [[ $has_octal_escape ]]; then
-    flaw="Line $number of $path cannot be read.${gap}Write the character in place of \\0.$gap"
+    flaw="Line $number of $path cannot be read.${gap}Replace the \\0 escape with the character itself.$gap"
   fi
 }
 
@@ -688,10 +690,10 @@ read_env_file() {
   local name trouble fix
   absolute "$spec_folder" "$2"
   if [[ -d $path || ! -r $path ]]; then
-    trouble="The env file $path of $stack cannot be read." fix='Put it there.'
+    trouble="The env file $path of $stack cannot be read." fix='Create the file, or make it readable.'
     [[ -e $path ]] || trouble="The env file $path of $stack does not exist."
   elif [[ -f $path ]] && ! is_plain_text "$path"; then
-    trouble="The env file $path of $stack has another encoding or other line ends than Docker reads."
+    trouble="The env file $path of $stack has an encoding or line endings that Docker cannot read."
     fix='Save it as UTF-8, with LF or CRLF.'
   elif read_lines "$1" <"$path"; then
     return 0
@@ -775,7 +777,7 @@ remark() {
 # stale CLAUSE [FIX]
 stale() {
   if [[ ${accepted[stale]-} || $only == --wait ]]; then
-    remark "$1, and that is not deployed"
+    remark "$1, and that change is not deployed"
   else
     problem "${1^}." "${2-Run swarmplan plan again}, or deploy what was planned with --allow stale"
   fi
@@ -887,7 +889,7 @@ fixed_content() {
   absolute "$spec_folder" "$2"
   if [[ $has_spec_folder && -d $path ]]; then
     (cd "$path" && find -L . -type f ! -name .gitkeep ! -name .gitignore | sort) | has_hash "$1" ||
-      stale "the folder $path has other files than in the plan"
+      stale "the folder $path has had files added or removed since the plan"
     return 0
   fi
   find_source "$2" || return 0
@@ -917,13 +919,13 @@ fixed_value() {
     [[ $used_shell == "$name" ]] || shown+=", which uses $used_shell,"
     [[ $variables_at == deploy ]] || fix='Write variables = "deploy" under [stack] and plan again'
     case $2 in
-      refused) stale "your shell has another value for $shown than the plan of $stack" "$fix" ;;
-      named) remark "your shell has another value for $shown than the plan of $stack, and that is not deployed" ;;
+      refused) stale "your shell has a different value for $shown than the plan of $stack" "$fix" ;;
+      named) remark "your shell has a different value for $shown than the plan of $stack, and it is not deployed" ;;
     esac
   elif [[ $1 == files ]]; then
     stale "the value of ${shown_as[${name%_line}]-$name in the env files of $stack} has changed since the plan"
   elif is_set "$name"; then
-    remark "the value of $shown in $stack came from the shell of the plan, and is not confirmed"
+    remark "the value of $shown in $stack came from the shell in which you planned, and was not checked"
   fi
 }
 
@@ -1354,8 +1356,8 @@ check_swarm() {
   if [[ ${accepted[swarm]-} ]]; then return 0; fi
   has_planned_id '--allow swarm' || exit 1
   if [[ -z $swarm_id ]] && is_of_another_plan; then
-    complain "nothing was changed: the nodes of this Swarm have the labels of a plan, but none has a host name or a" \
-      "zone of this one, such as ${planned_hosts[0]-${planned_zones[0]-}}."
+    complain "nothing was changed: this Swarm seems to belong to another plan. None of its nodes has a host name or" \
+      "a zone from this plan, such as ${planned_hosts[0]-${planned_zones[0]-}}."
     die 'Connect to the right Swarm, or add --allow swarm.'
   fi
   suggest_swarm_id
@@ -1376,7 +1378,7 @@ problem() {
 
 changed_content_fix() {
   if [[ $is_planned ]]; then
-    say 'Swarm cannot change a config or a secret. Plan again, and give it a new `name:` if its file sets one.'
+    say 'Swarm cannot change a config or a secret. If your file sets its `name:`, choose a new one. Plan again.'
   else
     say 'Swarm cannot change a config or a secret. Give it a new `name:` in the stack file, and plan again.'
   fi
@@ -1396,7 +1398,7 @@ read_objects() {
 
 check_file() {
   absolute "$base" "$1"
-  [[ -r $path ]] || problem "The file $path of $stack cannot be read." 'Put it there.'
+  [[ -r $path ]] || problem "The file $path of $stack cannot be read." 'Create the file, or make it readable.'
 }
 
 # check_object KIND NAME
@@ -1443,7 +1445,7 @@ check_needs() {
     if [[ $kind == config && $file && -r $path && ${exists[config $name]-} == now && -z $is_edited ]] &&
       [[ -z ${is_stale[$path]-} ]] &&
       [[ $(swarm config inspect --format '{{printf "%s" .Spec.Data}}.' "$name") != "$(cat "$path" && echo .)" ]]; then
-      problem "The config $name has other content than $path." "$(changed_content_fix)"
+      problem "The config $name in the Swarm differs from the file $path." "$(changed_content_fix)"
     fi 2>/dev/null
     : "${exists[$kind $name]:=soon}"
   done
@@ -1519,7 +1521,7 @@ check_with_client() {
     forget_edited_images
   else
     [[ -z $is_planned || $trouble != *ports*strconv* ]] ||
-      trouble+=$'\n    The variable of this port must be a number. Put any other form into an env file, and plan again.'
+      trouble+=$'\n    A variable in a port must be a number. For any other value, use an env file and plan again.'
     problem "Docker refuses the files of $stack:" "$trouble"
     return 1
   fi
@@ -1589,7 +1591,7 @@ check_changes() {
   check_data
   check_paused_updates
   if [[ $is_edited ]]; then
-    remark "the files of $stack have changed since the plan, so its networks and nodes are not confirmed"
+    remark "the files of $stack have changed since the plan, so its networks and nodes were not checked"
     return
   fi
   check_modes
@@ -1747,7 +1749,7 @@ check_images() {
     has_digest "${exact_image_of[$service]-}" || continue
     has_same_repository "$image" "${image_of[$service]}" || continue
     if [[ ${exact_image_of[$service]} == "$image"@* ]]; then
-      problem "$service was given $image by hand, and would lose its digest, because the registry does not answer." \
+      problem "$service was updated to $image by hand. It would lose its digest, as the registry does not answer." \
         "docker service update --detach --label-add com.docker.stack.image=$image $service"
       continue
     fi
@@ -1786,7 +1788,7 @@ note_images_without_digest() {
 remark_on_images() {
   local list=${unconfirmed_images%$'\n'}
   if [[ $unresolved_stacks ]]; then
-    remark "--resolve-image $unresolved_as was used for $unresolved_stacks, so no new image under an old tag is deployed"
+    remark "--resolve-image $unresolved_as was used for $unresolved_stacks, so unchanged tags keep their old images"
   fi
   [[ $list ]] || return 0
   remark "these images are not confirmed, because no registry answered for them: ${list//$'\n'/, } ($(login_hint))"
@@ -1812,7 +1814,7 @@ keep_digests() {
     if has_just_lost_digest "$service" && swarm service rollback --detach "$service" >/dev/null; then
       complain "$service is rolled back to its digest."
     else
-      complain "If $service does not start, this gives it its digest again:"
+      complain "If $service does not start, restore its image digest with:"
       say "    docker service update --detach --no-resolve-image --image $image $service" >&2
     fi
   done
@@ -1824,7 +1826,7 @@ keep_digests() {
 changes_mode() { [[ ${mode_of[$1]-} && ${new_mode[$1]-} && ${mode_of[$1]} != "${new_mode[$1]}" ]]; }
 
 check_modes() {
-  local service fix='Fix any other problem of it first. Then remove it, which stops it until the deploy:'
+  local service fix='Fix its other problems first. Then remove the service, which is down until you deploy:'
   for service in "${services[@]}"; do
     changes_mode "$service" || continue
     problem "$service is ${mode_of[$service]}, and Swarm cannot change its mode to ${new_mode[$service]}." \
@@ -1849,11 +1851,12 @@ port_fix() {
   if [[ -z $own_stack && ${is_checked[${stack_of[$1]:-.}]-} ]]; then
     say "Add --prune, which removes $1 first."
   elif [[ -z $own_stack ]]; then
-    say "Publish another port, or remove the service that has this one: docker service rm $1"
+    say "Publish another port, or remove the service that uses it: docker service rm $1"
   elif [[ $'\n'${planned_ports[$1]-} == *$'\n'"$2 "* ]]; then
     say 'Publish another port in one of them, and plan again.'
   elif [[ $own_stack == "$stack" ]]; then
-    say 'Docker updates the services of a stack in any order. Deploy once while neither has the port, and then add it.'
+    say 'Docker updates the services of a stack in any order.' \
+      'Deploy once with the port removed from both services, then add it and deploy again.'
   else
     say "Free the port first: $(quoted "$0") $own_stack"
   fi
@@ -1870,7 +1873,7 @@ check_port() {
   local holder
   for holder in ${holders_of[$2]-}; do
     if [[ $holder != "$1" ]] && blocks_port "$holder" "$2" "$3"; then
-      problem "$1 publishes the port $2, which $holder has." "$(port_fix "$holder" "$2")"
+      problem "$1 publishes the port $2, which $holder already uses." "$(port_fix "$holder" "$2")"
     fi
   done
 }
@@ -1912,16 +1915,16 @@ read_networks() {
 check_network() {
   local setting fix wanted=${planned_settings[$1]} present=${settings_of[$1]-}
   if [[ -z $present ]]; then
-    remark "the settings of the network $1 could not be read, and are not confirmed"
+    remark "the settings of the network $1 could not be read, so they were not checked"
     return
   fi
   while IFS= read -r setting; do
     if [[ -z $setting ]] || has_line "$present" "$setting"; then continue; fi
     if [[ $setting == @(encrypted|internal) && -z ${accepted[network:$1]-}${accepted[network:${1#"$stack"_}]-} ]]; then
-      fix="To move the services to a new one, write this under the network in the stack's file, and plan again:"
+      fix="To move the services to a new network, add this under the network in the stack's file, and plan again:"
       fix+="$next_line  name: $1-2${next_line}It needs another subnet too, if the file sets one."
-      fix+=" Or go on without the change with --allow network:$1"
-      problem "The network $1 is not $setting, as its file asks, and Docker cannot change a network." "$fix"
+      fix+=" To keep the existing network, add --allow network:$1"
+      problem "The network $1 is not $setting, but the stack requires that. Docker cannot change a network." "$fix"
     else
       remark "the network $1 lacks the setting $setting, which Docker cannot add"
     fi
@@ -1965,7 +1968,7 @@ check_room() {
   if is_allowed down "$1"; then
     is_left_down[$1]=yes
     complain "note: when a node for $1 is back, run: $(forced_update "$1")"
-    remark "$1 has too few nodes, and is not confirmed"
+    remark "$1 has too few available nodes, so its state is not confirmed"
     return
   fi
   for id in $fitting; do
@@ -1973,17 +1976,17 @@ check_room() {
   done
   if [[ $idle ]]; then
     cause="$1 needs the node $(names_of "$idle"), which is down, drained or paused."
-    cause+=' After a deploy, it would not return with that node.'
+    cause+=' If you deploy now, the service will not restart when that node returns.'
     fix='Deploy when the node is Ready and Active'
   elif [[ $fitting ]]; then
     cause="$1 allows ${new_limit[$1]} of its ${new_replicas[$1]} replicas on each node,"
     cause+=' and too few nodes meet its constraints.'
-    fix='Add a node or lower the replicas'
+    fix='Add a node or reduce the number of replicas'
   else
     cause="No node meets the constraints of $1."
-    fix='Correct them and plan again'
+    fix='Correct the placement constraints and plan again'
   fi
-  problem "$cause" "$fix, or go on without this service with --allow down:$1"
+  problem "$cause" "$fix. To deploy anyway and not wait for this service, add --allow down:$1"
 }
 
 # ---- Data that the deploy would leave behind. In these functions, SERVICE takes the place of the service RUNNING.
@@ -2012,7 +2015,7 @@ check_mounts() {
       new=${mounts#*"$gap$target$gap"}
       new=${new%%$'\n'*}
       [[ $source$new == */* ]] || fix="Write this under that volume in the stack's file, and plan again: name: $source"
-      new="would get $(place_words "$new") in its place"
+      new="would mount $(place_words "$new") instead"
     elif [[ $mounts == *"$gap$source"$'\n'* ]]; then
       new="would no longer have it at $target"
     else
@@ -2028,7 +2031,7 @@ pin_fix() {
   local id key=${1#"$stack"_} before='node.hostname == ' after=''
   if has_trait "$1" part; then
     printf %s "Give one node in each zone a label under [cluster.labels], here $(names_of "$homes$earlier")."
-    printf %s "${next_line}Ask for that label in \`where\` of the service, and run swarmplan plan and labels.sh again."
+    printf %s "${next_line}Add that label to the service's \`where\`, and run swarmplan plan and labels.sh again."
     return
   elif [[ $is_planned ]]; then
     before="where = \"$before" after='"'
@@ -2039,7 +2042,7 @@ pin_fix() {
   fi
   printf %s "$next_line  $before$(names_of "$homes")$after"
   for id in $earlier; do
-    printf %s "${next_line}To go on with the data on $(names_of "$id") instead, add --allow data:$1 and write:"
+    printf %s "${next_line}To use the data on $(names_of "$id") instead, add --allow data:$1 and write:"
     printf %s "$next_line  $before$(names_of "$id")$after"
   done
 }
@@ -2058,7 +2061,7 @@ check_unknown_home() {
     has_several_lines "$usable" || return 0
   fi
   risk "$2" "Swarm no longer shows where $1 has its data, and it may now start on $(names_of "$usable")." \
-    'Keep its constraints, with their labels on that node alone.'
+    'Keep its placement constraints, and set their labels only on the node that has the data.'
 }
 
 # reorders_mounts SERVICE: `docker service update` sorts the mounts, so the next deploy replaces the tasks to undo that.
@@ -2095,7 +2098,7 @@ check_pin() {
   if is_allowed unpinned "$2"; then return 0; fi
   if may_get_new_task "$1" "$2"; then
     fix=$(pin_fix "$2")$next_line
-    fix+="A pin to its present node restarts nothing. Or accept the risk with --allow unpinned:$2"
+    fix+="Pinning it to its current node does not restart it. Or accept the risk with --allow unpinned:$2"
     problem "$(data_sentence "$1") $risk_words" "$fix"
     return
   fi
@@ -2114,7 +2117,7 @@ refuse_to_leave_data() {
   done
   if [[ $chosen ]]; then
     is_allowed data "$2" || problem "$(data_sentence "$1") $consequence." \
-      "If the data on $(names_of "$chosen") counts, add --allow data:$2${next_line}If that on $home counts: $fix"
+      "To use the data on $(names_of "$chosen"), add --allow data:$2${next_line}To use the data on $home: $fix"
     return
   fi
   consequence+=${empty_now:+, and would start without that data on $(names_of "$empty_now")}
@@ -2191,7 +2194,7 @@ is_removed_in_time() { [[ $prune && ${is_checked[${stack_of[$1]}]-} ]]; }
 
 # check_second_writer RUNNING SERVICE SOURCE: once RUNNING is removed, Swarm no longer shows where its data is.
 check_second_writer() {
-  local fix='Fix any other problem of it first. Then remove the old service, which keeps its data:'
+  local fix='Fix its other problems first. Then remove the old service. This does not delete its data:'
   fix+="${next_line}docker service rm $1"
   if is_removed_in_time "$1"; then return 0; fi
   [[ -z ${is_checked[${stack_of[$1]}]-} ]] || fix='Add --prune, which removes the old service first.'
@@ -2247,7 +2250,7 @@ check_new_stack() {
   for other in "${!services_in[@]}"; do
     if [[ " ${stacks[*]} " == *" $other "* ]] || ! is_like "$other"; then continue; fi
     problem "The stack $stack is new, but $other runs with the same services and volumes." \
-      "Call the stack $other in the spec, or create a second one with --allow new:$stack"
+      "Rename the stack to $other in the spec, or create a second stack with --allow new:$stack"
   done
 }
 
@@ -2274,10 +2277,10 @@ check_passed_files() {
     if [[ $usable && -z $homes ]]; then homes=${usable%%$'\n'*} supplier=$name; fi
   done
   [[ $homes || $2 == reads ]] || return 0
-  fix='Give both the same constraint, which only one node meets, and plan again.'
+  fix='Pin both services to the same node with a placement constraint, and plan again.'
   [[ -z $homes ]] || fix=$(pin_fix "$1")$next_line$(pin_fix "$supplier")
   if [[ $1 < $supplier ]]; then names="$1 and $supplier"; else names="$supplier and $1"; fi
-  problem "$names pass files through the local volume $3, and may run on different nodes." \
+  problem "$names share files through the local volume $3, but may run on different nodes." \
     "$fix${next_line}Or accept the risk with --allow unpinned:$1"
 }
 
@@ -2340,7 +2343,7 @@ check_data() {
         'Run swarmplan plan again.'
     elif [[ ${traits[$running]-} ]]; then
       if reorders_mounts "$running"; then
-        complain "note: a deploy restarts $running to change the order of its mounts, which docker service update sorts."
+        complain "note: a deploy restarts $running, because docker service update changed the order of its mounts."
       fi
       check_postgres "$running" "$running"
       [[ ${data_of[$running]-} ]] || continue
@@ -2642,7 +2645,7 @@ judge_service() {
     [[ ${policy[$1]} == job* ]] ||
       advice='If it is meant to keep running, add swarmplan.optional=false to its deploy.labels.'
   elif [[ ${update[$1]} == updating ]]; then
-    state=watched why='Swarm monitors its update'
+    state=watched why='Swarm is monitoring its update'
     ((up > 0 && age < ${monitor[$1]} + ${delay[$1]} + long_watch)) || state=waiting
   elif ((up > 0 && age < watch)); then
     state=watched why='it has started, and must keep running for a while'
@@ -2749,7 +2752,7 @@ wait_for_earlier_updates() {
     busy=''
     for name in "${!update[@]}"; do
       [[ ${update[$name]} == @(updating|rollback_started) && ${hindrance[$name]-} != *'pending: '* ]] || continue
-      show "$name" 'an earlier update has not ended'
+      show "$name" 'waiting for an earlier update to finish'
       busy=yes
     done
     [[ $busy ]] || break
@@ -2952,7 +2955,7 @@ main() {
   find_folders
   share_connections
   trap clean_up EXIT
-  trap 'die "interrupted. Swarm goes on with what it has got. Run deploy.sh again to finish."' INT TERM
+  trap 'die "interrupted. Swarm continues the updates that have started. Run deploy.sh again to finish."' INT TERM
 
   name_manager
   if [[ $only == --wait ]]; then
@@ -2969,7 +2972,7 @@ main() {
   wait_for_all
   remark_on_images
   if ((${#is_left_down[@]})); then
-    last_line 'Every service that has its nodes runs what was deployed.'
+    last_line 'Every service with enough available nodes runs what was deployed.'
   else
     last_line 'Every service runs what was deployed.'
   fi

@@ -17,23 +17,22 @@ usage() {
 usage: firewall.sh [--dry-run] [--wait SECONDS] [NAME...]
        firewall.sh --print NAME
 
-Loads the firewall of the plan on every machine, or on those named: what the plan does not need is refused.
+Loads the firewall rules on every machine, or on those that you name. Traffic that the plan does not need is blocked.
 
   --dry-run        check the rules on every machine, change nothing
-  --wait SECONDS   how long a machine waits for a new connection before it takes its old rules back (60)
+  --wait SECONDS   how long a machine waits for a new connection before it restores its old rules (default: 60)
   --print NAME     print the rules of a machine, or of all machines of a kind, such as worker
 
-Nobody is locked out: after the rules are loaded, a new connection must get through and confirm them. Without it the
-machine takes its old rules back by itself. Confirmed rules are kept in /etc/swarmplan/firewall.nft and loaded at every
-start.
+To prevent a lockout, the script confirms the new rules over a new connection. If that fails, the machine restores its
+old rules automatically. Confirmed rules are saved in /etc/swarmplan/firewall.nft and loaded at every boot.
 
 The rules are one nftables table, inet swarmplan. Docker's own rules stay as they are. To accept more on a machine, write
-rules such as `tcp dport 9100 accept` to /etc/swarmplan/firewall.d/NAME.nft over there and run this again. To remove the
+rules such as `tcp dport 9100 accept` to /etc/swarmplan/firewall.d/NAME.nft on it and run this again. To remove the
 firewall: rm /etc/swarmplan/firewall.nft; nft delete table inet swarmplan.
 
-ssh is accepted on the port through which this script comes, without ssh on port 22.
+The rules allow ssh on the port that this script connects to, or on port 22 if the script does not use ssh.
 
-Exit code: 0 done, 1 a machine has not got its rules, 2 arguments.
+Exit code: 0 done, 1 the rules were not loaded on some machine, 2 invalid arguments.
 END
 }
 
@@ -129,13 +128,15 @@ publics_are() {
 ways_usage() {
   cat <<'END'
 
-ssh goes to a machine's public address, else to its address, else to its name. All scripts that use ssh take these options:
+ssh connects to a machine's public address if it has one, otherwise to its address, otherwise to its name.
+All scripts that use ssh take these options:
 
-  --hosts FILE        what `tofu output -json` or `terraform output -json` prints; or one machine a line,
+  --hosts FILE        the output of `tofu output -json` or `terraform output -json`; or one machine per line,
                       NAME ADDRESS [LISTEN-ADDRESS]; or CSV with the columns name, address and public
-  --jump HOST         reach the private addresses through this host, [USER@]HOST[:PORT]; or an output jump_host
+  --jump HOST         reach the private addresses through this jump host, [USER@]HOST[:PORT];
+                      the default is the output jump_host in the --hosts file
   --private           reach the private addresses directly
-  --user NAME         log in as this user, in place of the spec's ssh_user
+  --user NAME         log in as this user, instead of the spec's ssh_user
   --trust-new-hosts   accept the host keys of machines that ssh has not seen before
 END
 }
@@ -148,7 +149,7 @@ way_options() {
       --hosts/given) hosts_files+=("$2") && shift ;;
       --jump/given) jump=$2 && shift ;;
       --user/given) ssh_user=$2 && shift ;;
-      --hosts/) complain '--hosts wants a file' && exit 2 ;;
+      --hosts/) complain '--hosts needs a file' && exit 2 ;;
       --jump/ | --user/) complain "$1 needs a value, see $self --help" && exit 2 ;;
       --private/*) private=yes ;;
       --trust-new-hosts/*) ssh_options+=(-o StrictHostKeyChecking=accept-new) ;;

@@ -20,13 +20,13 @@ If the reload fails, the host gets its old configuration back.
   --dry-run      let every load balancer check its configuration, say what would change, change nothing
   --print HOST   print the configuration of this load balancer
 
-SWARMPLAN_ON=PROGRAM makes `PROGRAM HOST COMMAND...` the way to run a command on a machine, instead of ssh. The user
-there must be root, or be allowed to use sudo without a password. HAProxy 2.2 or later must be installed there, and
+Set SWARMPLAN_ON=PROGRAM to run remote commands as `PROGRAM HOST COMMAND...` instead of through ssh. The remote user
+must be root, or be allowed to use sudo without a password. HAProxy 2.2 or later must be installed there, and
 started by systemd.
 
 It may be run again at any time: a load balancer that has its configuration is left alone.
 
-Exit code: 0 done, 1 a load balancer was not reached or did not take its configuration, 2 arguments.
+Exit code: 0 done, 1 a load balancer was not reached or rejected its configuration, 2 invalid arguments.
 END
 }
 
@@ -122,13 +122,15 @@ publics_are() {
 ways_usage() {
   cat <<'END'
 
-ssh goes to a machine's public address, else to its address, else to its name. All scripts that use ssh take these options:
+ssh connects to a machine's public address if it has one, otherwise to its address, otherwise to its name.
+All scripts that use ssh take these options:
 
-  --hosts FILE        what `tofu output -json` or `terraform output -json` prints; or one machine a line,
+  --hosts FILE        the output of `tofu output -json` or `terraform output -json`; or one machine per line,
                       NAME ADDRESS [LISTEN-ADDRESS]; or CSV with the columns name, address and public
-  --jump HOST         reach the private addresses through this host, [USER@]HOST[:PORT]; or an output jump_host
+  --jump HOST         reach the private addresses through this jump host, [USER@]HOST[:PORT];
+                      the default is the output jump_host in the --hosts file
   --private           reach the private addresses directly
-  --user NAME         log in as this user, in place of the spec's ssh_user
+  --user NAME         log in as this user, instead of the spec's ssh_user
   --trust-new-hosts   accept the host keys of machines that ssh has not seen before
 END
 }
@@ -141,7 +143,7 @@ way_options() {
       --hosts/given) hosts_files+=("$2") && shift ;;
       --jump/given) jump=$2 && shift ;;
       --user/given) ssh_user=$2 && shift ;;
-      --hosts/) complain '--hosts wants a file' && exit 2 ;;
+      --hosts/) complain '--hosts needs a file' && exit 2 ;;
       --jump/ | --user/) complain "$1 needs a value, see $self --help" && exit 2 ;;
       --private/*) private=yes ;;
       --trust-new-hosts/*) ssh_options+=(-o StrictHostKeyChecking=accept-new) ;;
@@ -822,7 +824,7 @@ main() {
   ((${#failed[@]})) || exit 0
   complain "${#failed[@]} of ${#load_balancers[@]} load balancers did not take their configuration:"
   for answer in "${failed[@]}"; do complain "  $answer"; done
-  die 'run it again after the fix: it leaves alone those that have theirs'
+  die 'fix the cause and run this again: load balancers that are up to date are skipped'
 }
 
 main "$@"

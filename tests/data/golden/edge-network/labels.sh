@@ -13,18 +13,18 @@ usage() {
   cat <<'END'
 usage: labels.sh [--dry-run] [--allow WHAT]...
 
-Labels the nodes of a Swarm with their places, their role and the spec's own labels.
+Labels each node of a Swarm with its location (such as region and zone), its role and the custom labels of the spec.
 
-  --dry-run              say what would change, change nothing
-  --allow data:SERVICE   label the nodes, although this service may then start without its data
-  --allow swarm          label the nodes, although the Swarm is not that of swarm_id in the spec
+  --dry-run              print the changes without making them
+  --allow data:SERVICE   label the nodes even if this service may then start without its data
+  --allow swarm          label the nodes even if the Swarm's ID differs from swarm_id in the spec
 
-Every host name of the plan must be that of exactly one Ready node; otherwise all that are missing, not Ready or
-ambiguous are listed and nothing is changed. Nodes that come and go are found by their pool's `match`.
-Run again, it changes only what is not right: a second run changes nothing. It adds and corrects labels; it never
-removes one, so a label that the spec has dropped stays until `docker node update --label-rm KEY NODE`.
-A label that changes can move running tasks, where a constraint speaks of it. So the script stops before it moves
-or repeats a label that keeps a service with its local data.
+Each host name in the plan must match exactly one Ready node. Otherwise the script lists the host names that do not,
+and changes nothing. Autoscaled nodes are identified by their pool's `match`.
+The script is safe to run again: it only adds missing labels and corrects wrong ones, and it never
+removes one. To remove a label that is no longer in the spec, run `docker node update --label-rm KEY NODE`.
+Changing a label that a placement constraint uses can move running tasks. If a label pins a service to its local data,
+the script refuses to move that label or to add it to a second node.
 
 Exit code: 0 done, 1 refused or failed, 2 unknown arguments.
 END
@@ -117,7 +117,7 @@ has_planned_id() {
     complain "nothing was changed: $reached_manager is a manager of the Swarm $reached_id," \
       "but the spec has swarm_id = \"$swarm_id\"."
   else
-    complain "nothing was changed: docker info shows no Swarm, so it is not known to be $swarm_id of the spec."
+    complain "nothing was changed: docker info shows no Swarm ID to compare with swarm_id = \"$swarm_id\" in the spec."
   fi
   complain "Connect to the right Swarm, or correct swarm_id${1:+, or add $1}."
   return 1
@@ -516,13 +516,13 @@ endangered_pins() (
       has_line "${fitted[$name]}" "$id" || gained+=" $id"
     done
     if [[ $left_behind ]]; then
-      say "$name has its data on $(names_of "$left_behind"), and the new labels would make Swarm take it off that node."
+      say "$name has its data on $(names_of "$left_behind"), and the new labels would move it off that node."
     elif [[ $gained && ${was_pinned[$name]-} ]]; then
       say "$name has its data on $(names_of "$homes"). With the new labels it may start empty on $(names_of "$gained")."
     else
       continue
     fi
-    say "  Keep its label on that node alone in the spec, or accept the risk: labels.sh --allow data:$name"
+    say "  In the spec, set its label only on that node, or accept the risk: labels.sh --allow data:$name"
   done
 )
 
@@ -537,7 +537,7 @@ guard_pins() {
     ((${#touched[@]})) || return 0
     # A socket proxy may allow only the calls for nodes, which are enough for the labels of places.
     complain 'docker service ls, inspect or ps failed,' \
-      'so it is not known whether a new label takes one away from its data'
+      'so the script cannot check whether a new label moves a service away from its data'
     for key in "${!touched[@]}"; do [[ $key == @(role|group|region|zone|rack) ]] || return 1; done
     return 0
   fi
@@ -671,16 +671,19 @@ resolve_pools() {
         target_set+=("${pool_set[hits[0]]}")
         counts[hits[0]]=$((${counts[hits[0]]-0} + 1))
         ;;
-      0) complain "note: the plan does not know $host ($id): it is left as it is, and skews a spread if it lacks labels" ;;
+      0)
+        complain "note: the plan does not know $host ($id), so its labels are not changed." \
+          'A node without labels makes Swarm spread replicas unevenly.'
+        ;;
       *) problems+=("$host: matches ${#hits[@]} pools, ${pool_title[hits[0]]} and ${pool_title[hits[1]]} among them") ;;
     esac
   done
   for index in "${!pool_match[@]}"; do
     if [[ -z ${pool_match[index]} ]]; then
-      complain "note: ${pool_title[index]}: the spec has no match for it, so its nodes are unknown"
+      complain "note: ${pool_title[index]}: the spec has no match key for this pool, so its nodes cannot be labelled"
     elif ((${counts[index]-0} < pool_minimum[index])); then
       complain "note: ${pool_title[index]}: ${counts[index]-0} Ready nodes match ${pool_match[index]}," \
-        "the spec says at least ${pool_minimum[index]}; run this again when they are there"
+        "the spec says at least ${pool_minimum[index]}; run this again when they have joined"
     fi
   done
 }
@@ -728,7 +731,7 @@ label_all() {
   if ((${#problems[@]})); then
     complain "nothing was labelled: ${#problems[@]} nodes of the plan do not match exactly one Ready node of the Swarm:"
     for problem in "${problems[@]}"; do complain "  $problem"; done
-    complain 'bring them up, or take them out of the spec; docker node rm removes a node that left permanently'
+    complain 'start these nodes, or remove them from the spec; docker node rm removes a node that left permanently'
     return 1
   fi
   guard_pins || return 1

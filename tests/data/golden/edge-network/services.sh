@@ -17,19 +17,19 @@ Copies compose.yml to every service host of the plan, edge.yml to those at edges
 host after another, so that the others serve meanwhile. If Docker fails on a host, the script stops, and all later hosts keep
 what they have. A host that cannot be reached is left out and named at the end.
 
-  --dry-run        ask every host whether it has this file, change nothing
+  --dry-run        check whether each host has the current file, without changing anything
   --profile NAME   also start the services that have this profile in the compose file
 
 The files are those in the folder of this script, and with them .env, secrets and configs if they exist. On the host they are
 in a folder in the home directory, which has the name of the plan. Configs, secrets and read-only mounts of a compose file
 are copied from the folder of the spec into `files` there.
 
-SWARMPLAN_ON=PROGRAM makes `PROGRAM HOST COMMAND...` the way to run a command on a machine, instead of ssh. The user there
+Set SWARMPLAN_ON=PROGRAM to run remote commands as `PROGRAM HOST COMMAND...` instead of through ssh. The remote user
 must be allowed to run docker.
 
 It may be run again at any time: Docker replaces only containers whose configuration or image changed.
 
-Exit code: 0 done, 1 a host was not reached or failed, 2 arguments.
+Exit code: 0 done, 1 a host was not reached or failed, 2 invalid arguments.
 END
 }
 
@@ -125,13 +125,15 @@ publics_are() {
 ways_usage() {
   cat <<'END'
 
-ssh goes to a machine's public address, else to its address, else to its name. All scripts that use ssh take these options:
+ssh connects to a machine's public address if it has one, otherwise to its address, otherwise to its name.
+All scripts that use ssh take these options:
 
-  --hosts FILE        what `tofu output -json` or `terraform output -json` prints; or one machine a line,
+  --hosts FILE        the output of `tofu output -json` or `terraform output -json`; or one machine per line,
                       NAME ADDRESS [LISTEN-ADDRESS]; or CSV with the columns name, address and public
-  --jump HOST         reach the private addresses through this host, [USER@]HOST[:PORT]; or an output jump_host
+  --jump HOST         reach the private addresses through this jump host, [USER@]HOST[:PORT];
+                      the default is the output jump_host in the --hosts file
   --private           reach the private addresses directly
-  --user NAME         log in as this user, in place of the spec's ssh_user
+  --user NAME         log in as this user, instead of the spec's ssh_user
   --trust-new-hosts   accept the host keys of machines that ssh has not seen before
 END
 }
@@ -144,7 +146,7 @@ way_options() {
       --hosts/given) hosts_files+=("$2") && shift ;;
       --jump/given) jump=$2 && shift ;;
       --user/given) ssh_user=$2 && shift ;;
-      --hosts/) complain '--hosts wants a file' && exit 2 ;;
+      --hosts/) complain '--hosts needs a file' && exit 2 ;;
       --jump/ | --user/) complain "$1 needs a value, see $self --help" && exit 2 ;;
       --private/*) private=yes ;;
       --trust-new-hosts/*) ssh_options+=(-o StrictHostKeyChecking=accept-new) ;;
@@ -607,7 +609,7 @@ stage_files() {
   trap 'close_connections; chmod -R u+w "$staged" && rm -rf -- "$staged"' EXIT
   for i in "${!sources[@]}"; do
     copy=$staged/${copies[i]}
-    [[ -e ${sources[i]} ]] || die "the compose file names ${sources[i]}, which is not there from $PWD"
+    [[ -e ${sources[i]} ]] || die "the compose file names ${sources[i]}, which was not found from $PWD"
     [[ -e $copy ]] || { mkdir -p -- "${copy%/*}" && cp -RLp -- "${sources[i]}" "$copy"; } || die "cannot read ${sources[i]}"
   done
 }
@@ -661,7 +663,7 @@ main() {
   ((${#lost[@]})) || exit 0
   complain 'these service hosts failed or were not reached:'
   for name in "${lost[@]}"; do complain "  $name"; done
-  ((at == ${#chosen[@]})) || complain "stopped at host $at of ${#chosen[@]}: those after it keep what they have"
+  ((at == ${#chosen[@]})) || complain "stopped at host $at of ${#chosen[@]}: the remaining hosts were not changed"
   exit 1
 }
 

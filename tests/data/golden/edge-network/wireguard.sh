@@ -21,10 +21,10 @@ each node the interface `swarmplan` with the addresses of the spec. Run it again
 
   --dry-run           say which nodes would change; change nothing
   --print NODE        print the configuration of one node; needs wireguard.keys
-  --accept-new-keys   take the public keys of nodes that have new ones, for example because they were installed anew
+  --accept-new-keys   accept changed public keys, for example after a node was reinstalled
 
 The public keys are kept in wireguard.keys, next to this script. Private keys never leave their node.
-Exit code: 0 done, 1 refused, failed or out of reach, 2 arguments.
+Exit code: 0 done, 1 refused, failed or unreachable, 2 invalid arguments.
 END
 }
 
@@ -120,13 +120,15 @@ publics_are() {
 ways_usage() {
   cat <<'END'
 
-ssh goes to a machine's public address, else to its address, else to its name. All scripts that use ssh take these options:
+ssh connects to a machine's public address if it has one, otherwise to its address, otherwise to its name.
+All scripts that use ssh take these options:
 
-  --hosts FILE        what `tofu output -json` or `terraform output -json` prints; or one machine a line,
+  --hosts FILE        the output of `tofu output -json` or `terraform output -json`; or one machine per line,
                       NAME ADDRESS [LISTEN-ADDRESS]; or CSV with the columns name, address and public
-  --jump HOST         reach the private addresses through this host, [USER@]HOST[:PORT]; or an output jump_host
+  --jump HOST         reach the private addresses through this jump host, [USER@]HOST[:PORT];
+                      the default is the output jump_host in the --hosts file
   --private           reach the private addresses directly
-  --user NAME         log in as this user, in place of the spec's ssh_user
+  --user NAME         log in as this user, instead of the spec's ssh_user
   --trust-new-hosts   accept the host keys of machines that ssh has not seen before
 END
 }
@@ -139,7 +141,7 @@ way_options() {
       --hosts/given) hosts_files+=("$2") && shift ;;
       --jump/given) jump=$2 && shift ;;
       --user/given) ssh_user=$2 && shift ;;
-      --hosts/) complain '--hosts wants a file' && exit 2 ;;
+      --hosts/) complain '--hosts needs a file' && exit 2 ;;
       --jump/ | --user/) complain "$1 needs a value, see $self --help" && exit 2 ;;
       --private/*) private=yes ;;
       --trust-new-hosts/*) ssh_options+=(-o StrictHostKeyChecking=accept-new) ;;
@@ -753,9 +755,9 @@ write_keys() {
 check_keys() {
   local line
   if ((${#changed[@]})) && [[ -z $accept ]]; then
-    complain "${#changed[@]} nodes have another key than in $keys_file; was each installed anew, or is it another machine?"
+    complain "${#changed[@]} nodes have another key than in $keys_file; were they reinstalled or replaced?"
     for line in "${!changed[@]}"; do complain "  $line"; done
-    die 'nothing was changed; --accept-new-keys takes the new keys'
+    die 'nothing was changed; to accept the new keys, add --accept-new-keys'
   fi
   for line in "${!changed[@]}"; do key[$line]=${changed[$line]}; done
   ((${#silent[@]} == 0)) || complain "${#silent[@]} of ${#nodes[@]} nodes gave no key:"

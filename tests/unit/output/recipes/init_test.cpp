@@ -56,9 +56,8 @@ TEST_CASE("init keeps the managers active if a service runs only on them") {
     CAPTURE(each.first);
     const TemporaryFolder folder;
     const WorkingFolder here(folder.path);
-    folder.write("compose.yaml",
-                 "services: {web: {image: x, mem_limit: 1g, deploy: {placement: {constraints: ['" + each.first +
-                     "']}}}}\n");
+    folder.write("compose.yaml", "services: {web: {image: x, mem_limit: 1g, deploy: {placement: {constraints: ['" +
+                                     each.first + "']}}}}\n");
     REQUIRE(run({"init"}).code == 0);
     CHECK(has(read_file("cluster.toml"), "availability = \"active\"") == each.second);
     const Outcome linted = run({"lint"});

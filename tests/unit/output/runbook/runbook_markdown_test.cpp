@@ -131,14 +131,16 @@ volumes = ["files:/data"]
 TEST_CASE("a loss that leaves no manager to spare has steps of its own") {
   const std::string three =
       emit::emit_runbook_markdown(report_of(test::layout({{"r.a", 1, 0, 1}, {"r.b", 1, 0, 1}, {"r.c", 1, 0, 1}})));
-  CHECK(contains(three, "## Managers are down, and the Swarm has a leader\n\nAfter the loss of one zone or one node, "));
+  CHECK(
+      contains(three, "## Managers are down, and the Swarm has a leader\n\nAfter the loss of one zone or one node, "));
   CHECK(contains(three, "- zone: `r.a`, `r.b`, `r.c`\n- node: any manager\n"));
   const std::string uneven =
       emit::emit_runbook_markdown(report_of(test::layout({{"r.a", 2, 0, 1}, {"r.b", 2, 0, 1}, {"r.c", 1, 0, 1}})));
   CHECK(contains(uneven, "After the loss of one zone the Swarm still has a leader, with 3 of 5 managers"));
   CHECK(contains(uneven, "- zone: `r.a`, `r.b`\n\n"));
   CHECK(three.find("docker node demote DEAD") < three.find("docker node rm --force NODE"));
-  CHECK_FALSE(contains(emit::emit_runbook_markdown(report_of(test::layout({{"r.a", 1, 0, 1}}))), "Managers are down, and the Swarm has a leader"));
+  CHECK_FALSE(contains(emit::emit_runbook_markdown(report_of(test::layout({{"r.a", 1, 0, 1}}))),
+                       "Managers are down, and the Swarm has a leader"));
 }
 
 TEST_CASE("managers that run and do not count: certificates") {
