@@ -194,7 +194,7 @@ ExitCode check(const PlanArguments& arguments, const planner::pipeline::Planned&
   outdated += unknown_words(planned, difference);
   outdated += other_release_words(arguments.directory);
   const std::string variables = typed_options({}, arguments.variables);
-  outdated += Message("{}: not up to date; swarmplan plan {}{} -o {} writes it, with --force also over edited files\n",
+  outdated += Message("{}: not up to date; run swarmplan plan {}{} -o {}, with --force to overwrite your edits\n",
                       arguments.directory, arguments.spec, variables, arguments.directory);
   if (variables.empty())
     outdated +=
@@ -248,6 +248,7 @@ ExitCode command(const PlanArguments& arguments, Streams& streams) {
   const auto is_new_labels_script = [](const Difference& each) { return each.path == "labels.sh" && each.before; };
   if (!planned.relabel.empty() && std::ranges::any_of(written.changed, is_new_labels_script))
     notes += Message("note: {}.\nRun {}/labels.sh before you deploy.\n", planned.relabel, arguments.directory);
+  if (!difference.text.empty()) notes += changed_script_words(written, arguments.directory);
   print_outcome(arguments, planned, written, difference, notes, streams);
   tell_of_merged_applications(planned.findings, streams);
   return exit_code_of(planned.findings, arguments.fail_on);

@@ -63,6 +63,9 @@ Message other_release_words(const std::string& directory);
 /// One line: what was written, and which file to read next. `is_change`: it differs from an earlier plan of a Swarm.
 Message written_words(const Written& written, const std::string& directory, bool is_change = false);
 
+/// Names the changed scripts that configure the machines, because a deploy does not run them.
+Message changed_script_words(const Written& written, const std::string& directory);
+
 /// A note for each written file that has passwords.
 Message password_words(const Written& written, std::span<const planner::model::Artifact> artifacts,
                        const std::string& directory);

@@ -72,6 +72,14 @@ Message written_words(const Written& written, const std::string& directory, bool
   return Message("Wrote {0} to {1}. Begin with {1}/NEXT.md.\n", files, directory);
 }
 
+Message changed_script_words(const Written& written, const std::string& directory) {
+  std::vector<std::string> paths;
+  for (const char* script : {"wireguard.sh", "firewall.sh", "haproxy.sh", "services.sh"})
+    if (std::ranges::count(written.changed, script, &Difference::path) > 0) paths.push_back(directory + "/" + script);
+  if (paths.empty()) return {};
+  return Message("note: a deploy does not apply all of these changes. Also run {}.\n", planner::text::enumerate(paths));
+}
+
 Message outdated_words(const Written& differences, Artifacts artifacts, const std::string& directory) {
   Message text;
   for (const Difference& each : differences.changed) {

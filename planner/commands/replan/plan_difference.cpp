@@ -96,7 +96,8 @@ class Screen {
     std::ranges::copy_if(changes, std::back_inserter(risks), risks_data);
     for (const ReportChange& each : risks)
       data_.all.push_back(data_.all.empty() ? wrapped(headline_of(risks)) + wrapped(cause) : wrapped(each.why));
-    if (!risks.empty() && cause.empty()) add_advice("If you never deployed the last plan, this warning may not apply.");
+    if (!risks.empty() && cause.empty())
+      add_advice("If you never deployed the last plan, the warning on data may not apply.");
     std::erase_if(changes, risks_data);
     for (const std::string& words : comparison::change_paragraphs(changes, true)) worse_.all.push_back(wrapped(words));
     std::erase_if(changes, [](const ReportChange& each) {

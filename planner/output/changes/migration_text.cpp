@@ -77,6 +77,11 @@ std::vector<Paragraph> cautions_of(const MigrationStep& step, const std::set<std
   return cautions;
 }
 
+bool survives_less(const Migration& plan, const Stage& end, const Stage& start) {
+  return plan.stages.size() > 1 && (end.members.tolerated() < start.members.tolerated() ||
+                                    safe_levels(plan, end).size() < safe_levels(plan, start).size());
+}
+
 Section verdict_of(const PlannedMigration& migrated) {
   const Migration& plan = migrated.plan;
   std::vector<std::string> exposed;
@@ -97,6 +102,8 @@ Section verdict_of(const PlannedMigration& migrated) {
   if (!plan.resized.empty())
     add("SIZES CHANGE:", fmt::format("no step resizes a machine. The notes say how to resize {}, one at a time.",
                                      text::counted(static_cast<int>(plan.resized.size()), "machine")));
+  const bool is_weaker = survives_less(plan, plan.stages.back(), plan.now);
+  if (is_weaker) add("THE NEW LAYOUT SURVIVES FEWER FAILURES:", tolerance_of(plan, plan.stages.back()));
   const bool idle = plan.steps.empty() && plan.is_complete() && plan.resized.empty();
   if (idle && migration::changes_heartbeat(migrated.from, migrated.to))
     add("ONLY THE HEARTBEAT CHANGES:", "the notes have the command.");
@@ -106,10 +113,11 @@ Section verdict_of(const PlannedMigration& migrated) {
     add("", plan.held_back.empty() ? "The managers stay the same." : "The steps change no manager.");
   else if (!exposed.empty())
     add(text::upper(text::counted(static_cast<int>(exposed.size()), "exposed state")) + ":",
-        fmt::format("after {} {} the Swarm survives less than both layouts do.{} Do not pause there.",
-                    exposed.size() == 1 ? "step" : "steps", text::enumerate(exposed),
-                    plan.proved == roles::Proved::nothing ? "" : " No order with these nodes has fewer."));
-  else
+        fmt::format(
+            "after {} {} the Swarm survives fewer failures than before or after the migration.{} Do not pause there.",
+            exposed.size() == 1 ? "step" : "steps", text::enumerate(exposed),
+            plan.proved == roles::Proved::nothing ? "" : " No order of the steps avoids this."));
+  else if (!is_weaker)
     add("EVERY STEP IS SAFE FOR THE MANAGERS:",
         "after each one, the Swarm still survives the loss of any zone or other failure domain that it survives both "
         "before and after the migration.");

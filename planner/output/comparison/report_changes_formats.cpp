@@ -101,7 +101,7 @@ std::string condition_words(const ReportChange& change) {
   if (!is_given(change.after)) return fmt::format("This condition is gone: {}.", std::get<std::string>(change.before));
   const std::string words = fmt::format("The verdict now holds only if {}.", std::get<std::string>(change.after));
   if (!change.worse) return words;
-  return fmt::format("{} That is new for {}{}.", words, change.part.empty() ? "the application" : change.part,
+  return fmt::format("{} This condition is new for {}{}.", words, change.part.empty() ? "the application" : change.part,
                      because(change));
 }
 

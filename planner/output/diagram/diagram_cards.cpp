@@ -59,6 +59,9 @@ void add_notes(const Cards& cards, model::PlaceIndex index, Card& card) {
   const Shown& shown = cards.diagram.places[index];
   if (shown.fatal) card.notes.push_back({fmt::format("losing {} stops the Swarm", cards.place(index).id), kAlarmLook});
   const model::Topology& topology = cards.diagram.cluster.topology;
+  for (const model::PlaceIndex zone : cards.place(index).children)
+    if (cards.diagram.places[zone].fatal && card.notes.size() < kCardLinks)
+      card.notes.push_back({fmt::format("losing {} stops the Swarm", cards.place(zone).id), kAlarmLook});
   for (const auto& [node, words] : cards.diagram.fatal_nodes)
     if (card.notes.size() < kCardLinks && failure::place_inside(topology, model::place_of(topology, node), index))
       card.notes.push_back({words, kAlarmLook});
@@ -136,7 +139,7 @@ CardFrame group_frame(Cards& cards, model::PlaceIndex index) {
   const Shown& shown = cards.diagram.places[index];
   CardFrame frame{cards.place(index).id,
                   shown.down    ? "DOWN"
-                  : shown.fatal ? "losing it stops the swarm"
+                  : shown.fatal ? "losing it stops the Swarm"
                                 : "",
                   shown.down,
                   {}};
@@ -158,7 +161,7 @@ CardFrame declared_frame(Cards& cards) {
     Card card{domain.id, declared.shown.down ? "DOWN" : "", declared.shown.down, {{"all", declared.shown}}, {}};
     const std::vector<std::string> whole = outermost_places(topology, domain);
     if (!whole.empty()) card.notes.push_back({text::folded(whole, kCardLinks), kSmallLook});
-    if (declared.shown.fatal) card.notes.push_back({"losing it stops the swarm", kAlarmLook});
+    if (declared.shown.fatal) card.notes.push_back({"losing it stops the Swarm", kAlarmLook});
     frame.cards.push_back(std::move(card));
   }
   return frame;

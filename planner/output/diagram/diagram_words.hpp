@@ -21,7 +21,7 @@ std::string share_words(double share);
 /// "95 ms"; "~93 ms" if estimated; empty if unknown.
 std::string time_words(std::optional<double> rtt_ms, bool estimated);
 
-/// "us.west", "pop (edge)", "us: losing it stops the swarm", "us: DOWN".
+/// "us.west", "pop (edge)", "us: losing it stops the Swarm", "us: DOWN".
 std::string title_words(const Diagram& diagram, model::PlaceIndex place);
 std::string title_words(const Diagram& diagram, const Declared& declared);
 

@@ -62,8 +62,8 @@ Markdown data_step(const model::Cluster& cluster, int number) {
 
 Markdown unplanned_data_step(int number) {
   return Markdown(
-      "{}. Set up your database and file storage, which are not part of this plan. To include them in the report, add "
-      "`[database]` and `[storage]` to the spec.\n\n",
+      "{}. Set up your database and file storage, which are not part of this plan and must survive the same losses. "
+      "To include them in the report, add `[database]` and `[storage]` to the spec.\n\n",
       number);
 }
 

@@ -152,7 +152,7 @@ Markdown ingress_note(const model::Cluster& cluster) {
 Markdown tunnel_note(const model::Cluster& cluster) {
   if (!scripts::no_tunnels(cluster).empty()) return "";
   return "   First connect the nodes with WireGuard. Install `wireguard-tools` on every node, and run this now and "
-         "whenever the nodes change:\n\n   ```sh\n   ./wireguard.sh\n   ```\n\n";
+         "after every change of the plan:\n\n   ```sh\n   ./wireguard.sh\n   ```\n\n";
 }
 
 Markdown bootstrap_step(const model::Cluster& cluster) {
@@ -293,9 +293,10 @@ Markdown deploy_step(const report::Report& report, int number) {
 
 Markdown verify_step(const rules::Facts& facts, int number) {
   return Markdown(
-      "\n{}. Verify that every node is Ready, that {} are Leader or Reachable, and that every service has all its "
+      "\n{}. Verify that every node is Ready, that {} Leader or Reachable, and that every service has all its "
       "replicas:\n\n{}\n",
-      number, facts.quorum ? text::counted(facts.quorum->managers, "manager") : "the managers",
+      number,
+      facts.quorum->managers == 1 ? "the manager is" : fmt::format("{} managers are", facts.quorum->managers),
       markdown_commands("docker node ls\n" + runbook::list_services(facts.stack) + "\n", 1));
 }
 
@@ -388,7 +389,7 @@ Markdown centralized(const report::Report& report) {
   const Markdown pins = runs ? Markdown() : pins_step(facts, number);
   text += pins;
   if (!pins.empty()) ++number;
-  const Markdown preparation = preparation_step(facts, number);
+  const Markdown preparation = preparation_step(facts, number, std::ranges::count(report.left_out, "deploy.sh") == 0);
   text += preparation;
   if (!preparation.empty()) ++number;
   text += deploy_step(report, number) + verify_step(facts, number + 1);

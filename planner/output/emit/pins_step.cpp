@@ -46,7 +46,7 @@ Markdown pins_step(const rules::Facts& facts, int number) {
   if (pins.empty()) return "";
   return Markdown(
       "{}. Check where the data is.\n\n{}"
-      "   A node that swarmplan chose is a guess. To keep data that exists, name the machine that has it under "
+      "   If swarmplan chose the node, it is a guess. To keep data that exists, name the machine that has it under "
       "`[cluster.labels]`, and plan again. That machine must be a node of the Swarm, and `docker volume ls` there must "
       "show the volumes as `STACK_VOLUME`. Stop a Compose project with `docker compose down`, without `--volumes`, "
       "before you deploy.\n\n",

@@ -2,6 +2,9 @@
 // sections that apply to the spec.
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <vector>
+
 #include "planner/output/emit/emitter.hpp"
 #include "planner/output/runbook/application_stops.hpp"
 #include "planner/output/runbook/quorum_lost.hpp"
@@ -19,24 +22,41 @@ Markdown tunnels_note() {
          "--accept-new-keys`, which changes nothing until every host of the plan answers.\n\n";
 }
 
+struct Situation {
+  Markdown sign;
+  std::string_view heading;
+  Markdown section;  // It is empty if the situation cannot arise.
+};
+
+/// The loss that the report names first comes first here too.
+std::vector<Situation> outages_of(const rules::Facts& facts) {
+  std::vector<Situation> outages{{"A node is down, and a service has stopped with it", runbook::kApplicationStops,
+                                  runbook::application_stops(facts)},
+                                 {"Managers are down, and `docker node ls` still works", runbook::kNothingToSpare,
+                                  runbook::nothing_to_spare(facts.cluster, *facts.quorum).text},
+                                 {"`docker node ls` says that the Swarm does not have a leader", runbook::kNoLeader,
+                                  runbook::quorum_lost_runbook(facts).text + "\n"}};
+  const std::vector<application::Weakness>& weaknesses = facts.verdict.weaknesses;
+  if (!weaknesses.empty() && weaknesses.front().hit.part->kind == application::PartKind::swarm)
+    std::rotate(outages.begin(), outages.end() - 1, outages.end());
+  std::erase_if(outages, [](const Situation& each) { return each.section.empty(); });
+  return outages;
+}
+
 Markdown swarm_runbook(const rules::Facts& facts) {
-  const Markdown tight = runbook::nothing_to_spare(facts.cluster, *facts.quorum).text;
-  const Markdown stopped = runbook::application_stops(facts);
   Markdown text =
       "Run the commands in this folder, on a machine that reaches every host over SSH. Restarting Docker stops the "
       "containers on that host.\n\n";
   if (facts.cluster.network.wireguard_port) text += tunnels_note();
   text += "| situation | section |\n| --- | --- |\n";
-  if (!stopped.empty())
-    text += Markdown("| A node is down, and a service with it | {} |\n", runbook::kApplicationStops);
-  if (!tight.empty())
-    text += Markdown("| Managers are down, and `docker node ls` still works | {} |\n", runbook::kNothingToSpare);
-  text += Markdown(
-      "| `docker node ls` says that the Swarm does not have a leader | {} |\n"
-      "| Nothing has failed yet | {} |\n| No manager is left | {} |\n\n",
-      runbook::kNoLeader, runbook::kBackUp, runbook::kRestore);
-  return text + stopped + tight + runbook::quorum_lost_runbook(facts).text + "\n" +
-         runbook::state_backup(facts.cluster, *facts.quorum);
+  Markdown sections;
+  for (const Situation& each : outages_of(facts)) {
+    text += Markdown("| {} | {} |\n", each.sign, each.heading);
+    sections += each.section;
+  }
+  text +=
+      Markdown("| Nothing has failed yet | {} |\n| No manager is left | {} |\n\n", runbook::kBackUp, runbook::kRestore);
+  return text + sections + runbook::state_backup(facts.cluster, *facts.quorum);
 }
 
 Markdown hosts_runbook() {

@@ -5,7 +5,6 @@
 #include "planner/output/page/page_parts.hpp"
 #include "planner/output/report/verdict/goal_headlines.hpp"
 #include "planner/output/report/verdict/verdict_sections.hpp"
-#include "planner/rules/wording/down_together.hpp"
 
 namespace planner::page {
 
@@ -16,8 +15,6 @@ application::State first_verdict(const rules::Facts& facts) {
     return cluster.live ? State::unknown : State::stops;
   const report::ReportContext context(facts, report::Length::page);
   if (report::has_bad_news(context) || !report::count_missed_goals(context).empty()) return State::stops;
-  if (const auto down = facts.dump ? rules::down_together(*facts.dump) : std::nullopt; down && down->with_managers)
-    return State::stops;
   State worst = State::works;
   if (!facts.verdict.unchecked.empty() ||
       (facts.quorum && (!facts.quorum->parting_proved || quorum::find_doubt(cluster, *facts.quorum))))

@@ -91,10 +91,9 @@ function applicationWords({ parts }, { outcomes, managers }) {
       return `The application ${is} split: it ${fails} for those who cannot reach ${listed(names)}.`;
     }
     const verb = state === "stops" ? "stops" : "may stop";
-    const sentences = [
-      names.length === 1 ? `The application ${verb}: ${names[0]} ${verb}${chainWords(parts, hit[0])}.`
-                         : `The application ${verb}: ${listed(names)} ${state === "stops" ? "stop" : verb}.`,
-    ];
+    const sentences = [`The application ${verb}: ${names[0]} ${verb}${chainWords(parts, hit[0])}.`];
+    if (names.length > 1)
+      sentences.push(`${listed(names.slice(1))} ${state === "stops" && names.length > 2 ? "stop" : verb} too.`);
     if (managers && !managers.kept) sentences.push("The managers have lost their quorum.");
     return sentences.join(" ");
   }

@@ -1,8 +1,6 @@
 // tests/engines/operation/tasks_of_manual.py moves a pinned service as these steps say.
 #include "planner/output/runbook/application_stops.hpp"
 
-#include <algorithm>
-
 #include "planner/analysis/application/part_words.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/output/runbook/runbook_headings.hpp"
@@ -20,18 +18,47 @@ Markdown row_of(const application::Weakness& weak) {
   return {"| {} | {} | {} |\n", application::part_name(part), lost, application::why_it_stops(weak.hit)};
 }
 
-void add_steps_for_data(RunbookSteps& steps, bool pinned, bool unpinned) {
-  if (unpinned)
-    steps.add("If a service with data is not pinned",
-              ", Swarm has started it on another node with an empty volume. Stop it before clients write to it. When "
-              "its old node is back, pin it there as `NEXT.md` shows, plan again, and run `./labels.sh` and "
-              "`./deploy.sh`.",
-              on({"LEADER", ""}, "docker service scale SERVICE=0"));
-  if (pinned)
+/// Says which kinds of parts stop.
+struct Stopping {
+  bool service = false, pinned = false, unpinned = false, without_volume = false, other = false;
+
+  void add(const application::Part& part) {
+    if (part.kind != application::PartKind::service || part.is_member()) {
+      other = true;
+      return;
+    }
+    service = true;
+    pinned = pinned || part.service.pinned;
+    without_volume = without_volume || part.service.data.unmounted;
+    unpinned =
+        unpinned || (part.service.data.may_stay_behind() && !part.service.pinned && !part.service.data.unmounted);
+  }
+};
+
+Markdown steps_for_services(const Stopping& stopping) {
+  const Host leader{"LEADER", ""};
+  RunbookSteps steps;
+  steps.add("Find what is down.",
+            " LEADER is any manager that is up:", on(leader, "docker node ls") + on(leader, "docker service ls"));
+  if (stopping.unpinned)
+    steps.add("Stop each service that has local data and no pin.",
+              " Swarm has started it on another node without its data, and clients must not write to it:",
+              on(leader, "docker service scale SERVICE=0"));
+  steps.add("Start the node, or repair its network.", "");
+  if (stopping.unpinned)
+    steps.add(
+        "Pin each service that you stopped",
+        " to the node that has its data, as `NEXT.md` shows. Plan again, and then run:", "./labels.sh\n./deploy.sh\n");
+  steps.add("If a service still has no task", ", restart it:", on(leader, "docker service update --force SERVICE"));
+  if (stopping.without_volume)
+    steps.add("If a database has no volume", ", its data is lost. Give it a volume, and restore your backup.");
+  if (stopping.pinned)
     steps.add("If the node of a pinned service never comes back",
-              ", remove that node. Restore your backup into a volume of the same name on another node. In the spec, "
-              "name that node in the pin or its label, and plan again. Then deploy:",
-              on({"LEADER", ""}, "docker node rm --force NODE") + "./labels.sh\n./deploy.sh --allow data:SERVICE\n");
+              ", remove it. A manager needs `docker node demote NODE` first. Restore your backup on another node, into "
+              "a volume or folder of the same name. Move the pin or its label to that node, remove the lost node from "
+              "the spec, and plan again:",
+              on(leader, "docker node rm --force NODE") + "./labels.sh\n./deploy.sh --allow data:SERVICE\n");
+  return steps.text();
 }
 
 }  // namespace
@@ -40,26 +67,20 @@ Markdown application_stops(const rules::Facts& facts) {
   constexpr int kMostRows = 30;
   Markdown rows;
   int count = 0;
-  bool pinned = false, unpinned = false;
+  Stopping stopping;
   for (const application::Weakness& weak : facts.verdict.weaknesses) {
-    const application::Part& part = *weak.hit.part;
-    if (part.kind == application::PartKind::swarm || !weak.hit.outcome.stops()) continue;
+    if (weak.hit.part->kind == application::PartKind::swarm || !weak.hit.outcome.stops()) continue;
     if (++count <= kMostRows) rows += row_of(weak);
-    if (part.service.data.may_stay_behind() && !part.is_member()) (part.service.pinned ? pinned : unpinned) = true;
+    stopping.add(*weak.hit.part);
   }
   if (count == 0) return "";
   if (count > kMostRows) rows += Markdown("| and {} more | | |\n", count - kMostRows);
-
-  const Host leader{"LEADER", ""};
-  RunbookSteps steps;
-  steps.add("Find what is down.",
-            " LEADER is any manager that is up:", on(leader, "docker node ls") + on(leader, "docker service ls"));
-  steps.add("Start the node, or repair its network.", " A service that waits for its node then starts with its data.");
-  steps.add("If a task stays Pending although its node is back",
-            ", restart its service:", on(leader, "docker service update --force SERVICE"));
-  add_steps_for_data(steps, pinned, unpinned);
-  return Markdown("## {}\n\n| what stops | if this fails | why |\n| --- | --- | --- |\n{}\n", kApplicationStops, rows) +
-         steps.text();
+  Markdown text("## {}\n\n| what stops | if this fails | why |\n| --- | --- | --- |\n{}\n", kApplicationStops, rows);
+  if (stopping.other)
+    text +=
+        "For a cluster, a load balancer or a service outside the Swarm, start its machines first. Then follow its own "
+        "manual, such as the `OPERATIONS.md` of a recipe.\n\n";
+  return stopping.service ? text + steps_for_services(stopping) : text;
 }
 
 }  // namespace planner::runbook

@@ -224,8 +224,8 @@ Runbook mend_others() {
             ", restart docker there, and check again after a minute. Go on only if it prints anything else:",
             on(host, "sudo systemctl restart docker"), {.only_if = std::string(docker::kCountedManager)});
   steps.add("Remove the node.",
-            " If this refuses because NAME \"is a member of the raft cluster\", do not go on: it counts, and leaving "
-            "would take the quorum away. Restart docker there instead.",
+            " If this refuses because NAME \"is a member of the raft cluster\", stop here. The Swarm needs "
+            "this manager for its quorum. Restart Docker there instead.",
             on(leader, "docker node rm --force NAME"));
   steps.add("Leave the Swarm on that host:", "", on(host, "docker swarm leave --force"));
   steps.add("Join it again.", " Run the printed command on HOST. Then run `labels.sh`, because it is a new node.",
@@ -247,8 +247,8 @@ bool can_take_over(const report::Outlook& outlook) {
 Runbook lost_for_good(const report::Outlook& outlook) {
   if (outlook.cluster.autolock) return new_swarm(outlook.cluster.topology, outlook.quorum);
   Runbook all{Markdown(
-      "### 2. Only if they never come back: one manager takes over\n\nDo this only when {}. One command at a time, on "
-      "the host that it names; `ssh` must know a host that has no address here.\n\n",
+      "### 2. Only if they never come back: one manager takes over\n\nDo this only when {}. Run one command at a time. "
+      "Add each host without an address to your SSH configuration.\n\n",
       hopeless(outlook.quorum))};
   for (const report::Case& lost : outlook.cases) all = std::move(all) + loss_section(outlook, lost);
   if (outlook.quorum.managers > 1) all = std::move(all) + any_loss_section(outlook);

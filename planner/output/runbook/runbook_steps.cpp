@@ -68,7 +68,7 @@ void add_promotion(RunbookSteps& steps, const model::Cluster& cluster) {
 void add_take_over_from_disk(RunbookSteps& steps, const model::Cluster& cluster) {
   const Host host{"HOST", ""};
   const bool tunnels = cluster.network.wireguard_port.has_value();
-  steps.add("Remove the file that makes docker join by the old certificate.", "",
+  steps.add("Remove this file, so that Docker does not rejoin with the old certificate.", "",
             on(host, "sudo rm /var/lib/docker/swarm/docker-state.json"));
   steps.add("Start docker.", "", on(host, "sudo systemctl start docker"));
   steps.add("Take over.",

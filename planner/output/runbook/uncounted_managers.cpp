@@ -100,7 +100,7 @@ Markdown expired_host() {
 
 Runbook uncounted_managers(int step, const model::Cluster& cluster) {
   const Markdown lead =
-      Markdown("### {}. A manager is up and does not count\n\nHOST is its address. This prints the reason:\n\n", step) +
+      Markdown("### {}. A manager runs, but has not rejoined\n\nHOST is its address. This prints the reason:\n\n", step) +
       markdown_commands(on({"HOST", ""}, "docker info --format '{{.Swarm.Error}}'")) + "\n";
   return Runbook{lead} + (cluster.autolock ? autolocked() + without_networks() : Runbook{expired(cluster)}) +
          Runbook{expired_host()};

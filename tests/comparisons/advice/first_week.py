@@ -27,9 +27,31 @@ class FirstWeek(InOwnFolder):
         self.assertIn("Result: the application stops if fra-b-worker-1 fails", said)
         for text in (said, read("plan/report.html")):
             self.assertNotIn("GOAL IS MET", text)
-        self.assertIn("losing fra-b-worker-1 stops db", read("plan/diagram.svg"))
-        self.assertNotIn("stops the Swarm", read("plan/diagram.svg"))
+        drawn = " ".join(re.findall(r">([^<]+)</text>", read("plan/diagram.svg")))
+        self.assertIn("losing fra-b-worker-1 stops db", drawn)
+        self.assertNotIn("stops the Swarm", drawn)
         self.assertRegex(re.split("^## ", read("plan/RUNBOOK.md"), flags=re.M)[1], r"\| db \| fra-b-worker-1 \|")
+
+    def test_the_files_begin_with_the_managers_if_the_report_does(self):
+        write("cluster.toml", "[fra]\na = { managers = 2, workers = 1 }\nb = { managers = 1, workers = 1 }\n")
+        self.assertIn("LOSING fra.a STOPS THIS SWARM", plan())
+        self.assertIn("losing fra.a stops", read("plan/diagram.svg"))
+        self.assertEqual(re.search("^## (.*)", read("plan/RUNBOOK.md"), re.M)[1], "The Swarm has no leader")
+
+    def test_a_new_port_asks_for_the_firewall(self):
+        spec = ('[fra.a]\nmanagers = { count = 1, address = ["10.0.0.1"] }\n'
+                'workers = { count = 1, address = ["10.0.0.2"] }\n')
+        for port, image, is_asked in [(80, 1, False), (80, 2, False), (81, 2, True)]:
+            write("cluster.toml", spec + f'[services.web]\nimage = "web:{image}"\nports = ["{port}:80"]\n')
+            self.assertEqual("Also run plan/firewall.sh." in " ".join(plan().split()), is_asked)
+
+    def test_a_migration_to_a_weaker_layout_is_not_called_safe(self):
+        for managers in (2, 3):
+            write(f"{managers}.toml", f"[fra]\na = {{ managers = {managers}, workers = 1 }}\n")
+        said = one_line(swarmplan("migrate", "3.toml", "2.toml").stdout)
+        self.assertIn("THE NEW LAYOUT SURVIVES FEWER FAILURES: 2 managers.", said)
+        self.assertNotIn("IS SAFE", said)
+        self.assertNotIn("FEWER", one_line(swarmplan("migrate", "2.toml", "3.toml").stdout))
 
     def test_a_first_plan_does_not_speak_of_an_earlier_one(self):
         self.assertNotRegex(plan() + read("plan/NEXT.md") + read("plan/RUNBOOK.md"), "earlier|last plan")

@@ -42,7 +42,7 @@ class Changes(InOwnFolder):
     def test_the_command_that_check_names_has_the_env_file(self):
         write("prod.env", "TAG=1\n")
         plan(pools(), "--env-file", "prod.env")
-        self.assertIn("swarmplan plan cluster.toml --env-file prod.env -o plan writes it",
+        self.assertIn("run swarmplan plan cluster.toml --env-file prod.env -o plan,",
                       said(pools(3), "--env-file", "prod.env", "--check", code=1))
 
     def test_a_pool_grows_and_that_is_undone(self):
@@ -82,7 +82,7 @@ class Changes(InOwnFolder):
         def services(tag):
             return "".join(f'[services.s{i}]\nimage = "s{i}:{tag}"\nreplicas = {3 - tag}\n' for i in range(60))
         plan(pools() + services(1))
-        self.assertIn("s59:2 in place of s59:1", said(pools(9) + services(2), "--check", "--diff", code=1))
+        self.assertIn("image: s59:1 -> s59:2", said(pools(9) + services(2), "--check", "--diff", code=1))
         lines = plan(pools(9) + services(2)).splitlines()
         self.assertLessEqual(len(lines), 24)
         self.assertLessEqual(max(map(len, lines)), 80)
@@ -92,7 +92,7 @@ class Changes(InOwnFolder):
         for tag in (2, 3):
             write("a.env", f"TAG={tag}\n")
             output = said(NODES + listed("a") + 'env_file = "a.env"\n')
-        self.assertIn("the image web:3 in place of web:2; 3 replicas in place of 2", output)
+        self.assertIn("image: web:2 -> web:3; replicas: 2 -> 3", output)
 
     def test_a_renamed_stack(self):
         plan(pools())

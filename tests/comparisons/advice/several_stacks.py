@@ -34,7 +34,7 @@ class Verdicts(InOwnFolder):
         self.assertEqual(rows(), {"files": "stops", "login": "stops", "proxy": "works", "shop": "works"})
         self.assertEqual([(each["uses"], each["weakest"]) for each in report()["stacks"]][:2],
                          [(["login", "proxy"], "login_db"), (["proxy"], "login_db")])
-        self.assertIn("files STOPS with fra.a it uses login", one_line(swarmplan("report").stdout))
+        self.assertIn("files STOPS if fra.a fails it uses login", one_line(swarmplan("report").stdout))
         write("nodes.toml", NODES)
         given = [f"--stack={name}={name}/stack.yml" for name in rows()]
         self.assertEqual(report("nodes.toml", *given)["stacks"], report()["stacks"])

@@ -186,7 +186,8 @@ def compare_with_words(inputs, refs, boxes, shown, seen):
     told = " ".join(swarmplan("simulate", *inputs, "--seeds", 1, *failed).split())
     if first := re.search(r"THE APPLICATION (STOPS|MAY STOP): (.*?)(?:, and (.*?))?\. ", told):
         chain = f"; {first[3]}" if first[3] else ""
-        assert shown["headline"]["words"].startswith(f"The application {first[1].lower()}: {first[2]}{chain}."), told
+        assert shown["headline"]["words"].startswith(f"The application {first[1].lower()}: {first[2]}{chain}."), (
+            shown["headline"], told)
         seen.update(["chain"] * (" it through " in chain))
     if len(inputs) == 1:
         assert all(row["id"] != "swarm" for row in shown["rows"]) and "Swarm stops" not in shown["headline"]["words"]

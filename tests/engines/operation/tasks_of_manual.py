@@ -45,7 +45,8 @@ def follow_page():
                 lab.inside(task_of("db_postgres"), f"echo rows >{MARK}")
             if "tar" in command:
                 lab.wait_for("the database to stop", lambda: "db_postgres" not in lab.containers())
-            if not shows(run(command), excerpt):
+            # The name of the lab's registry makes a line wrap.
+            if not shows(re.sub(r"->\s+", "-> ", run(command)), excerpt):
                 missing.append(excerpt)
     assert task_of("db_postgres")[0] == "b" and lab.inside(task_of("db_postgres"), f"cat {MARK}") == "rows"
     assert lab.inside(task_of("shop_web"), "cat /run/secrets/api_key") == "new-key"

@@ -60,7 +60,7 @@ TEST_CASE("stack and NEXT.md name the errors of a plan, and the exit codes stay"
   given.folder.write("cluster.toml", kThreeZones + web + "fra.a']\n");
   CHECK(run({"stack", "cluster.toml"}).err.empty());
   CHECK(run({"plan"}).code == 0);
-  CHECK(read_file("plan/NEXT.md").starts_with("# cluster: what to do next\n\nThe commands"));
+  CHECK(read_file("plan/NEXT.md").starts_with("# cluster: what to do next\n\nRead `report.txt`"));
 }
 
 TEST_CASE("suggest --write describes the layout that it wrote, and how to get the better one") {

@@ -60,7 +60,9 @@ TEST_CASE("plan, report and lint read cluster.toml if no file is named") {
   folder.write("cluster.toml", kZone);
   for (const char* command : {"plan", "report", "lint"}) {
     CAPTURE(command);
-    const Outcome taken = run({command, "--fail-on", "warning"}), named = run({command, "cluster.toml"});
+    const Outcome taken = run({command, "--fail-on", "warning"});
+    if (command == std::string_view("plan")) std::filesystem::remove_all("plan");  // A second plan prints less.
+    const Outcome named = run({command, "cluster.toml"});
     CHECK(taken.code == 1);
     CHECK(taken.out == named.out);
     CHECK(taken.err.starts_with("no file is named: reading cluster.toml\n"));
@@ -228,14 +230,14 @@ TEST_CASE("stack and plan ask for labels.sh where the stack spreads over a label
     const Outcome stack = run({"stack", spec}), plan = run({"plan", spec, "-o", folder.file("plan")});
     CAPTURE(stack.err);
     for (const char* same_or_first : {"plan", "first"})
-      CHECK_FALSE(contains(run({"plan", spec, "-o", folder.file(same_or_first)}).err, "labels.sh again"));
+      CHECK_FALSE(contains(run({"plan", spec, "-o", folder.file(same_or_first)}).err, "labels.sh before you deploy"));
     CHECK(stack.code == 0);
     CHECK(plan.code == 0);
     CHECK(stack.out == read_file(folder.file("plan/stack.yml")));
     CHECK(contains(stack.err, "labels.sh") != label.empty());
     CHECK(run({"labels", spec}).err.empty());
     for (const std::string& said : {stack.err, plan.err}) {
-      CHECK(contains(said, "labels.sh again before the deploy") == !label.empty());
+      CHECK(contains(said, "labels.sh before you deploy") == !label.empty());
       CHECK(contains(said, "node label " + label) == !label.empty());
     }
   }

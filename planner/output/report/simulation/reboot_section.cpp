@@ -101,7 +101,8 @@ std::vector<std::string> batch_effects(const application::Application& applicati
   if (batch.needs.traffic) effects.emplace_back("stops the last load balancer");
   if (batch.needs.room && stopped.empty()) effects.emplace_back("leaves some tasks without a node");
   for (const std::string& member : members_that_stay_away(application, batch)) effects.push_back("restarts " + member);
-  if (effects.empty() && !batch.goals) effects.emplace_back("leaves no reserve for a failure that your goals cover");
+  if (effects.empty() && !batch.goals)
+    effects.emplace_back("means that your goals are not met until the nodes are back");
   return effects;
 }
 

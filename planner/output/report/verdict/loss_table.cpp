@@ -244,7 +244,7 @@ void name_fatal_nodes(const ReportContext& survey, const std::vector<PartColumn>
         !has_node_names(survey, weak))
       continue;
     table.rows.back()[static_cast<std::size_t>(column - columns.begin()) + 1] =
-        fmt::format("{} with {}", stop_word(*weak.hit.part), nodes);
+        fmt::format("{} if {} fails", stop_word(*weak.hit.part), nodes);
     table.fates.back()[static_cast<std::size_t>(column - columns.begin())] = State::stops;
   }
 }

@@ -14,6 +14,7 @@
 #include "planner/input/systems/known_systems.hpp"
 #include "planner/output/report/verdict/goal_headlines.hpp"
 #include "planner/output/report/verdict/verdict_sections.hpp"
+#include "planner/rules/wording/down_together.hpp"
 #include "planner/rules/wording/worker_words.hpp"
 
 namespace planner::report {
@@ -331,6 +332,8 @@ bool has_bad_news(const ReportContext& survey) {
   const auto stops = [&](const Weakness& each) {
     return each.hit.outcome.stops() && !is_beyond_goals(survey, *each.hit.part);
   };
+  if (const auto down = survey.facts.dump ? rules::down_together(*survey.facts.dump) : std::nullopt)
+    if (down->with_managers) return true;
   return !survey.verdict.stopped.empty() || std::ranges::any_of(survey.verdict.weaknesses, stops) ||
          model::count_roles(survey.facts.cluster.topology).total() == 1 || only_zone(survey) != nullptr ||
          !fatal_links(survey).empty() ||

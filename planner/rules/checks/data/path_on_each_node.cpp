@@ -70,8 +70,8 @@ text::Finding word(const model::Service& service, const model::Cluster& layout, 
   if (kind == Kind::relative_pinned)
     return {.severity = text::Severity::warning,
             .message = {mounts,
-                        "docker stack deploy does not copy files to other nodes, so the task is rejected unless you "
-                        "deploy from its node"},
+                        "docker stack deploy does not copy files to other nodes, so the task is rejected unless its "
+                        "node has the same path"},
             .help = kRelativePathFix};
   if (kind == Kind::with_data)
     return {

@@ -77,7 +77,7 @@ text::Finding finding_of(const model::Service& service, const capacity::StackRoo
                    how_to_meet(*service.constraints[*room.unmet]));
   if (on_managers.nodes + on_managers.drained > 0)
     return because(
-        "a manager meets its constraints and no worker does, but a service of a spec runs on workers unless `on` says "
+        "only a manager meets its constraints, but the services of a spec run on workers unless `on` says "
         "otherwise",
         "write on = \"manager\", and managers = { availability = \"active\" } under [defaults]. If it should "
         "run on workers, change `where` or the workers");

@@ -15,7 +15,7 @@ std::vector<text::Finding> check(const Facts& facts) {
   const quorum::Quorum& quorum = *facts.quorum;
   const int fewer = quorum.managers - 1;
   const std::string fewer_words =
-      fewer == 1 ? "one manager alone tolerates the same"
+      fewer == 1 ? "one manager has the same fault tolerance"
                  : fmt::format("{} managers need {} and tolerate the same", fewer, quorum::majority_of(fewer));
   return {{.severity = text::Severity::warning,
            .message = {fmt::format("{} managers need a majority of {} and tolerate {} down; {}", quorum.managers,

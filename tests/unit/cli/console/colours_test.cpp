@@ -46,6 +46,7 @@ TEST_CASE("every command has colours on a terminal, and they change no word") {
     const std::string plain = run(command).out;
     REQUIRE_FALSE(plain.empty());
     CHECK(plain.find('\x1b') == std::string::npos);
+    std::filesystem::remove_all(folder.file("plan"));  // A second plan without changes prints less.
     command.insert(command.end(), {"--color", "always"});
     const std::string coloured = run(command).out;
     CHECK(coloured.find('\x1b') != std::string::npos);

@@ -98,7 +98,7 @@ TEST_CASE("lint FOLDER names what it does not check") {
 TEST_CASE_FIXTURE(Files, "a relative bind mount is a path of the deploying machine, also on a labelled node") {
   const std::string service = "services:\n  a:\n    image: a:1\n    volumes: ['./a.conf:/a.conf']\n    deploy:\n";
   folder.write("stack.yml", service + "      placement: {constraints: [node.labels.a == b]}\n");
-  CHECK(contains(run({"lint", "stack.yml"}).out, "rejected unless you deploy from its node"));
+  CHECK(contains(run({"lint", "stack.yml"}).out, "rejected unless its node has the same path"));
   folder.write("stack.yml", service + "      placement: {constraints: [node.labels.a == b, node.role == manager]}\n");
   CHECK_FALSE(contains(run({"lint", "stack.yml"}).out, "path-on-each-node"));
 }

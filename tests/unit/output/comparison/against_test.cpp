@@ -92,7 +92,7 @@ TEST_CASE("a database that loses its volume is worse, and no removal of data is 
   }
   const PullRequest request(web(1, ", volumes: ['data:/files']") + kDatabase, web(1));
   CHECK(has(PullRequest::compare("markdown").out, "The report no longer counts any data of web."));
-  CHECK(has(PullRequest::compare("markdown").out, "The report no longer has db, which had data."));
+  CHECK(has(PullRequest::compare("markdown").out, "This change removes db, which had data."));
 }
 
 TEST_CASE("services that cannot be read are not compared, and the change that fixes their file passes") {

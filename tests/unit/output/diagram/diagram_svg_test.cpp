@@ -216,7 +216,7 @@ TEST_CASE("diagram -o writes the format of the file's ending, and never over the
 TEST_CASE("what stops the Swarm is said in words") {
   const std::string svg = emit::emit_diagram_svg(report_of(documents_layout()));
   const auto boxes = boxes_in(svg);
-  CHECK(std::ranges::count(boxes, "losing it stops the swarm", &DrawnBox::text) == 2);
+  CHECK(std::ranges::count(boxes, "losing it stops the Swarm", &DrawnBox::text) == 2);
   CHECK(std::ranges::count(boxes, "10", &DrawnBox::text) == 8);
 }
 

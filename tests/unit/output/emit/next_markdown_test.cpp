@@ -75,9 +75,9 @@ TEST_CASE("NEXT.md lists the files in the order of use") {
   const std::string text = emit::emit_next_markdown(report);
   std::size_t before = 0;
   for (const std::string step :
-       {"1. Create the machines", "2. Make the Swarm", "./bootstrap.sh --dry-run --hosts hosts.txt",
-        "3. Point `docker`", "./labels.sh --dry-run", "docker secret create db-password FILE",
-        "docker config create app.conf FILE", "5. Set up the database and the storage", "6. Deploy the stack",
+       {"1. Create the machines", "2. Create the Swarm", "./bootstrap.sh --dry-run --hosts hosts.txt",
+        "3. Point `docker`", "docker secret create db-password FILE",
+        "docker config create app.conf FILE", "5. Set up your database and file storage", "6. Deploy the stack",
         "APP_IMAGE=YOUR-IMAGE:TAG docker stack deploy -c stack.yml test", "7. Verify", "docker stack services test",
         "8. Publish the load balancers with GeoDNS", "`RUNBOOK.md`"}) {
     INFO(step);

@@ -76,7 +76,7 @@ TEST_CASE("a data quorum that a zone stops is the first sentence, with its fix a
   CHECK(says(text, "eu.b or works ok, 2 of 3 ok, ok, ok 3 of 4 eu.c at least at least 1 of 2 2 of 3"));
   CHECK(says(text, "This moves etcd from a2 to c1."));
   CHECK(says(text, "etcd is a cluster that needs 2 of its 3 members, judging from the image etcd"));
-  CHECK(says(text, "THE GOAL IS MET: THE MANAGERS SURVIVE THE LOSS OF ANY ONE ZONE."));
+  CHECK(says(text, "The managers survive the loss of any one zone, as the goal asks."));
   CHECK_FALSE(contains(text, "SURVIVES"));
 }
 

@@ -140,7 +140,7 @@ TEST_CASE("a row names only the data that its own loss can take") {
   const std::string report = GivenStack::words({"report", "cluster.toml"});
   CHECK(has(report, "LOSING a1 STOPS THE APPLICATION. db is pinned to the node that has its data"));
   CHECK(has(report,
-            "any one node STOPS with a1 ok 5 of 6 all of db fra.a STOPS ok, 2 of 3 4 of 6 all of db fra.b or fra.c "
+            "any one node STOPS if a1 ok 5 of 6 all of db fails fra.a STOPS ok, 2 of 3 4 of 6 all of db fra.b or fra.c "
             "recovers ok, 2 of 3 4 of 6 none"));
   CHECK(has(report, "Result: stops if a1 fails"));
 }
@@ -235,8 +235,7 @@ TEST_CASE("plan ends with the result and one line for the files, and report.txt 
   CHECK(has(planned.out, "Everything     out/report.txt"));
   CHECK(planned.err == "Wrote 15 files to out. Begin with out/NEXT.md.\n");
   CHECK(read_file("out/report.txt") == run({"report", "cluster.toml", "--details"}).out);
-  CHECK(run({"plan", "cluster.toml", "-o", "out"}).err ==
-        "All 15 files in out were up to date. Begin with out/NEXT.md.\n");
+  CHECK(run({"plan", "cluster.toml", "-o", "out"}).err == "No changes. All 15 files in out are up to date.\n");
 }
 
 TEST_CASE("-q prints only the result, and leaves the exit code alone") {

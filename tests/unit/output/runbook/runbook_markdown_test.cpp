@@ -73,7 +73,7 @@ TEST_CASE("a permanent loss: fence, restart the others, copy, take over, and che
   const std::string steps = text.substr(us, eu - us);
   std::size_t before = 0;
   for (const char* step :
-       {"so that none returns by itself: `us-west-az-1-manager-1`", "sudo grep -c ENCRYPTED",
+       {"so that none returns: `us-west-az-1-manager-1`", "sudo grep -c ENCRYPTED",
         "restart docker on the other survivors**", "ssh 10.0.0.50 sudo cp -a /var/lib/docker/swarm ",
         "ssh 10.0.0.50 docker swarm init --force-new-cluster --advertise-addr 10.0.0.50:2377\n",
         "ssh 10.0.0.50 sudo systemctl restart docker\n", "ssh 10.0.0.50 docker node ls\n",
@@ -124,7 +124,7 @@ volumes = ["files:/data"]
 )";
   const std::string text = emit::emit_runbook_markdown(*pipeline::assess(spec, "cluster.toml").report);
   CHECK(contains(text, "- Without `r.a`, `shop_pinned` cannot run: only nodes there meet the constraints.\n"));
-  CHECK(contains(text, "`shop_data` keeps volumes on the disk of the node"));
+  CHECK(contains(text, "`shop_data` keeps data on the disk of a node"));
   CHECK(contains(text, "ssh LEADER docker stack services shop\n"));
 }
 
@@ -136,7 +136,7 @@ TEST_CASE("a loss that leaves no manager to spare has steps of its own") {
   CHECK(contains(three, "- zone: `r.a`, `r.b`, `r.c`\n- node: any manager\n"));
   const std::string uneven =
       emit::emit_runbook_markdown(report_of(test::layout({{"r.a", 2, 0, 1}, {"r.b", 2, 0, 1}, {"r.c", 1, 0, 1}})));
-  CHECK(contains(uneven, "After the loss of one zone the Swarm still has a leader, with 3 of 5 managers"));
+  CHECK(contains(uneven, "After the loss of one zone, the Swarm still has a leader, with 3 of 5 managers"));
   CHECK(contains(uneven, "- zone: `r.a`, `r.b`\n\n"));
   CHECK(three.find("docker node demote DEAD") < three.find("docker node rm --force NODE"));
   CHECK_FALSE(contains(emit::emit_runbook_markdown(report_of(test::layout({{"r.a", 1, 0, 1}}))),
@@ -146,10 +146,10 @@ TEST_CASE("a loss that leaves no manager to spare has steps of its own") {
 TEST_CASE("managers that run and do not count: certificates") {
   const std::string text = emit::emit_runbook_markdown(documents());
   CHECK(text.find("sudo grep -c ENCRYPTED") < text.find("--force-new-cluster"));
-  CHECK(contains(text, "### 7. A manager is up and does not count"));
+  CHECK(contains(text, "### 7. A manager runs, but has not rejoined"));
   CHECK(contains(text, "ssh HOST docker info --format '{{.Swarm.Error}}'\n"));
   CHECK(text.find("sudo rm /var/lib/docker/swarm/docker-state.json") > text.find("certificate has expired"));
-  CHECK(contains(text, "### 8. Even out the spread"));
+  CHECK(contains(text, "### 8. Rebalance the tasks"));
 }
 
 TEST_CASE("one task is even, and a task with data is not moved") {
@@ -186,7 +186,7 @@ TEST_CASE("on an autolocked Swarm nobody is sent to force a new cluster") {
   CHECK(contains(text, "asks for the unlock key when it has started"));
   CHECK_FALSE(contains(text, "Take over**"));
   CHECK(text.find("ssh HOST docker swarm leave --force") < text.find("./bootstrap.sh\n", text.find("a new Swarm")));
-  CHECK(contains(text, "### 3. A manager is up and does not count"));
+  CHECK(contains(text, "### 3. A manager runs, but has not rejoined"));
   const std::string shown = report::emit_details_text(report);
   CHECK(contains(shown, "The Swarm is autolocked"));
   CHECK_FALSE(contains(shown, "docker swarm init"));
