@@ -141,6 +141,10 @@ class Changes(InOwnFolder):
             words = ["plan", str(out.parent / ("witness.toml" if out.parent.name == "examples" else "cluster.toml")),
                      "-o", str(out)]
             self.assertIn(b"an earlier release", swarmplan(*words, "--check", codes=(1,)).stderr)
+            if (out / "deploy.sh").exists():  # From 0.7.0 on, it is a file of the plan.
+                self.assertNotIn(b"LAST PLAN", swarmplan(*words).stdout)
+                swarmplan(*words, "--check")
+                continue
             write(f"{out}/deploy.sh", "echo mine\n")
             done = swarmplan(*words)
             self.assertIn(b"deploy.sh: it is your own file", done.stderr)

@@ -7,7 +7,7 @@ import sys
 from pathlib import Path
 
 sys.dont_write_bytecode = True
-from observe import copy_of, new_facts, observe  # noqa: E402
+from observe import copy_of, observe, read_promises  # noqa: E402
 
 CORRECTED = [line for line in Path(__file__).with_name("corrected.txt").read_text(encoding="utf-8").splitlines()
              if line and not line.startswith("#")]
@@ -20,16 +20,8 @@ def is_corrected(subject, word):
     return any(re.fullmatch(pattern, f"{subject} {word}") for pattern in CORRECTED if " $ " not in pattern)
 
 
-def read_promises(path):
-    """Returns the command lines in their order, each with its facts."""
-    runs = []
-    for line in path.read_text(encoding="utf-8").splitlines():
-        if line.startswith("$ "):
-            runs.append((line[2:], new_facts()))
-        elif line and not line.startswith("#"):
-            subject, words = line.split(": ", 1)
-            runs[-1][1][subject].update(word for word in words.split() if not is_corrected(subject, word))
-    return runs
+def without_corrected(facts):
+    return {subject: {word for word in words if not is_corrected(subject, word)} for subject, words in facts.items()}
 
 
 def broken_promises(binary, line, promised, folder):
@@ -51,7 +43,8 @@ def main():
     passed = failed = 0
     for promises in sorted(Path(__file__).resolve().parents[2].glob("data/releases/*/promises.txt")):
         with copy_of(promises.parent) as folder:
-            for line, promised in read_promises(promises):
+            for line, recorded in read_promises(promises):
+                promised = without_corrected(recorded)
                 if code := NEW_CODES.get(f"{promises.parent.name} $ {line}"):
                     promised["exit"] = {code}
                 if subject := EMPTY_LISTS.get(f"{promises.parent.name} $ {line}"):

@@ -13,8 +13,8 @@ from collections import defaultdict
 from pathlib import Path
 from urllib.parse import quote
 
-# This fake docker is the only program in PATH. It answers with the file inspect.json, so that no command reaches an
-# engine.
+# This fake docker is the only program in swarmplan's PATH. It answers with the file inspect.json, so that no command
+# reaches an engine.
 DOCKER = """#!/bin/sh
 case "$*" in
   'node ls -q') echo node ;;
@@ -31,6 +31,18 @@ def new_facts():
     """Returns an empty collection of facts. Facts are sets of words by subject, such as {"exit": {"0"}, ".summary":
     {"error=number"}}."""
     return defaultdict(set)
+
+
+def read_promises(path):
+    """Returns the command lines in their order, each with its facts."""
+    runs = []
+    for line in path.read_text(encoding="utf-8").splitlines():
+        if line.startswith("$ "):
+            runs.append((line[2:], new_facts()))
+        elif line and not line.startswith("#"):
+            subject, words = line.split(": ", 1)
+            runs[-1][1][subject].update(words.split())
+    return runs
 
 
 def add_json(facts, value, path=""):
@@ -131,12 +143,21 @@ def copy_of(release):
 
 
 def observe(binary, line, folder):
-    """Runs a command line in a folder from copy_of. Returns its facts and its standard error."""
+    """Runs a command line in a folder from copy_of. Returns its facts and its standard error.
+
+    The line may end with >FILE. If it begins with a script, it must end with --help, so that the script only reads its
+    options."""
     words = shlex.split(line)
+    saved = words.pop()[1:] if words[-1].startswith(">") else None
+    command = [binary, *words]
     environment = {name: value for name, value in os.environ.items() if name.endswith("SAN_OPTIONS")}
     environment.update(PATH=str(folder.parent / "bin"), SOURCE_DATE_EPOCH="1797552000")
+    if words[0].endswith(".sh"):
+        assert words[-1] == "--help", line
+        command = ["bash", *words]
+        environment["PATH"] += ":" + os.environ["PATH"]
     before = files_in(folder)
-    run = subprocess.run([binary, *words], cwd=folder, env=environment, stdin=subprocess.DEVNULL, capture_output=True,
+    run = subprocess.run(command, cwd=folder, env=environment, stdin=subprocess.DEVNULL, capture_output=True,
                          encoding="utf-8", timeout=300, check=False)
     facts = new_facts()
     facts["exit"].add(str(run.returncode))
@@ -145,4 +166,6 @@ def observe(binary, line, folder):
         facts["writes"].add(quote(str(path.relative_to(folder))) + ("*" if path.stat().st_mode & 0o100 else ""))
         if path.name in PLAN_JSON:
             add_json(facts, json.loads(path.read_text(encoding="utf-8")), path.name)
+    if saved:
+        (folder / saved).write_text(run.stdout, encoding="utf-8")
     return facts, run.stderr

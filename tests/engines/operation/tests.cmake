@@ -14,6 +14,9 @@ add_script_test(first_deploy PART engines MINUTES 4 NEEDS newer_engine COMMAND $
 add_script_test(first_deploy_on_second_engine PART second-engine MINUTES 4 COMMAND ${IN_LAB} system ${FIRST})
 add_script_test(tasks_of_manual PART engines MINUTES 8 NEEDS newer_engine
   COMMAND ${IN_LAB} ${NEWER_ENGINE} ${PYTHON} ${CMAKE_CURRENT_LIST_DIR}/tasks_of_manual.py ${SWARMPLAN})
+set(UPGRADE ${PYTHON} ${CMAKE_CURRENT_LIST_DIR}/upgrade.py ${SWARMPLAN})
+add_script_test(upgrade PART engines MINUTES 3 NEEDS newer_engine COMMAND ${IN_LAB} ${NEWER_ENGINE} ${UPGRADE})
+add_script_test(upgrade_on_second_engine PART second-engine MINUTES 3 COMMAND ${IN_LAB} system ${UPGRADE})
 foreach(seed 1 2 3 4)
   add_script_test(months_of_operation_${seed} PART second-engine MINUTES 25 NEEDS newer_engine
     COMMAND ${IN_LAB} ${NEWER_ENGINE} ${MONTHS} ${seed} 50)

@@ -1,0 +1,3 @@
+services:
+  worker:
+    labels: {region: "${REGION}"}

@@ -1,0 +1,1 @@
+../../82fd1103/files/site.yml

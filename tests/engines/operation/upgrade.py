@@ -1,0 +1,49 @@
+"""upgrade.py SWARMPLAN: deploys the plan that 0.7.0 wrote with its own scripts, plans again with this build, and deploys.
+No task may restart. Run it with in_lab. Every image is BusyBox."""
+import os
+import pathlib
+import sys
+
+import lab
+
+TESTS = pathlib.Path(__file__).resolve().parents[2]
+sys.path.append(str(TESTS / "comparisons/compatibility"))
+from observe import copy_of  # noqa: E402
+
+PROGRAM = os.path.abspath(sys.argv[1])
+
+
+def run(*words):
+    code, output = lab.run(*words)
+    print("$", *words, "\n" + output, flush=True)
+    assert code == 0, code
+
+
+def deploy():
+    """Returns every task that the Swarm has had, and the containers that run."""
+    run("plan/labels.sh")
+    run("plan/deploy.sh")
+    return set(lab.docker("service", "ps", "-q", *lab.docker("service", "ls", "-q").split()).split()), lab.containers()
+
+
+def main():
+    registry = lab.Registry()
+    for name in ("web:1.0", "web:1.1", "postgres:17"):
+        registry.push(name)
+    with copy_of(TESTS / "data/releases/526428cc") as folder:
+        os.chdir(folder)
+        before = deploy()
+        assert len(before[0]) == 8, before
+        run(PROGRAM, "plan")
+        assert deploy() == before
+        run(PROGRAM, "drift", "cluster.toml", "--live")
+
+        # A real change must show in the same comparison.
+        values = pathlib.Path("production.env")
+        values.write_text(values.read_text().replace("TAG=1.0", "TAG=1.1"))
+        run(PROGRAM, "plan")
+        after = deploy()[1]
+        assert [name for name in after if after[name] == before[1][name]] == ["db_postgres"], after
+
+
+main()
