@@ -19,9 +19,29 @@ inputs:
 runs:
   using: composite
   steps:
-    - name: Install swarmplan
+    - name: Download swarmplan
+      id: download
       shell: bash
-      run: '"$GITHUB_ACTION_PATH/release/install_on_runner"'
+      run: '"$GITHUB_ACTION_PATH/release/install_on_runner" download'
+    - name: Restore an earlier build
+      id: restore
+      if: ${{ steps.download.outputs.cache-key }}
+      uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae  # v5.0.5
+      with:
+        path: ${{ runner.temp }}/swarmplan
+        key: ${{ steps.download.outputs.cache-key }}
+    - name: Build swarmplan
+      id: build
+      if: ${{ steps.download.outputs.cache-key && steps.restore.outputs.cache-hit != 'true' }}
+      shell: bash
+      run: '"$GITHUB_ACTION_PATH/release/install_on_runner" build'
+    # actions/cache itself would save only if the job succeeds, so a finding would discard the build.
+    - name: Save the build
+      if: ${{ steps.build.outcome == 'success' }}
+      uses: actions/cache/save@27d5ce7f107fe9357f9df03efb73ab90386fccae  # v5.0.5
+      with:
+        path: ${{ runner.temp }}/swarmplan
+        key: ${{ steps.download.outputs.cache-key }}
     - name: Compare with the base
       shell: bash
       env:
@@ -32,7 +52,7 @@ runs:
         FETCH_TOKEN: ${{ github.token }}
       run: '"$GITHUB_ACTION_PATH/release/compare_with_base" markdown "$GITHUB_STEP_SUMMARY"'
     - name: Lint
-      if: ${{ !cancelled() }}
+      if: ${{ !cancelled() && steps.download.outcome == 'success' && steps.build.outcome != 'failure' }}
       shell: bash
       env:
         PATHS: ${{ inputs.paths }}

@@ -1,6 +1,6 @@
-# Two images, made of the folder that `./dev release` fills:
-#   docker build -f release/Dockerfile build/packages                  the program and its licences
-#   docker build -f release/Dockerfile --target shell build/packages   with BusyBox, for CI that runs scripts in its image
+# release/images builds these two targets from the folder that `./dev release` fills:
+#   program   the program and its licences
+#   shell     with BusyBox, for CI that runs scripts in its image
 FROM scratch AS unpacked
 ARG TARGETARCH
 ADD swarmplan-linux-${TARGETARCH:-amd64}.tar.gz /

@@ -67,6 +67,8 @@ def wheel(program, machine, folder, licences="LICENSE", static=True):
 
 def build_wheel(wheel_directory, config_settings=None, metadata_directory=None):
     """What pip calls."""
+    if sys.platform != "linux":
+        sys.exit(read("release/linux_only.txt").rstrip())
     program = os.environ.get("SWARMPLAN_PROGRAM")
     static = True
     if not program:

@@ -106,6 +106,8 @@ add_script_test(install_on_apt COMMAND comparisons/release/install_on_apt)
 add_script_test(plan_anywhere COMMAND comparisons/cli/plan_anywhere ${CMAKE_BINARY_DIR})
 add_script_test(completion_in_shells COMMAND comparisons/cli/completion_in_shells.py ${SWARMPLAN})
 add_script_test(pull_requests PROGRAM git COMMAND comparisons/release/pull_requests.py ${SWARMPLAN})
+add_script_test(action_on_runner PROGRAM curl COMMAND comparisons/release/action_on_runner.py ${SWARMPLAN})
+add_script_test(publish_with_gh PART tools COMMAND comparisons/release/publish_with_gh.py ${SWARMPLAN})
 add_script_test(workflow_on_actionlint PART tools
   COMMAND comparisons/release/workflow_on_actionlint ${DOWNLOADS}/validators/actionlint)
 if(SWARMPLAN_STATIC)

@@ -4,19 +4,19 @@
 PACKAGES is what release/package made. What only the CI's own machines can do is left out: checkout, upload and display. The
 files that these steps would take must be there and be readable.
 """
-import functools
-import http.server
 import json
 import os
+import pathlib
 import re
 import shutil
 import subprocess
 import sys
 import tempfile
-import threading
 import xml.etree.ElementTree
 
 import yaml
+
+from github import Job, Server
 
 ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "../../.."))
 CLUSTER = "[eu.fra]\n" + "".join(f"[{zone}] managers = 1, loadbalancer = 1, workers = 2\n" for zone in "abc")
@@ -69,16 +69,6 @@ class Sample:
             os.remove(self.path("stack.yml"))
 
 
-def serve(folder):
-    """A web server on this machine alone, for the download of a release."""
-    class Quiet(http.server.SimpleHTTPRequestHandler):
-        def log_message(self, *_):
-            pass
-    server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), functools.partial(Quiet, directory=folder))
-    threading.Thread(target=server.serve_forever, daemon=True).start()
-    return f"http://127.0.0.1:{server.server_port}"
-
-
 def github(work, sample, packages, environment):
     workflow, with_upload = (yaml.safe_load(text) for _, text in blocks("GitHub Actions"))
     steps = workflow["jobs"]["lint"]["steps"]
@@ -86,30 +76,17 @@ def github(work, sample, packages, environment):
          "GitHub: the first workflow needs more than every private repository has")
     action_step = next(step for step in steps if "swarmplan@" in step["uses"])
     repository, _, ref = action_step["uses"].partition("@")
-    web = os.path.join(work, "web")
-    shutil.copytree(packages, os.path.join(web, repository, "releases/download", ref))
+    server = Server()
+    server.add_release(repository, ref, {path.name: path.read_bytes() for path in pathlib.Path(packages).iterdir()})
     here = os.path.join(work, "_actions", repository, ref)
     os.makedirs(os.path.dirname(here))
     os.symlink(ROOT, here)
-    with open(os.path.join(ROOT, "action.yml"), encoding="utf-8") as file:
-        action = yaml.safe_load(file)
-    inputs = {name: str(given.get("default", "")) for name, given in action["inputs"].items()}
-    must(set(action_step["with"]) <= set(inputs), "the page uses an input that action.yml lacks")
-    inputs.update(action_step["with"], base="")  # as for a push; pull_requests.py has the comparison
-    path_file = os.path.join(work, "github_path")
-    environment = {**environment, "GITHUB_ACTION_PATH": here, "GITHUB_SERVER_URL": serve(web), "GITHUB_PATH": path_file,
-                   "RUNNER_TEMP": os.path.join(work, "runner")}
     for mistake in (False, True):
         sample.break_it() if mistake else sample.mend()
-        open(path_file, "w", encoding="utf-8").close()
-        for step in action["runs"]["steps"]:
-            given = {name: re.sub(r"\$\{\{ inputs\.(\w+) \}\}", lambda match: inputs[match.group(1)], value)
-                     for name, value in step.get("env", {}).items()}
-            last = step is action["runs"]["steps"][-1]
-            printed = run(step["run"], sample.folder, {**environment, **given}, int(mistake and last))
-            with open(path_file, encoding="utf-8") as file:
-                added = file.read().split()
-            environment["PATH"] = ":".join([*reversed(added), environment["PATH"]])
+        job = Job(here, sample.folder, {**environment, "GITHUB_SERVER_URL": server.url}, pathlib.Path(work, "cache"),
+                  **action_step["with"])  # as for a push; pull_requests.py has the comparison
+        printed = job.printed
+        must(job.failed == ["Lint"] * mistake and "is built" not in printed, f"GitHub: {job.failed} failed:\n{printed}")
         must(("::error file=stack.yml,line=4" in printed) == mistake, f"GitHub: annotations are wrong:\n{printed}")
         upload = next(step for step in with_upload["jobs"]["lint"]["steps"] if "upload-sarif" in step["uses"])
         with open(sample.path(upload["with"]["sarif_file"]), encoding="utf-8") as file:
@@ -133,6 +110,7 @@ def gitlab(_, sample, __, environment):
 
 def jenkins(_, sample, __, environment):
     pipeline = dict(blocks("Jenkins"))["groovy"]
+    must("enabledForFailure: true" in pipeline, "Jenkins: a failed build would not record its findings")
     sample.break_it()
     for script in re.findall(r"\bsh '(.*)'", pipeline):
         run(script, sample.folder, environment, 1, ("sh", "-xe", "-c"))
@@ -164,10 +142,12 @@ def pre_commit(work, sample, packages, environment):
         f"release/python_wheel.py '{hooks}'", work, environment)
     commit_all(hooks, environment)
     program = os.path.join(work, "bin/swarmplan")
-    npm = next(name for name in os.listdir(packages) if name.endswith(".tgz"))
+    server = Server()
+    server.add_release("OWNER/swarmplan", "v" + run("release/version", ROOT, environment).strip(),
+                       {path.name: path.read_bytes() for path in pathlib.Path(packages).glob("*.whl")})
     for number, (_, text) in enumerate(blocks("pre-commit")):
         text = re.sub(r"repo: https://\S*", f"repo: {hooks}", text)
-        text = re.sub(r"https://\S*/swarmplan-[\d.]+\.tgz", os.path.join(packages, npm), text)
+        text = text.replace("https://git.example", server.url).replace("x86_64", os.uname().machine)
         tag = re.search(r"rev: (\S+)", text)
         if tag:
             run(f"git tag -f {tag.group(1)}", hooks, environment)
@@ -181,7 +161,7 @@ def pre_commit(work, sample, packages, environment):
 
 def main():
     program, packages = (os.path.abspath(argument) for argument in sys.argv[1:3])
-    absent = [tool for tool in ("/usr/bin/pre-commit", "npm", "curl", "git") if shutil.which(tool) is None]
+    absent = [tool for tool in ("/usr/bin/pre-commit", "curl", "git") if shutil.which(tool) is None]
     if absent:
         print("absent:", *absent)
         sys.exit(77)

@@ -17,6 +17,8 @@ import threading
 import jsonschema
 import yaml
 
+from github import evaluate
+
 ROOT = pathlib.Path(__file__).resolve().parents[3]
 CLUSTER = "".join(f"[fra.{zone}]\nmanagers = 1\nworkers = 2\n" for zone in "abc")
 PROXY = "services:\n  proxy: {image: 'nginx:1.27', ports: ['80:80'], deploy: {mode: global}}\n"
@@ -111,15 +113,6 @@ class Request:
     def event(self):
         return {"github.event.pull_request.base.sha": self.base, "github.event.pull_request.head.sha": self.head,
                 "github.base_ref": "main"}
-
-
-def evaluate(text, context):
-    """Evaluates as much of GitHub's expressions as action.yml uses: names, strings and ||."""
-    if not text.startswith("${{"):
-        return text
-    terms = text.strip("${} ").split(" || ")
-    values = (term.strip("'") if term.startswith("'") else context.get(term) for term in terms)
-    return next(filter(None, values), "")
 
 
 def github(clone, context, compare=STACKS, **given):

@@ -1,9 +1,13 @@
 """tasks_of_manual.py SWARMPLAN: runs the examples of docs/deploying.md, and compares their output. It then follows
-RUNBOOK.md after the loss of the database's node. Run it with in_lab. Every image is BusyBox."""
+RUNBOOK.md after the loss of the database's node, and runs the job of docs/ci.md that deploys. Run it with in_lab.
+Every image is BusyBox."""
 import os
 import pathlib
 import re
+import shutil
 import sys
+
+import yaml
 
 import lab
 
@@ -66,6 +70,25 @@ def follow_runbook():
     assert lab.containers("ac")["db_postgres"][0][0] == "c"
 
 
+def follow_ci_job(registry):
+    """Like the job's image, the PATH has only BusyBox, bash, ssh and the Docker client."""
+    tools = lab.HOME / "tools"
+    tools.mkdir()
+    run(f"busybox --install -s {tools}")
+    for program in ("bash", "ssh", "docker"):
+        (tools / program).symlink_to(shutil.which(program))
+    variables = {"PATH": str(tools), "CI_COMMIT_TAG": "1.1", "DOCKER_HOST": "",
+                 "SSH_KEY": shutil.move(lab.HOME / ".ssh/id_ed25519", lab.HOME),
+                 "KNOWN_HOSTS": shutil.move(lab.HOME / ".ssh/known_hosts", lab.HOME)}
+    section = (DOCS / "ci.md").read_text(encoding="utf-8").partition("## Deploy from CI")[2]
+    script = "\n".join(yaml.safe_load(section.split("```")[1].removeprefix("yaml"))["deploy"]["script"])
+    image = registry.push("web:1.1")
+    code, output = lab.run("sh", "-ec", script.replace("ssh://USER@MANAGER", os.environ["DOCKER_HOST"]),
+                           shell=variables)
+    assert code == 0, output
+    assert lab.inside(lab.containers("ac")["shop_web"][0], "cat /version") == registry.versions[image]
+
+
 def main():
     registry = lab.Registry()
     for name in ("web:1.0", "web:1.1", "postgres:17"):
@@ -75,6 +98,7 @@ def main():
     os.chdir(lab.HOME / "shop")
     missing = follow_page()
     follow_runbook()
+    follow_ci_job(registry)
     assert not missing, "The page shows what was not printed:\n" + "\n".join(missing)
 
 

@@ -1,0 +1,52 @@
+# A tag such as v1.2.3 publishes a release. CONTRIBUTING.md, "Make a release", describes the optional settings.
+name: release
+on:
+  push:
+    tags: ['v[0-9]+.[0-9]+.[0-9]+']
+permissions:
+  contents: read
+jobs:
+  packages:
+    runs-on: ubuntu-latest
+    container: debian:12
+    timeout-minutes: 120
+    steps:
+      - name: Install git, because the packages get the time of the commit
+        run: |
+          apt-get update
+          apt-get install -y --no-install-recommends git ca-certificates
+          git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - name: Check the tag against the version and the changelog
+        run: release/notes "$GITHUB_REF_NAME"
+      - run: DOWNLOADS="$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/releases/download/$GITHUB_REF_NAME" ./dev release
+      - uses: actions/upload-artifact@v6
+        with:
+          name: packages
+          path: build/packages
+          if-no-files-found: error
+  publish:
+    needs: packages
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    permissions:
+      contents: write
+      packages: write
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/download-artifact@v7
+        with:
+          name: packages
+          path: build/packages
+      - run: release/images build/packages
+        env:
+          IMAGE: ${{ vars.IMAGE }}
+          REGISTRY_USER: ${{ vars.REGISTRY_USER || github.actor }}
+          # The job's token is sent only to a registry for which no other user is set.
+          REGISTRY_PASSWORD: ${{ secrets.REGISTRY_PASSWORD || (!vars.REGISTRY_USER && github.token) || '' }}
+      - run: release/publish "$GITHUB_REF_NAME" build/packages
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
