@@ -140,7 +140,7 @@ class Changes(InOwnFolder):
             out = next(pathlib.Path(folder).rglob(".swarmplan-manifest")).parent
             words = ["plan", str(out.parent / ("witness.toml" if out.parent.name == "examples" else "cluster.toml")),
                      "-o", str(out)]
-            self.assertIn(b"an earlier release", swarmplan(*words, "--check", codes=(1,)).stderr)
+            self.assertRegex(swarmplan(*words, "--check", codes=(1,)).stderr, b"an earlier release|release, 0.7.0,")
             if (out / "deploy.sh").exists():  # From 0.7.0 on, it is a file of the plan.
                 self.assertNotIn(b"LAST PLAN", swarmplan(*words).stdout)
                 swarmplan(*words, "--check")
