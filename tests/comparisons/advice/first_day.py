@@ -163,7 +163,8 @@ class BeforeAnyLoss(WithStack):
     def test_a_database_at_localhost(self):
         self.assertEqual(self.judge(web={"image": SHOP, "environment": ["DB_HOST=localhost"]}), "recovers")
         self.assertEqual((self.conditions, self.rules["loopback-address"]), ({"loopback-address"}, "info"))
-        self.judge(web={"image": SHOP, "environment": ["API_URL=http://localhost:8000"]}, api={"image": "example/api:1"})
+        self.judge(web={"image": SHOP, "environment": ["API_URL=http://localhost:8000"]},
+                   api={"image": "example/api:1"})
         self.assertEqual(self.conditions, {"loopback-address"})
         self.judge(web={"image": SHOP, "environment": ["PUBLIC_URL=http://localhost:3000"]})
         self.assertEqual(self.conditions, set())
@@ -189,7 +190,8 @@ class GlobalServices(WithStack):
         self.assertEqual(self.judge(shipper=self.AGENT, web={"image": SHOP, "depends_on": ["shipper"]}), "stops")
 
     def test_a_global_service_without_a_node(self):
-        spare = {"image": SHOP, "deploy": {"mode": "global", "placement": {"constraints": ["node.labels.spare == true"]}}}
+        spare = {"image": SHOP,
+                 "deploy": {"mode": "global", "placement": {"constraints": ["node.labels.spare == true"]}}}
         self.assertEqual(self.judge(web={"image": SHOP}, spare=spare), "recovers")
         self.assertEqual((self.conditions, self.rules["label-missing"]), ({"global-without-node"}, "warning"))
         self.assertEqual(self.judge(web={"image": SHOP}, spare={**spare, "ports": ["80:80"]}), "stops")

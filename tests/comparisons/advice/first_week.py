@@ -7,7 +7,8 @@ from fix_cases import SHOP, SPEC, InOwnFolder, read, write
 from fix_runs import one_line, swarmplan
 
 GOAL = "[goals]\nsurvive = { zone = 1 }\n"
-PIN = '[cluster.labels]\n"a.db-data=true" = ["fra-b-worker-1"]\n[services.db]\nwhere = "node.labels.a.db-data == true"\n'
+PIN = ('[cluster.labels]\n"a.db-data=true" = ["fra-b-worker-1"]\n'
+       '[services.db]\nwhere = "node.labels.a.db-data == true"\n')
 
 
 def plan():

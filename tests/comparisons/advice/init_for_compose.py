@@ -1,4 +1,5 @@
-"""init_for_compose.py SWARMPLAN: checks the choices of `init` for a Compose file, and what later commands make of them."""
+"""init_for_compose.py SWARMPLAN: checks the choices of `init` for a Compose file, and what later commands
+make of them."""
 import os
 import sys
 import tomllib
@@ -162,7 +163,8 @@ class Appwrite(InOwnFolder):
     def test_a_managed_database_makes_the_bundled_one_needless(self):
         write("cluster.toml", SPEC)
         self.assertIn("PostgreSQL cluster", one_line(swarmplan("report").stdout))
-        write("cluster.toml", SPEC + '[database]\nengine = "postgresql"\nhosting = "managed"\nhost = "db.example.com"\n')
+        write("cluster.toml",
+              SPEC + '[database]\nengine = "postgresql"\nhosting = "managed"\nhost = "db.example.com"\n')
         said = one_line(swarmplan("report").stdout)
         self.assertIn("emove postgresql from the stack", said)
         self.assertNotIn("PostgreSQL cluster", said)

@@ -11,10 +11,13 @@ from stack_cases import SPREAD, findings, stack_file
 WEB = {"image": "acme/web:1", "deploy": SPREAD}
 BOTH = ["ops/base.yml", "ops/more.yml"]
 LINES = {
-    "Makefile": "STACK := shop\nFILES = -c ops/base.yml -c ops/more.yml\nup:\n\t@docker stack deploy $(FILES) $(STACK)\n",
-    "ops/up.sh": 'cd "$(dirname "$0")"\ndocker stack up --resolve-image never \\\r\n  -c base.yml,more.yml "shop" 2>&1\n',
+    "Makefile": "STACK := shop\nFILES = -c ops/base.yml -c ops/more.yml\n"
+                "up:\n\t@docker stack deploy $(FILES) $(STACK)\n",
+    "ops/up.sh": 'cd "$(dirname "$0")"\n'
+                 'docker stack up --resolve-image never \\\r\n  -c base.yml,more.yml "shop" 2>&1\n',
     "bin/deploy": "cd ops && docker -H x stack deploy shop --compose-file=base.yml --compose-file more.yml; echo ok\n",
-    ".github/workflows/cd.yml": "env:\n  NAME: shop\njobs:\n  a:\n    steps:\n      - run: ssh host 'docker stack deploy "
+    ".github/workflows/cd.yml": "env:\n  NAME: shop\njobs:\n  a:\n    steps:\n"
+                                "      - run: ssh host 'docker stack deploy "
                                 "-c /srv/ops/base.yml -c ${{ secrets.DIR }}/more.yml ${{ env.NAME }}'\n",
     ".gitlab-ci.yml": "deploy:\n  script:\n    - docker stack deploy -c ops/base.yml -c ops/more.yml ${STACK:-shop}\n",
     "docs/run.md": "```yaml\nservices: {}\n```\nRun `docker stack deploy -c ops/base.yml -c ops/more.yml shop` now.\n",
@@ -121,7 +124,8 @@ class OneInit(InOwnFolder):
     def test_parts_get_one_message_and_no_error(self):
         write("shop.yml", "services: {web: {image: a, networks: [inner], deploy: {mode: global}}}\n")
         self.assertIn(("shop.yml", "object-undefined", "error"), findings(".", code=1))
-        write("db.yml", "services: {db: {image: b, networks: [inner], deploy: {mode: global}}}\nnetworks: {inner: {}}\n")
+        write("db.yml", "services: {db: {image: b, networks: [inner], deploy: {mode: global}}}\n"
+                        "networks: {inner: {}}\n")
         self.assertEqual(findings("."), [("shop.yml", "stack-file-incomplete", "info")])
         stacks, spec, done = init()
         self.assertEqual((stacks, spec.get("services"), done.stderr.count(b"parts of one stack")), ({}, None, 1))

@@ -45,7 +45,8 @@ class Questions(InOwnFolder):
 
     def test_only_a_known_program_gets_a_second_replica_unasked(self):
         services(game={"image": "example/game:1", "ports": ["80:8080"]}, web={"image": "nginx:1", "ports": ["81:80"]},
-                 ci={"image": "jenkins/jenkins:lts", "ports": ["8080:8080"], "volumes": ["/mnt/nfs/ci:/var/jenkins_home"]})
+                 ci={"image": "jenkins/jenkins:lts", "ports": ["8080:8080"],
+                     "volumes": ["/mnt/nfs/ci:/var/jenkins_home"]})
         fix("stack.yml")
         self.assertEqual([name for name, each in stack()["services"].items() if "deploy" in each], ["web"])
         self.asks("replicas:game", "--allow", "replicas:ci")

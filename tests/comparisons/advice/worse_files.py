@@ -11,7 +11,8 @@ from spec_files import run_json, run_seeds
 
 CATALOGUE = pathlib.Path(__file__).resolve().parents[3] / "planner/base/catalogue/products"
 STORES = ("database", "store", "object_store")
-ALL = {key: table for file in sorted(CATALOGUE.glob("*.toml")) for key, table in tomllib.loads(file.read_text()).items()}
+ALL = {key: table for file in sorted(CATALOGUE.glob("*.toml"))
+       for key, table in tomllib.loads(file.read_text()).items()}
 PRODUCTS = [(key, table) for key, table in ALL.items() if "layouts" in table or "no_layout" in table]
 HELPER_NAMES = ["admin-db", "client-db", "db-backup", "init", "ui", "cache", "proxy", "cron", "exporter"]
 LAYOUT = "[goals]\napplication = { zone = 1 }\n[fra]\n" + "".join(
@@ -104,7 +105,7 @@ def check_mounts(key, product, name, service, folder, others):
 
 
 def check_names(key, product, service):
-    """A custom image with the folder and the variable of a database is that database, whatever its service is called."""
+    """A custom image with the folder and the variable of a database is that database, whatever its name."""
     custom = {"image": f"registry.example/shop-{product['words'][0]}:1", "environment": {product["signs"][0]: "${X}"},
               "volumes": ["/mnt/nfs/" + service["volumes"][0]], "deploy": {"replicas": 2}}
     verdicts = {name: judge({name: custom}, {})["verdict"] for name in ["orders", *HELPER_NAMES]}

@@ -48,7 +48,8 @@ class AsConfigs(InProject):
     def test_all_of_a_file_counts_for_its_name(self):
         self.project('as_configs = ["page.md"]\n', volumes=["./page.md:/page.md"])
         names = set()
-        for content in (b"a\n```yaml\nservices: {}\n```\n", b"b\n```yaml\nservices: {}\n```\n", b"\0\xff\1", b"\0\xfe\1"):
+        for content in (b"a\n```yaml\nservices: {}\n```\n", b"b\n```yaml\nservices: {}\n```\n",
+                        b"\0\xff\1", b"\0\xfe\1"):
             write("page.md", content)
             swarmplan("plan")
             self.assert_deploys()

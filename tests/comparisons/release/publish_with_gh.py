@@ -14,7 +14,7 @@ import unittest
 import urllib.parse
 
 from github import Job, Server
-from small_project import VERSION, packages_of, write_sources
+from small_project import VERSION, packages_of, write_script, write_sources
 
 PROGRAM = os.path.abspath(sys.argv.pop(1))
 TAG = f"v{VERSION}"
@@ -98,6 +98,15 @@ class Publish(unittest.TestCase):
     def test_an_older_version_does_not_move_the_major_tag(self):
         self.shell(f"git push -q origin HEAD:refs/tags/{MAJOR}.1000.0 && release/publish {TAG} ../packages")
         self.assertEqual(self.shell(f"git ls-remote origin {MAJOR}"), "")
+
+    def test_a_refused_major_tag_gets_a_command_that_works(self):
+        hook = self.work / "origin/hooks/update"
+        write_script(hook, "exit 1")
+        said = self.shell(f"release/publish {TAG} ../packages", code=1)
+        self.assertFalse(self.api.release["draft"])
+        hook.unlink()
+        self.shell(said.partition("in your clone: ")[2])
+        self.assertEqual(self.shell(f"git -C ../origin rev-parse {MAJOR}"), self.shell("git rev-parse HEAD"))
 
     def test_a_mistake_publishes_nothing(self):
         for before, tag, words in [("true", "v99.0.0", "CMakeLists.txt has the version"),

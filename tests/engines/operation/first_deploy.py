@@ -89,8 +89,9 @@ class FirstDeploy(unittest.TestCase):
         pinned = {"placement": {"constraints": ["node.labels.disk == ssd"]}}
         for path, name, services in [
                 ("apps/one/stack.yml", "blog", {"web": {"image": IMAGE, "deploy": {"replicas": 2}}}),
-                ("apps/two/compose.yml", "files", {"disk": {"image": IMAGE, "volumes": ["data:/data"], "deploy": pinned},
-                                                   "index": {"image": IMAGE, "environment": ["A=1"]}})]:
+                ("apps/two/compose.yml", "files",
+                 {"disk": {"image": IMAGE, "volumes": ["data:/data"], "deploy": pinned},
+                  "index": {"image": IMAGE, "environment": ["A=1"]}})]:
             write(path, yaml.safe_dump({"version": "3.8", "services": services, "volumes": {"data": None}}))
             self.run_ok("docker", "stack", "deploy", "-c", path, name)
             self.addCleanup(lab.docker, "stack", "rm", name)

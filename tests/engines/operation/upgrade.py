@@ -1,5 +1,5 @@
-"""upgrade.py SWARMPLAN: deploys the plan that 0.7.0 wrote with its own scripts, plans again with this build, and deploys.
-No task may restart. Run it with in_lab. Every image is BusyBox."""
+"""upgrade.py SWARMPLAN: deploys the plan that 0.7.0 wrote with its own scripts, plans again with this build, and
+deploys. No task may restart. Run it with in_lab. Every image is BusyBox."""
 import os
 import pathlib
 import sys
