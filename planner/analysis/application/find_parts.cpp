@@ -67,6 +67,7 @@ class PartFinder {
   void add_voting_services(const model::DataQuorum& quorum, Part& part);
   void add_outside_members(const model::DataQuorum& quorum, Part& part);
   bool waits_for_node(std::size_t service);
+  bool has_service_with_node();
   void finish(Part part, std::string_view members);
 
   const model::Cluster& cluster_;
@@ -341,6 +342,11 @@ bool PartFinder::waits_for_node(std::size_t number) {
          service.label(model::kOptionalLabel).empty();
 }
 
+bool PartFinder::has_service_with_node() {
+  return std::ranges::any_of(stack_.services,
+                             [&](const model::Service& each) { return !tasks_.nodes()->of(each).runs.empty(); });
+}
+
 void PartFinder::add_service(const model::Service& declared) {
   if (declared.placeholder || declared.is_job()) return;
   const std::string& name = declared.declared_name();
@@ -375,7 +381,7 @@ void PartFinder::add_service(const model::Service& declared) {
   part.service.agent =
       !on_hosts() && !cluster_.roles.empty() && cluster_.roles[at(&declared - cluster_.services.data())].agent;
   if (part.required && part.service.agent && part.members.total == 0 && part.checked() &&
-      waits_for_node(deployed.front()))
+      waits_for_node(deployed.front()) && has_service_with_node())
     wait_for_node(part);
   finish(std::move(part), "tasks");
 }

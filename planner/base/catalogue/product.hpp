@@ -96,6 +96,8 @@ struct Layout {
   std::string_view refuses = {};
   /// These options and variables choose another folder. "working_dir" stands for that key of the service.
   Names settings = {};
+  /// The product appends this path to the folder that a setting chooses.
+  std::string_view subfolder = {};
   /// Neither a custom image nor a tag without a release is assumed to be this one.
   bool rare = false;
 };

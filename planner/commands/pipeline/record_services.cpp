@@ -172,11 +172,17 @@ void record_scale_and_ports(const model::Service& service, deployment::RecordedS
           {template_of_number(port.published), port.count, template_of(port.protocol), template_of(port.mode)});
 }
 
-void record_passed_files(const stackfile::StackFile& written, std::span<deployment::RecordedService> services) {
+/// A variable may choose 0 replicas or a driver. `judged` and `not_local` have the result of its value.
+void record_passed_files(const stackfile::StackFile& written, std::span<const model::Service* const> judged,
+                         const std::set<const model::Mount*>& not_local,
+                         std::span<deployment::RecordedService> services) {
   const yaml::YamlValue* volumes = written.root.get("volumes");
   if (volumes == nullptr) return;
-  for (const rules::PassedFiles& files : rules::find_passed_files(written, {volumes->entries, {}})) {
-    if (files.may_be_shared) continue;
+  const auto is_off = [&](std::size_t each) { return !judged[each]->is_global() && judged[each]->count() == 0; };
+  for (rules::PassedFiles& files : rules::find_passed_files(written, {volumes->entries, {}})) {
+    std::erase_if(files.suppliers, is_off);
+    if (files.may_be_shared || is_off(files.user) || files.suppliers.empty() || not_local.contains(files.mount))
+      continue;
     deployment::RecordedFiles recorded{*files.mount->source, {}, files.depends};
     for (const std::size_t supplier : files.suppliers) recorded.suppliers.push_back(services[supplier].key);
     services[files.user].needed_files.push_back(std::move(recorded));
@@ -204,10 +210,13 @@ void ServiceRecorder::add(const stackfile::StackFile& written, const model::Vari
   record_objects(written, stack);
   record_files_and_volumes(written, stack);
   add_labels(written, stack);
+  std::vector<const model::Service*> all_judged;
+  std::set<const model::Mount*> not_local;
   for (std::size_t i = 0; i < written.services.size(); ++i) {
     const model::Service& service = written.services[i];
     const auto found = judged_.find(stackfile::deployed_name(stack.name, service.name));
     const model::Service& judged = found == judged_.end() ? service : *found->second;
+    all_judged.push_back(&judged);
     deployment::RecordedService recorded{service.name, template_of(service.image), role_of(judged)};
     for (const model::Text& constraint : service.constraints) recorded.constraints.push_back(template_of(constraint));
     record_scale_and_ports(service, recorded);
@@ -218,12 +227,13 @@ void ServiceRecorder::add(const stackfile::StackFile& written, const model::Vari
       recorded.mounts.push_back(reach_of(places_, judged, judged_mount(judged, mount, values)));
       record_texts(mount, places_, recorded.mounts.back());
       const model::Mount* known = judged_mount(judged, mount, values);
-      const std::string path = places_.source_of(judged, known == nullptr ? mount : *known).path;
-      recorded.mounts.back().needs_path = !path.empty() && !catalogue::is_on_every_host(path);
+      const stackfile::MountData data = places_.source_of(judged, known == nullptr ? mount : *known);
+      recorded.mounts.back().needs_path = !data.path.empty() && !catalogue::is_on_every_host(data.path);
+      if (data.reach != stackfile::DataReach::node) not_local.insert(&mount);
     }
     stack.services.push_back(std::move(recorded));
   }
-  record_passed_files(written, std::span(stack.services).last(written.services.size()));
+  record_passed_files(written, all_judged, not_local, std::span(stack.services).last(written.services.size()));
 }
 
 std::vector<std::string> ServiceRecorder::labels_in_use() const {

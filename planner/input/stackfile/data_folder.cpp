@@ -42,7 +42,7 @@ struct PossibleFolder {
 bool starts_server(const std::vector<std::string>& words) {
   const auto is_other = [](const std::string& word) {
     return word.find("sentinel") != std::string::npos || word.ends_with("-cli") || word.ends_with("rabbitmqctl") ||
-           word.ends_with("-client");
+           (word.ends_with("-client") && !word.starts_with('-'));
   };
   return std::ranges::none_of(words, is_other);
 }
@@ -157,6 +157,11 @@ std::optional<std::string> chosen_folder(const model::Service& service, const st
   return std::nullopt;
 }
 
+std::string below_setting(std::string chosen, const Layout& layout) {
+  if (!layout.subfolder.empty() && chosen.ends_with('/')) chosen.pop_back();
+  return chosen.append(layout.subfolder);
+}
+
 std::string usual_folder(const Layout& layout, std::optional<int> major) {
   std::string path(layout.folder);
   const std::size_t at = path.find(kMajor);
@@ -219,7 +224,8 @@ std::string why_it_may_be_elsewhere(const model::Service& service, const std::ve
     return std::ranges::any_of(std::array{".cnf", ".conf", "conf.d", ".yml", ".yaml", ".xml", ".ini", ".toml",
                                           "config.d", "local.d", ".sh"},
                                [&](const char* end) { return path.ends_with(end); }) &&
-           path.find("initdb") == std::string_view::npos;
+           path.find("initdb") == std::string_view::npos && !path.starts_with("/etc/ssl/") &&
+           !text::is_listed(path, " /etc/resolv.conf /etc/nsswitch.conf /etc/host.conf /etc/krb5.conf /etc/gai.conf ");
   };
   const auto mounts_settings = [&](const model::Mount& mount) { return is_settings(*mount.target); };
   const auto grants_settings = [&](const model::FileGrant& grant) { return is_settings(*grant.target); };
@@ -272,24 +278,35 @@ bool has_mount_inside(const model::Service& service, std::string_view path) {
   });
 }
 
-/// The path is empty if the layout has no second folder, or if the input does not show it.
+/// Such a mount may be read-only, and its files may choose another data folder.
+bool mounts_folder_of_settings(const model::Service& service, const Layout& layout) {
+  return layout.also.ends_with("/config") && has_mount_at(service, layout.also);
+}
+
+/// The path is empty if no second folder needs a mount, or if the input does not show it.
 PossibleFolder second_folder(const model::Service& service, const Layout& layout) {
+  if (mounts_folder_of_settings(service, layout)) return {};
   const model::Text* chosen = layout.also_setting.empty() ? nullptr : variable_of(service, layout.also_setting);
   if (chosen == nullptr) return {std::string(layout.also), layout.volume};
   return {(*chosen)->starts_with('/') && *chosen ? **chosen : "", layout.volume};
 }
 
-/// `elsewhere` is the result of why_it_may_be_elsewhere. The content is lasting if the mounts show that the owner wants
-/// to keep the folder, and fail to.
+/// `elsewhere` is the result of why_it_may_be_elsewhere. A content that may last does so if the mounts show that the
+/// owner wants to keep the folder, and fail to.
 DataFolder missed_folder(const Product& product, const model::Service& service, const Layout& layout,
-                         const PossibleFolder& folder, std::string elsewhere) {
+                         const PossibleFolder& folder, std::string elsewhere, FolderContent content) {
   const PossibleFolder second = second_folder(service, layout);
   const PossibleFolder& missed = is_covered(service, folder) ? second : folder;
   if (!product.is_store() && elsewhere.empty() && has_mount_inside(service, missed.path))
     elsewhere = "its mounts inside that folder may not have all its data";
   DataFolder result = not_covered(service, missed, elsewhere);
   const bool has_second = !second.path.empty();
-  if (elsewhere.empty() && (is_covered(service, {folder.path, ""}) || (has_second && is_covered(service, second))))
+  const bool keeps_second = has_second && is_covered(service, second);
+  result.content = content;
+  if (keeps_second && product.sqlite == catalogue::Sqlite::by_default && !find_sqlite(service))
+    result.content = FolderContent::possible;  // The first folder is for the built-in database.
+  else if (content == FolderContent::possible && product.holds != catalogue::Holds::data && elsewhere.empty() &&
+           (keeps_second || is_covered(service, {folder.path, ""})))
     result.content = FolderContent::lasting;
   if (!layout.link.empty() && catalogue::lies_under(missed.path, layout.link)) result.mount_at = layout.link;
   if (const std::string first = not_covered(service, folder, "").mount_at;
@@ -298,29 +315,53 @@ DataFolder missed_folder(const Product& product, const model::Service& service, 
   return result;
 }
 
+/// Returns the folder of the built-in database, if that lies outside of the layout's folder and has no mount.
+std::optional<DataFolder> missed_database(const Product& product, const model::Service& service, const Layout& layout,
+                                          bool is_usual) {
+  const std::optional<SqliteFile> file =
+      product.sqlite == catalogue::Sqlite::never ? std::nullopt : find_sqlite(service);
+  if (!file || file->mount != nullptr) return std::nullopt;
+  std::string path = file->unmounted_path.substr(0, file->unmounted_path.rfind('/'));
+  const bool is_certain = is_usual && (file->certain || !path.empty());
+  for (const std::string_view folder : product.sqlite_folders)
+    if (path.empty() && !layout.volume.empty() && catalogue::lies_under(folder, layout.volume) &&
+        !catalogue::lies_under(folder, layout.folder) && !has_mount_inside(service, folder))
+      path = folder;
+  if (path.empty()) return std::nullopt;
+  DataFolder result = not_covered(service, {path, ""}, "");
+  result.content = is_certain ? FolderContent::lasting : FolderContent::possible;
+  return result;
+}
+
 DataFolder compare_with_mounts(const Product& product, const model::Service& service,
                                const std::vector<std::string>& words, std::string elsewhere) {
   const std::optional<int> major = major_of(product, service);
   const std::vector<const Layout*> layouts = layouts_of(product, service, words, major);
+  if (!layouts.empty() && service.volumes.size() > 1 && mounts_folder_of_settings(service, *layouts.front()))
+    elsewhere = "its configuration file may choose another";
+  const FolderContent content = content_of(product, service, words, !elsewhere.empty());
   std::optional<PossibleFolder> first;
   bool is_refused = false;
   for (const Layout* layout : layouts) {
     const std::optional<std::string> chosen =
         product.id == "minio" ? weakest_minio_drive(service, words) : chosen_folder(service, words, *layout);
     const bool shown = chosen && chosen->starts_with('/') && chosen->find_first_of("${") == std::string::npos;
-    if (!shown && layout->folder.empty()) return {};
+    if (!shown && layout->folder.empty()) return {.content = content};
     if (chosen && !shown) elsewhere = "the input does not show the folder that its settings choose";
-    const PossibleFolder folder{shown ? *chosen : usual_folder(*layout, major), layout->volume};
+    const PossibleFolder folder{shown ? below_setting(*chosen, *layout) : usual_folder(*layout, major), layout->volume};
     const PossibleFolder second = second_folder(service, *layout);
     if ((is_covered(service, folder) || (!chosen && has_mount_at(service, layout->link))) &&
         (second.path.empty() || is_covered(service, second)))
-      return {.path = folder.path, .condition = major || chosen ? "" : condition_on_major(product, service, *layout)};
+      return missed_database(product, service, *layout, !chosen && elsewhere.empty())
+          .value_or(DataFolder{.path = folder.path,
+                               .condition = major || chosen ? "" : condition_on_major(product, service, *layout),
+                               .content = content});
     if (first) continue;
     first = folder;
     is_refused = !chosen && elsewhere.empty() && has_mount_at(service, layout->refuses);
   }
-  if (!first) return {};
-  DataFolder result = missed_folder(product, service, *layouts.front(), *first, std::move(elsewhere));
+  if (!first) return {.content = content};
+  DataFolder result = missed_folder(product, service, *layouts.front(), *first, std::move(elsewhere), content);
   if (is_refused)
     result.refusal = fmt::format("{} {} and later refuse to start with a mount at {}", product.name,
                                  layouts.front()->since, layouts.front()->refuses);
@@ -338,6 +379,7 @@ DataFolder folder_of_other_program(const model::Service& service) {
     if (!is_covered(service, uploads)) result = not_covered(service, {uploads.path, ""}, "");
   } else if (const std::optional<SqliteFile> file = find_sqlite(service); file && file->mount == nullptr) {
     result.mounted = DataFolder::Mounted::no;
+    result.mount_at = text::shortened(file->unmounted_path.substr(0, file->unmounted_path.rfind('/')));
   }
   if (result.mounted == DataFolder::Mounted::no) result.content = FolderContent::possible;
   return result;
@@ -384,10 +426,7 @@ DataFolder data_folder_of(const model::Service& service) {
   std::string elsewhere = why_it_may_be_elsewhere(service, words);
   if (!product->is_store() && elsewhere.empty() && service.other_keys.get("env_file") != nullptr)
     elsewhere = "its env file may choose another";
-  const FolderContent content = content_of(*product, service, words, !elsewhere.empty());
-  DataFolder folder = compare_with_mounts(*product, service, words, std::move(elsewhere));
-  folder.content = content == FolderContent::replaceable ? content : std::max(content, folder.content);
-  return folder;
+  return compare_with_mounts(*product, service, words, std::move(elsewhere));
 }
 
 }  // namespace planner::stackfile

@@ -31,11 +31,15 @@ bool has_setting(std::string_view pattern, const model::Service& service, const 
 }
 
 /// A node of Elasticsearch or OpenSearch may only pass requests on.
-bool has_no_role_with_data(const model::Service& service) {
+bool has_no_role_with_data(const model::Service& service, const std::vector<std::string>& words) {
+  const auto lacks_data = [](const std::string& roles) {
+    const auto has = [&](const char* word) { return roles.find(word) != std::string::npos; };
+    return !roles.ends_with(',') && std::ranges::none_of(std::array{"$", "data", "master", "manager"}, has);
+  };
+  for (std::size_t i = 1; i < words.size(); ++i)
+    if (words[i - 1].ends_with("node.roles")) return lacks_data(words[i]);
   const model::Text* roles = variable_of(service, "node.roles");
-  const auto has = [&](const char* word) { return (*roles)->find(word) != std::string::npos; };
-  return roles != nullptr && !roles->withheld &&
-         std::ranges::none_of(std::array{"$", "data", "master", "manager"}, has);
+  return roles != nullptr && !roles->withheld && lacks_data(**roles);
 }
 
 /// Only the API of Appwrite has uploads, and only without a bucket.
@@ -51,9 +55,11 @@ bool may_run_only_script(const Product& product, const model::Service& service, 
     return catalogue::has_name(product.servers, program(word)) || catalogue::has_name(product.images, program(word)) ||
            word.find("entrypoint") != std::string::npos;
   };
-  const auto is_chore = [&](const std::string& word) { return text::is_listed(program(word), " curl wget mc sleep "); };
+  const auto is_chore = [&](const std::string& word) { return text::is_listed(program(word), " curl wget mc "); };
   if (words.empty() || std::ranges::any_of(words, starts_server)) return false;
-  return service.is_job() || service.restart_condition() == "none" || std::ranges::any_of(words, is_chore);
+  const bool ends_asleep = words.size() > 1 && program(words[words.size() - 2]) == "sleep";
+  return service.is_job() || service.restart_condition() == "none" || ends_asleep ||
+         std::ranges::any_of(words, is_chore);
 }
 
 /// A variable that the deploy fills in may name a database server.
@@ -65,18 +71,36 @@ bool uses_built_in_database(const Product& product, const model::Service& servic
   };
   if (product.sqlite == catalogue::Sqlite::never || std::ranges::any_of(service.env, may_choose_database)) return false;
   const std::optional<SqliteFile> file = find_sqlite(service);
-  return file && file->certain && !file->in_settings;
+  return file && (file->in_settings ? !file->unmounted_path.empty() : file->certain);
 }
 
 }  // namespace
+
+std::string last_word_of(const std::string& name) {
+  const std::string path = text::lower_case(name.substr(0, name.find_last_not_of('/') + 1));
+  return path.substr(path.find_last_of("/-_.") + 1);
+}
+
+bool holds_uploads(const model::Service& service, const model::Mount& mount) {
+  constexpr std::string_view kSure = " upload uploads media mediafiles attachments photos avatars ";
+  const std::string target = last_word_of(*mount.target);
+  return text::is_listed(target, kSure) || text::is_listed(last_word_of(*service.source_in_stack(mount)), kSure) ||
+         text::is_listed(target, " files images pictures documents ");
+}
+
+bool holds_assets(const model::Mount& mount) {
+  return text::is_listed(last_word_of(*mount.target), " static staticfiles assets ");
+}
 
 FolderContent content_of(const Product& product, const model::Service& service, const std::vector<std::string>& words,
                          bool has_unseen_settings) {
   if (product.role == Role::database) return FolderContent::lasting;
   const bool is_transient = product.role == Role::cache || product.role == Role::queue;
   if (is_transient || product.holds == Holds::nothing || (!product.is_store() && product.layouts.empty()) ||
-      has_no_role_with_data(service) || is_appwrite_without_uploads(service, words))
+      has_no_role_with_data(service, words) || is_appwrite_without_uploads(service, words))
     return FolderContent::replaceable;
+
+  if (product.id == "consul" && std::ranges::count(words, "-server") == 0) return FolderContent::replaceable;
 
   const auto is_set = [&](std::string_view pattern) { return has_setting(pattern, service, words); };
   const bool is_elsewhere = std::ranges::any_of(product.holds_nothing_with, is_set);

@@ -24,4 +24,14 @@ enum class FolderContent : std::uint8_t {
 FolderContent content_of(const catalogue::Product& product, const model::Service& service,
                          const std::vector<std::string>& words, bool has_unseen_settings);
 
+/// Returns "uploads" for "/app/user_uploads".
+std::string last_word_of(const std::string& name);
+
+/// Returns true if the mount is named like a folder of the users' files. The name of a volume or a host folder counts
+/// only if it leaves no doubt.
+bool holds_uploads(const model::Service& service, const model::Mount& mount);
+
+/// Returns true if the mount is named like a folder of a web site's static files.
+bool holds_assets(const model::Mount& mount);
+
 }  // namespace planner::stackfile

@@ -15,8 +15,10 @@ namespace {
 /// Collects the evidence in the variables and the command of a service.
 struct SqliteSigns {
   bool named = false;              // A setting names SQLite.
+  bool chosen = false;             // Its value does, and not only its name, as in DB_SQLITE_POOL_SIZE.
   bool server = false;             // A setting names a database server, or may name one.
   std::vector<std::string> paths;  // These files may be SQLite databases.
+  std::string file;                // This one of them has a path that is certainly absolute.
 };
 
 bool has_any_part(std::string_view text, std::initializer_list<std::string_view> parts) {
@@ -44,10 +46,13 @@ void read_sqlite_setting(const std::string& key, const std::string& written, Sql
   const bool is_url = has_any_part(value, {"sqlite:", "sqlite3:", "sqlite+"});
   const bool is_file = has_any_end(path, {".sqlite", ".sqlite3"});
   const bool is_off = value.empty() || text::is_listed(value, " false no off 0 ");
-  const bool is_named =
-      is_url || is_file || has_any_end(value, {"sqlite", "sqlite3"}) || (has_any_part(key, {"sqlite"}) && !is_off);
+  const bool is_chosen = is_url || is_file || has_any_end(value, {"sqlite", "sqlite3"});
+  const bool is_named = is_chosen || (has_any_part(key, {"sqlite"}) && !is_off);
+  signs.chosen = signs.chosen || is_chosen;
   signs.named = signs.named || is_named;
   const bool is_remote = !is_url && has_any_part(value, {"://"}) && !value.starts_with("file:");
+  const bool is_absolute = path.starts_with('/') && !is_remote && (!is_url || has_any_part(value, {"////"}));
+  if (is_absolute && (is_file || path.ends_with(".db"))) signs.file = path;
   if (path.find('/') != std::string::npos && !is_remote && (is_named || has_any_end(path, {".db", ".db3"})))
     signs.paths.push_back(path);
   else if (!is_named)
@@ -100,6 +105,7 @@ std::optional<SqliteFile> sqlite_in_settings(const model::Service& service, cons
   for (const std::string& path : signs.paths)
     if (const model::Mount* mount = mount_with_path(service, path.substr(path.starts_with('/') ? 1 : 0)))
       return SqliteFile{mount, false, true};
+  if (signs.named && !signs.server && !signs.file.empty()) return SqliteFile{nullptr, false, true, signs.file};
   return std::nullopt;
 }
 
@@ -119,7 +125,7 @@ std::optional<SqliteFile> sqlite_of_image(const model::Service& service, const S
     for (const catalogue::Layout& layout : product->layouts) folders.push_back(layout.folder);
   std::optional<SqliteFile> file;
   for (const std::string_view folder : folders) {
-    file = {mount_with_path(service, std::string(folder)), is_certain};
+    file = {mount_with_path(service, std::string(folder)), is_certain && (signs.chosen || !signs.server)};
     if (file->mount != nullptr) break;
   }
   return file;

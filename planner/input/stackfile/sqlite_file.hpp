@@ -2,6 +2,7 @@
 // Finds where a service keeps an SQLite database, from its environment, its command and its image. swarmplan uses this
 // to warn about SQLite on network storage, which can corrupt the database.
 #include <optional>
+#include <string>
 
 #include "planner/base/model/hazard.hpp"
 #include "planner/input/stackfile/kept_data.hpp"
@@ -15,6 +16,8 @@ struct SqliteFile {
   bool certain = false;
   /// A setting of the service names the file.
   bool in_settings = false;
+  /// If a setting names a file that no mount holds, this is its path.
+  std::string unmounted_path = {};
 };
 
 /// Returns nullopt if nothing shows SQLite, if the database is mounted read-only, or if the service has the label

@@ -133,6 +133,19 @@ bool serves_application(std::span<const NamedService> services, const std::vecto
   return false;
 }
 
+/// Returns true for a global service that has no port, route or uploads, and is not a store, a proxy or a known
+/// application.
+bool has_shape_of_agent(const model::Service& service) {
+  if (!service.is_global() || takes_requests({&service}) || catalogue::is_proxy(service)) return false;
+  const auto has_lasting_files = [&](const model::Mount& mount) {
+    return stackfile::is_folder_of_store(*mount.target) ||
+           (!*mount.read_only && stackfile::holds_uploads(service, mount));
+  };
+  return !is_store(service) && !server_of(service) && service.label(model::kQuorumLabel).empty() &&
+         !catalogue::is_known_application(service) && !catalogue::has_role(service, catalogue::Role::registry) &&
+         std::ranges::none_of(service.volumes, has_lasting_files);
+}
+
 }  // namespace
 
 bool asks_for_requests(const model::Service& service, const std::string& proxy) {
@@ -170,16 +183,6 @@ void mark_side_services(std::span<const NamedService> services, std::vector<mode
   }
   if (beside_application.empty() || serves_application(services, roles)) return;
   for (const std::size_t i : beside_application) roles[i].optional = model::Optional::no;
-}
-
-bool has_shape_of_agent(const model::Service& service) {
-  if (!service.is_global() || takes_requests({&service}) || catalogue::is_proxy(service)) return false;
-  const auto has_files_of_store = [](const model::Mount& mount) {
-    return stackfile::is_folder_of_store(*mount.target);
-  };
-  return !is_store(service) && !server_of(service) && service.label(model::kQuorumLabel).empty() &&
-         !catalogue::is_known_application(service) && !catalogue::has_role(service, catalogue::Role::registry) &&
-         std::ranges::none_of(service.volumes, has_files_of_store);
 }
 
 void mark_agents(std::span<const NamedService> services, std::vector<model::ServiceRole>& roles) {

@@ -20,9 +20,6 @@ bool asks_for_requests(const model::Service& service, const std::string& proxy);
 /// store or publishes ports.
 void mark_side_services(std::span<const NamedService> services, std::vector<model::ServiceRole>& roles);
 
-/// Returns true for a global service that has no port or route, and is not a store, a proxy or a known application.
-bool has_shape_of_agent(const model::Service& service);
-
 /// Sets ServiceRole::agent. The roles must have their `uses` and `routes`.
 void mark_agents(std::span<const NamedService> services, std::vector<model::ServiceRole>& roles);
 

@@ -100,6 +100,11 @@ class AutoFixFinder {
  private:
   void add(AutoFix auto_fix) {
     add_open_questions(input_, auto_fix);
+    for (const auto& [index, edit] : auto_fix.change.services)
+      if (const model::Service& service = facts_.cluster.services[index];
+          input_.index.data_places().of(service).may_lose_folder)
+        auto_fix.data_risks.push_back({"The deploy may replace the tasks of ", service.name,
+                                       ". First save any data that is in their containers, outside of the mounts."});
     has_applicable_fix_ = has_applicable_fix_ || is_applicable(auto_fix);
     auto_fixes_.push_back(std::move(auto_fix));
   }

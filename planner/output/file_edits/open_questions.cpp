@@ -40,8 +40,8 @@ void ask_about_restart(const WrittenInput& input, std::size_t index, AutoFix& au
   const model::ServiceRole& role = input.cluster.roles[index];
   if (const application::Part* part = input.part_of(service); part != nullptr && part->service.leaves_data)
     auto_fix.obstacle = "a new restart policy replaces the tasks, and no pin keeps them with their data";
-  if (input.index.data_places().of(service).unmounted)
-    auto_fix.obstacle = "a new restart policy replaces the tasks, and no volume keeps their data";
+  const stackfile::KeptData data = input.index.data_places().of(service);
+  if (data.unmounted) auto_fix.obstacle = "a new restart policy replaces the tasks, and no volume keeps their data";
   // With the condition none, a port may belong to a command that runs once, such as certbot.
   const bool gets_requests = (role.published || role.routed) && service.restart_condition() != "none";
   const bool has_state = role.store || catalogue::program_name(service).ends_with("zookeeper");
@@ -49,6 +49,10 @@ void ask_about_restart(const WrittenInput& input, std::size_t index, AutoFix& au
       {"Should Swarm always restart ", service.name, ", also after the exit code 0? If so, add"},
       "restart:" + service.name,
       (role.store || role.server || role.proxy || gets_requests) && !(has_state && service.volumes.empty())};
+  if (data.may_lose_folder)
+    auto_fix.question = {{"A new restart policy replaces the tasks of ", service.name,
+                          ", and deletes the files in their containers. To accept that, add"},
+                         "restart:" + service.name};
 }
 
 /// Returns the folders and files of its node that the service mounts, apart from those that every node has or will

@@ -10,6 +10,7 @@
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/word_list.hpp"
 #include "planner/input/stackfile/data_folder.hpp"
+#include "planner/input/stackfile/folder_content.hpp"
 #include "planner/input/stackfile/sqlite_file.hpp"
 #include "planner/input/systems/known_systems.hpp"
 
@@ -39,20 +40,6 @@ bool leads_upwards(const ServiceMount& bind) {
   return (value + "/").find("../") != std::string::npos || (has_variable && value.starts_with('~'));
 }
 
-/// Returns "uploads" for "/app/user_uploads".
-std::string last_word_of(const std::string& name) {
-  const std::string path = text::lower_case(without_last_slash(name));
-  return path.substr(path.find_last_of("/-_.") + 1);
-}
-
-/// The name of a volume or a host folder counts only if it leaves no doubt.
-bool holds_uploads(const model::Service& service, const model::Mount& mount) {
-  constexpr std::string_view kSure = " upload uploads media mediafiles attachments photos avatars ";
-  const std::string target = last_word_of(*mount.target);
-  return text::is_listed(target, kSure) || text::is_listed(last_word_of(*service.source_in_stack(mount)), kSure) ||
-         text::is_listed(target, " files images pictures documents static staticfiles assets ");
-}
-
 /// The owner releases code in the folder of the project, and no release would reach a copy.
 bool may_be_source_code(const WrittenInput& input, const ServiceMount& bind) {
   const model::Service& service = input.cluster.services[bind.service];
@@ -64,16 +51,17 @@ bool may_be_source_code(const WrittenInput& input, const ServiceMount& bind) {
     if (context != nullptr && (below_root(context->text) + "/").starts_with(below_root(bind.written) + "/"))
       return true;
   }
-  return text::is_listed(last_word_of(*bind.mount->target), " app code src source html www htdocs dist static assets ");
+  return text::is_listed(stackfile::last_word_of(*bind.mount->target),
+                         " app code src source html www htdocs dist static assets ");
 }
 
 /// Returns why the names of the mount rule out a move, or an empty string.
 std::string why_mount_stays(const WrittenInput& input, const ServiceMount& user) {
   const std::string& target = *user.mount->target;
-  if (text::is_listed(last_word_of(target), " sqlite sqlite3 ") || target.ends_with(".db"))
+  if (text::is_listed(stackfile::last_word_of(target), " sqlite sqlite3 ") || target.ends_with(".db"))
     return fmt::format("the SQLite database at {} can become corrupt on network storage", target);
   if (!user.is_bind) return "";
-  if (text::is_listed(last_word_of(user.path), " pipes sockets run "))
+  if (text::is_listed(stackfile::last_word_of(user.path), " pipes sockets run "))
     return fmt::format("{} may have sockets, which work only on their node", user.written);
   if (catalogue::names_network_storage(text::lower_case(user.written)))
     return fmt::format("{} may be on network storage already. If so, name it with --shared", user.written);
@@ -109,7 +97,8 @@ SharedMount SharedMounts::with_writers(SharedMount shared, const ServiceMounts& 
     if (std::string why = why_mount_stays(input_, *user); !why.empty()) return {std::move(why)};
     if (input_.index.data_places().of(service, *user->mount).reach == stackfile::DataReach::none) continue;
     if (std::string why = why_data_must_stay_local(input_, user->service); !why.empty()) return {std::move(why)};
-    if (!holds_uploads(service, *user->mount)) shared.content = Content::unknown;
+    if (!stackfile::holds_uploads(service, *user->mount) && !stackfile::holds_assets(*user->mount))
+      shared.content = Content::unknown;
     if (!systems::must_write_alone(service) && !stackfile::is_folder_of_store(*user->mount->target) &&
         !stackfile::find_sqlite(service))
       continue;

@@ -19,8 +19,6 @@ namespace {
 struct VolumeUser {
   std::size_t service = 0;
   const model::Mount* mount = nullptr;
-
-  bool writes() const { return !*mount->read_only; }
 };
 
 struct LocalVolume {
@@ -36,7 +34,8 @@ std::map<std::string, LocalVolume> local_volumes(const stackfile::StackFile& sta
   for (std::size_t i = 0; i < stack.services.size(); ++i) {
     const model::Service& service = stack.services[i];
     if (!service.is_global() && service.count() == 0) continue;
-    if (stackfile::stated_reach(service).value_or(stackfile::DataReach::node) != stackfile::DataReach::node) continue;
+    const stackfile::DataReach stated = stackfile::stated_reach(service).value_or(stackfile::DataReach::node);
+    if (stated != stackfile::DataReach::node && stated != stackfile::DataReach::none) continue;
     for (const model::Mount& mount : service.volumes) {
       if (!mount.source || mount.source->empty() || mount.type == "cluster") continue;
       const stackfile::MountData data = places.source_of(service, mount);
@@ -58,7 +57,7 @@ std::map<std::string, LocalVolume> local_volumes(const stackfile::StackFile& sta
 bool has_logs_or_cache(const model::Service& service, const model::Mount& mount) {
   const std::string source = *service.source_in_stack(mount);
   const std::string names = text::lower_case(source.substr(source.rfind('/') + 1) + " " + *mount.target);
-  return mount.target == "/tmp" || systems::has_word(names, {"log", "logs", "cache", "caches", "node_modules"});
+  return systems::has_word(names, {"log", "logs", "cache", "caches", "node_modules"});
 }
 
 class SupplierFinder {
@@ -72,13 +71,17 @@ class SupplierFinder {
     std::map<std::vector<std::string>, std::size_t> by_constraints;
     for (const VolumeUser& user : volume.users) {
       if (has_logs_or_cache(services_[user.service], *user.mount)) return;
-      if (!user.writes()) continue;
+      if (user.mount->target == "/tmp" && !is_job(user.service)) return;
+      if (!writes(user)) continue;
       writers.push_back(user.service);
       by_constraints.emplace(model::values_of(services_[user.service].constraints), user.service);
     }
     std::ranges::stable_sort(writers, {}, [&](std::size_t each) { return std::pair(is_tool(each), is_server(each)); });
     writers.resize(std::min(writers.size(), kWritersTried));
 
+    const auto is_disposable = [&](std::size_t each) {
+      return stackfile::stated_reach(services_[each]) == stackfile::DataReach::none;
+    };
     for (const VolumeUser& user : volume.users) {
       std::vector<std::size_t> suppliers = writers;
       if (const auto alike = by_constraints.find(model::values_of(services_[user.service].constraints));
@@ -86,7 +89,8 @@ class SupplierFinder {
         suppliers.push_back(alike->second);
       std::erase_if(suppliers, [&](std::size_t each) { return !supplies(each, user); });
       const bool depends =
-          !user.writes() || std::ranges::all_of(suppliers, [&](std::size_t each) { return is_job(each); });
+          !writes(user) || std::ranges::all_of(suppliers, [&](std::size_t each) { return is_job(each); });
+      if (!depends && (is_disposable(user.service) || std::ranges::all_of(suppliers, is_disposable))) continue;
       // The report already asks whether all nodes share a folder to which a service writes.
       if (!suppliers.empty() && (depends || !volume.is_folder))
         all.push_back(
@@ -95,6 +99,13 @@ class SupplierFinder {
   }
 
  private:
+  /// Even without :ro, a backup only reads, and a proxy only connects to a socket.
+  bool writes(const VolumeUser& user) const {
+    const std::string& target = *user.mount->target;
+    const bool has_sockets = catalogue::lies_under(target, "/run") || catalogue::lies_under(target, "/var/run");
+    const model::ServiceRole& role = roles_[user.service];
+    return !*user.mount->read_only && !role.makes_backups && !(role.proxy && has_sockets);
+  }
   bool is_tool(std::size_t service) const {
     return roles_[service].optional == model::Optional::tool || roles_[service].optional == model::Optional::declared;
   }
@@ -107,7 +118,7 @@ class SupplierFinder {
     const model::Service& needing = services_[user.service];
     if (services_[writer].declared_name() == needing.declared_name()) return false;
     if (needing.is_global() && is_tool(user.service)) return false;
-    if (!user.writes()) return true;
+    if (!writes(user)) return true;
     if (needing.is_global()) return is_job(writer) && !is_job(user.service);
     return !is_tool(writer) && !(is_server(writer) && is_server(user.service));
   }

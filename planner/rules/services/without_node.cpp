@@ -2,13 +2,26 @@
 
 #include <utility>
 
-#include "planner/input/systems/side_services.hpp"
+#include "planner/input/systems/service_roles.hpp"
+#include "planner/rules/quorum_members.hpp"
 
 namespace planner::rules {
 
-text::Finding without_node(const model::Service& service, std::string cause, text::Finding finding, bool are_drained) {
+void Agents::take(std::span<const model::Service> services, std::span<const model::ServiceRole> roles) {
+  for (std::size_t i = 0; i < roles.size(); ++i)
+    if (roles[i].agent) names_.insert(services[i].name);
+}
+
+bool Agents::has(const model::Service& service) {
+  if (!service.is_global()) return false;
+  if (const stackfile::StackFile* stack = std::exchange(unread_, nullptr))
+    take(stack->services, systems::find_roles(named_services(*stack), {}).of);
+  return names_.contains(service.name);
+}
+
+text::Finding without_node(const model::Service& service, bool may_wait, std::string cause, text::Finding finding) {
   finding.message = {std::move(cause), service.is_global() ? "it has no task" : "its tasks stay pending forever"};
-  if (!are_drained && systems::has_shape_of_agent(service)) finding.severity = text::Severity::warning;
+  if (may_wait) finding.severity = text::Severity::warning;
   return finding;
 }
 

@@ -64,6 +64,34 @@ class Data(WithStack):
         self.assertEqual(self.judge(app={**paperless, "volumes": ["/mnt/nfs/data:/data"]}), "may_stop")
         self.assertIn("/data and another at /usr/src/paperless/media", self.text)
 
+    def test_a_built_in_database_needs_a_mount_too(self):
+        gitea = {"image": "gitea/gitea:1.22", "volumes": ["/mnt/nfs/git:/data/git"]}
+        self.assertEqual(self.judge(app={**gitea, "environment": ["GITEA__database__DB_TYPE=sqlite3"]}), "may_stop")
+        self.assertEqual(self.judge(app=gitea), "recovers")
+        self.assertIn("folder-without-data", self.conditions)
+        n8n = {"image": "n8nio/n8n:1.110.1", "volumes": ["/mnt/nfs/n8n:/home/node/.n8n"]}
+        self.assertEqual(self.judge(app={**n8n, "environment": ["DB_SQLITE_DATABASE=/db/a.sqlite"]}), "may_stop")
+        self.assertEqual(self.judge(app={**n8n, "environment": ["N8N_USER_FOLDER=/home/node"]}), "recovers")
+
+    def test_data_that_may_be_elsewhere_does_not_fail(self):
+        settings = "/mnt/nfs/config:/var/www/html/config"
+        for image, variables, mounts in (
+                ("nextcloud:30", ["OBJECTSTORE_S3_BUCKET=files"], [settings]),
+                ("nextcloud:30", [], [settings + ":ro", "/mnt/nfs/html:/var/www/html"]),
+                ("nextcloud:30", [], [settings, "/mnt/nfs/files:/files"]),
+                ("paperlessngx/paperless-ngx:2", ["PAPERLESS_DBHOST=db"], ["/mnt/nfs/media:/usr/src/paperless/media"]),
+                ("n8nio/n8n:1.110.1", ["DB_TYPE=postgresdb", "DB_SQLITE_POOL_SIZE=2"], [])):
+            with self.subTest(image=image, mounts=mounts):
+                service = {"image": image, "environment": variables, "volumes": mounts}
+                self.assertEqual(self.judge(app=service), "recovers")
+
+    def test_an_unrelated_detail_hides_no_loss(self):
+        for service in ({"image": "n8nio/n8n:1.110.1", "volumes": ["/etc/resolv.conf:/etc/resolv.conf:ro"]},
+                        {"image": "solr:9", "command": ["bash", "-c", "sleep 10; solr-precreate shop"]},
+                        {"image": "rqlite/rqlite:9", "command": "-http-verify-client"}):
+            with self.subTest(service):
+                self.assertEqual(self.judge(app=service), "may_stop")
+
     def test_each_drive_of_minio_needs_a_mount(self):
         minio = {"image": "quay.io/minio/minio", "command": "server /data{1...2}"}
         self.assertEqual(self.judge(s3={**minio, "volumes": ["/mnt/nfs/1:/data1"]}), "may_stop")
@@ -71,6 +99,7 @@ class Data(WithStack):
 
     def test_a_folder_that_may_hold_data_is_a_condition_and_a_hint(self):
         for service in ({"image": "wordpress:6"}, {"image": SHOP, "environment": ["DB=sqlite:////app/shop.db"]},
+                        {"image": "quay.io/coreos/etcd:v3.5.17"}, {"image": "consul:1.15", "command": "agent -server"},
                         {"image": "n8nio/n8n:1.70.0", "environment": ["DB_TYPE=postgresdb"]},
                         {"image": "n8nio/n8n:1.70.0", "environment": ["DB_TYPE=${DB_TYPE}"]}):
             with self.subTest(service):
@@ -81,6 +110,8 @@ class Data(WithStack):
     def test_what_keeps_nothing_in_its_folder(self):
         for service in ({"image": "redis:7"}, {"image": "rabbitmq:4", "hostname": "mq"}, {"image": "hazelcast:5"},
                         {"image": "registry:2", "environment": ["REGISTRY_STORAGE_S3_BUCKET=images"]},
+                        {"image": "consul:1.15", "command": "agent"},
+                        {"image": "elasticsearch:8.15.0", "command": "elasticsearch -Enode.roles=ingest"},
                         {"image": "elasticsearch:8.15.0", "environment": ["node.roles=ingest"]}):
             with self.subTest(service):
                 self.assertEqual(self.judge(app=service), "recovers")
@@ -117,6 +148,26 @@ class BeforeAnyLoss(WithStack):
         self.judge(app={"image": SHOP, "volumes": ["files:/srv"], "deploy": on("a")},
                    backup={"image": "restic/restic", "volumes": ["files:/in:ro"], "deploy": {"mode": "global"}})
         self.assertNotIn("volume-users-apart", self.rules)
+
+    def test_what_does_not_bring_the_files_to_a_reader(self):
+        backup = {"image": "offen/docker-volume-backup:v2", "volumes": ["site:/in"], "deploy": {"mode": "global"}}
+        for services in ({"backup": backup}, {"init": {**self.JOB, "volumes": ["site:/tmp"]}},
+                         {"web": {**self.WEB, "deploy": {"labels": ["swarmplan.data=disposable"]}}},
+                         {"web": {**self.WEB, "volumes": ["sock:/run/php"], "deploy": {"mode": "global"}},
+                          "php": {"image": SHOP, "volumes": ["sock:/run/php"]}}):
+            with self.subTest(services):
+                self.judge(**{"init": self.JOB, "web": self.WEB, **services})
+                self.assertEqual(self.rules["volume-users-apart"], "warning")
+
+    def test_deploy_demands_one_node_only_if_the_report_does(self):
+        web = {"image": SHOP, "volumes": ["files:/app/uploads"]}
+        self.judge({"volumes": {"files": {"driver": "${DRIVER:-local}"}}},
+                   web=web, worker={**web, "deploy": {"replicas": "${COUNT:-1}"}})
+        write("cluster.toml", SPEC.replace("[fra]", 'env_file = ".env"\nvariables = "deploy"\n[fra]'))
+        for line, is_passed in ("COUNT=2", True), ("COUNT=0", False), ("DRIVER=glusterfs", False):
+            write(".env", line + "\n")
+            self.assertEqual("BEFORE A LOSS" in one_line(swarmplan("plan").stdout), is_passed)
+            self.assertEqual('"suppliers"' in read("plan/deploy.json"), is_passed)
 
     def test_a_folder_may_be_shared(self):
         self.judge(init={**self.JOB, "volumes": ["/srv/site:/out"]}, web={**self.WEB, "volumes": ["/srv/site:/www:ro"]})
@@ -155,8 +206,16 @@ class BeforeAnyLoss(WithStack):
         self.assertEqual(self.rules["proxy-without-docker"], "error")
         self.judge(proxy={**proxy, "command": ["--providers.swarm.endpoint=tcp://127.0.0.1:2375"]})
         self.assertIn("loopback-address", self.conditions)
-        self.assertEqual(self.judge(docker={"image": "tecnativa/docker-socket-proxy", "environment": ["SERVICES=1"],
-                                            "volumes": [SOCKET]}), "stops")
+        on_worker = {"image": "tecnativa/docker-socket-proxy", "environment": ["SERVICES=1"], "volumes": [SOCKET]}
+        asking = {**proxy, "command": ["--providers.swarm.endpoint=tcp://docker:2375"]}
+        self.assertEqual(self.judge(docker=on_worker, proxy=asking), "stops")
+        self.assertEqual(self.judge(docker=on_worker), "recovers")
+        self.assertIn("swarm-asked-on-worker", self.conditions)
+        self.judge(proxy={**proxy, "volumes": ["/var/run/docker.sock:/tmp/docker.sock"]})
+        self.assertEqual(self.rules["proxy-without-docker"], "error")
+        for unseen in {"image": "registry.example/acme/traefik:v3.6"}, {"command": ["--providers.swarm", "${MORE}"]}:
+            self.assertEqual(self.judge(proxy={**proxy, **unseen}), "recovers")
+            self.assertIn("proxy-without-docker", self.conditions)
         self.judge(proxy={**proxy, "volumes": [SOCKET]})
         self.assertNotIn("proxy-without-docker", self.rules)
 
@@ -166,6 +225,9 @@ class BeforeAnyLoss(WithStack):
         self.judge(web={"image": SHOP, "environment": ["API_URL=http://localhost:8000"]},
                    api={"image": "example/api:1"})
         self.assertEqual(self.conditions, {"loopback-address"})
+        for variable in "KAFKA_BROKERS=localhost:9092", "ConnectionStrings__Shop=Host=localhost;Database=shop":
+            self.judge(web={"image": SHOP, "environment": [variable]})
+            self.assertEqual(self.conditions, {"loopback-address"})
         self.judge(web={"image": SHOP, "environment": ["PUBLIC_URL=http://localhost:3000"]})
         self.assertEqual(self.conditions, set())
 
@@ -188,12 +250,16 @@ class GlobalServices(WithStack):
         self.assertIn("shipper needs the data on a node only while that node lives", self.text)
         self.assertEqual(self.judge(shipper={**self.AGENT, "ports": ["80:80"]}), "stops")
         self.assertEqual(self.judge(shipper=self.AGENT, web={"image": SHOP, "depends_on": ["shipper"]}), "stops")
+        self.assertEqual(self.judge(php={**self.AGENT, "volumes": ["files:/var/www/uploads"]}), "stops")
 
     def test_a_global_service_without_a_node(self):
         spare = {"image": SHOP,
                  "deploy": {"mode": "global", "placement": {"constraints": ["node.labels.spare == true"]}}}
         self.assertEqual(self.judge(web={"image": SHOP}, spare=spare), "recovers")
         self.assertEqual((self.conditions, self.rules["label-missing"]), ({"global-without-node"}, "warning"))
+        self.assertEqual(self.judge(spare=spare), "stops")
+        self.assertEqual(self.judge(web={"image": SHOP, "depends_on": ["spare"]}, spare=spare), "stops")
+        self.assertEqual(self.rules["label-missing"], "error")
         self.assertEqual(self.judge(web={"image": SHOP}, spare={**spare, "ports": ["80:80"]}), "stops")
         self.assertNotIn("pending", one_line(swarmplan("lint", codes=(1,)).stdout))
 
@@ -207,6 +273,14 @@ class Fixes(WithStack):
             swarmplan("report", "--fix", "--allow", "restart:grafana")
             deploy = yaml.safe_load(read("compose.yml"))["services"]["grafana"]["deploy"]
             self.assertEqual(deploy.get("restart_policy", {}).get("condition", "any"), condition)
+
+    def test_files_in_a_container_are_deleted_only_on_request(self):
+        blog = {"image": "wordpress:6", "ports": ["80:80"], "deploy": {"restart_policy": {"condition": "on-failure"}}}
+        self.judge(blog=blog, other={"image": SHOP, "volumes": ["files:/srv"]})
+        self.assertIn("deletes the files in their containers", one_line(swarmplan("report", "--fix").stdout))
+        self.assertIn("on-failure", read("compose.yml"))
+        self.assertIn("First save any data", one_line(swarmplan("report", "--fix", "--allow", "restart:blog").stdout))
+        self.assertNotIn("on-failure", read("compose.yml"))
 
     def test_the_pin_wins_over_only(self):
         self.judge(db={"image": "postgres:16", "environment": {"POSTGRES_PASSWORD": "${PASSWORD}"},

@@ -19,21 +19,25 @@ LAYOUT = "[goals]\napplication = { zone = 1 }\n[fra]\n" + "".join(
     f"{zone} = {{ managers = 1, workers = 1 }}\n" for zone in "abc")
 
 
-def usual_service(product):
-    """Returns the makers' image with its data in a local volume, and the folder of that volume."""
+def usual_service(product, row=None):
+    """Returns the makers' image, or that of a row, with its data in a local volume, and the folder of that volume."""
     rows = [row for row in product.get("layouts", [{}]) if not {"owners", "variant", "rare"} & set(row)]
-    row = next((each for each in rows if "images" not in each), rows[0])
+    row = row or next((each for each in rows if "images" not in each), (rows or product["layouts"])[0])
     taken = [name for each in rows for name in each.get("images", [])]
     image = row.get("images", [name for name in product["images"] if name not in taken])[0]
+    if "owners" in row:
+        image = f"{row['owners'][0]}/{image.split('/')[-1]}"
     if "/" not in image and product.get("makers"):
         image = f"{product['makers'][0]}/{image}"
     major = row.get("since", row.get("until", 10) - 1)
-    folder = row.get("volume", row.get("folder", "/data"))
+    folder = row.get("volume", row.get("folder", "/data")).replace("{major}", str(major))
     service = {"image": f"{image}:{major}", "volumes": [f"data:{folder}"]}
     if "also" in row and not row["also"].startswith(folder + "/"):
         service["volumes"].append(f"more:{row['also']}")
     if row.get("settings") and "folder" not in row:
         service["command"] = [row["settings"][0], folder]
+    if "variant" in row:
+        service["command"] = [row["variant"]]
     if product.get("passwords"):
         service["environment"] = {product["passwords"][0]["variables"][0]: "${PASSWORD}"}
     return service, folder
@@ -63,6 +67,8 @@ def has_reservation(application, name):
 def worse_forms(service, folder):
     without = {key: value for key, value in service.items() if key != "volumes"}
     yield "no mount", without
+    for mount in service["volumes"] if len(service["volumes"]) > 1 else []:
+        yield "one of two mounts", {**without, "volumes": ["/mnt/nfs/" + mount]}
     yield "no mount and a script", {**without, "entrypoint": "/start.sh"}
     yield "an anonymous volume", {**without, "volumes": [folder]}
     yield "a tmpfs", {**without, "volumes": [{"type": "tmpfs", "target": folder}]}
@@ -121,6 +127,9 @@ def one_run(seed):
     name = "subject" if is_alone else chance.choice(["subject", *HELPER_NAMES])
     if is_alone and "signs" in product:
         check_names(key, product, service)
+    for row in product.get("layouts", []) if is_alone else []:
+        if "owners" in row:
+            check_mounts(key, product, name, *usual_service(product, row), {})
     if not is_alone and chance.random() < 0.5:
         service["deploy"] = {"placement": {"constraints": ["node.labels.region == fra"]}}
     others = {} if is_alone else others_in_stack(chance, name)

@@ -75,6 +75,13 @@ text::Finding beside_volume(const model::Service& service, const stackfile::Kept
                                       : "if it has data of an older release, name that release in the tag instead")};
 }
 
+text::Finding unless_env_file(text::Finding finding) {
+  finding.message = finding.message.after("unless its env file chooses another folder, ");
+  finding.severity = text::Severity::info;
+  finding.guessed = true;
+  return finding;
+}
+
 model::Service with_other_keys(model::Service service, const yaml::YamlField& written) {
   service.other_keys = stackfile::other_keys_of(written.value);
   return service;
@@ -92,7 +99,7 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
     const stackfile::KeptData data =
         has_env_file ? places.of(with_other_keys(service, written[i])) : places.of(service);
     if (!data.missing_mount.empty()) {
-      if (!has_env_file) findings.push_back(beside_volume(service, data));
+      findings.push_back(has_env_file ? unless_env_file(beside_volume(service, data)) : beside_volume(service, data));
     } else if (data.unmounted && data.must_last) {
       if (needs_own_volume(in, service)) findings.push_back(without_volume(service, data));
     } else if (data.may_lose_folder && needs_own_volume(in, service) && !members.has(service)) {

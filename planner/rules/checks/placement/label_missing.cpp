@@ -53,7 +53,7 @@ std::string known_words(const std::vector<LabelledPool>& pools, std::string_view
 }
 
 void check_constraint(const model::Topology& topology, const model::Text& entry, const model::Service& service,
-                      text::SourceRange where, const std::vector<LabelledPool>& pools,
+                      text::SourceRange where, const std::vector<LabelledPool>& pools, Agents& agents,
                       std::vector<text::Finding>& findings) {
   const std::optional<docker::Constraint> parsed = entry ? docker::parse_constraint(*entry) : std::nullopt;
   if (!parsed) return;
@@ -74,7 +74,7 @@ void check_constraint(const model::Topology& topology, const model::Text& entry,
                                   constraint.key, constraint.value);
   findings.push_back(unless_set(
       entry.is_assumed(),
-      without_node(service, std::move(cause),
+      without_node(service, agents.has(service), std::move(cause),
                    {.where = where, .place = service.name, .help = cure + known_words(pools, key, constraint.value)})));
 }
 
@@ -135,7 +135,8 @@ void check_spread(const model::Topology& topology, const model::Text& entry, con
 }
 
 /// `on` with one role becomes a constraint on the role's label, which exists exactly if the Swarm has such a node.
-void check_role(const model::Topology& topology, const model::Service& service, std::vector<text::Finding>& findings) {
+void check_role(const model::Topology& topology, const model::Service& service, Agents& agents,
+                std::vector<text::Finding>& findings) {
   if (service.on.size() != 1) return;
   const model::Role role = service.on.front();
   const bool found = std::ranges::any_of(topology.pools, [&](const model::Pool& pool) {
@@ -143,7 +144,8 @@ void check_role(const model::Topology& topology, const model::Service& service, 
   });
   if (found) return;
   findings.push_back(without_node(
-      service, fmt::format("services.{} runs on nodes of role {}, but the Swarm has none", service.name, model::name_of(role)),
+      service, agents.has(service),
+      fmt::format("services.{} runs on nodes of role {}, but the Swarm has none", service.name, model::name_of(role)),
       {.where = service.where,
        .place = service.name,
        .help =
@@ -152,9 +154,9 @@ void check_role(const model::Topology& topology, const model::Service& service, 
 }
 
 void check_written(const model::Topology& topology, const model::Service& written,
-                   const std::vector<LabelledPool>& pools, std::vector<text::Finding>& findings) {
+                   const std::vector<LabelledPool>& pools, Agents& agents, std::vector<text::Finding>& findings) {
   for (const model::Text& entry : written.constraints)
-    check_constraint(topology, entry, written, entry.where, pools, findings);
+    check_constraint(topology, entry, written, entry.where, pools, agents, findings);
   if (written.is_global()) return;  // Swarm ignores all its preferences
   for (const model::Text& entry : written.preferences)
     check_spread(topology, entry, written, entry.where, pools, findings);
@@ -164,7 +166,9 @@ std::vector<text::Finding> check_file(const FileAndLayout& in) {
   std::vector<text::Finding> findings;
   if (in.judged == nullptr) return findings;
   const std::vector<LabelledPool> pools = labelled_pools(in.layout.topology);
-  for (const model::Service& written : in.stack.services) check_written(in.layout.topology, written, pools, findings);
+  Agents agents(in.stack);
+  for (const model::Service& written : in.stack.services)
+    check_written(in.layout.topology, written, pools, agents, findings);
   return findings;
 }
 
@@ -174,14 +178,16 @@ std::vector<text::Finding> check_cluster(const Facts& facts) {
   const auto asks = [](const model::Service& service) { return !service.placeholder; };
   if (cluster.control != model::Control::centralized || std::ranges::none_of(cluster.services, asks)) return findings;
   const std::vector<LabelledPool> pools = labelled_pools(cluster.topology);
+  Agents agents(cluster);
   std::set<std::string> met;  // in their usual spelling, so that thousands of pins need no search each
   for (const LabelledPool& pool : pools)
     for (const auto& [key, value] : pool.labels) met.insert(fmt::format("node.labels.{} == {}", key, value));
   for (const model::Service& service : cluster.services) {
     if (!asks(service)) continue;
-    if (facts.quorum) check_role(cluster.topology, service, findings);
+    if (facts.quorum) check_role(cluster.topology, service, agents, findings);
     for (const model::Text& entry : service.constraints)
-      if (!met.contains(*entry)) check_constraint(cluster.topology, entry, service, service.where, pools, findings);
+      if (!met.contains(*entry))
+        check_constraint(cluster.topology, entry, service, service.where, pools, agents, findings);
     if (!service.spread_written) continue;
     for (const model::Text& entry : service.preferences)
       check_spread(cluster.topology, entry, service, service.where, pools, findings);

@@ -60,9 +60,10 @@ std::vector<capacity::StackRoom> rooms_on_managers(const model::Topology& topolo
 }
 
 text::Finding finding_of(const model::Service& service, const capacity::StackRoom& room,
-                         const capacity::StackRoom& on_managers, bool runs) {
+                         const capacity::StackRoom& on_managers, bool runs, bool is_agent) {
   const auto because = [&](std::string_view cause, std::string help) {
-    return without_node(service, fmt::format("services.{}: {}", service.name, cause), {.help = std::move(help)}, room.drained > 0);
+    return without_node(service, is_agent && room.drained == 0, fmt::format("services.{}: {}", service.name, cause),
+                        {.help = std::move(help)});
   };
   if (room.drained > 0 && runs)
     return {.severity = text::Severity::warning,
@@ -113,6 +114,7 @@ std::vector<text::Finding> check(const Facts& facts) {
   const Lists lists = different_lists(facts.stack);
   const std::vector<capacity::StackRoom> rooms = capacity::rooms_of(facts.cluster.topology, lists.services);
   std::vector<capacity::StackRoom> on_managers;
+  Agents agents(facts.cluster);
   for (std::size_t i = 0; i < facts.stack.services.size(); ++i) {
     const model::Service& each = facts.stack.services[i];
     const capacity::StackRoom& room = rooms[lists.of[i]];
@@ -124,7 +126,7 @@ std::vector<text::Finding> check(const Facts& facts) {
     if (on_managers.empty()) on_managers = rooms_on_managers(facts.cluster.topology, lists.services);
     text::Finding finding =
         limited ? above_nodes(each.name, limit, room)
-                : finding_of(each, room, on_managers[lists.of[i]], has_task(facts.cluster, i));
+                : finding_of(each, room, on_managers[lists.of[i]], has_task(facts.cluster, i), agents.has(each));
     if (facts.cluster.live && !limited) finding.help = fix_in_swarm(each.name, asked, room);
     finding.where = each.where;
     finding.place = each.name;

@@ -28,7 +28,7 @@ bool is_reported(const model::Service& service, const capacity::StackRoom& room)
   return constraint && constraint->equal && !node_label_key(constraint->key).empty();
 }
 
-text::Finding nowhere(const model::Service& service, const capacity::StackRoom& room) {
+text::Finding nowhere(const model::Service& service, const capacity::StackRoom& room, bool is_agent) {
   text::Finding finding{.where = first_constraint(service)};
   std::string cause;
   if (room.drained > 0) {
@@ -45,7 +45,8 @@ text::Finding nowhere(const model::Service& service, const capacity::StackRoom& 
     cause = "no node of the layout meets all of its constraints, though each is met by some";
     finding.help = "compare the constraints with swarmplan labels SPEC";
   }
-  return without_node(service, fmt::format("services.{}: {}", service.name, cause), std::move(finding), room.drained > 0);
+  return without_node(service, is_agent && room.drained == 0, fmt::format("services.{}: {}", service.name, cause),
+                      std::move(finding));
 }
 
 text::Finding on_dead_nodes(const model::Service& service, const capacity::StackRoom& room) {
@@ -101,7 +102,7 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   else if (in.room->nodes > 0 || in.room->may_grow)
     finding = in_one_place(in.service, *in.room, in.layout);
   else if (!is_reported(in.service, *in.room))
-    finding = nowhere(in.service, *in.room);
+    finding = nowhere(in.service, *in.room, Agents(in.stack).has(in.service));
   return finding ? std::vector{unless_set(any_assumed(in.service.constraints), std::move(*finding))}
                  : std::vector<text::Finding>();
 }

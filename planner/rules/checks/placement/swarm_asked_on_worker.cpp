@@ -40,6 +40,13 @@ bool passes_on_questions(const model::Service& service) {
          std::ranges::any_of(service.env, [](const model::Pair& each) { return each.name == "SERVICES" && each.value == "1"; });
 }
 
+bool is_asked_by_traefik(const ServiceInFile& in) {
+  return std::ranges::any_of(in.stack.services, [&](const model::Service& each) {
+    const std::optional<traefik::Endpoint> endpoint = traefik::remote_endpoint_of(each);
+    return endpoint && endpoint->host.ends_with(in.service.key());
+  });
+}
+
 /// Whatever its constraints are about, no manager of the layout meets them.
 bool has_only_workers(const ServiceInFile& in) {
   return in.room != nullptr && in.room->known && in.room->nodes > 0 && !in.room->on_manager;
@@ -57,9 +64,11 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   text::Bearing bearing;
   if (!always && !std::ranges::all_of(service.ports, &model::PortMapping::is_host))
     bearing = {text::Bearing::Kind::condition, "no task of {} runs on a worker"};
+  const bool is_guess = !asks(service) && !is_asked_by_traefik(in);
+  if (is_guess) bearing = {text::Bearing::Kind::condition, "no client asks {} about the Swarm, which only managers know"};
   return {unless_set(
-      always && any_assumed(service.constraints),
-      {.severity = always ? text::Severity::error : text::Severity::warning,
+      always && !is_guess && any_assumed(service.constraints),
+      {.severity = is_guess ? text::Severity::info : always ? text::Severity::error : text::Severity::warning,
        .message = text::service_that(
            service.name,
            {fmt::format("lists the Swarm's services through the Docker socket and {}", runs),
@@ -70,7 +79,8 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
        .help = fmt::format("{}. Or run a socket proxy on the managers, and use its address as the endpoint",
                            in.stack.planned ? "set on = \"manager\" in the spec, and do not drain the managers"
                                             : "add the constraint node.role == manager"),
-       .bearing = std::move(bearing)})};
+       .bearing = std::move(bearing),
+       .guessed = is_guess})};
 }
 
 }  // namespace

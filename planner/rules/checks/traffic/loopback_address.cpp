@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "planner/base/catalogue/product.hpp"
 #include "planner/base/docker/short_syntax.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
@@ -21,8 +22,13 @@ namespace {
 /// Returns true for DB_HOST=localhost, and for API_URL=http://localhost:8000 beside a service api.
 bool seeks_other_at_loopback(const systems::Setting& setting, const std::string& own,
                              const std::set<std::string>& all) {
-  const auto names_other = [&](const std::string& word) { return word != own && all.contains(word); };
-  return docker::is_loopback(systems::store_in(setting)) ||
+  const auto names_other = [&](const std::string& word) {
+    const catalogue::Product* product = catalogue::find_product(word);
+    return word != own && (all.contains(word) || (product != nullptr && product->is_store()));
+  };
+  const bool is_connection_string = setting.key.starts_with("connectionstrings") &&
+                                    systems::contains_any(setting.value, {"=localhost", "=127.0.0.1"});
+  return is_connection_string || docker::is_loopback(systems::store_in(setting)) ||
          (std::ranges::any_of(systems::split_at(setting.key, "_"), names_other) &&
           std::ranges::any_of(systems::connected_hosts(setting), docker::is_loopback));
 }

@@ -28,7 +28,7 @@ class WaysIn {
       const model::ServiceRole& role = cluster.roles[i];
       const bool is_application = catalogue::is_known_application(service);
       if (is_application) with_application_.insert(service.stack);
-      if (role.store || role.optional != model::Optional::no) continue;
+      if (role.store || (role.optional != model::Optional::no && !catalogue::is_proxy(service))) continue;
       const bool is_unknown = !is_application && catalogue::product_of(service) == nullptr;
       if (role.published || role.routed || is_unknown || is_on_open_network(service)) reached_.insert(service.stack);
     }
