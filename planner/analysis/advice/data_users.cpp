@@ -21,7 +21,8 @@ std::string data_of(const model::Service& service, const model::Mount& mount, co
   std::string path = data.path.substr(0, data.path.find_last_not_of('/') + 1);
   for (const std::string_view folder : {"${PWD}/", "$PWD/"})
     if (path.starts_with(folder)) path.replace(0, folder.size(), "./");
-  return path == "." || catalogue::is_on_every_host(path) ? "" : path;
+  if (path == ".") return ":.";  // The project's folder does not connect a service with the data folders inside it.
+  return catalogue::is_on_every_host(path) ? "" : path;
 }
 
 /// Returns a writer of the data, of each folder around it, and of each folder inside it.

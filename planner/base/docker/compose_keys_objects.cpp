@@ -21,7 +21,7 @@ constexpr ComposeKey kObjectKeys[] = {
     {"configs.*.x-*", 7, kAny, Treatment::taken, Outcome::left_out},
     {"include", kNever, kAny, Treatment::refused, Outcome::refused,
      "the whole file, as docker compose config --no-interpolate --no-env-resolution --no-path-resolution prints it; or "
-     "each file by itself, with -c or in [stack] compose"},
+     "each file by itself, with -c or in [stack] compose, if all are in one folder"},
     {"jobs", kNever, kAny, Treatment::refused, Outcome::left_out,
      "a service whose deploy.mode is replicated-job or global-job; Swarm does not run jobs on a schedule"},
     {"models", kNever, kAny, Treatment::refused, Outcome::refused},

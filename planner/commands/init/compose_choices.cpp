@@ -6,13 +6,14 @@
 #include <array>
 #include <set>
 
-#include "planner/base/docker/env_file.hpp"
 #include "planner/base/docker/template.hpp"
 #include "planner/base/text/ascii.hpp"
+#include "planner/base/text/path.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/base/toml_text/print_toml.hpp"
 #include "planner/base/yaml/yaml_tree.hpp"
 #include "planner/input/compose/config_files.hpp"
+#include "planner/input/compose/given_variables.hpp"
 #include "planner/input/stackfile/data_folder.hpp"
 #include "planner/input/stackfile/recovery_time.hpp"
 #include "planner/output/file_edits/data_pins.hpp"
@@ -41,15 +42,27 @@ bool is_written_as_writable(const file_edits::WrittenInput& input, const file_ed
          });
 }
 
-/// A program often rewrites its own JSON file. Everyone with access to a manager can read a config.
+/// Programs often rewrite their own JSON or PHP settings, and Sentinel always does. nginx renders its templates into
+/// conf.d.
+bool is_rewritten(const model::Service& service, const std::string& target) {
+  const auto has_templates = [](const model::Mount& mount) {
+    return mount.target->starts_with("/etc/nginx/templates");
+  };
+  return target.ends_with(".json") || target.ends_with(".log") || target.ends_with("/config.php") ||
+         target.find("sentinel") != std::string::npos ||
+         (target.starts_with("/etc/nginx/conf.d") && std::ranges::any_of(service.volumes, has_templates));
+}
+
+/// Everyone with access to a manager can read a config.
 bool suits_a_config(const file_edits::WrittenInput& input, const file_edits::ServiceMount& each) {
   const std::string& target = *each.mount->target;
-  if (target.find("secret") != std::string::npos || target.ends_with(".env")) return false;
+  if (compose::is_named_like_secret(target)) return false;
   if (*each.mount->read_only) return true;
   const stackfile::MountData data = input.index.data_places().of(input.cluster.services[each.service], *each.mount);
   const bool is_settings =
       is_folder_of_settings(target) || (data.reach == stackfile::DataReach::none && catalogue::is_plain_file(target));
-  return is_settings && !target.ends_with(".json") && !target.ends_with(".log") && !is_written_as_writable(input, each);
+  return is_settings && !is_rewritten(input.cluster.services[each.service], target) &&
+         !is_written_as_writable(input, each);
 }
 
 /// Something else fills an empty folder later.
@@ -57,7 +70,7 @@ bool fits_in_configs(const std::string& path, const model::FileLookup& read) {
   constexpr std::size_t kMostFiles = 40;
   const compose::ConfigFiles found = compose::find_config_files(read, path);
   return found.trouble.empty() && !found.files.empty() && found.files.size() <= kMostFiles &&
-         std::ranges::none_of(found.files, &compose::ConfigFile::is_private_key);
+         std::ranges::none_of(found.files, &compose::ConfigFile::is_secret);
 }
 
 /// Returns the data folder of a known product, if the service keeps no data in a named volume or on its node.
@@ -77,14 +90,38 @@ std::string folder_without_volume(const model::Service& service, const stackfile
   return path;
 }
 
+model::Variables variables_of_project(const model::FileLookup& read) {
+  model::EnvValues values;
+  compose::add_variables(read(".env").text.value_or(""), values);
+  return std::move(values.known);
+}
+
 }  // namespace
+
+std::vector<std::string> chosen_compose_files(const model::FileLookup& read) {
+  std::vector<std::string> files;
+  for (const std::string& file : docker::split_template(variables_of_project(read)["COMPOSE_FILE"], ':')) {
+    if (file.empty() || !read(file).text) return {};
+    files.push_back(text::path_from("", file));
+  }
+  return files;
+}
+
+std::set<std::string> mounts_of_lasting_data(const rules::Facts& facts) {
+  std::set<std::string> mounts;
+  for (const model::Service& service : facts.cluster.services) {
+    const stackfile::DataFolder folder = stackfile::data_folder_of(service);
+    for (const model::Mount& mount : service.volumes)
+      if (folder.content == stackfile::FolderContent::lasting && catalogue::lies_under(folder.path, *mount.target))
+        mounts.insert(service.name + " " + *mount.source);
+  }
+  return mounts;
+}
 
 std::string compose_project_name(const std::vector<std::string>& files, const std::string& folder,
                                  const model::FileLookup& read) {
   std::string written = folder;
-  model::Variables values;
-  for (const docker::EnvLine& line : docker::read_env_file(read(".env").text.value_or("")).lines)
-    if (line.value) values[line.name] = *line.value;
+  model::Variables values = variables_of_project(read);
   for (const std::string& file : files)
     if (const std::optional<yaml::YamlValue> root = yaml::read_yaml(read(file).text.value_or(""), file).root)
       if (const yaml::YamlValue* name = root->get("name"))
@@ -116,7 +153,8 @@ std::vector<std::string> paths_for_configs(const rules::Facts& facts, const mode
   return chosen;
 }
 
-void add_needs_of_stores(const rules::Facts& facts, std::span<const text::Finding> findings, ServiceLines& lines) {
+void add_needs_of_stores(const rules::Facts& facts, std::span<const text::Finding> findings,
+                         const std::set<std::string>& mounted_elsewhere, ServiceLines& lines) {
   std::set<std::string> nameless_brokers;
   for (const text::Finding& each : findings)
     if (each.rule == "rabbitmq-name-changes") nameless_brokers.insert(each.place);
@@ -124,14 +162,17 @@ void add_needs_of_stores(const rules::Facts& facts, std::span<const text::Findin
   std::set<std::string> volumes(facts.stack.volumes.begin(), facts.stack.volumes.end());
   for (model::Service service : facts.cluster.services) {
     const std::string folder = folder_without_volume(service, places);
-    if (!folder.empty()) {
+    const bool is_single = !service.is_global() && service.count() == 1;  // Two servers must not share a volume.
+    if (!folder.empty() && mounted_elsewhere.contains(service.name)) {
+      lines[service.name] += "# Another Compose file gives it mounts. To keep its data, add that file to compose.\n";
+    } else if (!folder.empty() && is_single) {
       std::string volume = service.name + "-data";
       while (!volumes.insert(volume).second) volume += "-new";
       lines[service.name] += fmt::format("volumes = [{}]  # a new, empty volume; without it, each task starts empty\n",
                                          TomlLanguage::quote(fmt::format("{}:{}", volume, folder)));
       service.volumes.emplace_back();
     }
-    if (nameless_brokers.contains(service.name) && !service.is_global() && service.count() == 1)
+    if (nameless_brokers.contains(service.name) && is_single)
       lines[service.name] +=
           "# RabbitMQ keeps its data under this name. To keep data that exists, write the name that it has now.\n"
           "env = { RABBITMQ_NODENAME = \"rabbit@localhost\" }\n";
@@ -143,7 +184,7 @@ void add_needs_of_stores(const rules::Facts& facts, std::span<const text::Findin
 }
 
 WrittenPins add_pins(const rules::Facts& facts, ServiceLines& lines) {
-  const advice::Edit pins = file_edits::missing_pins(file_edits::WrittenInput(facts));
+  const advice::Edit pins = file_edits::missing_pins(file_edits::WrittenInput(facts), false);
   if (pins.labels.empty()) return {};
   WrittenPins written{
       "# Each label marks the node of some local data, and pins the services that use it. The nodes are guesses.\n"
@@ -160,7 +201,7 @@ WrittenPins add_pins(const rules::Facts& facts, ServiceLines& lines) {
         0, fmt::format("where = {}  # stays with its data\n", TomlLanguage::quote(edit.added.front())));
   }
   written.note = fmt::format(
-      "The spec pins {} to the node of the data, and that node is a guess. To keep data that exists, name the machine "
+      "The spec pins {} to a node, and that node is a guess. To keep data that exists, name the machine "
       "that has it under [cluster.labels].",
       text::folded(names, 4));
   return written;

@@ -1,6 +1,7 @@
 #pragma once
 // Makes the choices that a Compose file needs on several nodes, and that `plan` never makes by itself.
 #include <map>
+#include <set>
 #include <span>
 #include <string>
 #include <vector>
@@ -21,7 +22,8 @@ std::vector<std::string> paths_for_configs(const rules::Facts& facts, const mode
 using ServiceLines = std::map<std::string, std::string>;
 
 /// Gives known stores what they lack: a named volume, time to recover, and for RabbitMQ a fixed name.
-void add_needs_of_stores(const rules::Facts& facts, std::span<const text::Finding> findings, ServiceLines& lines);
+void add_needs_of_stores(const rules::Facts& facts, std::span<const text::Finding> findings,
+                         const std::set<std::string>& mounted_elsewhere, ServiceLines& lines);
 
 struct WrittenPins {
   std::string labels;  // the table [cluster.labels]
@@ -30,5 +32,11 @@ struct WrittenPins {
 
 /// Adds a pin for each set of local data. Both texts are empty if there is none.
 WrittenPins add_pins(const rules::Facts& facts, ServiceLines& lines);
+
+/// Returns the files that COMPOSE_FILE names in .env, if they all exist.
+std::vector<std::string> chosen_compose_files(const model::FileLookup& read);
+
+/// Returns a text for each mount that holds the data of a known product, so that two stacks can be compared.
+std::set<std::string> mounts_of_lasting_data(const rules::Facts& facts);
 
 }  // namespace planner::init

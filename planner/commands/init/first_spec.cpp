@@ -4,14 +4,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
+#include <set>
 
-#include "planner/base/docker/env_file.hpp"
 #include "planner/base/docker/names.hpp"
 #include "planner/base/text/path.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/commands/init/compose_choices.hpp"
+#include "planner/commands/init/env_files.hpp"
 #include "planner/commands/init/example_nodes.hpp"
 #include "planner/commands/init/running_names.hpp"
 #include "planner/commands/init/spec_parts.hpp"
@@ -29,12 +29,6 @@ constexpr const char* kVariablesAtDeploy =
 
 std::string one_or_list(const std::vector<std::string>& texts) {
   return texts.size() == 1 ? file_edits::toml_texts(texts).front() : file_edits::toml_list(texts);
-}
-
-std::string env_file_line(const std::string& folder, const model::FileLookup& read) {
-  const std::optional<std::string> values = read(folder + ".env").text;
-  if (!values || docker::read_env_file(*values).trouble) return "";
-  return fmt::format("env_file = {}\n", one_or_list({folder + ".env"}));
 }
 
 std::string skipped_comment(const lint::FoundStacks& found) {
@@ -77,11 +71,15 @@ class SpecWriter {
   explicit SpecWriter(Project project)
       : project_(std::move(project)), found_(project_.found), read_(project_.inputs.read) {
     if (project_.swarm == nullptr) return;
-    spec_.notes = take_running_names(running_stacks(*project_.swarm->dump), found_);
+    spec_.notes = take_running_names(*project_.swarm->dump, read_, found_);
     parts_.nodes = {live::import_layout(*project_.swarm->dump, *project_.swarm->cluster).text(), ""};
   }
 
   FirstSpec write() {
+    if (std::vector<std::string> chosen = chosen_compose_files(read_); !chosen.empty()) {
+      project_.compose_files = std::move(chosen);
+      project_.override_file.clear();
+    }
     if (found_.stacks.size() == 1 && needs_conversion(found_.stacks.front())) {
       project_.compose_files = found_.stacks.front().files;
       if (found_.named_by.contains(found_.stacks.front().stack)) deployed_name_ = found_.stacks.front().stack;
@@ -126,31 +124,16 @@ class SpecWriter {
     if (name != found_.named_by.end() && name->second == kNamedBySwarm) return false;
     const auto is_refused = [&](const char* key) {
       SpecParts trial{.nodes = nodes_of_new_swarm(true)};
-      trial.stacks = fmt::format("[stacks.a]\n{} = {}\n{}", key, one_or_list(stack.files), env_file_line("", read_));
+      trial.stacks =
+          fmt::format("[stacks.a]\n{} = {}\n{}", key, one_or_list(stack.files), env_file_line(".env", read_));
       return count_refusals(trial, project_.inputs) > 0;
     };
     return is_refused("files") && !is_refused("compose");
   }
 
-  /// `docker stack deploy` does not read .env, so the owner's script must mention it.
-  std::string env_file_of(const lint::StackFiles& stack) const {
-    const std::string line = env_file_line(text::folder_of(stack.files.front()), read_);
-    const auto place = found_.deployed_by.find(stack.stack);
-    if (line.empty() || place == found_.deployed_by.end()) return line;
-    const std::string script = place->second.substr(0, place->second.rfind(':'));
-    const model::FileReading reading = read_(script);
-    const std::string content = reading.saved.value_or(reading.text.value_or(""));
-    const auto mentions = [&](const char* before) {
-      return content.find(before + std::string(".env")) != std::string::npos;
-    };
-    if (std::ranges::any_of(std::array{" ", "/", "\"", "'", "`", "<", "="}, mentions)) return line;
-    return fmt::format("# {} does not read this file. If your deploy does, remove the # below.\n# {}",
-                       text::visible_text(script), line);
-  }
-
   std::string table_of(const lint::StackFiles& stack) const {
     return fmt::format("[stacks.{}]  # {}\nfiles = {}\n{}\n", stack.stack, origin_comment(found_, stack.stack),
-                       one_or_list(stack.files), env_file_of(stack));
+                       one_or_list(stack.files), env_file_lines(stack, found_, read_));
   }
 
   void list_stacks() {
@@ -181,33 +164,51 @@ class SpecWriter {
   }
 
   void write_compose_table(const std::vector<std::string>& as_configs) {
-    const std::string env_file = env_file_line("", read_);
+    const std::string env_file = env_file_line(".env", read_);
     parts_.stacks = fmt::format("[stack]\ncompose = {}\n{}{}", file_edits::toml_list(project_.compose_files), env_file,
                                 kVariablesAtDeploy);
     if (!as_configs.empty())
       parts_.stacks += fmt::format(
-          "# These files travel with the stack, so no node needs them. They are read-only.\n"
+          "# These files travel with the stack, so no node needs them. Remove any that a service writes to.\n"
           "as_configs = {}\n",
           file_edits::toml_list(as_configs));
   }
 
-  /// An override file is often for development, so it is added only if the stack does not work without it.
+  /// An override file is often for development, so it is added only if the stack needs it to work, or to find
+  /// its data.
   void settle_override() {
     std::vector<std::string>& files = project_.compose_files;
     const std::string& other = project_.override_file;
     if (other.empty() || std::ranges::count(files, other) > 0) return;
+    std::set<std::string> data;
     const auto count_flaws = [&] {
       write_compose_table({});
       const pipeline::Assessed assessed = assess_parts(parts_, project_.inputs);
+      if (assessed.report) data = mounts_of_lasting_data(assessed.report->facts);
       const auto has_port = [](const model::Service& each) { return !each.ports.empty(); };
       const bool is_reached = assessed.report && std::ranges::any_of(assessed.report->facts.cluster.services, has_port);
       return std::pair(count_refusals(parts_, project_.inputs), !is_reached);
     };
     const auto without = count_flaws();
+    const std::set<std::string> data_without = data;
     files.insert(files.begin() + 1, other);
-    if (count_flaws() < without) return;
+    const auto with = count_flaws();
+    if (with < without || (with == without && data != data_without)) return;
     files.erase(files.begin() + 1);
     spec_.notes.push_back(other + " was left out. If production needs it, add it to compose in the spec.");
+  }
+
+  /// Returns the services to which a file that was left out gives mounts. A new volume would hide their data.
+  std::set<std::string> services_with_other_mounts() const {
+    std::set<std::string> names;
+    for (const auto& [why, paths] : found_.skipped)
+      for (const std::string& path : paths) {
+        if (!text::folder_of(path).empty() || std::ranges::count(project_.compose_files, path) > 0) continue;
+        if (const auto file = stackfile::read_stack_file(read_(path).text.value_or(""), path).stack)
+          for (const model::Service& service : file->services)
+            if (!service.image.is_given() && !service.volumes.empty()) names.insert(service.name);
+      }
+    return names;
   }
 
   void name_stack() {
@@ -240,7 +241,7 @@ class SpecWriter {
     name_stack();
     if (const pipeline::Assessed plain = assess_parts(parts_, project_.inputs); plain.report) {
       write_compose_table(paths_for_configs(plain.report->facts, read_));
-      add_needs_of_stores(plain.report->facts, plain.report->findings, parts_.services);
+      add_needs_of_stores(plain.report->facts, plain.report->findings, services_with_other_mounts(), parts_.services);
     }
     if (const pipeline::Assessed loose = assess_parts(parts_, project_.inputs);
         loose.report && project_.swarm == nullptr) {

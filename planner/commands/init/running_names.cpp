@@ -5,8 +5,10 @@
 #include <algorithm>
 #include <iterator>
 
+#include "planner/base/catalogue/plain_image.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/layout/place_names.hpp"
+#include "planner/input/stackfile/read_stack.hpp"
 
 namespace planner::init {
 namespace {
@@ -32,20 +34,39 @@ std::vector<std::string> fitting_stacks(const ServiceKeys& own, const lint::Serv
   return names;
 }
 
+/// Maps the key of a service to the name of its image, without the registry and the tag.
+using Images = std::map<std::string, std::string>;
+
+Images images_in(const lint::StackFiles& stack, const model::FileLookup& read) {
+  Images images;
+  for (const std::string& path : stack.files)
+    if (const auto file = stackfile::read_stack_file(read(path).text.value_or(""), path).stack)
+      for (const model::Service& service : file->services)
+        if (service.image.is_given()) images[service.name] = catalogue::image_word(service);
+  return images;
+}
+
 class Renamer {
  public:
-  Renamer(const lint::ServicesByStack& running, const lint::FoundStacks& found) : running_(running), found_(found) {
+  Renamer(const live::Dump& dump, const lint::ServicesByStack& running, const lint::FoundStacks& found)
+      : running_(running), found_(found) {
+    for (const live::DumpedService& service : dump.services)
+      running_images_[service.name] = catalogue::image_word(service);
     for (const lint::StackFiles& stack : found.stacks)
       if (running.contains(stack.stack) && count_common(found.services.at(stack.stack), running.at(stack.stack)) > 0)
         confirmed_.insert(stack.stack);
   }
 
-  void add(const lint::StackFiles& stack) {
+  void add(const lint::StackFiles& stack, const Images& images) {
     const ServiceKeys& services = found_.services.at(stack.stack);
-    const std::string running_name = name_in_swarm(stack, services);
+    const std::string running_name = name_in_swarm(stack, services, images);
     std::string name = running_name.empty() ? stack.stack : running_name;
     // A guess must not take the name of another stack, which a deploy would then change.
     while (running_name.empty() && (running_.contains(name) || renamed.services.contains(name))) name += "-new";
+    const auto line = found_.named_by.find(stack.stack);
+    if (line != found_.named_by.end() && !running_name.empty() && name != stack.stack)
+      doubts.push_back(fmt::format("{} deploys {} as {}, but these services run as {}. The spec has the running name.",
+                                   line->second, stack.files.front(), stack.stack, name));
     if (running_name.empty())
       doubts.push_back(fmt::format("No running stack is known to have the services of {}, so the name {} is a guess.",
                                    stack.files.front(), name));
@@ -61,12 +82,22 @@ class Renamer {
   std::vector<std::string> doubts;
 
  private:
-  std::string name_in_swarm(const lint::StackFiles& stack, const ServiceKeys& services) {
+  /// Unrelated applications often have the same keys, such as web and db, and the same image for their database.
+  bool has_other_images(const std::string& stack, const Images& images) const {
+    int same = 0, other = 0;
+    for (const auto& [key, image] : images)
+      if (const auto runs = running_images_.find(fmt::format("{}_{}", stack, key));
+          runs != running_images_.end() && !image.empty() && image.find('$') == std::string::npos)
+        ++(runs->second == image ? same : other);
+    return other > 0 && other >= same;
+  }
+
+  std::string name_in_swarm(const lint::StackFiles& stack, const ServiceKeys& services, const Images& images) {
     if (confirmed_.contains(stack.stack)) return stack.stack;
     std::vector<std::string> names = fitting_stacks(services, running_);
     std::erase_if(names, [&](const std::string& name) {
       const lint::ServicesByStack& owners = confirmed_.contains(name) ? found_.services : renamed.services;
-      return owners.contains(name) && count_common(services, owners.at(name)) > 0;
+      return has_other_images(name, images) || (owners.contains(name) && count_common(services, owners.at(name)) > 0);
     });
     if (names.size() > 1)
       doubts.push_back(fmt::format("The stacks {} have the services of {}. Write the name of the one that you mean.",
@@ -76,6 +107,7 @@ class Renamer {
 
   const lint::ServicesByStack& running_;
   const lint::FoundStacks& found_;
+  Images running_images_;            // Its keys are whole names, such as shop_web.
   std::set<std::string> confirmed_;  // These found stacks already have their running names.
 };
 
@@ -89,9 +121,11 @@ lint::ServicesByStack running_stacks(const live::Dump& dump) {
   return stacks;
 }
 
-std::vector<std::string> take_running_names(const lint::ServicesByStack& running, lint::FoundStacks& found) {
-  Renamer renamer(running, found);
-  for (const lint::StackFiles& stack : found.stacks) renamer.add(stack);
+std::vector<std::string> take_running_names(const live::Dump& dump, const model::FileLookup& read,
+                                            lint::FoundStacks& found) {
+  const lint::ServicesByStack running = running_stacks(dump);
+  Renamer renamer(dump, running, found);
+  for (const lint::StackFiles& stack : found.stacks) renamer.add(stack, images_in(stack, read));
   for (auto& [name, files] : renamer.files) renamer.renamed.stacks.push_back({name, std::move(files)});
   std::vector<std::string> unlisted;
   for (const auto& [name, services] : running)

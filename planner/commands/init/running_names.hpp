@@ -12,6 +12,7 @@ lint::ServicesByStack running_stacks(const live::Dump& dump);
 
 /// Renames each found stack after the running one with the same services. Found stacks that together make one running
 /// stack become one. Returns a sentence for each doubt.
-std::vector<std::string> take_running_names(const lint::ServicesByStack& running, lint::FoundStacks& found);
+std::vector<std::string> take_running_names(const live::Dump& dump, const model::FileLookup& read,
+                                            lint::FoundStacks& found);
 
 }  // namespace planner::init

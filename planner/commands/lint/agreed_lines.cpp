@@ -6,6 +6,7 @@
 #include <optional>
 #include <tuple>
 
+#include "planner/base/text/path.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/stackfile/stack_names.hpp"
 
@@ -44,14 +45,22 @@ class LineList {
         services.insert(own->second.begin(), own->second.end());
       if (const auto other = by_file_.find(file); other != by_file_.end()) rival = other->second;
     }
-    if (rival) return settle(line, services, *rival);
-    agreed.push_back({line.stack, {}, {}, line.place(), line.place()});
+    if (rival && !shares_only_base(line, agreed[*rival])) return settle(line, services, *rival);
+    agreed.push_back({line.stack, {}, {}, line.place(), line.place_of_name()});
     extend(agreed.size() - 1, line, services);
   }
 
   std::vector<AgreedLine> agreed;
 
  private:
+  /// One script may deploy a base with different additions as different stacks.
+  bool shares_only_base(const DeployLine& line, const AgreedLine& first) const {
+    const bool is_other_environment = std::get<0>(rank_of_line(line));
+    return !line.stack.empty() && !first.stack.empty() && !by_name_.contains(line.stack) && !is_other_environment &&
+           !line.is_in_manual() && first.place.starts_with(line.script + ":") && first.files.size() > 1 &&
+           std::ranges::count(first.files, line.files.back()) == 0;
+  }
+
   void extend(std::size_t index, const DeployLine& line, const std::set<std::string>& services) {
     if (!line.stack.empty()) by_name_.emplace(line.stack, index);
     agreed[index].services.insert(services.begin(), services.end());
@@ -66,14 +75,20 @@ class LineList {
     if (first.files == line.files && line.stack.empty()) return;
     if (first.files == line.files && first.stack.empty() && !by_name_.contains(line.stack)) {
       first.stack = line.stack;
-      first.place_of_name = line.place();
+      first.place_of_name = line.place_of_name();
       return extend(index, line, services);
     }
-    // A script may deploy several files into one stack, one after the other.
+    // A script may deploy several files into one stack, one after the other. Together they mean the same only in
+    // one folder, because relative paths begin at the first file.
     const auto is_known = [&](const std::string& service) { return first.services.contains(service); };
     if (first.stack == line.stack && first.place.starts_with(line.script + ":") &&
-        std::ranges::none_of(services, is_known))
+        std::ranges::none_of(services, is_known) &&
+        text::folder_of(first.files.front()) == text::folder_of(line.files.front())) {
+      disagreements_.push_back(fmt::format("{}, and {}. The list has both; remove one if they are alternatives.",
+                                           what_line_deploys(first.place, {first.files.front()}, first.stack),
+                                           what_line_deploys(line.place(), line.files, line.stack)));
       return extend(index, line, services);
+    }
     disagreements_.push_back(fmt::format("{}, but {}. The first line was used.",
                                          what_line_deploys(first.place, first.files, first.stack),
                                          what_line_deploys(line.place(), line.files, line.stack)));

@@ -13,7 +13,7 @@ struct AgreedLine {
   std::string stack;  // The name is empty if no line shows it.
   std::vector<std::string> files;
   std::set<std::string> services;
-  std::string place, place_of_name;
+  std::string place, place_of_name;  // The second is empty if the name is a guess.
 };
 
 /// `services` maps each file to the keys of its services. A script wins over a manual, and production over another

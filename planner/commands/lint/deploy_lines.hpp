@@ -14,9 +14,11 @@ struct DeployLine {
   std::vector<std::string> files = {};  // Their paths begin in the top folder. The list is empty if one is not known.
   std::string stack = {};               // The name is empty if the text does not show it.
   bool is_exact = true;                 // Otherwise only the end of a path fits, as for a copy on a server.
+  bool is_name_certain = true;          // Otherwise it is a default that an env file may override.
 
   /// Returns "Makefile:3".
   std::string place() const { return script + ":" + std::to_string(line); }
+  std::string place_of_name() const { return is_name_certain && !stack.empty() ? place() : ""; }
   bool is_in_manual() const { return script.ends_with(".md"); }
 };
 

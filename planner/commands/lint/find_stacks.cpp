@@ -99,8 +99,8 @@ std::vector<StackCandidate> read_candidates(const text::Sources& sources, const 
     if (text.find("services") == std::string::npos) continue;
     const bool is_template = has_template_syntax(text);
     const std::optional<stackfile::StackFile> file = stackfile::read_stack_file(text, path).stack;
-    if (file ? file->services.empty() || recognize_services(*file).kind == FoundKind::other
-             : text.find("services:") == std::string::npos || !is_meant_for_docker(path, text))
+    if (file && !is_template ? file->services.empty() || recognize_services(*file).kind == FoundKind::other
+                             : text.find("services:") == std::string::npos || !is_meant_for_docker(path, text))
       continue;
     if (is_for_trials(path))
       found.skipped[kTrials].push_back(path);
@@ -192,6 +192,11 @@ std::string free_stack_name(const std::string& first_file, const std::set<std::s
   return name;
 }
 
+/// A running stack may still have some services that its file no longer has.
+bool may_run_as(const StackCandidate& file, const std::set<std::string>& running) {
+  return file.services.size() * 2 > running.size() && std::ranges::includes(running, file.services);
+}
+
 class StackFinder {
  public:
   explicit StackFinder(const Repository& repository)
@@ -201,17 +206,37 @@ class StackFinder {
     for (const std::string& path : repository_.unread)
       if (is_template_of_stack(path)) found_.skipped[kTemplates].push_back(path);
     candidates_ = read_candidates(repository_.yaml_files, incomplete_, found_);
-    add_deployed();
+    const std::vector<DeployLine> lines = find_deploy_lines(repository_.scripts, repository_.yaml_files);
+    admit_deployed_trials(lines);
+    add_deployed(lines);
     mark_files_for_swarm();
     for (const Variants& group : group_variants(candidates_)) choose_from(group);
-    skip_parts();
+    skip_parts(
+        std::ranges::any_of(lines, [](const DeployLine& line) { return line.files.empty() && !line.is_in_manual(); }));
     for (const Variants& files : guessed_) add_guessed(files);
     std::ranges::sort(found_.stacks, {}, &StackFiles::stack);
     return std::move(found_);
   }
 
  private:
-  void add_deployed() {
+  /// If the repository has no other stack, a file that a script deploys is one, whatever its name says.
+  void admit_deployed_trials(const std::vector<DeployLine>& lines) {
+    std::set<std::string> in_scripts;
+    for (const DeployLine& line : lines)
+      if (!line.is_in_manual() && !is_for_trials(text::folder_of(line.script)))
+        in_scripts.insert(line.files.begin(), line.files.end());
+    const auto is_stack = [&](const StackCandidate& each) { return each.for_swarm || in_scripts.contains(each.path); };
+    if (std::ranges::any_of(candidates_, is_stack)) return;
+    std::erase_if(found_.skipped[kTrials], [&](const std::string& path) {
+      const std::string& text = repository_.yaml_files.at(path);
+      if (!in_scripts.contains(path) || has_template_syntax(text)) return false;
+      const std::optional<stackfile::StackFile> file = stackfile::read_stack_file(text, path).stack;
+      candidates_.push_back(candidate_of(path, text, file ? &*file : nullptr));
+      return true;
+    });
+  }
+
+  void add_deployed(std::vector<DeployLine> lines) {
     std::map<std::string, const StackCandidate*> by_path;
     std::map<std::string, std::set<std::string>> services;
     for (const StackCandidate& each : candidates_) {
@@ -220,11 +245,11 @@ class StackFinder {
     }
     const std::vector<std::string>& templates = found_.skipped[kTemplates];
     const std::set<std::string> unrendered(templates.begin(), templates.end());
-    std::vector<DeployLine> lines = find_deploy_lines(repository_.scripts, repository_.yaml_files);
     const auto is_unread = [](const DeployLine& line) { return line.files.empty() && !line.is_in_manual(); };
     if (const auto line = std::ranges::find_if(lines, is_unread); line != lines.end())
       found_.notes.push_back(fmt::format(
-          "{} deploys files that its text does not show. Check that the list of stacks has them.", line->place()));
+          "{} deploys files that its text does not show, or that do not exist. Check that the list of stacks has them.",
+          line->place()));
     std::erase_if(lines, [&](const DeployLine& line) {
       const auto is_unfit = [&](const std::string& file) { return unrendered.contains(file); };
       const auto has_services = [&](const std::string& file) { return services.contains(file); };
@@ -239,14 +264,14 @@ class StackFinder {
       const std::string name = line.stack.empty()
                                    ? free_stack_name(line.files.front(), line.services, repository_.name, taken_)
                                    : line.stack;
-      StackFiles& stack = found_.stacks.emplace_back(StackFiles{name, line.files});
+      StackFiles& stack = found_.stacks.emplace_back(StackFiles{name, line.files, true});
       for (const std::string& file : line.files)
         if (by_path.contains(file))
           for (const std::string& recipe : by_path[file]->recipes)
             if (std::ranges::count(stack.files, recipe) == 0) stack.files.push_back(recipe);
       found_.services[name] = line.services;
       found_.deployed_by[name] = line.place;
-      if (!line.stack.empty()) found_.named_by[name] = line.place_of_name;
+      if (!line.place_of_name.empty()) found_.named_by[name] = line.place_of_name;
       deployed_.insert(line.files.begin(), line.files.end());
       deployed_services_.insert(line.services.begin(), line.services.end());
     }
@@ -264,10 +289,11 @@ class StackFinder {
     // Beside a stack, though, a compose.yml is a tool for developers.
     std::set<std::string> folders_of_stacks;
     for (const StackCandidate& each : candidates_)
-      if (each.for_swarm) running.erase(each.services);
+      if (each.for_swarm) std::erase_if(running, [&](const auto& keys) { return may_run_as(each, keys); });
     for (StackCandidate& each : candidates_) {
       if (each.for_swarm && name_has_word(each.path, " stack ")) folders_of_stacks.insert(text::folder_of(each.path));
-      each.for_swarm = each.for_swarm || running.contains(each.services);
+      each.for_swarm =
+          each.for_swarm || std::ranges::any_of(running, [&](const auto& keys) { return may_run_as(each, keys); });
     }
     for (StackCandidate& each : candidates_)
       if (each.subject.empty() && folders_of_stacks.contains(text::folder_of(each.path))) each.fits_swarm = false;
@@ -298,8 +324,9 @@ class StackFinder {
     if (!files.empty()) guessed_.push_back(std::move(files));
   }
 
-  /// If many stacks turn out to be parts, then those that happen to lack nothing are parts too.
-  void skip_parts() {
+  /// If many stacks turn out to be parts, then those that happen to lack nothing are parts too. So are
+  /// those in the folder of a part, if a script deploys a list of files that could not be read.
+  void skip_parts(bool has_unread_line) {
     std::vector<Variants> all = guessed_;
     all.insert(all.end(), without_base_.begin(), without_base_.end());
     std::vector<Definitions> stacks;
@@ -312,6 +339,10 @@ class StackFinder {
     std::set<std::size_t> parts;
     for (const auto& [index, part] : lacking)
       if (index < guessed_.size()) parts.insert({index, part.supplier});
+    std::set<std::string> folders;
+    for (const std::size_t part : parts) folders.insert(text::folder_of(stacks[part].path));
+    for (std::size_t i = 0; has_unread_line && i < guessed_.size(); ++i)
+      if (folders.contains(text::folder_of(stacks[i].path))) parts.insert(i);
     if (are_all_parts) found_.skipped.erase(kWithoutBase);
     std::vector<Variants> whole;
     for (std::size_t i = 0; i < all.size(); ++i)

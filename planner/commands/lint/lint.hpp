@@ -33,6 +33,7 @@ struct Linted {
 struct StackFiles {
   std::string stack;
   std::vector<std::string> files;  // later ones win
+  bool has_deploy_line = false;    // A script or a manual deploys exactly these files.
 };
 
 struct LintInput {

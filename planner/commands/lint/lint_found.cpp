@@ -8,7 +8,6 @@
 #include <utility>
 
 #include "planner/base/text/wording.hpp"
-#include "planner/commands/lint/deploy_lines.hpp"
 #include "planner/commands/lint/found_files.hpp"
 #include "planner/commands/lint/found_neighbours.hpp"
 #include "planner/commands/lint/incomplete_files.hpp"
@@ -257,10 +256,13 @@ void add_templates(const LintInput& input, Linted& linted) {
 }
 
 /// Returns true if a script gives the file to Docker without the other one.
-bool is_deployed_without(const std::string& file, const std::string& other, const std::vector<DeployLine>& lines) {
-  return std::ranges::any_of(lines, [&](const DeployLine& line) {
-    return std::ranges::count(line.files, file) > 0 && std::ranges::count(line.files, other) == 0;
-  });
+bool is_deployed_without(const std::string& file, const std::string& other,
+                         const std::vector<std::vector<StackFiles>>& folders) {
+  for (const std::vector<StackFiles>& stacks : folders)
+    for (const StackFiles& each : stacks)
+      if (each.has_deploy_line && std::ranges::count(each.files, file) > 0 && std::ranges::count(each.files, other) == 0)
+        return true;
+  return false;
 }
 
 /// Returns the names of the stack files that are only parts of a stack, and adds one hint for all of them.
@@ -272,16 +274,15 @@ std::set<std::string> excuse_parts(const FolderReader& reader) {
       files.back().add(one.stack);
     }
   std::map<std::size_t, PartOfStack> parts = find_parts_of_stack(files);
-  text::Sources scripts;
-  for (const std::string& name : reader.input.unread)
-    if (!parts.empty() && is_named_like_script(name) && reader.inputs.read)
-      scripts.emplace(name, reader.inputs.read(name).text.value_or(""));
-  const std::vector<DeployLine> lines =
-      parts.empty() ? std::vector<DeployLine>() : find_deploy_lines(scripts, reader.sources);
+  std::vector<std::vector<StackFiles>> stacks;
+  if (!parts.empty() && reader.input.stacks_of_folders) stacks = reader.input.stacks_of_folders();
+  std::set<std::string> excused;
   std::erase_if(parts, [&](const auto& part) {
     const std::string &own = files[part.first].path, &other = files[part.second.supplier].path;
+    const bool is_alone = is_deployed_without(own, other, stacks);
+    if (!is_alone) excused.insert(own);
     // The rules accept a definition in the same folder, so only the hint tells of that.
-    return folder_of(own) != folder_of(other) && is_deployed_without(own, other, lines);
+    return folder_of(own) != folder_of(other) && is_alone;
   });
   if (parts.empty()) return {};
 
@@ -292,7 +293,7 @@ std::set<std::string> excuse_parts(const FolderReader& reader) {
                                 files[first.supplier].path);
   if (names.size() > 1) why += ", like " + text::folded({names.begin() + 1, names.end()}, 5);
   add_to(reader.linted.findings, hint_on_incomplete(names.front(), std::move(why)));
-  return {names.begin(), names.end()};
+  return excused;
 }
 
 /// Judges the files of each folder as one deployment, and appends those that are stack files to `stacks`.

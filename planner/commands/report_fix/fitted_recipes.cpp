@@ -29,6 +29,7 @@ std::map<std::string, std::set<std::string>> settings_in_spec(const Project& pro
     const bool is_listed = entry.path.size() > 2 && entry.path[0] == "stacks";
     const std::span<const std::string> path = std::span(entry.path).subspan(is_listed ? 2 : 0);
     if (path.size() < 3 || path[0] != "services" || text::is_listed(path[2], kOfPlacement)) continue;
+    if (path[2] == "healthcheck" && (path.size() == 3 || path[3] == "start_period")) continue;  // `init` writes it.
     const std::string& stack = is_listed ? entry.path[1] : input.cluster.name;
     settings[stackfile::deployed_name(input.cluster.lists_stacks() ? stack : "", path[1])].insert(path[2]);
   }

@@ -16,10 +16,11 @@ constexpr std::size_t kMostConfigFiles = 200, kMostConfigEntries = 1000;
 
 constexpr const char* kKeepTheMount = "remove it from as_configs, and copy it to the nodes or build it into the image";
 
-bool holds_private_key(const std::string& path, const std::string& content) {
-  const auto has_ending = [&](const char* ending) { return path.ends_with(ending); };
-  return content.find("PRIVATE KEY") != std::string::npos || content.find("\"secret_key\"") != std::string::npos ||
-         std::ranges::any_of(std::array{".key", ".p12", ".pfx", ".jks", ".keystore"}, has_ending);
+bool holds_secret(const std::string& path, const std::string& content) {
+  const auto has = [&](const char* sign) { return content.find(sign) != std::string::npos; };
+  return is_named_like_secret(path) ||
+         std::ranges::any_of(
+             std::array{"PRIVATE KEY", "PrivateKey =", "PrivateKey=", "client-key-data", "\"secret_key\""}, has);
 }
 
 void add_config_file(const std::string& path, const std::string& below, const model::FileReading& reading,
@@ -34,10 +35,18 @@ void add_config_file(const std::string& path, const std::string& below, const mo
     found.trouble = fmt::format("the name of {} is not plain text", text::visible_text(path + below));
     found.fix = "rename the file";
   }
-  found.files.push_back({below, reading.is_executable, content.empty(), holds_private_key(path + below, content)});
+  found.files.push_back({below, reading.is_executable, content.empty(), holds_secret(path + below, content)});
 }
 
 }  // namespace
+
+bool is_named_like_secret(const std::string& path) {
+  const auto has = [&](const char* part) { return path.find(part) != std::string::npos; };
+  const auto has_ending = [&](const char* ending) { return path.ends_with(ending); };
+  return std::ranges::any_of(std::array{"secret", "credentials", "/.env."}, has) ||
+         std::ranges::any_of(
+             std::array{".env", "password", "password.txt", ".key", ".p12", ".pfx", ".jks", ".keystore"}, has_ending);
+}
 
 ConfigFiles find_config_files(const model::FileLookup& read, const std::string& path) {
   ConfigFiles found;

@@ -11,7 +11,7 @@ struct ConfigFile {
   std::string below;  // "/conf.d/site.conf" in a folder. It is empty if the path is the file itself.
   bool is_executable = false;
   bool is_empty = false;
-  bool is_private_key = false;
+  bool is_secret = false;  // Its name or its content shows a password or a private key.
 };
 
 struct ConfigFiles {
@@ -20,6 +20,8 @@ struct ConfigFiles {
   std::string trouble = {};  // If the path cannot become configs, this clause says why.
   std::string fix = {};
 };
+
+bool is_named_like_secret(const std::string& path);
 
 ConfigFiles find_config_files(const model::FileLookup& read, const std::string& path);
 

@@ -2,6 +2,7 @@
 // overlay network. Source: open-runtimes/orchestrator 2.2.4; swarmkit manager/resourceapi/allocator.go.
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <set>
 
 #include "planner/base/docker/read_value.hpp"
@@ -20,7 +21,7 @@ std::set<std::string> networks_of_builds(const yaml::YamlValue& services) {
     if (!stackfile::is_orchestrator({.image = docker::read_text(entry.value.get("image"))})) continue;
     const model::Service service = stackfile::read_service(entry);
     for (const std::string_view variable : {"ORCHESTRATOR_NETWORK", "DOCKER_NETWORK"})
-      if (const model::Text* name = stackfile::variable_of(service, variable)) names.insert(name->value_or(""));
+      if (const model::Text* name = stackfile::variable_of(service, variable)) names.insert(**name);
   }
   return names;
 }
@@ -34,7 +35,11 @@ void open_networks_of_orchestrator(Conversion& conversion, yaml::YamlValue& root
   for (yaml::YamlField& network : networks->entries) {
     const stackfile::StackObject object = stackfile::read_object(network);
     const std::string name = object.name.value_or(fmt::format("{}_{}", conversion.stack, network.key));
-    if (!names.contains(name) || object.external || network.value.get("attachable") != nullptr) continue;
+    const auto means_it = [&](const std::string& each) {  // A variable may stand for the name of the stack.
+      return each == name || (each.starts_with('$') && each.ends_with("_" + network.key));
+    };
+    if (std::ranges::none_of(names, means_it) || object.external || network.value.get("attachable") != nullptr)
+      continue;
     yaml::YamlValue at = network.value;
     at.where = network.where;
     yaml::set(network.value, "attachable", yaml::new_plain("true", at));

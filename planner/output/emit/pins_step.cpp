@@ -13,12 +13,14 @@ namespace {
 
 Markdown lines_for_missing_pins(const rules::Facts& facts) {
   const file_edits::WrittenInput input(facts);
-  const advice::Edit pins = file_edits::missing_pins(input);
+  const advice::Edit pins = file_edits::missing_pins(input, true);
   if (pins.services.empty()) return "";
   std::vector<std::string> names;
   for (const auto& [index, edit] : pins.services) names.push_back(facts.cluster.services[index].name);
-  Markdown text("   **Swarm may start {} on a node that lacks the data.** Add the pins below, and plan again.\n\n",
-                text::folded(names, 6));
+  Markdown text(
+      "   **Swarm may start {} on a node that lacks the data.** Add the pins below, and plan again. "
+      "If all nodes share a folder, list it as `shared` under `[stack]` instead.\n\n",
+      text::folded(names, 6));
   for (const report::FixLines& snippet : report::lines_of(input, pins)) {
     std::string lines;
     for (const std::string& line : snippet.lines) lines += line + "\n";

@@ -48,10 +48,13 @@ class PinFinder {
   explicit PinFinder(const WrittenInput& input)
       : input_(input), services_(input.cluster.services), nodes_(stackfile::swarm_nodes(input.cluster.topology)) {}
 
-  void pin(const DataSet& users, advice::Edit& edit) {
+  void pin(const DataSet& users, bool also_in_doubt, advice::Edit& edit) {
     DataSet owners;
     std::ranges::copy_if(users, std::inserter(owners, owners.end()), [&](std::size_t user) { return owns_data(user); });
     if (owners.empty() || std::ranges::any_of(users, [&](std::size_t user) { return must_stay_free(user); })) return;
+    if (!also_in_doubt &&
+        std::ranges::none_of(owners, [&](std::size_t each) { return has_certainly_local_data(each); }))
+      return;
     const std::vector<std::string> nodes = nodes_for(users);
     if (nodes.empty()) return;
     advice::NodeLabel label = advised_label(owners);
@@ -82,12 +85,14 @@ class PinFinder {
     const application::Part* part = input_.part_of(service);
     const bool one_on_each = is_member(index) || service.max_per_node.is_given() ||
                              std::ranges::any_of(service.ports, &model::PortMapping::is_host);
-    if (service.is_global() || service.per_zone || (service.count() > 1 && one_on_each) ||
-        (part != nullptr && part->service.pinned))
-      return true;
+    return service.is_global() || service.per_zone || (service.count() > 1 && one_on_each) ||
+           (part != nullptr && part->service.pinned);
+  }
+
+  bool has_certainly_local_data(std::size_t index) const {
     return std::ranges::any_of(input_.mounts().of_service(index), [&](const ServiceMount& each) {
-      return !each.path.empty() && may_be_shared(input_, each) &&
-             input_.index.data_places().of(service, *each.mount).reach > stackfile::DataReach::all;
+      return !each.mount->source->empty() && (each.path.empty() || !may_be_shared(input_, each)) &&
+             input_.index.data_places().of(services_[index], *each.mount).reach == stackfile::DataReach::node;
     });
   }
 
@@ -135,10 +140,10 @@ bool may_be_shared(const WrittenInput& input, const ServiceMount& mount) {
   return mount.path.starts_with('/') && writers.size() > 1;
 }
 
-advice::Edit missing_pins(const WrittenInput& input) {
+advice::Edit missing_pins(const WrittenInput& input, bool also_in_doubt) {
   advice::Edit edit;
   PinFinder finder(input);
-  for (const DataSet& users : sets_of_data(input)) finder.pin(users, edit);
+  for (const DataSet& users : sets_of_data(input)) finder.pin(users, also_in_doubt, edit);
   return edit;
 }
 

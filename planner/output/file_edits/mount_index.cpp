@@ -3,6 +3,7 @@
 #include "planner/base/catalogue/volume_storage.hpp"
 #include "planner/base/docker/template.hpp"
 #include "planner/base/model/service_origin.hpp"
+#include "planner/base/text/ascii.hpp"
 #include "planner/base/text/path.hpp"
 #include "planner/input/stackfile/read_service.hpp"
 
@@ -29,7 +30,9 @@ std::string path_on_node(const WrittenInput& input, const model::Service& servic
   for (const std::string_view start : {"${PWD}", "$PWD"})
     if (path == start || path.starts_with(std::string(start) + "/")) path.replace(0, start.size(), ".");
   if (path.empty() || path.find('$') != std::string::npos) path = *mount.mount->source;
-  if (!path.starts_with('.')) return without_last_slash(path);
+  const bool is_bare =
+      !path.empty() && text::is_ascii_alnum(path.front()) && path.find_first_of(":$") == std::string::npos;
+  if (!path.starts_with('.') && !is_bare) return without_last_slash(path);
 
   const std::vector<int> files = input.files_of_stack(service.stack);
   const std::string first = files.empty() ? "" : input.cluster.compose_source.files[at(files.front())];

@@ -43,7 +43,7 @@ class Choices(InOwnFolder):
         os.mkdir("My_Shop.2")
         os.chdir("My_Shop.2")
         for top, env, name in [({}, "", "my_shop2"), ({"name": "${N:-wiki}"}, "", "wiki"),
-                               ({"name": "wiki"}, "COMPOSE_PROJECT_NAME=blog\n", "blog")]:
+                               ({"name": "wiki"}, "A=blog\nCOMPOSE_PROJECT_NAME=${A}-2\n", "blog-2")]:
             compose(top=top, web={"image": "web"})
             write(".env", env)
             spec = tomllib.loads(swarmplan("init", "-").stdout.decode())
@@ -82,6 +82,36 @@ class Choices(InOwnFolder):
                   "./own.yml:/own.yml:rw", "./key.txt:/run/secrets/key:ro", "./later:/later:ro"]
         compose(web={"image": "web", "volumes": mounts}, reader={"image": "r", "volumes": ["./uploads:/u:ro"]})
         self.assertEqual(init()["stack"]["as_configs"], ["./initdb", "./site.conf"])
+
+    def test_secrets_and_files_that_are_rewritten_stay_mounts(self):
+        for name in ("secrets/db", "conf/.env", ".env.production", "sentinel.conf", "conf.d/a.conf", "templates/b"):
+            write(name, "text")
+        write("wg0.conf", "PrivateKey = AAAA")
+        compose(web={"image": "web", "volumes": [
+            "./secrets/db:/db:ro", "./conf:/conf:ro", "./.env.production:/settings:ro", "./wg0.conf:/wg0.conf:ro",
+            "./sentinel.conf:/etc/sentinel.conf", "./conf.d:/etc/nginx/conf.d",
+            {"type": "bind", "source": "templates", "target": "/etc/nginx/templates"}]})
+        self.assertEqual(init()["stack"]["as_configs"], ["./templates"])
+
+    def test_a_pin_depends_on_the_data_that_is_certainly_local(self):
+        compose(["db"], db={**POSTGRES, "volumes": ["db:/var/lib/postgresql/data", "/mnt/disk/in:/import"]},
+                web={"image": "app", "volumes": ["./:/app"]}, worker={"image": "app", "volumes": ["./:/app"]},
+                archive={"image": "c", "volumes": ["/mnt/pool/files:/files"]})
+        found = pins(init())
+        self.assertEqual((set(found), found["web"]), ({"db", "web", "worker"}, found["worker"]))
+        self.assertIn("[services.archive]", read("plan/NEXT.md"))
+
+    def test_no_new_volume_hides_data_or_joins_two_servers(self):
+        compose(web={"image": "web", "ports": ["80:80"]}, db=POSTGRES, twice={**POSTGRES, "deploy": {"replicas": 2}})
+        for other, env, count in [("compose.override.yml", "", 2), ("compose.data.yml", "", 1),
+                                  ("compose.data.yml", "COMPOSE_FILE=compose.yml:compose.data.yml", 2)]:
+            compose(["rows"], other, db={"volumes": ["rows:/var/lib/postgresql/data"]})
+            write(".env", env)
+            spec = init()
+            self.assertEqual(len(spec["stack"]["compose"]), count)
+            self.assertFalse([table for table in spec["services"].values() if "volumes" in table])
+            os.remove(other)
+            os.remove("cluster.toml")
 
     def test_a_store_gets_a_volume_and_time_to_recover(self):
         for mounts in ([], ["/var/lib/postgresql/data"]):
@@ -139,6 +169,17 @@ class PinsInTheSpec(InOwnFolder):
         self.assertEqual(set(pins(init())), {"db", "web"})
         said = one_line(fix("cluster.toml", "--unsafe", *SHARED))
         self.assertNotIn("-data", read("cluster.toml").replace("its data", ""), said)
+
+    def test_the_start_period_of_init_does_not_block_a_recipe(self):
+        compose(["db"], db={**POSTGRES, "healthcheck": STRICT_CHECK, "volumes": ["db:/var/lib/postgresql/data"]})
+        self.assertIn("healthcheck", init()["services"]["db"])
+        spec = read("cluster.toml")
+        write("cluster.toml", spec.replace('"5m"', '"5m", retries = 9'))
+        self.assertIn("keys of cluster.toml: healthcheck", one_line(fix("cluster.toml", "--allow", "recipe:db")))
+        write("cluster.toml", spec)
+        fix("cluster.toml", "--allow", "recipe:db")
+        self.assertIn("recipes/postgres", read("cluster.toml"))
+        self.assertNotIn("start_period", read("cluster.toml"))
 
 
 class Appwrite(InOwnFolder):

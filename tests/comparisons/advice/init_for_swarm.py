@@ -20,6 +20,7 @@ LINES = {
                                 "      - run: ssh host 'docker stack deploy "
                                 "-c /srv/ops/base.yml -c ${{ secrets.DIR }}/more.yml ${{ env.NAME }}'\n",
     ".gitlab-ci.yml": "deploy:\n  script:\n    - docker stack deploy -c ops/base.yml -c ops/more.yml ${STACK:-shop}\n",
+    "package.json": '{"scripts": {\n"up": "docker stack  deploy -c ops/base.yml -c ops/more.yml shop",\n"a": "b"}}',
     "docs/run.md": "```yaml\nservices: {}\n```\nRun `docker stack deploy -c ops/base.yml -c ops/more.yml shop` now.\n",
 }
 
@@ -47,7 +48,9 @@ class DeployLines(InOwnFolder):
                 self.assertIn(f"# as in {script}:".encode(), done.stdout)
 
     def test_a_name_that_the_text_does_not_show_is_a_guess(self):
-        for text in ('docker stack deploy -c ops/base.yml "$1"', "N=a\nN=b\ndocker stack deploy -c ops/base.yml $N"):
+        for text in ('docker stack deploy -c ops/base.yml "$1"', "N=a\nN=b\ndocker stack deploy -c ops/base.yml $N",
+                     ". ./.env\ndocker stack deploy -c ops/base.yml ${N:-a}",
+                     "N=a\nN+=b\ndocker stack deploy -c ops/base.yml $N"):
             write("up.sh", text)
             stacks, _, done = init()
             self.assertEqual(list(stacks.values()), [BOTH[0]])
@@ -75,8 +78,10 @@ class DeployLines(InOwnFolder):
             os.remove(script)
 
     def test_the_env_file_is_taken_only_if_the_script_reads_it(self):
-        write("ops/.env", "TAG=dev\n")
-        for before, env_file in [("", None), (". ops/.env\n", "ops/.env")]:
+        for name in "ops/.env", ".env", ".env.production", ".env.example":
+            write(name, "TAG=1\n")
+        for before, env_file in [("", None), (". ops/.env\n", "ops/.env"), ("cp .env.example .env\n", ".env"),
+                                 ('. "$DIR/.env.production"\n', ".env.production"), ("cat .env ops/.env\n", None)]:
             write("up.sh", before + "docker stack deploy -c ops/base.yml shop\n")
             self.assertEqual(init()[1]["stacks"]["shop"].get("env_file"), env_file)
 
@@ -84,6 +89,24 @@ class DeployLines(InOwnFolder):
         stack_file("tls.yml", web=WEB)
         write("up.sh", "docker stack deploy -c ops/base.yml shop\ndocker stack deploy -c tls.yml shop\n")
         self.assertEqual(init()[0], {"shop": BOTH[0]})
+
+    def test_several_commands(self):
+        stack_file("ops/inner/base.yml", inner={"image": "acme/inner:1"})
+        inner, deploy = "ops/inner/base.yml", "docker stack deploy -c"
+        for text, expected in [
+                (f"cd ops\ncd inner\n{deploy} base.yml a", {"a": inner}),
+                (f"cd ops && {deploy} base.yml a && {deploy} more.yml b", {"a": BOTH[0], "b": BOTH[1]}),
+                (f"{deploy} {BOTH[0]} a\n{deploy} {BOTH[1]} a", {"a": BOTH}),
+                (f"{deploy} {BOTH[0]} a\n{deploy} {inner} a", {"a": BOTH[0]}),
+                (f"{deploy} {BOTH[0]},{BOTH[1]} a\n{deploy} {BOTH[0]},{inner} b", {"a": BOTH, "b": [BOTH[0], inner]})]:
+            write("up.sh", text)
+            stacks = init()[0]
+            self.assertEqual({name: stacks.get(name) for name in expected}, expected, text)
+
+    def test_the_only_line_wins_over_the_name_of_its_file(self):
+        stack_file("docker-compose.staging.yml", web=WEB)
+        write("up.sh", "docker stack deploy -c docker-compose.staging.yml shop\n")
+        self.assertEqual(init()[0], {"shop": "docker-compose.staging.yml"})
 
     def test_lines_that_disagree_are_named(self):
         write("deploy-staging.sh", "docker stack deploy -c ops/base.yml trial\n")
@@ -137,8 +160,14 @@ class OneInit(InOwnFolder):
         for name in "abc":
             write(f"{name}/stack.yml", f"services: {{{name}: {{image: a, volumes: ['data:/data']}}}}\n")
         findings(".")
-        write("up.sh", "docker stack deploy -c b/stack.yml shop\n")
-        self.assertIn(("b/stack.yml", "object-undefined", "error"), findings(".", code=1))
+        for script in "up.sh", ".github/workflows/cd.yml":
+            write(script, "docker stack deploy -c b/stack.yml shop\n")
+            self.assertIn(("b/stack.yml", "object-undefined", "error"), findings(".", code=1))
+            os.remove(script)
+
+    def test_a_template_gets_no_sample_service(self):
+        write("roles/a/templates/docker-compose.yml", "services:\n  {{ name }}:\n    image: example/a:{{ tag }}\n")
+        self.assertNotIn("services", init()[1])
 
     def test_stacks_that_forget_the_network_of_their_proxy_are_not_parts(self):
         write("proxy/stack.yml", "services: {proxy: {image: p, networks: [edge]}}\nnetworks: {edge: {}}\n")
