@@ -106,14 +106,20 @@ Message left_out_words(const std::vector<std::string>& left_out, const std::stri
 void print_outcome(const PlanArguments& arguments, const planner::pipeline::Planned& planned, const Written& written,
                    const PlanDifference& difference, const Message& notes, Streams& streams) {
   const auto [body, result] = planner::report::split_off_result(planned.summary);
-  const bool is_unchanged = written.changed.empty() && written.removed.empty();
+  // A comment moves the lines that the reports name.
+  const auto is_report = [](const Difference& each) { return each.before && each.path.starts_with("report."); };
+  const bool is_unchanged = written.removed.empty() && std::ranges::all_of(written.changed, is_report) &&
+                            std::ranges::count(written.changed, "report.txt", &Difference::path) == 0;
   if (!arguments.diff && !arguments.quiet && difference.text.empty() && !is_unchanged) print(streams, body, Look::report);
   print_difference(arguments, difference, streams);
   tell(streams, notes);
   if (!arguments.diff) print(streams, result, Look::report);
   streams.out.flush();
   const bool has_swarm = std::ranges::count(planned.artifacts, "labels.sh", &planner::model::Artifact::path) > 0;
-  if (!arguments.quiet)
+  if (arguments.quiet) return;
+  if (is_unchanged && !written.changed.empty())
+    tell(streams, "No changes to deploy. Updated the reports in {}.\n", arguments.directory);
+  else
     tell(streams, written_words(written, arguments.directory, has_swarm && !difference.text.empty()));
 }
 
@@ -150,7 +156,7 @@ std::optional<bool> check_by_record(const PlanArguments& arguments, const std::s
   const std::optional<std::vector<std::string>> edited = edited_files_of_plan(arguments.directory);
   if (sources.absent.empty() || !edited) return std::nullopt;
   tell(streams,
-       "note: {} {} not there, so only the checksums of the other sources were compared, and no value of a variable.\n",
+       "note: {} {} not there. Only the other input files were checked, and not the values of variables.\n",
        planner::text::enumerate(sources.absent), sources.absent.size() == 1 ? "is" : "are");
   for (const std::string& path : sources.changed)
     tell(streams, "{}: has changed since the plan\n", planner::text::path_from(folder, path));
@@ -242,13 +248,13 @@ ExitCode command(const PlanArguments& arguments, Streams& streams) {
   notes += dropped_words(written, arguments.directory);
   notes += unknown_words(planned, difference);
   notes += password_words(written, planned.artifacts, arguments.directory);
-  if (!difference.text.empty() &&
+  if ((!difference.text.empty() || written.changed.empty()) &&
       std::ranges::count(planned.findings, planner::text::Severity::error, &planner::text::Finding::severity) > 0)
     notes += Message("Fix the errors of this plan before you deploy: swarmplan lint {}\n", file);
   const auto is_new_labels_script = [](const Difference& each) { return each.path == "labels.sh" && each.before; };
   if (!planned.relabel.empty() && std::ranges::any_of(written.changed, is_new_labels_script))
     notes += Message("note: {}.\nRun {}/labels.sh before you deploy.\n", planned.relabel, arguments.directory);
-  if (!difference.text.empty()) notes += changed_script_words(written, arguments.directory);
+  notes += changed_script_words(written, arguments.directory);
   print_outcome(arguments, planned, written, difference, notes, streams);
   tell_of_merged_applications(planned.findings, streams);
   return exit_code_of(planned.findings, arguments.fail_on);

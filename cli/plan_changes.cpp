@@ -75,7 +75,8 @@ Message written_words(const Written& written, const std::string& directory, bool
 Message changed_script_words(const Written& written, const std::string& directory) {
   std::vector<std::string> paths;
   for (const char* script : {"wireguard.sh", "firewall.sh", "haproxy.sh", "services.sh"})
-    if (std::ranges::count(written.changed, script, &Difference::path) > 0) paths.push_back(directory + "/" + script);
+    if (std::ranges::any_of(written.changed, [&](const Difference& each) { return each.before && each.path == script; }))
+      paths.push_back(directory + "/" + script);
   if (paths.empty()) return {};
   return Message("note: a deploy does not apply all of these changes. Also run {}.\n", planner::text::enumerate(paths));
 }

@@ -50,7 +50,7 @@ Advice on_cache(const ProposalContext& context, const Replacement& replacement) 
   return {.action = fmt::format("if {} is only a cache, set {}", context.part.id, disposable),
           .alternative = fmt::format("otherwise replace it with {}, or with a managed service",
                                      cluster_words(context.cluster(), replacement)),
-          .details = "such a cache may start empty, so do not pin it to a node",
+          .details = "a disposable cache may start empty, so do not pin it to a node",
           .for_several = "if {} are only caches, set " + disposable +
                          ". Otherwise replace them with clusters, or with managed services"};
 }

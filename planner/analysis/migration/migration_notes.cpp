@@ -59,8 +59,8 @@ class Notes {
       if (level.starts_with("worker-") && std::ranges::count(keys, level) == 0) keys.push_back(level);
     std::erase_if(keys, [&](const std::string& key) { return !derived.contains(key); });
     add(keys,
-        "The steps set {} for an even spread. Swarm gives each value of a spread label a share of the tasks, so a node "
-        "in a place where they cannot run gets the value of the nearest place where they can.");
+        "The steps set {} for an even spread. A node in a zone or region that cannot run the tasks gets the value of "
+        "the nearest one that can. Otherwise Swarm would assign a share of the tasks to it.");
   }
 
   void on_managers() {

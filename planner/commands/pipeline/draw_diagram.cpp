@@ -19,12 +19,14 @@ DrawnDiagram draw_diagram(std::string_view text, std::string_view file, const st
   std::optional<quorum::Quorum> quorum;
   if (fail.empty() && cluster.has_layout()) quorum = quorum::count_single_losses(cluster);
   application::Application parts;
+  application::Verdict verdict;
   if (opened.compose.empty()) {
     stackfile::Stack stack = stackfile::make_stack(cluster);
     find_hazards(*opened.cluster, stack, inputs);
     parts = failure::find_application(cluster, stack);
+    if (quorum) verdict = application::find_verdict(cluster, parts);
   }
-  const diagram::Diagram drawn = diagram::make_diagram(cluster, quorum ? &*quorum : nullptr, parts, failure);
+  const diagram::Diagram drawn = diagram::make_diagram(cluster, quorum ? &*quorum : nullptr, parts, verdict, failure);
   return {true, {}, {}, diagram::draw(drawn, format)};
 }
 

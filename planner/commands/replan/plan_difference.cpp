@@ -64,6 +64,16 @@ std::string headline_of(const std::vector<ReportChange>& risks) {
                      first.why);
 }
 
+/// Turns "service web" and "service worker" into "services web" and "worker".
+std::vector<std::string> with_one_noun(std::vector<std::string> names) {
+  constexpr std::string_view kNoun = "service ";
+  if (names.size() < 2 || !std::ranges::all_of(names, [&](const std::string& name) { return name.starts_with(kNoun); }))
+    return names;
+  for (std::string& name : names) name.erase(0, kNoun.size());
+  names.front().insert(0, "services ");
+  return names;
+}
+
 std::string verdict_words(const std::optional<std::vector<ReportChange>>& changes) {
   if (!changes) return "Data and losses were not compared, because the last plan has no report that can be read.";
   bool better = false;
@@ -159,8 +169,9 @@ class Screen {
 
   std::string row_text(const ChangedRow& row) const {
     const std::string start = fmt::format("  {} ", row.sign);
-    const std::string names = look_.whole || row.names.size() <= kNamesInRow + 1 ? text::join(row.names, " and ")
-                                                                                 : text::folded(row.names, kNamesInRow);
+    const std::vector<std::string> all = with_one_noun(row.names);
+    const std::string names =
+        look_.whole || all.size() <= kNamesInRow + 1 ? text::join(all, " and ") : text::folded(all, kNamesInRow);
     if (row.words.empty()) return wrapped(names, start);
     if (names.size() <= width_)
       return wrapped(row.words, fmt::format("{}{:{}}  ", start, text::visible_text(names), width_));

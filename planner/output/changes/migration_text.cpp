@@ -69,7 +69,7 @@ std::vector<Paragraph> cautions_of(const MigrationStep& step, const std::set<std
     (step.action == Action::drain && moved_first.contains(name) ? moved : interrupted).push_back(name);
   add(moved, "If the only replica of {} runs here, the script first moves it without a gap.", "");
   add(interrupted,
-      "the only replica of {} may run here. The script stops if it does, unless --allow accepts the pause.",
+      "the only replica of {} may run here. If so, the script stops. To accept the downtime, pass --allow.",
       "CAREFUL:");
   add(step.effect.data, "a task of {} that stops here leaves its data behind. The script stops if one runs here.",
       "CAREFUL:");
@@ -119,8 +119,8 @@ Section verdict_of(const PlannedMigration& migrated) {
             plan.proved == roles::Proved::nothing ? "" : " No order of the steps avoids this."));
   else if (!is_weaker)
     add("EVERY STEP IS SAFE FOR THE MANAGERS:",
-        "after each one, the Swarm still survives the loss of any zone or other failure domain that it survives both "
-        "before and after the migration.");
+        "if both layouts survive the loss of a zone or another failure domain, the Swarm also survives it "
+        "after every step.");
   add("Now:", tolerance_of(plan, plan.now));
   return section;
 }

@@ -126,9 +126,9 @@ class ReportComparer {
                         .part = part.id,
                         .kind = part.kind,
                         .before = role_of(part),
-                        .why = was_entry                ? "through which requests came in"
-                               : part.data_lost.empty() ? ""
-                                                        : "which had data"});
+                        .why = was_entry ? "through which requests came in"
+                               : part.data_lost.empty() || part.data_place == DataPlace::task ? ""
+                                                                                              : "which had data"});
   }
 
   /// A service that is deleted or renamed may still be in the settings of one that used it.

@@ -107,26 +107,26 @@ std::string stopped_words(const application::Application& application, std::span
   return fmt::to_string(fmt::join(sentences, " "));
 }
 
-/// Marks the nodes to which a required service is pinned, if their loss stops it.
-void mark_fatal_nodes(const application::Application& application, Diagram& diagram) {
-  constexpr std::size_t kMostNodesTried = 20;
+/// Marks the nodes and domains that the report names, because their loss certainly stops a part.
+void mark_weaknesses(const application::Verdict& verdict, Diagram& diagram) {
+  constexpr std::size_t kMostMarks = 20;
   const model::Topology& topology = diagram.cluster.topology;
-  std::set<model::NodeIndex> nodes;
-  for (const Resident& resident : diagram.residents)
-    if (resident.node && !resident.member && nodes.size() < kMostNodesTried) nodes.insert(*resident.node);
-  const application::HostLoss none = failure::loss_of(diagram.cluster, application, failure::read_failure(topology, {}).failure);
-  for (const model::NodeIndex node : nodes) {
-    const std::string& name = topology.nodes[node].id;
-    const application::HostLoss loss =
-        failure::loss_of(diagram.cluster, application, failure::read_failure(topology, {{name}, {}, {}}).failure);
-    std::vector<std::string> stopped;
-    for (const application::Part& part : application.parts)
-      if (part.kind == application::PartKind::service && part.required && part.service.pinned &&
-          application::outcome_of(application, part, loss).state == application::State::stops &&
-          !application::outcome_of(application, part, none).stops())
-        stopped.push_back(part.id);
-    if (!stopped.empty())
-      diagram.fatal_nodes.emplace_back(node, fmt::format("losing {} stops {}", name, text::folded(stopped, 2)));
+  std::map<std::pair<bool, std::string>, std::vector<std::string>> stopped;  // The flag is set for a node.
+  for (const application::Weakness& weak : verdict.weaknesses)
+    if (weak.hit.outcome.state == application::State::stops && weak.lost.size() <= kFailedNames &&
+        weak.hit.part->kind != application::PartKind::swarm && stopped.size() < kMostMarks)
+      for (const std::string& lost : weak.lost)
+        stopped[{weak.level == "node", lost}].push_back(application::part_name(*weak.hit.part));
+
+  for (const auto& [lost, parts] : stopped) {
+    const auto& [is_node, id] = lost;
+    const std::string words = fmt::format("losing {} stops {}", id, text::folded(parts, 2));
+    for (const model::Node& node : topology.nodes)
+      if (is_node && node.id == id) diagram.weak_places.emplace_back(topology.pools[node.pool].place, words);
+    for (const model::FailureDomain& domain : topology.domains)
+      if (!is_node && domain.id == id && domain.place) diagram.weak_places.emplace_back(*domain.place, words);
+    for (Declared& declared : diagram.declared)
+      if (!is_node && topology.domains[declared.domain].id == id) declared.stops = words;
   }
 }
 
@@ -167,7 +167,8 @@ std::string headline_of(const failure::Simulation& simulation, const std::vector
 }  // namespace
 
 Diagram make_diagram(const model::Cluster& cluster, const quorum::Quorum* quorum,
-                     const application::Application& application, const failure::FailureReading& failure) {
+                     const application::Application& application, const application::Verdict& verdict,
+                     const failure::FailureReading& failure) {
   const failure::Simulation simulation = failure::simulate_failure(cluster, failure.asked, failure.failure);
   Diagram diagram{cluster, headline_of(simulation, failure.asked.fail), failure.asked.fail, false, {}, {}, {}, {}};
   diagram.quorum_lost = cluster.has_layout() && simulation.quorum && !simulation.quorum->kept;
@@ -182,7 +183,7 @@ Diagram make_diagram(const model::Cluster& cluster, const quorum::Quorum* quorum
   diagram.edges = edges::edges_after(cluster, failure.failure);
   diagram.residents = residents_of(cluster.topology, application);
   add_parts(application, failure.failure, diagram);
-  if (cluster.has_layout() && diagram.failed.empty()) mark_fatal_nodes(application, diagram);
+  if (cluster.has_layout() && diagram.failed.empty()) mark_weaknesses(verdict, diagram);
   if (!cluster.dns) return diagram;
   diagram.load = geodns::load_after(cluster, failure.failure, diagram.edges);
   diagram.load_before =
@@ -191,8 +192,8 @@ Diagram make_diagram(const model::Cluster& cluster, const quorum::Quorum* quorum
 }
 
 Diagram make_diagram(const model::Cluster& cluster, const quorum::Quorum* quorum,
-                     const application::Application& application) {
-  return make_diagram(cluster, quorum, application, failure::read_failure(cluster.topology, {}));
+                     const application::Application& application, const application::Verdict& verdict) {
+  return make_diagram(cluster, quorum, application, verdict, failure::read_failure(cluster.topology, {}));
 }
 
 model::Level readable_depth(const model::Topology& topology, int most) {

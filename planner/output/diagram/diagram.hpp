@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "planner/analysis/application/verdict.hpp"
 #include "planner/analysis/edges/edges_after.hpp"
 #include "planner/analysis/failure/simulation.hpp"
 #include "planner/analysis/geodns/region_load.hpp"
@@ -27,6 +28,7 @@ struct Shown {
 struct Declared {
   model::DomainIndex domain{};
   Shown shown;
+  std::string stops = {};  // "losing provider.a stops db"; may be empty
 };
 
 /// The links between two regions, as one.
@@ -51,15 +53,16 @@ struct Diagram {
   std::vector<Resident> residents = {};                  // by place
   std::string stopped = {};                              // "etcd and db stop."; empty if no other part does
   PartGraph graph = {};                                  // all that is drawn if the cluster has no layout
-  /// Each sentence says which services stop with the node.
-  std::vector<std::pair<model::NodeIndex, std::string>> fatal_nodes = {};
+  /// Each sentence says which parts stop with the place, or with one of its nodes.
+  std::vector<std::pair<model::PlaceIndex, std::string>> weak_places = {};
 };
 
 /// Keeps a reference to the cluster. `quorum` says which losses stop the Swarm; null: unknown.
 Diagram make_diagram(const model::Cluster& cluster, const quorum::Quorum* quorum,
-                     const application::Application& application, const failure::FailureReading& failure);
+                     const application::Application& application, const application::Verdict& verdict,
+                     const failure::FailureReading& failure);
 Diagram make_diagram(const model::Cluster& cluster, const quorum::Quorum* quorum,
-                     const application::Application& application);
+                     const application::Application& application, const application::Verdict& verdict);
 
 /// The innermost level down to which a layout has at most `most` places. The outermost level is always drawn.
 model::Level readable_depth(const model::Topology& topology, int most);

@@ -62,8 +62,9 @@ void add_notes(const Cards& cards, model::PlaceIndex index, Card& card) {
   for (const model::PlaceIndex zone : cards.place(index).children)
     if (cards.diagram.places[zone].fatal && card.notes.size() < kCardLinks)
       card.notes.push_back({fmt::format("losing {} stops the Swarm", cards.place(zone).id), kAlarmLook});
-  for (const auto& [node, words] : cards.diagram.fatal_nodes)
-    if (card.notes.size() < kCardLinks && failure::place_inside(topology, model::place_of(topology, node), index))
+  for (const auto& [weak, words] : cards.diagram.weak_places)
+    if (card.notes.size() < kCardLinks &&
+        (failure::place_inside(topology, weak, index) || failure::place_inside(topology, index, weak)))
       card.notes.push_back({words, kAlarmLook});
   if (const int lost = shown.nodes.total() - shown.up.total(); lost > 0 && !shown.down)
     card.notes.push_back({text::counted(lost, "node") + " down", kAlarmLook});
@@ -162,6 +163,7 @@ CardFrame declared_frame(Cards& cards) {
     const std::vector<std::string> whole = outermost_places(topology, domain);
     if (!whole.empty()) card.notes.push_back({text::folded(whole, kCardLinks), kSmallLook});
     if (declared.shown.fatal) card.notes.push_back({"losing it stops the Swarm", kAlarmLook});
+    if (!declared.stops.empty()) card.notes.push_back({declared.stops, kAlarmLook});
     frame.cards.push_back(std::move(card));
   }
   return frame;

@@ -53,11 +53,17 @@ std::string title_words(const Diagram& diagram, model::PlaceIndex index) {
   const model::Place& place = diagram.cluster.topology.places[index];
   std::string title = place.id;
   if (place.edge && place.level == model::Level::region) title += " (edge)";
-  return title + marks(diagram.places[index]);
+  title += marks(diagram.places[index]);
+  for (const auto& [weak, words] : diagram.weak_places) {
+    const model::Place& inner = diagram.cluster.topology.places[weak];
+    if (inner.level == model::Level::node ? inner.parent == index : weak == index) title += "; " + words;
+  }
+  return title;
 }
 
 std::string title_words(const Diagram& diagram, const Declared& declared) {
-  return diagram.cluster.topology.domains[declared.domain].id + marks(declared.shown);
+  return diagram.cluster.topology.domains[declared.domain].id + marks(declared.shown) +
+         (declared.stops.empty() ? "" : "; " + declared.stops);
 }
 
 std::string home_words(const Diagram& diagram, model::PlaceIndex index, std::size_t rank) {

@@ -112,6 +112,7 @@ Markdown machines_step(const report::Report& report) {
       "1. {}\n\n"
       "   - To list them, run {} in the folder of the spec. For OpenTofu or Terraform, use {}.\n"
       "   - Each needs its planned host name, and Docker Engine.\n"
+      "   - Between the nodes, and only there, open 2377/tcp, 7946/tcp, 7946/udp and 4789/udp.\n"
       "   - On a new Debian or Ubuntu machine, use {} as the user data to install Docker Engine. {}\n{}"
       "   - Add `--trust-new-hosts` to the first script that you run. If the machines have no public addresses, add "
       "`--jump HOST` to every script.\n\n",
@@ -243,7 +244,8 @@ Markdown login_note(const stackfile::Stack& stack) {
 Markdown changes_note(const rules::Facts& facts) {
   const model::Cluster& cluster = facts.cluster;
   if (cluster.compose.empty()) return "";
-  return Markdown("\n   `stack.yml` is generated from {}. To list the settings that were changed for Swarm ({}), run {}.\n",
+  return Markdown("\n   `stack.yml` is generated from {}. To list the settings that were changed for Swarm ({}), run {} "
+                  "in the folder of the spec.\n",
                   cluster.compose.front().name + (cluster.compose.size() > 1 ? " and others" : ""),
                   deployment::changes_in_short(cluster, facts.stack), command_on_spec(facts, "stack", " --explain"));
 }
@@ -275,7 +277,7 @@ Markdown deploy_step(const report::Report& report, int number) {
   if (needs_script && std::ranges::count(report.left_out, "deploy.sh") > 0)
     text += "\n   First set each variable of `stack.yml`. Only the plan's own `deploy.sh` reads your env files.\n";
   if (deployment::reads_files(facts.stack))
-    text += "\n   It runs in the folder of the spec, where the paths in `stack.yml` start.\n";
+    text += "\n   Relative paths in `stack.yml` are resolved from the folder of the spec.\n";
   for (const stackfile::UnpublishedPorts& each : facts.stack.unpublished)
     text += Markdown(
         "\n   {} of {} {} not published, because the plan has one service for each zone, and only one service can have "

@@ -17,7 +17,7 @@ namespace {
 
 diagram::Diagram diagram_of(const report::Report& report) {
   const rules::Facts& facts = report.facts;
-  return diagram::make_diagram(facts.cluster, facts.quorum ? &*facts.quorum : nullptr, facts.application);
+  return diagram::make_diagram(facts.cluster, facts.quorum ? &*facts.quorum : nullptr, facts.application, facts.verdict);
 }
 
 const auto kEmitters = std::to_array<Emitter>({

@@ -34,7 +34,8 @@ Markdown running_swarm_section(const report::Report& report) {
   return Markdown(
       "## If the Swarm already runs\n\n"
       "Point `docker` at a manager, and run `swarmplan` in the folder of the spec.\n\n"
-      "- If you add or remove machines, or change their roles or availability, follow the steps that {} prints. "
+      "- Create any new machines first. If you add or remove machines, or change their roles or availability, follow "
+      "the steps that {} prints. "
       "Destroy a machine only "
       "after it has left the Swarm. Terraform destroys it as soon as you apply the new variables.\n"
       "- Run `./labels.sh`, also after a node has joined. It refuses to move a service away from its data.\n"

@@ -30,9 +30,10 @@ bool may_run_twice(const model::Service& service) {
 
 void ask_about_replica(const model::Service& service, AutoFix& auto_fix) {
   if (may_run_twice(service)) return;
-  auto_fix.question = {{"Can two tasks of ", service.name,
-                        " run at once? That fails with sessions in memory or a built-in scheduler. If so, add"},
-                       "replicas:" + service.name};
+  auto_fix.question = {
+      {"Can two tasks of ", service.name,
+       " run at once? They cannot if it keeps sessions in memory or runs a scheduler. If they can, add"},
+      "replicas:" + service.name};
 }
 
 void ask_about_restart(const WrittenInput& input, std::size_t index, AutoFix& auto_fix) {

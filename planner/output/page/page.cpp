@@ -84,7 +84,7 @@ Xml switch_html(const std::vector<Suggestion>& suggestions) {
 /// Returns the interactive area. Until the script has run, its verdict shows the state without any failure.
 Xml board_html(const rules::Facts& facts, const std::vector<Suggestion>& suggestions) {
   const quorum::Quorum* quorum = facts.now ? &*facts.now : facts.quorum ? &*facts.quorum : nullptr;
-  const diagram::Diagram diagram = diagram::make_diagram(facts.cluster, quorum, facts.application);
+  const diagram::Diagram diagram = diagram::make_diagram(facts.cluster, quorum, facts.application, facts.verdict);
   const Xml state = quorum == nullptr ? Xml() : Xml(" data-quorum=\"{}\"", diagram.quorum_lost ? "lost" : "kept");
   const Xml tiles = tiles_html(diagram, suggestions) + graph_html(diagram.graph), map = map_html(diagram);
   const bool map_first = model::count_places(facts.cluster.topology, model::Level::region) > kRegionsAboveMap;

@@ -121,7 +121,7 @@ void note_minor_release(Fitting& fitting, const std::vector<int>& release) {
   fitting.warn(fmt::format(
       "The recipe's image has PostgreSQL {}.{}, which is a downgrade from {}. README.md says which other images fit.",
       major, minor,
-      release.size() > 1 ? fmt::format("your {}.{}", major, release[1]) : "the newest patch that your tag stands for"));
+      release.size() > 1 ? fmt::format("your {}.{}", major, release[1]) : "the latest minor version of your tag"));
 }
 
 /// Always writes the major version, because a later image would default to a newer one, which cannot read the data.

@@ -26,8 +26,8 @@ void add_postgres(const std::string& page, const OldService& old, MoveCommands& 
   const std::string user = value_of(old, {"POSTGRES_USER", "POSTGRESQL_USERNAME"}, "USER", "postgres");
   commands.names.push_back("user=" + user);
   commands.names.push_back("database=" + value_of(old, {"POSTGRES_DB", "POSTGRESQL_DATABASE"}, "DATABASE", user));
-  commands.save = {{"Save the data of {0}. Run the last line for each further database too.",
-                    block_of(page, "Move existing data in", 2)}};
+  commands.save = {
+      {"Save the data of {0}. Repeat the dump for each further database.", block_of(page, "Move existing data in", 2)}};
   commands.restore = {
       {"Wait until {0} has a Leader and a Sync Standby.", block_of(page, "See who leads", 1)},
       {"Copy the folder with the saved files to the same place on the node of the leader, and restore them.",

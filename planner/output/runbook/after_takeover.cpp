@@ -29,7 +29,7 @@ Runbook more_managers(const model::Cluster& cluster, const quorum::Quorum& quoru
             membership_check({"HOST", ""}),
             {.expected = std::string(docker::kWorkingManager), .waits = true, .may_fail = true});
   return steps.section(kReplaceDead,
-                       Markdown("### 4. {}\n\nFor one worker after another, until {} are managers again. LEADER is "
+                       Markdown("### 4. {}\n\nPromote one worker at a time, until {} are managers again. LEADER is "
                                 "the host that took over.\n\n",
                                 kReplaceDead, text::counted(std::max(wanted, 3), "node")));
 }

@@ -41,14 +41,18 @@ Markdown steps_for_services(const Stopping& stopping) {
   steps.add("Find what is down.",
             " LEADER is any manager that is up:", on(leader, "docker node ls") + on(leader, "docker service ls"));
   if (stopping.unpinned)
-    steps.add("Stop each service that has local data and no pin.",
+    steps.add("Find the services that ran on the failed node.",
+              " That node still has their data:", on(leader, "docker node ps NODE"));
+  if (stopping.unpinned)
+    steps.add("Stop each of them that has local data and no pin.",
               " Swarm has started it on another node without its data, and clients must not write to it:",
               on(leader, "docker service scale SERVICE=0"));
   steps.add("Start the node, or repair its network.", "");
   if (stopping.unpinned)
-    steps.add(
-        "Pin each service that you stopped",
-        " to the node that has its data, as `NEXT.md` shows. Plan again, and then run:", "./labels.sh\n./deploy.sh\n");
+    steps.add("Pin each service that you stopped",
+              " to the node that failed. `NEXT.md` has the lines, but you must replace the host name in them. Plan "
+              "again, and then run:",
+              "./labels.sh\n./deploy.sh\n");
   steps.add("If a service still has no task", ", restart it:", on(leader, "docker service update --force SERVICE"));
   if (stopping.without_volume)
     steps.add("If a database has no volume", ", its data is lost. Give it a volume, and restore your backup.");

@@ -84,7 +84,7 @@ Markdown named(const std::vector<std::string>& managers) {
 void add_fence(RunbookSteps& steps, const std::vector<std::string>& dead) {
   steps.add("Make sure that the lost managers are off.",
             Markdown(" A host that answers from any network is only cut off, and may still lead: go back to step 1. "
-                     "Switch these off at your provider, so that none returns: {}. If you cannot be certain that "
+                     "At your provider, power off {}, so that none comes back. If you cannot be certain that "
                      "they are off, stop here, or there will be two Swarms.",
                      dead.empty() ? "every manager that you give up" : named(dead)));
 }
@@ -204,7 +204,7 @@ Runbook new_swarm(const model::Topology& topology, const quorum::Quorum& quorum)
   steps.add("Leave the old Swarm", ", on every host that is left, workers too. Its containers there stop:",
             on(host, "docker swarm leave --force"));
   steps.add("Make a new Swarm",
-            " when new hosts of the same names are there:", Shell("./bootstrap.sh{}\n", hosts_option(topology)));
+            " once the replacement hosts exist, with the same names:", Shell("./bootstrap.sh{}\n", hosts_option(topology)));
   steps.add("Keep the new unlock key.", " HOST is any manager:", on(host, "docker swarm unlock-key"));
   steps.add("Deploy the stack", ", after its secrets, configs and external networks: see `NEXT.md`.");
   return steps.section(
@@ -221,7 +221,8 @@ Runbook mend_others() {
   RunbookSteps steps;
   steps.add("Check its state.", "", membership_check(host));
   steps.add(Markdown("If it prints `{}`", docker::kCountedManager),
-            ", restart docker there, and check again after a minute. Go on only if it prints anything else:",
+            ", restart Docker there, and check again after a minute. Continue only if it then prints neither this nor "
+            "`active/true`:",
             on(host, "sudo systemctl restart docker"), {.only_if = std::string(docker::kCountedManager)});
   steps.add("Remove the node.",
             " If this refuses because NAME \"is a member of the raft cluster\", stop here. The Swarm needs "
@@ -231,7 +232,7 @@ Runbook mend_others() {
   steps.add("Join it again.", " Run the printed command on HOST. Then run `labels.sh`, because it is a new node.",
             on(leader, "docker swarm join-token manager"), {.hands_over = true});
   return steps.section(kFixManager,
-                       Markdown("### 3. {1} `{0}`\n\nOne host after another, each until it prints `{0}`. HOST is the "
+                       Markdown("### 3. {1} `{0}`\n\nTake one host at a time, and stop as soon as it prints `{0}`. HOST is the "
                                 "address of that manager, NAME its host name, LEADER the host that took over.\n\n",
                                 docker::kWorkingManager, kFixManager));
 }

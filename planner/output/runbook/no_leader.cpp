@@ -51,7 +51,7 @@ report::Section known_managers(const live::NoLeader& lost) {
   constexpr std::size_t kManagersListed = 30;
   if (lost.managers.empty())
     return {"",
-            {report::plain("More than half of the managers must be up: 2 of 2 or 3, 3 of 4 or 5, 4 of 6 or 7. A dead "
+            {report::plain("More than half of the managers must be up, for example 2 of 3, 3 of 4, or 3 of 5. A dead "
                            "manager counts until it is demoted. To see which managers a node knows, run there:"),
              report::Command{"docker info | swarmplan report -", 0}}};
   const std::string source = lost.seen_on.empty() ? "The last list of nodes has" : lost.seen_on + " knows";

@@ -60,7 +60,7 @@ Runbook nothing_to_spare(const model::Cluster& cluster, const quorum::Quorum& qu
   const Host leader{"LEADER", ""};
   RunbookSteps steps;
   steps.add("Stop nothing else.", " Do not restart, drain or upgrade a manager until all are back.");
-  steps.add("Find the missing managers.", " LEADER is any manager that is up. They are listed as Unreachable:",
+  steps.add("Find the missing managers.", " LEADER is any manager that is up. Missing ones show as Unreachable:",
             on(leader, "docker node ls"));
   steps.add("Start them, or repair the link.",
             cluster.autolock ? " Each manager that starts asks for the unlock key, and counts only when it has it: "

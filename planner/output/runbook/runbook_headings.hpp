@@ -20,7 +20,7 @@ inline constexpr std::string_view kLockedLoss = "Only if they never come back: a
 inline constexpr std::string_view kFixManager = "A manager does not print";
 inline constexpr std::string_view kReplaceDead = "Replace the dead managers";
 /// This section applies once the lost hosts have been replaced by new machines with the same host names.
-inline constexpr std::string_view kNewHosts = "When new hosts of the same names are there";
+inline constexpr std::string_view kNewHosts = "Add replacement hosts with the same names";
 inline constexpr std::string_view kUnlock = "Swarm is encrypted and needs to be unlocked";
 inline constexpr std::string_view kExpiredHost = "A host with an expired certificate joins again";
 inline constexpr std::string_view kUnlockedNetworks = "An unlocked manager has no overlay networks";

@@ -89,7 +89,7 @@ void add_way_back(RunbookSteps& steps, const model::Cluster& cluster) {
   const bool autolock = cluster.autolock;
   const Host leader{"LEADER", ""}, host{"HOST", ""};
   steps.add("Demote a worker that was promoted.",
-            Markdown(" Do this and the next {} steps for one worker after another:", autolock ? "four" : "two"),
+            Markdown(" Do this and the next {} steps for one worker at a time:", autolock ? "four" : "two"),
             on(leader, "docker node demote NAME"));
   steps.add("Wait until it is a worker", Markdown(", two minutes at most. It must print `{}`:", docker::kWorker),
             membership_check(host), {.expected = std::string(docker::kWorker), .waits = true});
@@ -104,7 +104,7 @@ void add_way_back(RunbookSteps& steps, const model::Cluster& cluster) {
               {.only_if = std::string(docker::kLocked)});
   }
   steps.add("Join and label the new hosts.",
-            " This refuses while a node is a manager that the plan calls a worker, and may be run again:",
+            " First demote all temporary managers. The script is safe to run again:",
             Shell("./bootstrap.sh{}\n", hosts_option(cluster.topology)));
 }
 

@@ -81,7 +81,7 @@ Markdown expired(const model::Cluster& cluster) {
 Markdown expired_host() {
   const Host host{"HOST", ""}, leader{"LEADER", ""};
   RunbookSteps steps;
-  steps.add("Remove the node.", " The first half may say that NAME is not a manager any more:",
+  steps.add("Remove the node.", " Ignore a message that NAME is not a manager:",
             on(leader, "'docker node demote NAME; docker node rm --force NAME'"));
   steps.add("Leave the Swarm on that host:", "", on(host, "docker swarm leave --force"));
   steps.add(

@@ -31,7 +31,22 @@ class FirstWeek(InOwnFolder):
         drawn = " ".join(re.findall(r">([^<]+)</text>", read("plan/diagram.svg")))
         self.assertIn("losing fra-b-worker-1 stops db", drawn)
         self.assertNotIn("stops the Swarm", drawn)
+        self.assertIn("losing fra-b-worker-1 stops db", read("plan/diagram.mmd"))
         self.assertRegex(re.split("^## ", read("plan/RUNBOOK.md"), flags=re.M)[1], r"\| db \| fra-b-worker-1 \|")
+
+    def test_the_diagram_marks_the_zone_that_the_report_names(self):
+        write("cluster.toml", "[fra]\n" + "".join(f"{zone} = {{ managers = 1, workers = 2 }}\n" for zone in "abc")
+              + '[services.api]\nimage = "api:1"\nwhere = "node.labels.zone == fra.b"\n')
+        self.assertIn("LOSING fra.b STOPS THE APPLICATION", plan())
+        for kind in "svg", "mermaid", "dot":
+            self.assertIn(b"losing fra.b stops api", swarmplan("diagram", "--format", kind).stdout)
+
+    def test_a_comment_is_not_a_change(self):
+        plan()
+        write("cluster.toml", "# our shop\n" + read("cluster.toml"))
+        said = plan()
+        self.assertIn("No changes", said)
+        self.assertLessEqual(len(said.splitlines()), 5)
 
     def test_the_files_begin_with_the_managers_if_the_report_does(self):
         write("cluster.toml", "[fra]\na = { managers = 2, workers = 1 }\nb = { managers = 1, workers = 1 }\n")
@@ -45,6 +60,8 @@ class FirstWeek(InOwnFolder):
         for port, image, is_asked in [(80, 1, False), (80, 2, False), (81, 2, True)]:
             write("cluster.toml", spec + f'[services.web]\nimage = "web:{image}"\nports = ["{port}:80"]\n')
             self.assertEqual("Also run plan/firewall.sh." in " ".join(plan().split()), is_asked)
+        write("cluster.toml", read("cluster.toml") + '[network]\nssh_from = ["198.51.100.0/24"]\n')
+        self.assertIn("Also run plan/firewall.sh.", " ".join(plan().split()))
 
     def test_a_migration_to_a_weaker_layout_is_not_called_safe(self):
         for managers in (2, 3):

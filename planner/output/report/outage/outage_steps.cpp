@@ -191,7 +191,7 @@ OutageStep remove_step(const Damage& damage, const ServicesNow& stranded) {
   const std::string node = text::shell_word(nodes.front());
   const bool one = nodes.size() == 1;
   std::string restore = restore_words(stranded);
-  if (!restore.empty()) restore += one ? ". Then " : ", as far as it was on that node. Then ";
+  if (!restore.empty()) restore += one ? ". Then " : ", if it was on that node. Then ";
   OutageStep step{
       fmt::format("If {} is gone permanently, {}remove {} from the Swarm{}:", one ? nodes.front() : "a node", restore,
                   one ? nodes.front() : "the node", one ? "" : ", for example"),

@@ -266,7 +266,7 @@ class DeploySteps {
 
   void add_later_changes() {
     if (record_.recipes.empty()) return;
-    add("Change what else knows the old files:");
+    add("Update your scripts, override files and backups:");
     go_on(
         "Release scripts and pipelines need the new deploy command. With `--prune`, the old one removes the recipe. A "
         "replaced service has another image and mode, which a script may check.");
@@ -314,8 +314,8 @@ std::string before_deploy_page(const rules::Facts& facts, const FixRecord& recor
   const bool lacks_name =
       facts.cluster.has_given_stacks() && model::implied_stack(facts.cluster) == model::kUnknownStack;
   const std::string start = fmt::format(
-      "{}Follow these steps in their order, and stop if a command fails. For a stack that has never run, skip those "
-      "that stop, save, remove and restore. {}Delete this file when you are done.",
+      "{}Follow these steps in their order, and stop if a command fails. For a stack that has never run, skip the "
+      "steps that stop services or move data. {}Delete this file when you are done.",
       steps.empty_start(), lacks_name ? "STACK is the name of your stack. " : "");
   Markdown page = "# Before you deploy\n\n" + markdown_block(plain(start));
   for (const Block& block : steps.list().blocks) page += "\n" + markdown_block(block);

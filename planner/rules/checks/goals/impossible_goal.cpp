@@ -34,7 +34,7 @@ std::vector<text::Finding> check(const Facts& facts) {
         {.message = {"no distribution of managers can reach this goal",
                      places ? too_few_places(*why) : too_few_managers(*why)},
          .where = goal.where,
-         .help = places ? fmt::format("add {}, each with a manager, or lower the goal",
+         .help = places ? fmt::format("add {} with a manager in each, or lower the goal",
                                       text::counted(why->needed_domains - why->domains, why->level))
                         : fmt::format("raise max_managers to {}, or lower the goal", why->needed_managers)});
   }

@@ -12,8 +12,12 @@ namespace {
 
 text::Finding finding_of(const capacity::LevelCapacity& zones, const capacity::Bottleneck& bottleneck,
                          const JudgedStack& judged) {
-  const std::string others =
-      zones.crowded > 1 ? fmt::format(" (or of {} of the other {}s)", zones.crowded - 1, zones.level) : "";
+  const std::string others = zones.crowded > 2 ? fmt::format(" (or of any one of {} other {}s)", zones.crowded - 1, zones.level)
+                             : zones.crowded > 1 ? fmt::format(" (or of one other {})", zones.level)
+                                                 : "";
+  std::string help = capacity::capacity_cure(judged.layout, *zones.most_crowded);
+  if (zones.crowded > 1 && zones.level == "zone" && zones.most_crowded->cure)
+    help += ". Then plan again, and repeat this for each zone whose loss still leaves too little room";
   const std::string lost =
       judged.layout.has_layout() ? zones.most_crowded->lost.front() + others : "one of their nodes";
   const std::string& name = bottleneck.services.front();
@@ -21,7 +25,7 @@ text::Finding finding_of(const capacity::LevelCapacity& zones, const capacity::B
           .message = fmt::format("after the loss of {}, {}", lost, capacity::bottleneck_words(bottleneck)),
           .where = where_of(judged.stack, name),
           .place = name,
-          .help = capacity::capacity_cure(judged.layout, *zones.most_crowded),
+          .help = std::move(help),
           .services = bottleneck.services};
 }
 
