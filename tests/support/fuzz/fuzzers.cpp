@@ -38,6 +38,8 @@ constexpr Fuzzer kFuzzers[] = {
     {"places", "*.csv", same_bytes, broken_by_places},
     {"env", "*.env", same_bytes, broken_by_env_file},
     {"lint-files", "*.lint", same_bytes, broken_by_lint_files},
+    {"deploy-lines", "*.script", same_bytes, broken_by_deploy_script},
+    {"record", "*/deploy.json", same_bytes, broken_by_record},
     {"certificate", "*.pem", same_bytes, broken_by_certificate},
     {"database", "", same_bytes, broken_by_database},
     {"manifest", "", same_bytes, broken_by_manifest},

@@ -1,18 +1,23 @@
 #include "tests/support/fuzz/side_file_properties.hpp"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "planner/analysis/geodns/country_database.hpp"
 #include "planner/base/text/gitignore.hpp"
 #include "planner/base/yaml/yaml_tree.hpp"
 #include "planner/commands/lint/baseline.hpp"
+#include "planner/commands/lint/find_stacks.hpp"
 #include "planner/commands/lint/lint.hpp"
 #include "planner/commands/lint/lint_settings.hpp"
 #include "planner/commands/lint/mend_file.hpp"
+#include "planner/commands/replan/plan_difference.hpp"
+#include "planner/commands/replan/saved_record.hpp"
 #include "planner/input/compose/given_variables.hpp"
 #include "planner/commands/pipeline/import_swarm.hpp"
 #include "planner/input/intake/take_in.hpp"
+#include "planner/input/layout/place_names.hpp"
 #include "planner/input/layout/read_cluster.hpp"
 #include "planner/input/live/moment.hpp"
 #include "tests/support/compose_case.hpp"
@@ -90,6 +95,27 @@ std::string broken_by_lint_files(std::string_view text) {
   if (!lint::applies(settings.choices, "invalid-syntax", "deploy/stack.yml")) return "settings hide errors of form";
   lint::applies(settings.choices, "port-clash", "deploy/stack.yml");
   return broken_by_baseline(text) + broken_by_gitignore(text);
+}
+
+std::string broken_by_deploy_script(std::string_view text) {
+  const std::string script(text);
+  const text::Sources files{{"stack.yml", "services: {web: {image: a}}"}, {"ops/db.yml", "services: {db: {image: b}}"}};
+  const text::Sources scripts{{"ops/up.sh", script}, {"Makefile", script}, {"README.md", script}};
+  std::set<std::string> names;
+  for (const lint::StackFiles& stack : lint::find_stacks({"top", files, scripts, {}, every_file_holds(text).read}).stacks) {
+    if (!layout::is_cluster_name(stack.stack)) return "a stack has a name that a spec refuses";
+    if (!names.insert(stack.stack).second) return "two stacks have one name";
+    if (stack.files.empty() || !std::ranges::all_of(stack.files, [&](const auto& file) { return files.contains(file); }))
+      return "a stack has no file of the repository";
+  }
+  return "";
+}
+
+std::string broken_by_record(std::string_view text) {
+  const replan::PlanFiles plan{{"deploy.json", std::string(text)}};
+  replan::plan_difference(plan, {{"deploy.json", "{}"}}, {"cluster.toml", 80, true});
+  const bool may_be_record = text.find("swarmplan_record") != text.npos || text.find("\\u") != text.npos;
+  return !replan::record_in(plan) || may_be_record ? "" : "a file without the format's version is taken for a record";
 }
 
 std::string broken_by_certificate(std::string_view text) {

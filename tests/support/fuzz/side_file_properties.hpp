@@ -18,6 +18,12 @@ std::string broken_by_env_file(std::string_view text);
 /// The same text as a baseline, as .gitignore and as the settings of lint.
 std::string broken_by_lint_files(std::string_view text);
 
+/// A script, a makefile and a manual in which `init` looks for deploy commands.
+std::string broken_by_deploy_script(std::string_view text);
+
+/// The deploy.json of an earlier plan.
+std::string broken_by_record(std::string_view text);
+
 /// The certificate of a Swarm's authority.
 std::string broken_by_certificate(std::string_view text);
 

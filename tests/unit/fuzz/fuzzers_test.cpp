@@ -55,6 +55,7 @@ TEST_CASE("the examples that fuzzers begin with keep their properties") {
       {"lint-files", "baseline.lint"}, {"certificate", "authority.pem"},
       {"pieces", "live/shop.json"},    {"tables", "../../docker_output/28.5/node-ls.txt"},
       {"saved", "pasted.toml"},        {"judged-stack", "../../../../examples/shop/stack.yml"},
+      {"deploy-lines", "up.script"},   {"record", "../../golden/three-zones/deploy.json"},
       {"saved", "powershell.txt"},     {"judged-stack", "stores.yml"}};
   for (const auto& [name, file] : examples) {
     const std::string path = repository("tests/data/fuzz/examples/") + file;
