@@ -18,7 +18,8 @@ extra_css: [manual.css]
 hooks: [docs/site/check_links.py, docs/site/inline_search.py]
 
 markdown_extensions:
-  - pymdownx.highlight
+  - pymdownx.highlight:
+      pygments_lang_class: true
   - pymdownx.magiclink
   - pymdownx.superfences
   - toc:

@@ -62,6 +62,7 @@ def follow_runbook():
     steps = pathlib.Path("plan/RUNBOOK.md").read_text(encoding="utf-8")
     assert "docker node rm --force NODE\n./labels.sh\n./deploy.sh --allow data:SERVICE" in steps
     lab.set_power("b", on=False)
+    assert "db_postgres" in run("docker node ps b")
     run("docker node rm --force b")
     spec = pathlib.Path("cluster.toml")
     spec.write_text(re.sub("\nb = .*", "", spec.read_text().replace('["b"]', '["c"]')))

@@ -35,8 +35,8 @@ its availability as in the spec.
 
   --dry-run      check the machines and print the steps, without changing anything
   --hosts FILE   addresses that replace those of the spec, see below. ADDRESS is an IP address that all other machines
-                 reach. LISTEN-ADDRESS is needed where ADDRESS is not on the machine itself (1:1 NAT) and the machine
-                 has several others.
+                 reach. Set LISTEN-ADDRESS if the machine is behind 1:1 NAT and
+                 has several local addresses.
 
 Set SWARMPLAN_ON=PROGRAM to run remote commands as `PROGRAM HOST COMMAND...` instead of through ssh.
 ssh never prompts for a password, a passphrase or a host key: keys must be in ssh-agent and hosts in known_hosts.
