@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <set>
 
 #include "planner/base/docker/template.hpp"
@@ -15,7 +16,9 @@
 #include "planner/input/compose/config_files.hpp"
 #include "planner/input/compose/given_variables.hpp"
 #include "planner/input/stackfile/data_folder.hpp"
+#include "planner/input/stackfile/read_stack.hpp"
 #include "planner/input/stackfile/recovery_time.hpp"
+#include "planner/input/stackfile/stack_names.hpp"
 #include "planner/output/file_edits/data_pins.hpp"
 #include "planner/output/file_edits/draft_steps.hpp"
 
@@ -101,21 +104,28 @@ model::Variables variables_of_project(const model::FileLookup& read) {
 std::vector<std::string> chosen_compose_files(const model::FileLookup& read) {
   std::vector<std::string> files;
   for (const std::string& file : docker::split_template(variables_of_project(read)["COMPOSE_FILE"], ':')) {
-    if (file.empty() || !read(file).text) return {};
+    if (file.empty() || !read(file).text || stackfile::name_has_word(file, stackfile::kOtherEnvironments)) return {};
     files.push_back(text::path_from("", file));
   }
   return files;
 }
 
-std::set<std::string> mounts_of_lasting_data(const rules::Facts& facts) {
-  std::set<std::string> mounts;
-  for (const model::Service& service : facts.cluster.services) {
-    const stackfile::DataFolder folder = stackfile::data_folder_of(service);
+std::set<std::string> services_with_data_in(const std::string& path, const rules::Facts& facts,
+                                            const model::FileLookup& read) {
+  const std::optional<stackfile::StackFile> file = stackfile::read_stack_file(read(path).text.value_or(""), path).stack;
+  if (!file) return {};
+  std::multimap<std::string, std::string> targets;
+  for (const model::Service& service : file->services)
     for (const model::Mount& mount : service.volumes)
-      if (folder.content == stackfile::FolderContent::lasting && catalogue::lies_under(folder.path, *mount.target))
-        mounts.insert(service.name + " " + *mount.source);
-  }
-  return mounts;
+      if (!service.image.is_given() && !mount.source->empty()) targets.emplace(service.name, *mount.target);
+
+  std::set<std::string> names;
+  for (const model::Service& service : facts.cluster.services)
+    for (auto [each, end] = targets.equal_range(service.name); each != end; ++each)
+      if (const stackfile::DataFolder folder = stackfile::data_folder_of(service);
+          folder.content == stackfile::FolderContent::lasting && catalogue::lies_under(folder.path, each->second))
+        names.insert(service.name);
+  return names;
 }
 
 std::string compose_project_name(const std::vector<std::string>& files, const std::string& folder,
@@ -163,9 +173,7 @@ void add_needs_of_stores(const rules::Facts& facts, std::span<const text::Findin
   for (model::Service service : facts.cluster.services) {
     const std::string folder = folder_without_volume(service, places);
     const bool is_single = !service.is_global() && service.count() == 1;  // Two servers must not share a volume.
-    if (!folder.empty() && mounted_elsewhere.contains(service.name)) {
-      lines[service.name] += "# Another Compose file gives it mounts. To keep its data, add that file to compose.\n";
-    } else if (!folder.empty() && is_single) {
+    if (!folder.empty() && is_single && !mounted_elsewhere.contains(service.name)) {
       std::string volume = service.name + "-data";
       while (!volumes.insert(volume).second) volume += "-new";
       lines[service.name] += fmt::format("volumes = [{}]  # a new, empty volume; without it, each task starts empty\n",

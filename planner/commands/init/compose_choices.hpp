@@ -33,10 +33,11 @@ struct WrittenPins {
 /// Adds a pin for each set of local data. Both texts are empty if there is none.
 WrittenPins add_pins(const rules::Facts& facts, ServiceLines& lines);
 
-/// Returns the files that COMPOSE_FILE names in .env, if they all exist.
+/// Returns the files that COMPOSE_FILE names in .env, if they all exist and none is for development.
 std::vector<std::string> chosen_compose_files(const model::FileLookup& read);
 
-/// Returns a text for each mount that holds the data of a known product, so that two stacks can be compared.
-std::set<std::string> mounts_of_lasting_data(const rules::Facts& facts);
+/// Returns the known products whose data folder gets a mount from this override file.
+std::set<std::string> services_with_data_in(const std::string& path, const rules::Facts& facts,
+                                            const model::FileLookup& read);
 
 }  // namespace planner::init

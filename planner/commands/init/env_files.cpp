@@ -4,6 +4,7 @@
 
 #include <optional>
 #include <set>
+#include <vector>
 
 #include "planner/base/docker/env_file.hpp"
 #include "planner/base/text/path.hpp"
@@ -14,18 +15,22 @@
 namespace planner::init {
 namespace {
 
-/// Returns a line for each env file that the script names and that exists.
-std::set<std::string> lines_for_script(const std::string& script, const std::string& folder_of_stack,
-                                       const model::FileLookup& read) {
+/// Returns the env files that the script names and that exist.
+std::set<std::string> env_files_of(const std::string& script, const std::string& folder_of_stack,
+                                   const model::FileLookup& read) {
   const model::FileReading reading = read(script);
-  std::set<std::string> lines;
-  for (const std::string& name : lint::env_files_named_in(reading.saved.value_or(reading.text.value_or(""))))
-    for (const std::string& folder : {text::folder_of(script), std::string(), folder_of_stack})
-      if (const std::string line = env_file_line(text::path_from(folder, name), read); !line.empty()) {
-        lines.insert(line);
+  const std::string content = reading.saved.value_or(reading.text.value_or(""));
+  std::vector<std::string> folders{text::folder_of(script), "", folder_of_stack};
+  if (!folder_of_stack.empty() && content.find("cd " + text::path_from("", folder_of_stack)) != std::string::npos)
+    std::swap(folders.front(), folders.back());
+  std::set<std::string> paths;
+  for (const std::string& name : lint::env_files_named_in(content))
+    for (const std::string& folder : folders)
+      if (const std::string path = text::path_from(folder, name); !env_file_line(path, read).empty()) {
+        paths.insert(path);
         break;
       }
-  return lines;
+  return paths;
 }
 
 }  // namespace
@@ -44,15 +49,19 @@ std::string env_file_lines(const lint::StackFiles& stack, const lint::FoundStack
   if (place == found.deployed_by.end()) return beside;
 
   const std::string script = place->second.substr(0, place->second.rfind(':'));
-  const std::set<std::string> lines = lines_for_script(script, folder, read);
-  if (lines.size() == 1) return *lines.begin();
-  if (lines.empty())
-    return beside.empty() ? ""
-                          : fmt::format("# {} does not read this file. If your deploy does, remove the # below.\n# {}",
-                                        text::visible_text(script), beside);
+  std::set<std::string> paths = env_files_of(script, folder, read);
+  for (const lint::StackFiles& other : found.stacks)
+    if (const std::string own = text::folder_of(other.files.front()); !folder.starts_with(own))
+      paths.erase(own + ".env");
+  if (paths.size() == 1) return env_file_line(*paths.begin(), read);
+  if (paths.empty())
+    return beside.empty()
+               ? ""
+               : fmt::format("# {} does not name this file. If your deploy reads it, remove the # below.\n# {}",
+                             text::visible_text(script), beside);
   std::string comment =
       fmt::format("# {} names several env files. List those that this stack needs.\n", text::visible_text(script));
-  for (const std::string& line : lines) comment += "# " + line;
+  for (const std::string& path : paths) comment += "# " + env_file_line(path, read);
   return comment;
 }
 

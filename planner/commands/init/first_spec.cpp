@@ -79,6 +79,8 @@ class SpecWriter {
     if (std::vector<std::string> chosen = chosen_compose_files(read_); !chosen.empty()) {
       project_.compose_files = std::move(chosen);
       project_.override_file.clear();
+      spec_.notes.emplace_back(
+          "COMPOSE_FILE in .env names the Compose files. Check that they are those for production.");
     }
     if (found_.stacks.size() == 1 && needs_conversion(found_.stacks.front())) {
       project_.compose_files = found_.stacks.front().files;
@@ -174,39 +176,38 @@ class SpecWriter {
           file_edits::toml_list(as_configs));
   }
 
-  /// An override file is often for development, so it is added only if the stack needs it to work, or to find
-  /// its data.
+  /// An override file is often for development, so it is added only if the stack does not work without it.
   void settle_override() {
     std::vector<std::string>& files = project_.compose_files;
     const std::string& other = project_.override_file;
     if (other.empty() || std::ranges::count(files, other) > 0) return;
-    std::set<std::string> data;
     const auto count_flaws = [&] {
       write_compose_table({});
       const pipeline::Assessed assessed = assess_parts(parts_, project_.inputs);
-      if (assessed.report) data = mounts_of_lasting_data(assessed.report->facts);
       const auto has_port = [](const model::Service& each) { return !each.ports.empty(); };
       const bool is_reached = assessed.report && std::ranges::any_of(assessed.report->facts.cluster.services, has_port);
       return std::pair(count_refusals(parts_, project_.inputs), !is_reached);
     };
     const auto without = count_flaws();
-    const std::set<std::string> data_without = data;
     files.insert(files.begin() + 1, other);
-    const auto with = count_flaws();
-    if (with < without || (with == without && data != data_without)) return;
+    if (count_flaws() < without) return;
     files.erase(files.begin() + 1);
     spec_.notes.push_back(other + " was left out. If production needs it, add it to compose in the spec.");
   }
 
-  /// Returns the services to which a file that was left out gives mounts. A new volume would hide their data.
-  std::set<std::string> services_with_other_mounts() const {
+  /// Returns the services whose data folder has a mount in a file that was left out.
+  std::set<std::string> warn_of_other_mounts(const rules::Facts& facts) {
     std::set<std::string> names;
     for (const auto& [why, paths] : found_.skipped)
       for (const std::string& path : paths) {
         if (!text::folder_of(path).empty() || std::ranges::count(project_.compose_files, path) > 0) continue;
-        if (const auto file = stackfile::read_stack_file(read_(path).text.value_or(""), path).stack)
-          for (const model::Service& service : file->services)
-            if (!service.image.is_given() && !service.volumes.empty()) names.insert(service.name);
+        for (const std::string& name : services_with_data_in(path, facts, read_)) {
+          names.insert(name);
+          spec_.notes.push_back(
+              fmt::format("{} mounts the data folder of {}. If your data is there, add that file to compose.",
+                          text::visible_text(path), name));
+          parts_.services[name] += fmt::format("# {}\n", spec_.notes.back());
+        }
       }
     return names;
   }
@@ -241,7 +242,8 @@ class SpecWriter {
     name_stack();
     if (const pipeline::Assessed plain = assess_parts(parts_, project_.inputs); plain.report) {
       write_compose_table(paths_for_configs(plain.report->facts, read_));
-      add_needs_of_stores(plain.report->facts, plain.report->findings, services_with_other_mounts(), parts_.services);
+      const std::set<std::string> elsewhere = warn_of_other_mounts(plain.report->facts);
+      add_needs_of_stores(plain.report->facts, plain.report->findings, elsewhere, parts_.services);
     }
     if (const pipeline::Assessed loose = assess_parts(parts_, project_.inputs);
         loose.report && project_.swarm == nullptr) {

@@ -46,6 +46,7 @@ class LineList {
       if (const auto other = by_file_.find(file); other != by_file_.end()) rival = other->second;
     }
     if (rival && !shares_only_base(line, agreed[*rival])) return settle(line, services, *rival);
+    if (rival) note_both(agreed[*rival], line);
     agreed.push_back({line.stack, {}, {}, line.place(), line.place_of_name()});
     extend(agreed.size() - 1, line, services);
   }
@@ -55,10 +56,19 @@ class LineList {
  private:
   /// One script may deploy a base with different additions as different stacks.
   bool shares_only_base(const DeployLine& line, const AgreedLine& first) const {
-    const bool is_other_environment = std::get<0>(rank_of_line(line));
+    const bool is_other_environment =
+        std::get<0>(rank_of_line(line)) ||
+        stackfile::name_has_word(first.stack + " " + stackfile::stem_of(first.files.back()),
+                                 stackfile::kProductionWords);
     return !line.stack.empty() && !first.stack.empty() && !by_name_.contains(line.stack) && !is_other_environment &&
            !line.is_in_manual() && first.place.starts_with(line.script + ":") && first.files.size() > 1 &&
            std::ranges::count(first.files, line.files.back()) == 0;
+  }
+
+  void note_both(const AgreedLine& first, const DeployLine& line) {
+    disagreements_.push_back(fmt::format("{}, and {}. The list has both; remove one if they are alternatives.",
+                                         what_line_deploys(first.place, {first.files.front()}, first.stack),
+                                         what_line_deploys(line.place(), line.files, line.stack)));
   }
 
   void extend(std::size_t index, const DeployLine& line, const std::set<std::string>& services) {
@@ -78,15 +88,13 @@ class LineList {
       first.place_of_name = line.place_of_name();
       return extend(index, line, services);
     }
-    // A script may deploy several files into one stack, one after the other. Together they mean the same only in
-    // one folder, because relative paths begin at the first file.
+    // A script may deploy several files into one stack, one after the other. In one list, their relative paths would
+    // begin at the first file.
     const auto is_known = [&](const std::string& service) { return first.services.contains(service); };
     if (first.stack == line.stack && first.place.starts_with(line.script + ":") &&
         std::ranges::none_of(services, is_known) &&
-        text::folder_of(first.files.front()) == text::folder_of(line.files.front())) {
-      disagreements_.push_back(fmt::format("{}, and {}. The list has both; remove one if they are alternatives.",
-                                           what_line_deploys(first.place, {first.files.front()}, first.stack),
-                                           what_line_deploys(line.place(), line.files, line.stack)));
+        (!line.has_relative_paths || text::folder_of(first.files.front()) == text::folder_of(line.files.front()))) {
+      note_both(first, line);
       return extend(index, line, services);
     }
     disagreements_.push_back(fmt::format("{}, but {}. The first line was used.",

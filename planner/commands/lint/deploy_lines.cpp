@@ -154,6 +154,10 @@ class LineFinder {
       file = exact.empty() ? file_with_ending(file, text::folder_of(script)) : exact;
     }
     if (std::ranges::count(line.files, "") > 0) line.files.clear();
+    line.has_relative_paths = std::ranges::any_of(line.files, [&](const std::string& file) {
+      const auto has = [&](const char* sign) { return yaml_files_.at(file).find(sign) != std::string::npos; };
+      return std::ranges::any_of(std::array{"./", ".:", "file:", "bind"}, has);
+    });
     return line;
   }
 

@@ -15,6 +15,7 @@ struct DeployLine {
   std::string stack = {};               // The name is empty if the text does not show it.
   bool is_exact = true;                 // Otherwise only the end of a path fits, as for a copy on a server.
   bool is_name_certain = true;          // Otherwise it is a default that an env file may override.
+  bool has_relative_paths = false;      // Its files may have paths that begin in the folder of the first one.
 
   /// Returns "Makefile:3".
   std::string place() const { return script + ":" + std::to_string(line); }

@@ -105,12 +105,13 @@ std::set<std::string> env_files_named_in(const std::string& script) {
   std::set<std::string> paths;
   for (const ScriptLine& line : lines_of_script(script))
     for (std::size_t begin = 0, end = 0; begin < line.text.size(); begin = end + 1) {
-      end = std::min(line.text.find_first_of(" \"'`<=();|&", begin), line.text.size());
+      end = std::min(line.text.find_first_of(" \"'`<=(){};|&", begin), line.text.size());
       std::string path = line.text.substr(begin, end - begin);
+      if (const std::size_t sign = path.find(":-"); sign != std::string::npos) path.erase(0, sign + 2);
       if (path.starts_with('$') || path.starts_with('/')) path.erase(0, path.find('/') + 1);
       const std::string name = path.substr(path.rfind('/') + 1);
       if ((name.starts_with(".env.") || name.ends_with(".env")) && !path.starts_with('/') &&
-          !stackfile::name_has_word(name, " dist example sample template "))
+          !stackfile::name_has_word(name, " ci dev development dist example sample template test "))
         paths.insert(path);
     }
   return paths;

@@ -15,7 +15,8 @@ struct ScriptLine {
 /// Joins continued lines, leaves out comments, and fills in the variables. An unknown value becomes a question mark.
 std::vector<ScriptLine> expanded_lines(const std::string& script);
 
-/// Returns relative paths such as ".env.production", without any start that a variable hides. Examples are left out.
+/// Returns relative paths such as ".env.production", without any start that a variable hides. Examples and files for
+/// tests are left out.
 std::set<std::string> env_files_named_in(const std::string& script);
 
 }  // namespace planner::lint

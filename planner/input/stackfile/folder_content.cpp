@@ -84,12 +84,11 @@ std::string last_word_of(const std::string& name) {
 bool holds_uploads(const model::Service& service, const model::Mount& mount) {
   constexpr std::string_view kSure = " upload uploads media mediafiles attachments photos avatars ";
   const std::string target = last_word_of(*mount.target);
-  return text::is_listed(target, kSure) || text::is_listed(last_word_of(*service.source_in_stack(mount)), kSure) ||
-         text::is_listed(target, " files images pictures documents ");
+  return text::is_listed(target, kSure) || text::is_listed(last_word_of(*service.source_in_stack(mount)), kSure);
 }
 
 bool holds_assets(const model::Mount& mount) {
-  return text::is_listed(last_word_of(*mount.target), " static staticfiles assets ");
+  return text::is_listed(last_word_of(*mount.target), " files images pictures documents static staticfiles assets ");
 }
 
 FolderContent content_of(const Product& product, const model::Service& service, const std::vector<std::string>& words,

@@ -27,11 +27,10 @@ FolderContent content_of(const catalogue::Product& product, const model::Service
 /// Returns "uploads" for "/app/user_uploads".
 std::string last_word_of(const std::string& name);
 
-/// Returns true if the mount is named like a folder of the users' files. The name of a volume or a host folder counts
-/// only if it leaves no doubt.
+/// Returns true if the mount is named like a folder of the users' files.
 bool holds_uploads(const model::Service& service, const model::Mount& mount);
 
-/// Returns true if the mount is named like a folder of a web site's static files.
+/// Returns true if the mount is named like a folder of other plain files, such as images.
 bool holds_assets(const model::Mount& mount);
 
 }  // namespace planner::stackfile

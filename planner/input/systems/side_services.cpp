@@ -139,7 +139,7 @@ bool has_shape_of_agent(const model::Service& service) {
   if (!service.is_global() || takes_requests({&service}) || catalogue::is_proxy(service)) return false;
   const auto has_lasting_files = [&](const model::Mount& mount) {
     return stackfile::is_folder_of_store(*mount.target) ||
-           (!*mount.read_only && stackfile::holds_uploads(service, mount));
+           (!*mount.read_only && *mount.source != "/media" && stackfile::holds_uploads(service, mount));
   };
   return !is_store(service) && !server_of(service) && service.label(model::kQuorumLabel).empty() &&
          !catalogue::is_known_application(service) && !catalogue::has_role(service, catalogue::Role::registry) &&

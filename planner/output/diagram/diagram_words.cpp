@@ -56,14 +56,14 @@ std::string title_words(const Diagram& diagram, model::PlaceIndex index) {
   title += marks(diagram.places[index]);
   for (const auto& [weak, words] : diagram.weak_places) {
     const model::Place& inner = diagram.cluster.topology.places[weak];
-    if (inner.level == model::Level::node ? inner.parent == index : weak == index) title += "; " + words;
+    if (inner.level == model::Level::node ? inner.parent == index : weak == index) title += ", " + words;
   }
   return title;
 }
 
 std::string title_words(const Diagram& diagram, const Declared& declared) {
   return diagram.cluster.topology.domains[declared.domain].id + marks(declared.shown) +
-         (declared.stops.empty() ? "" : "; " + declared.stops);
+         (declared.stops.empty() ? "" : ", " + declared.stops);
 }
 
 std::string home_words(const Diagram& diagram, model::PlaceIndex index, std::size_t rank) {

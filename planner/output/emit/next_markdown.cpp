@@ -111,8 +111,8 @@ Markdown machines_step(const report::Report& report) {
   return Markdown(
       "1. {}\n\n"
       "   - To list them, run {} in the folder of the spec. For OpenTofu or Terraform, use {}.\n"
-      "   - Each needs its planned host name, and Docker Engine.\n"
-      "   - Between the nodes, and only there, open 2377/tcp, 7946/tcp, 7946/udp and 4789/udp.\n"
+      "   - Each needs its planned host name, and Docker Engine. "
+      "Between the nodes, and only there, open 2377/tcp, 7946/tcp, 7946/udp and 4789/udp.\n"
       "   - On a new Debian or Ubuntu machine, use {} as the user data to install Docker Engine. {}\n{}"
       "   - Add `--trust-new-hosts` to the first script that you run. If the machines have no public addresses, add "
       "`--jump HOST` to every script.\n\n",

@@ -103,17 +103,19 @@ class Choices(InOwnFolder):
 
     def test_no_new_volume_hides_data_or_joins_two_servers(self):
         compose(web={"image": "web", "ports": ["80:80"]}, db=POSTGRES, twice={**POSTGRES, "deploy": {"replicas": 2}})
-        for other, env, count in [("compose.override.yml", "", 2), ("compose.data.yml", "", 1),
+        for other, env, count in [("compose.override.yml", "", 1), ("compose.data.yml", "", 1),
                                   ("compose.data.yml", "COMPOSE_FILE=compose.yml:compose.data.yml", 2)]:
             compose(["rows"], other, db={"volumes": ["rows:/var/lib/postgresql/data"]})
             write(".env", env)
             spec = init()
             self.assertEqual(len(spec["stack"]["compose"]), count)
+            self.assertEqual(f"# {other} mounts the data folder of db" in read("cluster.toml"), count == 1)
             self.assertFalse([table for table in spec["services"].values() if "volumes" in table])
             os.remove(other)
             os.remove("cluster.toml")
 
     def test_a_store_gets_a_volume_and_time_to_recover(self):
+        compose(path="compose.test.yml", db={"volumes": ["./seed.sql:/docker-entrypoint-initdb.d/seed.sql"]})
         for mounts in ([], ["/var/lib/postgresql/data"]):
             compose(db={**POSTGRES, "healthcheck": STRICT_CHECK, "volumes": mounts})
             self.assertIn("db", pins(init()))

@@ -78,10 +78,12 @@ class DeployLines(InOwnFolder):
             os.remove(script)
 
     def test_the_env_file_is_taken_only_if_the_script_reads_it(self):
-        for name in "ops/.env", ".env", ".env.production", ".env.example":
+        for name in "ops/.env", ".env", ".env.production", ".env.example", ".env.test":
             write(name, "TAG=1\n")
         for before, env_file in [("", None), (". ops/.env\n", "ops/.env"), ("cp .env.example .env\n", ".env"),
-                                 ('. "$DIR/.env.production"\n', ".env.production"), ("cat .env ops/.env\n", None)]:
+                                 ('. "$DIR/.env.production"\n', ".env.production"), ("cat .env ops/.env\n", None),
+                                 (". .env.test\n", None), ("cd ops; . ./.env\n", "ops/.env"),
+                                 ('. "${FILE:-./.env}"\n', ".env")]:
             write("up.sh", before + "docker stack deploy -c ops/base.yml shop\n")
             self.assertEqual(init()[1]["stacks"]["shop"].get("env_file"), env_file)
 
@@ -91,7 +93,7 @@ class DeployLines(InOwnFolder):
         self.assertEqual(init()[0], {"shop": BOTH[0]})
 
     def test_several_commands(self):
-        stack_file("ops/inner/base.yml", inner={"image": "acme/inner:1"})
+        stack_file("ops/inner/base.yml", inner={"image": "acme/inner:1", "env_file": "./inner.env"})
         inner, deploy = "ops/inner/base.yml", "docker stack deploy -c"
         for text, expected in [
                 (f"cd ops\ncd inner\n{deploy} base.yml a", {"a": inner}),

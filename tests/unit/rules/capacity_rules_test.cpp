@@ -79,7 +79,7 @@ TEST_CASE("a service that does not fit after a loss is a warning, and an error i
   REQUIRE(rules_of(risk) == Rules{"replicas-do-not-fit-after-loss"});
   CHECK(risk[0].severity == text::Severity::warning);
   CHECK(risk[0].message ==
-        "after the loss of fra.a (or of 2 of the other zones), 12 replicas of api need nodes with 2 CPUs free, but "
+        "after the loss of fra.a (or of any one of 2 other zones), 12 replicas of api need nodes with 2 CPUs free, but "
         "fra.b and "
         "fra.c have room for only 8");
   const std::vector<text::Finding> promised = reported(sized, service, goal);

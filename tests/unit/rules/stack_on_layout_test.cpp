@@ -77,7 +77,7 @@ TEST_CASE("variables count with their defaults, limits never, jobs wait for each
 TEST_CASE("replicas that do not fit after the loss of a zone: a warning, or the missed goal") {
   const std::string stack = reserving("12", "cpus: '2'");
   CHECK(reported(three_zones(), stack) ==
-        Lines{"6 warning replicas-do-not-fit-after-loss: after the loss of fra.a (or of 2 of the other zones), "
+        Lines{"6 warning replicas-do-not-fit-after-loss: after the loss of fra.a (or of any one of 2 other zones), "
               "12 replicas "
               "of api need nodes with 2 CPUs free, but fra.b and fra.c have room for only 8"});
   CHECK(reported(three_zones("[goals]\ncapacity = { zone = 1 }\n"), stack) ==

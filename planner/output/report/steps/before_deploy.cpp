@@ -266,7 +266,7 @@ class DeploySteps {
 
   void add_later_changes() {
     if (record_.recipes.empty()) return;
-    add("Update your scripts, override files and backups:");
+    add("Update everything else that uses the old files:");
     go_on(
         "Release scripts and pipelines need the new deploy command. With `--prune`, the old one removes the recipe. A "
         "replaced service has another image and mode, which a script may check.");

@@ -40,10 +40,14 @@ bool passes_on_questions(const model::Service& service) {
          std::ranges::any_of(service.env, [](const model::Pair& each) { return each.name == "SERVICES" && each.value == "1"; });
 }
 
-bool is_asked_by_traefik(const ServiceInFile& in) {
+bool has_known_client(const ServiceInFile& in) {
   return std::ranges::any_of(in.stack.services, [&](const model::Service& each) {
     const std::optional<traefik::Endpoint> endpoint = traefik::remote_endpoint_of(each);
-    return endpoint && endpoint->host.ends_with(in.service.key());
+    const auto names_it = [&](const model::Pair& variable) {
+      return variable.value->find(fmt::format("{}:2375", in.service.key())) != std::string::npos;
+    };
+    const bool lists_services = is_asker(each.image) || catalogue::image_word(each) == "caddy-docker-proxy";
+    return endpoint ? endpoint->host.ends_with(in.service.key()) : lists_services && std::ranges::any_of(each.env, names_it);
   });
 }
 
@@ -64,7 +68,7 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   text::Bearing bearing;
   if (!always && !std::ranges::all_of(service.ports, &model::PortMapping::is_host))
     bearing = {text::Bearing::Kind::condition, "no task of {} runs on a worker"};
-  const bool is_guess = !asks(service) && !is_asked_by_traefik(in);
+  const bool is_guess = !asks(service) && !has_known_client(in);
   if (is_guess) bearing = {text::Bearing::Kind::condition, "no client asks {} about the Swarm, which only managers know"};
   return {unless_set(
       always && !is_guess && any_assumed(service.constraints),

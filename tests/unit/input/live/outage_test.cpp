@@ -127,7 +127,7 @@ TEST_CASE("the steps name the services to leave alone and to restore, and the no
   CHECK(has(report_text(kWorkerDown + api), "restore any data of api from a backup. Then remove w1 from the Swarm:"));
   CHECK(has(report_text(kWorkerDown), "If w1 is gone permanently, remove w1 from the Swarm:"));
   CHECK(has(report_text(node_ls("Down Active Unreachable", "Down Active") + kServiceLs),
-            "If a node is gone permanently, restore the data of blog_db from a backup, as far as it was on that node. "
+            "If a node is gone permanently, restore the data of blog_db from a backup, if it was on that node. "
             "Then remove the node from the Swarm, for example:"));
 }
 

@@ -196,7 +196,9 @@ where = ["node.labels.zone == eu.b"]
 )";
   const std::string svg = svg_of(spec);
   CHECK(has_text(svg, "cache ×2"));
-  CHECK(svg.find("web") > svg.find(diagram::kGraphTitle));
+  const std::string mark = "losing eu stops web";
+  REQUIRE(has_text(svg, mark));
+  CHECK(std::string(svg).replace(svg.find(mark), mark.size(), mark.size(), ' ').find("web") > svg.find(diagram::kGraphTitle));
 }
 
 TEST_CASE("diagram -o writes the format of the file's ending, and never over the spec") {

@@ -73,8 +73,8 @@ TEST_CASE("a permanent loss: fence, restart the others, copy, take over, and che
   const std::string steps = text.substr(us, eu - us);
   std::size_t before = 0;
   for (const char* step :
-       {"so that none returns: `us-west-az-1-manager-1`", "sudo grep -c ENCRYPTED",
-        "restart docker on the other survivors**", "ssh 10.0.0.50 sudo cp -a /var/lib/docker/swarm ",
+       {"power off `us-west-az-1-manager-1`", "sudo grep -c ENCRYPTED", "restart docker on the other survivors**",
+        "ssh 10.0.0.50 sudo cp -a /var/lib/docker/swarm ",
         "ssh 10.0.0.50 docker swarm init --force-new-cluster --advertise-addr 10.0.0.50:2377\n",
         "ssh 10.0.0.50 sudo systemctl restart docker\n", "ssh 10.0.0.50 docker node ls\n",
         "ssh 10.0.0.50 docker node rm --force us-west-az-1-manager-1", "**i. Check the other survivors**",
