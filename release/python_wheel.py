@@ -18,7 +18,8 @@ import zipfile
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 MACHINES = {"amd64": "x86_64", "arm64": "aarch64"}
 SOURCES = ("CHANGELOG.md", "CMakeLists.txt", "CMakePresets.json", "LICENSE", "README.md", "cli", "dev", "docs", "examples",
-           "ARCHITECTURE.md", "CONTRIBUTING.md", "SECURITY.md", "mkdocs.yml", "planner", "pyproject.toml", "release", "schemas", "tests")
+           "ARCHITECTURE.md", "CONTRIBUTING.md", "SECURITY.md", "mkdocs.yml", "planner", "pyproject.toml", "release", "schemas", "tests",
+           "action.yml", ".github", ".pre-commit-hooks.yaml")
 
 
 def read(name):
