@@ -4,7 +4,7 @@
 FROM scratch AS unpacked
 ARG TARGETARCH
 ADD swarmplan-linux-${TARGETARCH:-amd64}.tar.gz /
-FROM busybox AS shell
+FROM busybox:1.37.0 AS shell
 ARG TARGETARCH
 COPY --from=unpacked /swarmplan-linux-${TARGETARCH:-amd64}/swarmplan /usr/bin/swarmplan
 COPY --from=unpacked /swarmplan-linux-${TARGETARCH:-amd64}/compare_with_base /usr/bin/swarmplan-compare-with-base
