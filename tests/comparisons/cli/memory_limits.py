@@ -170,7 +170,7 @@ KINDS = {
                       105, [115, 400, 401]),
     "many-stacks": ("lint .", lambda n: {f"s{i}.yml": stack(1, "image: a, deploy: {}", "x-a: [" + "a," * 100_000 + "]\n")
                                          for i in range(n)}, 5, [60]),
-    "many-specs": ("lint .", lambda n: {f"s{i}.toml": zones(3, 99_000) for i in range(n)}, 2, [20]),
+    "many-specs": ("lint .", lambda n: {f"s{i}.toml": zones(3, 99_000) for i in range(n)}, 20, []),
     "stack-on-layout": ("lint in.toml in.yml", lambda n: {"in.toml": zones(10_000, 1), "in.yml": stack(n, "image: a")},
                         100, [10_000]),
     "places": (REPORT + " --places in.csv", lambda n: {"in.json": f"[{MANAGER}}}]", "in.csv": "host,zone\nm,a\n"

@@ -160,6 +160,16 @@ def report_of(binary, folder, arguments):
     return report
 
 
+def without_private_value(report):
+    """Docker reads ${NODE:?is-it-set} as "it-set". A variable's value that is not clearly an address may be a password,
+    so the report must not print it. The merged file no longer shows that it came from a variable."""
+    stored = report["application"].get("stored_data", {})
+    for each in stored.pop("missing_hosts", []):
+        if hosts := [host for host in each["hosts"] if host != "it-set"]:
+            stored.setdefault("missing_hosts", []).append({**each, "hosts": hosts})
+    return report
+
+
 def first_difference(ours, theirs, path="report"):
     if isinstance(ours, dict) and isinstance(theirs, dict):
         inner = [(ours.get(key), theirs.get(key), f"{path}.{key}") for key in {**ours, **theirs}]
@@ -193,8 +203,8 @@ def compare(binary, mode, home, seed):
                 service[key] = list(dict.fromkeys(service[key]))
         others = write(theirs, [content])
     report = report_of(binary, ours, layout + names)
-    difference = first_difference(report, report_of(binary, theirs, layout + others))
     texts = "---\n".join((ours / name).read_text() for name in names)
+    difference = first_difference(report, without_private_value(report_of(binary, theirs, layout + others)))
     was_read = any(part["id"] in NAMES for part in report["application"]["parts"])
     return difference and f"seed {seed} {layout}: {difference}\n{texts}", was_read
 
