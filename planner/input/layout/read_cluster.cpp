@@ -66,7 +66,7 @@ Reading read_cluster(std::string_view text, std::string_view file, const model::
   Decoder decoder{std::string(file), std::move(reading.findings), reading.complete, std::move(reading.damaged)};
   Resolver resolver{reading.spec, decoder, {}, {}, {}, {}, 0, {}, {}, {}};
   if (reading.complete && reading.spec.places.empty() && decoder.findings.empty())
-    decoder.error("invalid-place", {}, "the spec holds no place, so there is nothing to plan",
+    decoder.error("invalid-place", {}, "the spec has no region or zone, so there is nothing to plan",
                   "write [fra] on one line and a = { managers = 1, workers = 3 } on the next, or run swarmplan init");
   else if (reading.complete)
     resolve_within_limits(resolver, file);
