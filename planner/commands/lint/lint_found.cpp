@@ -292,7 +292,10 @@ std::set<std::string> excuse_parts(const FolderReader& reader) {
   std::string why = fmt::format("it lacks {}, which {} defines. So it looks like a part of one stack", first.lacks,
                                 files[first.supplier].path);
   if (names.size() > 1) why += ", like " + text::folded({names.begin() + 1, names.end()}, 5);
-  add_to(reader.linted.findings, hint_on_incomplete(names.front(), std::move(why)));
+  for (text::Finding& hint : hint_on_incomplete(names.front(), std::move(why))) {
+    hint.guessed = true;
+    reader.linted.findings.push_back(std::move(hint));
+  }
   return excused;
 }
 

@@ -151,7 +151,7 @@ class OneInit(InOwnFolder):
         self.assertIn(("shop.yml", "object-undefined", "error"), findings(".", code=1))
         write("db.yml", "services: {db: {image: b, networks: [inner], deploy: {mode: global}}}\n"
                         "networks: {inner: {}}\n")
-        self.assertEqual(findings("."), [("shop.yml", "stack-file-incomplete", "info")])
+        self.assertEqual(findings(".", "--fail-on", "info"), [("shop.yml", "stack-file-incomplete", "info")])
         stacks, spec, done = init()
         self.assertEqual((stacks, spec.get("services"), done.stderr.count(b"parts of one stack")), ({}, None, 1))
         write("shop.yml", read("shop.yml").replace("image: a", "image: a, mem_limit: 1g"))
