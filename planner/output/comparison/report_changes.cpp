@@ -265,7 +265,10 @@ ReportChange data_left_behind(const std::string& service, std::string from, Chan
 }
 
 ReportChanges compare_reports(const ReportSummary& before, const ReportSummary& after) {
-  return {after.name, before.complete, !before.services_unread, before.shows_data,
+  // Without a spec, a report is named after its first stack.
+  const bool names_one_of_many = after.stacks.size() > 1 && after.stacks.contains(after.name);
+  const std::string name = names_one_of_many ? fmt::format("{} stacks", after.stacks.size()) : after.name;
+  return {name, before.complete, !before.services_unread, before.shows_data,
           ReportComparer(before, after).compare()};
 }
 

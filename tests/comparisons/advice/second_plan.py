@@ -132,6 +132,14 @@ class Changes(InOwnFolder):
             done = swarmplan("report", "stack.yml", "--against", "old.json", codes=(code,))
             self.assertIn(words, one_line(done.stdout))
 
+    def test_a_comparison_of_a_folder_is_not_named_after_one_stack(self):
+        for name in ("blog", "shop"):
+            stack_file(f"{name}/stack.yml", web={"image": "web:1", "deploy": {"replicas": 3}})
+        write("old.json", json.dumps(report(".")))
+        stack_file("shop/stack.yml", web={"image": "web:1", "deploy": {"replicas": 1}})
+        done = swarmplan("report", ".", "--against", "old.json", "--format", "markdown", codes=(1,))
+        self.assertTrue(done.stdout.startswith(b"# 2 stacks: 1 thing got worse"), done.stdout)
+
     def test_folders_of_earlier_releases(self):
         for archive in RELEASES.glob("*/plan.tar.gz"):
             folder = shutil.copytree(archive.parent / "files", archive.parent.name)
