@@ -144,7 +144,8 @@ check_flaws() {
     if [[ $flaw == *"$gap"* ]]; then
       lacking[${flaw%"$gap"*}]+=${flaw##*"$gap"}$'\n'
     else
-      problem "$flaw" 'Set that variable. For a literal dollar sign, put the value in single quotes.'
+      problem "$flaw" 'Set that variable. For a literal dollar sign, put the value in single quotes.
+    A database that was created without the quotes keeps the shorter password, so change it there first.'
     fi
   done
   for flaw in "${!lacking[@]}"; do

@@ -295,7 +295,7 @@ class EnvFiles(InProject):
                     write("prod.env", text)
                     self.assertIn("of prod.env uses a variable that is not set",
                                   swarmplan("plan", "fixed.toml", *options))
-                    self.assert_refuses(f"Line {line} of .*prod.env")
+                    self.assert_refuses(f"Line {line} of .*prod.env.*\n.*single quotes.\n +A database")
         self.assertEqual(self.assert_deploys(shell={"A": "7"})["V"], "7")
 
     def test_mistakes(self):

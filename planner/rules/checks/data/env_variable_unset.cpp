@@ -23,7 +23,8 @@ std::vector<text::Finding> check(const Facts& facts) {
                          fmt::format("the value of {} is not known before the deploy", text::shortened(name))},
              .where = stack.env_files.empty() ? stack.where : stack.env_files.front().where,
              .help = "set that variable in the shell that deploys; if the dollar sign is part of the "
-                     "value, put the value in single quotes"});
+                     "value, put the value in single quotes. A database that was created without the quotes keeps "
+                     "the shorter password, so change it there first"});
   }
   return findings;
 }
