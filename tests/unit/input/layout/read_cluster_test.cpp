@@ -81,7 +81,7 @@ TEST_CASE("errors in places") {
            {"[f.a]\nworkers = 1\n[f.A]\nworkers = 1\n", "duplicate-name", {3, 4}, {"differ only in case", "line 1"}},
            {"[f.'a b']\nworkers = 1\n", "invalid-name", {1, 4}, {"a b", "1 to 32"}},
            {"[f.a.racks.r1.x]\nworkers = 1\n", "invalid-place", {1, 15}, {"f.a.r1 is a rack"}},
-           {"", "invalid-place", {1, 1}, {"no place"}},
+           {"", "invalid-place", {1, 1}, {"no region or zone"}},
            {"[fra]\na = { workers = 1 }\n[FRA]\nb = { workers = 1 }\n",
             "duplicate-name",
             {3, 2},
@@ -93,7 +93,7 @@ TEST_CASE("errors in places") {
             "invalid-place",
             {3, 10},
             {"is a section"}},
-           {"# only a comment\n", "invalid-place", {1, 1}, {"no place"}},
+           {"# only a comment\n", "invalid-place", {1, 1}, {"no region or zone"}},
        })
     check(wrong);
 }
