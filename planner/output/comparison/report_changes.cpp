@@ -268,8 +268,7 @@ ReportChanges compare_reports(const ReportSummary& before, const ReportSummary& 
   // Without a spec, a report is named after its first stack.
   const bool names_one_of_many = after.stacks.size() > 1 && after.stacks.contains(after.name);
   const std::string name = names_one_of_many ? fmt::format("{} stacks", after.stacks.size()) : after.name;
-  return {name, before.complete, !before.services_unread, before.shows_data,
-          ReportComparer(before, after).compare()};
+  return {name, before.complete, !before.services_unread, before.shows_data, ReportComparer(before, after).compare()};
 }
 
 }  // namespace planner::comparison
