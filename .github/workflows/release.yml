@@ -44,8 +44,8 @@ jobs:
         env:
           IMAGE: ${{ vars.IMAGE }}
           REGISTRY_USER: ${{ vars.REGISTRY_USER || github.actor }}
-          # The job's token is sent only to a registry for which no other user is set.
-          REGISTRY_PASSWORD: ${{ secrets.REGISTRY_PASSWORD || (!vars.REGISTRY_USER && github.token) || '' }}
+          # The job's token can write to the repository, so it goes to a registry only on request.
+          REGISTRY_PASSWORD: ${{ vars.REGISTRY_IS_GITHUB == 'true' && github.token || secrets.REGISTRY_PASSWORD }}
       - run: release/publish "$GITHUB_REF_NAME" build/packages
         env:
           GH_TOKEN: ${{ github.token }}
