@@ -214,13 +214,27 @@ class InPlan(InProject):
         write("prod.env", "MODE=a\n")
         for line, expected in [('env.DB_PASSWORD = "${A}"', ["warning"]), ('env.A = "${A:?}"', ["warning"]),
                                ('env.A = "${MODE}"', ["warning"]), ('env.A = "${A}"', ["info"]),
-                               ('env.PASSWORD = "pa$word"', []), ('command = "run ${MODE}"', [])]:
+                               ('env.PASSWORD = "pa$word"', []), ('command = "run ${MODE}"', []),
+                               ('env.A = "$DB_PASSWORD"', ["warning"]), ('env.PASSWORD = "$uper_secret"', []),
+                               ('env.PASSWORD = "1$MY_PASSWORD"', []), ('env.PASSWORD = "$X7Q"', [])]:
             write("cluster.toml", f'{LAYOUT}[stack]\nenv_file = "prod.env"\n[services.web]\nimage = "web:1"\n{line}\n')
             self.assertEqual(severities("variable-in-spec"), expected, line)
         edit("cluster.toml", "web:1", "web:${TAG}")
         self.assertEqual(severities("variable-in-spec"), ["error"])
         self.project(environment=["PASSWORD=$${A}"])
         self.assertEqual(severities("variable-in-spec"), [])
+
+    def test_the_fix_for_a_password_in_the_spec_warns_of_the_database_and_works(self):
+        write("prod.env", "DB_PASSWORD=secret\n")
+        for value in ("$DB_PASSWORD", "${DB_PASSWORD}"):
+            write("cluster.toml", f'{LAYOUT}[stack]\nenv_file = "prod.env"\n[services.web]\nimage = "web:1"\n'
+                  f'env.A = "{value}"\n')
+            finding = " ".join(swarmplan("lint", "--fail-on", "never").split())
+            self.assertIn(f"env.A has {value},", finding)
+            self.assertIn("keeps it as its password", finding)
+            edit("cluster.toml", "[stack]\n", '[stack]\nvariables = "deploy"\n')
+            swarmplan("plan")
+            self.assertEqual(self.assert_deploys()["DB_PASSWORD"], "secret")
 
     def test_an_unset_variable_shows_nothing(self):
         for names in ("VIRTUAL_HOST, S3_URL", "VIRTUAL_HOST=, 'S3_URL=${S3_URL:-}'"):

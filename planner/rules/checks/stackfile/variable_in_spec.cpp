@@ -12,19 +12,36 @@
 namespace planner::rules::variable_in_spec {
 namespace {
 
-/// Returns the variables in braces, if the text stands in the spec or in one of its bases.
+/// Passwords often contain a dollar sign. So without braces, only a whole value such as $DB_PASSWORD counts.
+bool looks_like_variable(std::string_view text, const docker::VariableUse& use) {
+  const auto is_lower_case = [](char letter) { return letter >= 'a' && letter <= 'z'; };
+  return use.braced || (use.size == text.size() && std::ranges::none_of(use.name, is_lower_case) &&
+                        docker::may_name_password(use.name));
+}
+
+/// Returns what looks like variables, if the text stands in the spec or in one of its bases.
 std::vector<docker::VariableUse> variables_in(const model::Text& text) {
   if (text.where.file > 0 || text.has_variable()) return {};
   std::vector<docker::VariableUse> uses = docker::variables_of(*text).found;
-  std::erase_if(uses, [](const docker::VariableUse& use) { return !use.braced; });
+  std::erase_if(uses, [&](const docker::VariableUse& use) { return !looks_like_variable(*text, use); });
   return uses;
 }
 
+std::string first_variable_in(const model::Text& text) {
+  const docker::VariableUse use = variables_in(text).front();
+  const std::string name = text::shortened(use.name);
+  return use.braced ? "${" + name + "}" : "$" + name;
+}
+
+bool is_password(const model::Pair& pair, const docker::VariableUse& use) {
+  return docker::may_name_password(*pair.name) || docker::may_name_password(use.name);
+}
+
 bool is_surely_meant(const model::StackSource& stack, const model::Pair& pair, const docker::VariableUse& use) {
-  const bool is_required = pair.value->substr(use.at + 2 + use.name.size()).starts_with(":?");
+  const bool is_required = use.braced && pair.value->substr(use.at + 2 + use.name.size()).starts_with(":?");
   const bool is_in_env_file =
       stack.input && !stack.env_files.empty() && stack.input->variables && stack.input->variables->contains(use.name);
-  return is_required || is_in_env_file || docker::may_name_password(*pair.name) || docker::may_name_password(use.name);
+  return is_required || is_in_env_file || is_password(pair, use);
 }
 
 std::vector<text::Finding> check(const Facts& facts) {
@@ -38,8 +55,8 @@ std::vector<text::Finding> check(const Facts& facts) {
     if (service.placeholder) continue;
     const auto add = [&](text::Severity severity, const std::string& key, const model::Text& text) {
       findings.push_back({.severity = severity,
-                          .message = {fmt::format("services.{}.{} has ${{{}}}, and a dollar sign in this spec is text",
-                                                  service.name, key, text::shortened(variables_in(text).front().name)),
+                          .message = {fmt::format("services.{}.{} has {}, and a dollar sign in this spec is text",
+                                                  service.name, key, first_variable_in(text)),
                                       "Docker gets it letter for letter"},
                           .where = text.where.line > 0 ? text.where : service.where,
                           .place = service.name,
@@ -58,9 +75,12 @@ std::vector<text::Finding> check(const Facts& facts) {
       const auto is_meant = [&](const docker::VariableUse& use) {
         return is_surely_meant(cluster.stacks.front(), pair, use);
       };
-      if (!uses.empty())
-        add(std::ranges::any_of(uses, is_meant) ? text::Severity::warning : text::Severity::info,
-            "env." + text::shortened(*pair.name), pair.value);
+      if (uses.empty()) continue;
+      add(std::ranges::any_of(uses, is_meant) ? text::Severity::warning : text::Severity::info,
+          "env." + text::shortened(*pair.name), pair.value);
+      if (std::ranges::any_of(uses, [&](const docker::VariableUse& use) { return is_password(pair, use); }))
+        findings.back().help +=
+            ". A database that was created with this text keeps it as its password, so change it there first";
     }
   }
   return findings;
