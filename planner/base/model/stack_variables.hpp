@@ -71,8 +71,9 @@ struct ServiceEnvFiles {
 
 /// The file of a config or secret whose name follows its content.
 struct HashedFile {
-  std::string path;  // It begins at the spec.
-  std::string digest;
+  std::string path;    // It begins at the spec.
+  std::string digest;  // of text::hash_of, as in the name
+  std::string sha1;    // deploy.sh can compute this quickly.
 };
 
 /// What the conversion took from outside the compose files.

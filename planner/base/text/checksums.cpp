@@ -52,6 +52,11 @@ std::string hash_of(std::string_view content) {
   return fmt::format("{:016x}", hash).substr(0, kDigits);
 }
 
+std::string short_sha1_of(std::string_view content) {
+  constexpr std::size_t kDigits = 12;
+  return sha1_of(content).substr(0, kDigits);
+}
+
 std::string source_checksum(std::string_view bytes, ImageLines images) {
   constexpr std::size_t kDigits = 8, kNoBlock = std::string_view::npos;
   std::string whole(without_byte_order_mark(bytes)), kept;

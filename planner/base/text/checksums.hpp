@@ -9,6 +9,9 @@ namespace planner::text {
 /// Returns twelve hexadecimal digits of the FNV-1a hash, which bash can compute without another program.
 std::string hash_of(std::string_view content);
 
+/// Returns the first twelve digits of the SHA-1.
+std::string short_sha1_of(std::string_view content);
+
 /// A release may change the `image:` lines of a stack file without a new plan.
 enum class ImageLines { count, ignored };
 

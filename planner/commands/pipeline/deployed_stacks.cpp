@@ -8,6 +8,7 @@
 #include "planner/base/docker/template.hpp"
 #include "planner/base/text/checksums.hpp"
 #include "planner/base/text/path.hpp"
+#include "planner/commands/pipeline/copied_values.hpp"
 #include "planner/commands/pipeline/merge_stacks.hpp"
 #include "planner/commands/pipeline/record_services.hpp"
 #include "planner/commands/pipeline/record_settings.hpp"
@@ -48,8 +49,6 @@ void record_origins(const model::StackSource& source, RecordedStack& stack) {
     stack.env_files.push_back({file.path, file.is_option, file.names.value_or(used)});
     model::VariableNames& gives = stack.env_files.back().gives;
     std::erase_if(gives, [&](const std::string& name) { return !relevant.contains(name); });
-    // A line may be added without a new plan, so no default may take the place of a file of the spec that is absent.
-    if (!file.is_option) gives.insert(used.begin(), used.end());
     if (!file.names || !file.names->contains("COMPOSE_PROJECT_NAME")) gives.erase("COMPOSE_PROJECT_NAME");
   }
   // The script cannot read these values again, and a default must not take their place.
@@ -76,7 +75,10 @@ std::optional<std::string> bytes_of(const model::FileLookup& read, const std::st
 class StackRecorder {
  public:
   StackRecorder(const report::Report& report, const model::FileLookup& read, std::vector<model::Artifact>& artifacts)
-      : services(report.facts), report_(report), read_(read), artifacts_(artifacts) {}
+      : services(report.facts), report_(report), read_(read), artifacts_(artifacts) {
+    copied_.add_spec(bytes_of(read, report.facts.file).value_or(""));
+    for (const std::string& base : report.facts.cluster.bases) copied_.add_spec(bytes_of(read, base).value_or(""));
+  }
 
   void add_source(const std::string& path, std::vector<deployment::RecordedSource>& sources) const {
     if (const std::optional<std::string> bytes = bytes_of(read_, path))
@@ -114,7 +116,10 @@ class StackRecorder {
     stack.checksum = text::source_checksum(artifacts_.back().content, text::ImageLines::ignored);
     stack.variables = std::move(written.variables);
     stack.fixed = deployment::input_of(report.facts).fixed;
-    services.add(stackfile::read_stack(std::move(written.tree), file), {}, stack);
+    const stackfile::StackFile read = stackfile::read_stack(std::move(written.tree), file);
+    services.add(read, {}, stack);
+    for (std::size_t i = 0; i < stack.services.size(); ++i)
+      stack.services[i].from_spec = copied_.names_in(read.services[i]);
   }
 
   void record_own_files(const model::StackSource& source, RecordedStack& stack) {
@@ -138,6 +143,7 @@ class StackRecorder {
   const report::Report& report_;
   const model::FileLookup& read_;
   std::vector<model::Artifact>& artifacts_;
+  CopiedValues copied_;
 };
 
 }  // namespace

@@ -196,8 +196,10 @@ ServiceRecorder::ServiceRecorder(const rules::Facts& facts) : places_(facts.stac
     for (const auto& [key, value] : group.labels) planned_labels_[key].insert(value);
   for (const model::Service& service : facts.stack.services)
     judged_[stackfile::deployed_name(facts.stack.name, service.name)] = &service;
-  for (const application::Part& part : facts.application.parts)
+  for (const application::Part& part : facts.application.parts) {
     if (part.kind == application::PartKind::service && part.service.pinned) pinned_.insert(part.id);
+    if (part.is_member()) members_.insert(part.id);
+  }
   for (std::size_t i = 0; i < facts.cluster.roles.size(); ++i) {
     const model::ServiceRole& role = facts.cluster.roles[i];
     const std::string& name = facts.cluster.services[i].declared_name();
@@ -220,6 +222,7 @@ void ServiceRecorder::add(const stackfile::StackFile& written, const model::Vari
     deployment::RecordedService recorded{service.name, template_of(service.image), role_of(judged)};
     for (const model::Text& constraint : service.constraints) recorded.constraints.push_back(template_of(constraint));
     record_scale_and_ports(service, recorded);
+    recorded.data_folders = data_folders_of(judged);
     if (catalogue::database_served(judged) == "PostgreSQL")
       recorded.pgdata = pgdata_of(service, stackfile::written_services(written)[i].value);
     for (const model::Mount& mount : service.volumes) {
@@ -267,6 +270,20 @@ std::vector<std::string> ServiceRecorder::role_of(const model::Service& judged) 
   if (pinned_.contains(judged.declared_name())) words.emplace_back("pinned");
   if (!judged.part_of.empty()) words.emplace_back("part");
   return words;
+}
+
+/// The other members of a quorum keep the data of one that is replaced.
+std::vector<deployment::RecordedFolder> ServiceRecorder::data_folders_of(const model::Service& judged) const {
+  const bool is_disposable = stackfile::stated_reach(judged) == stackfile::DataReach::none;
+  if (is_disposable || members_.contains(judged.declared_name()) || !places_.shown_by(judged).must_last) return {};
+  const stackfile::DataFolder folder = stackfile::data_folder_of(judged);
+  std::vector<deployment::RecordedFolder> folders;
+  for (const auto& [path, volume] : folder.needed) {
+    const bool is_in_volume = !volume.empty() && catalogue::lies_under(path, volume);
+    folders.push_back({path, is_in_volume ? std::string(volume) : "", folder.depends_on_release});
+  }
+  if (folders.empty()) folders.emplace_back();
+  return folders;
 }
 
 }  // namespace planner::pipeline

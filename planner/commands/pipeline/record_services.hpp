@@ -26,11 +26,12 @@ class ServiceRecorder {
  private:
   void add_labels(const stackfile::StackFile& written, deployment::RecordedStack& stack);
   std::vector<std::string> role_of(const model::Service& judged) const;
+  std::vector<deployment::RecordedFolder> data_folders_of(const model::Service& judged) const;
 
   stackfile::DataPlaces places_;
   std::map<std::string, std::set<std::string>> planned_labels_;
   std::map<std::string, const model::Service*> judged_;  // The keys are the names in the Swarm.
-  std::set<std::string> pinned_, servers_, stores_, asked_labels_;
+  std::set<std::string> pinned_, members_, servers_, stores_, asked_labels_;
 };
 
 }  // namespace planner::pipeline

@@ -126,7 +126,7 @@ class ConfigMaker {
     if (found.is_folder && conversion_.is_written()) {  // deploy.sh notices a file that is added later.
       std::string names;
       for (const ConfigFile& file : found.files) names += fmt::format(".{}\n", file.below);
-      conversion_.fixed.files.push_back({path, text::hash_of(names)});
+      conversion_.fixed.files.push_back({path, text::hash_of(names), text::short_sha1_of(names)});
     }
     return found;
   }

@@ -139,8 +139,8 @@ void settle_file(Conversion& conversion, yaml::YamlField& object, const FileKind
   const std::string base = name != nullptr ? name->value.text : conversion.stack + "_" + object.key;
   const bool is_open = docker::holds_variable(base);
   if (is_open && conversion.mode == VariableMode::planned) return;
-  if (conversion.is_written())
-    conversion.fixed.files.push_back({beside_spec, text::hash_of(reading.saved.value_or(*reading.text))});
+  if (const std::string& bytes = reading.saved ? *reading.saved : *reading.text; conversion.is_written())
+    conversion.fixed.files.push_back({beside_spec, text::hash_of(bytes), text::short_sha1_of(bytes)});
   const std::string hashed = is_open ? base + "-" + text::hash_of(*reading.text) : hashed_name(base, *reading.text);
   const yaml::YamlValue at = *file;
   yaml::YamlValue& named = yaml::set(definition, "name", yaml::new_text(hashed, at));

@@ -32,12 +32,6 @@ using catalogue::Product;
 
 constexpr std::string_view kMajor = "{major}";
 
-/// Describes one folder in which the data of a service may be.
-struct PossibleFolder {
-  std::string path;
-  std::string_view volume;
-};
-
 /// The image of a store also has clients and Sentinels, which keep no data.
 bool starts_server(const std::vector<std::string>& words) {
   const auto is_other = [](const std::string& word) {
@@ -243,6 +237,7 @@ DataFolder not_covered(const model::Service& service, const PossibleFolder& fold
   const std::string path = text::shortened(folder.path);
   DataFolder result{DataFolder::Mounted::no, path, in_volume ? std::string(folder.volume) : path,
                     "no mount covers its data folder " + path};
+  if (elsewhere.empty()) result.needed = {folder};
   if (!elsewhere.empty()) {
     result.mounted = DataFolder::Mounted::unknown;
     result.why =
@@ -350,12 +345,15 @@ DataFolder compare_with_mounts(const Product& product, const model::Service& ser
     if (chosen && !shown) elsewhere = "the input does not show the folder that its settings choose";
     const PossibleFolder folder{shown ? below_setting(*chosen, *layout) : usual_folder(*layout, major), layout->volume};
     const PossibleFolder second = second_folder(service, *layout);
-    if ((is_covered(service, folder) || (!chosen && has_mount_at(service, layout->link))) &&
-        (second.path.empty() || is_covered(service, second)))
+    const bool is_linked = !chosen && has_mount_at(service, layout->link);
+    std::vector needed{is_linked ? PossibleFolder{std::string(layout->link), ""} : folder};
+    if (!second.path.empty()) needed.push_back(second);
+    if ((is_linked || is_covered(service, folder)) && (second.path.empty() || is_covered(service, second)))
       return missed_database(product, service, *layout, !chosen && elsewhere.empty())
           .value_or(DataFolder{.path = folder.path,
                                .condition = major || chosen ? "" : condition_on_major(product, service, *layout),
-                               .content = content});
+                               .content = content,
+                               .needed = std::move(needed)});
     if (first) continue;
     first = folder;
     is_refused = !chosen && elsewhere.empty() && has_mount_at(service, layout->refuses);
@@ -426,7 +424,9 @@ DataFolder data_folder_of(const model::Service& service) {
   std::string elsewhere = why_it_may_be_elsewhere(service, words);
   if (!product->is_store() && elsewhere.empty() && service.other_keys.get("env_file") != nullptr)
     elsewhere = "its env file may choose another";
-  return compare_with_mounts(*product, service, words, std::move(elsewhere));
+  DataFolder result = compare_with_mounts(*product, service, words, std::move(elsewhere));
+  result.depends_on_release = std::ranges::any_of(product->layouts, [](const Layout& each) { return each.since > 0; });
+  return result;
 }
 
 }  // namespace planner::stackfile

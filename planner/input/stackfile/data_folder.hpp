@@ -4,11 +4,18 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "planner/base/model/service.hpp"
 #include "planner/input/stackfile/folder_content.hpp"
 
 namespace planner::stackfile {
+
+/// Describes one folder in which the data of a service may be.
+struct PossibleFolder {
+  std::string path;
+  std::string_view volume;  // The image declares a VOLUME here, which hides a mount further up.
+};
 
 struct DataFolder {
   enum class Mounted : std::uint8_t {
@@ -33,6 +40,10 @@ struct DataFolder {
   /// for some versions, this clause states the assumption: "db runs PostgreSQL 17 or older, …".
   std::string condition = {};
   FolderContent content = FolderContent::replaceable;
+  /// Mounts must cover all of these. The list is empty if the folders are not known.
+  std::vector<PossibleFolder> needed = {};
+  /// Another major release of the product may use other folders.
+  bool depends_on_release = false;
 };
 
 /// Finds the data folder from the image, command and environment of the service, and compares it with the mounts.

@@ -57,6 +57,13 @@ struct RecordedFiles {
   bool depends = false;  // as in rules::PassedFiles
 };
 
+/// A service has data that must last. It is lost with the task unless a mount covers this folder.
+struct RecordedFolder {
+  std::string path;    // If it is empty, the folder is not known, and any mount with data may cover it.
+  std::string volume;  // The image's own volume at or above `path`, which hides a mount further up.
+  bool depends_on_release = false;
+};
+
 struct RecordedService {
   std::string key, image;
   std::vector<std::string> role = {};  // once or server; store; postgres; pinned; part, of a service in zones
@@ -66,7 +73,9 @@ struct RecordedService {
   std::vector<std::string> constraints = {};
   std::vector<RecordedMount> mounts = {};
   std::vector<RecordedFiles> needed_files = {};
-  Settings settings = {};  // only if the plan has no file of the stack
+  std::vector<RecordedFolder> data_folders = {};
+  std::vector<std::string> from_spec = {};  // "image", and the variables whose values the plan has copied from the spec
+  Settings settings = {};                   // only if the plan has no file of the stack
 };
 
 /// Something that a stack needs or creates.

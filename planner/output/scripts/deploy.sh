@@ -5,22 +5,25 @@
 #
 # Needs bash 4.4 or later and a docker client that reaches a manager: run it there, or set DOCKER_HOST or the context.
 # `deploy.sh --help` explains more. Printed by swarmplan: to change it, change the spec and plan again.
-# Only `deploy_stack`, near the end, changes your services. `look_up_images` creates temporary ones without replicas.
+# Only `send_stack`, near the end, changes your services. `look_up_images` creates temporary ones without replicas.
 #
 # Variables of the stacks and Docker templates are in single quotes on purpose:
 # shellcheck disable=SC1003,SC2016,SC2088
 set -euo pipefail
+exec 3< <(env -0) # The variables of your shell are taken before the script sets any of its own.
 self=deploy.sh
 
 usage() {
   cat <<'END'
 usage: deploy.sh [OPTION...] [STACK...]
 
-Checks that nothing is missing and that no service would lose its local data.
-Then deploys all stacks, or those that you name, and waits until they run.
+Lists what changes, and checks that nothing is missing and no data would be lost.
+Then deploys the changes of all stacks, or of those that you name, and waits.
 
-  --check                   only run the checks (alias: --dry-run)
+  --check                   only list and check (alias: --dry-run)
   --wait                    only wait; use it after you deploy by hand
+  --strict                  fail if the last line names anything as not confirmed
+                            or not deployed, unless an option permits it
   --timeout SECONDS         fail after SECONDS without progress (default: 300)
   --prune                   remove services that are no longer in the stack
   --with-registry-auth      send your registry credentials to the nodes
@@ -41,80 +44,19 @@ has changed, the script stops, or reports it in its last line.
 Local data is safe only if its service is pinned to one node.
 
 Exit code: 0 if every service runs what was deployed, 1 if the script refused or
-a service failed or was rolled back, and 2 for invalid arguments.
+a service failed, was rolled back or runs something else, 2 for invalid arguments.
 END
 }
 ## [main]
 
 # ---- The deploy
 
-# stack_command ARGUMENT...: runs `docker stack` with the files and the variables of the open stack.
-stack_command() {
-  local file options=()
-  if [[ $is_planned ]]; then
-    read_service_files "$stack"
-    (cd "$base" && with_variables docker stack "$1" -c - "${@:2}") <"${files[0]}"
-  else
-    for file in "${files[@]}"; do
-      [[ $file != *[,\"]* ]] || file=\"${file//\"/\"\"}\" # Docker reads the option as CSV.
-      options+=(-c "$file")
-    done
-    with_variables docker stack "$1" "${options[@]}" "${@:2}"
-  fi
-}
-
-# Docker refuses an update if Swarm changes the service at that moment, so this tries again.
-deploy_stack() {
-  local attempt answer line resolving options=()
-  choose_resolving
-  remove_lookups
-  if [[ $prune ]]; then options+=(--prune); fi
-  if [[ $with_login ]]; then options+=(--with-registry-auth); fi
-  if [[ $resolving != always ]]; then options+=("--resolve-image=$resolving"); fi
-  say "$stack: deploying"
-  for attempt in 1 2 3; do
-    if answer=$(stack_command deploy "${options[@]}" "$stack" 2>&1); then
-      while IFS= read -r line; do
-        [[ $line != @(Creating|Removing|Ignoring|Failed)* ]] || say "  $line"
-      done <<<"$answer"
-      keep_digests "$answer" || return 1
-      return 0
-    fi
-    [[ $answer == *'out of sequence'* && $attempt != 3 ]] || break
-  done
-  complain "docker stack deploy of $stack failed, and may have changed some of its services:"$'\n'"$answer"
-  [[ $answer != *'only updates to Labels'* ]] || complain "$(changed_content_fix)"
-  keep_digests "$answer" || true
-  return 1
-}
-
-has_waited=''            # Time has passed since the Swarm and the registry were read.
-declare -A is_settled=() # the stacks that ran as deployed, and after which nothing has changed
-
-# Fails if the open stack does not run afterwards, or if a service has lost its data.
-deploy_and_wait() {
-  local status=0
-  has_waited=''
-  wait_for_earlier_updates
-  if [[ $has_waited ]]; then resolved=(); fi
-  if ! deploy_stack; then
-    status=1
-    read_progress || true
-  elif runs_unchanged; then
-    is_settled[$stack]=yes
-  else
-    is_settled=() has_waited=yes
-    wait_for_stack "$short_watch" || status=1
-  fi
-  note_images_without_digest
-  data_stayed || status=1
-  return "$status"
-}
+has_waited='' # The Swarm may have changed since it was read for the checks.
 
 # fail SENTENCE
 fail() {
   remark_on_images
-  if [[ $unconfirmed_images ]]; then complain "note: ${remarks[-1]}."; fi
+  if ((${#is_unconfirmed[@]})); then complain "note: ${remarks[-1]}."; fi
   die "$1"
 }
 
@@ -125,7 +67,7 @@ refuse() {
 
 read_arguments() {
   local name named=''
-  only='' patience=300 prune='' resolve_image=always chosen=()
+  only='' patience=300 prune='' strict='' resolve_image=always chosen=()
   while (($#)); do
     if [[ $1 == --@(timeout|allow|resolve-image)=* ]]; then set -- "${1%%=*}" "${1#*=}" "${@:2}"; fi
     [[ $1 != --dry-run ]] || set -- --check "${@:2}"
@@ -136,6 +78,7 @@ read_arguments() {
         only=$1
         ;;
       --prune) prune=yes ;;
+      --strict) strict=yes ;;
       --with-registry-auth) with_login=yes ;;
       --timeout)
         [[ ${2-} =~ ^[1-9][0-9]{0,5}$ ]] || refuse '--timeout takes a number of seconds'
@@ -161,6 +104,9 @@ read_arguments() {
   for name in "${stacks[@]}"; do
     if [[ -z $named ]] || has_line "$named" "$name"; then chosen+=("$name"); fi
   done
+  named=${named//$'\n'/ }
+  [[ $only == --wait || ${#chosen[@]} == 1 || ${named:-${chosen[*]} } == "${chosen[*]} " ]] ||
+    complain "note: the stacks are deployed in the order of the plan: ${chosen[*]}. To change it, write \`after\` in the spec."
 }
 
 # Sets `here` and `spec_folder`. Links are followed only if need be, because the paths of bind mounts would change.
@@ -188,43 +134,60 @@ clean_up() {
   if [[ -z $only ]]; then lookups+=("${old_lookups[@]}"); fi # A run that was killed has left these.
   remove_lookups
   close_connections
+  [[ -z $digest_folder ]] || rm -rf -- "$digest_folder"
+}
+
+# Fails if the chosen stack does not run afterwards, or if a service has lost its data.
+deploy_and_wait() {
+  local status=0 service is_changed=${removed_from[$stack]-}
+  for service in "${services[@]}"; do is_changed+=${is_sent[$service]-}; done
+  if ! send_stack; then
+    status=1
+    read_progress "$stack" || true
+  elif [[ $is_changed ]] || { [[ $has_waited ]] && ! read_progress "$stack"; } || ! is_ready "$short_watch"; then
+    wait_for_stack "$short_watch" || status=1
+  fi
+  note_unconfirmed_images
+  data_stayed || status=1
+  return "$status"
 }
 
 deploy_all() {
-  local index rest is_read=''
+  local index rest
   for index in "${!chosen[@]}"; do
-    open_stack "${chosen[index]}"
-    if [[ $has_waited ]]; then resolved=() is_read=''; fi
-    if [[ -z $is_read ]]; then
-      fetch_progress "${chosen[@]:index}" || fail "the Swarm does not answer, so $stack was not deployed: $trouble"
-      is_read=yes
-    fi
+    choose_stack "${chosen[index]}"
     if deploy_and_wait; then continue; fi
     rest=${chosen[*]:index+1}
     fail "the deploy of $stack failed.${rest:+ These stacks were not deployed: $rest}"
   done
 }
 
+# With --wait, the user may have deployed with other variables.
+remark_on_other_images() {
+  local service image
+  for service in "${services[@]}"; do
+    image=${deployed_image[$service]-}
+    if [[ -z $image || -z ${new_image[$service]} ]] || is_image "$image" "${new_image[$service]}"; then continue; fi
+    remark "$service has the image ${image%@*}, and not ${new_image[$service]}"
+  done
+}
+
 # A later stack can break an earlier one, and some tasks fail late.
 wait_for_all() {
-  local unsettled=() waiting=() failed='' is_read=yes
-  for stack in "${chosen[@]}"; do
-    [[ ${is_settled[$stack]-} ]] || unsettled+=("$stack")
-  done
-  ((${#unsettled[@]})) || return 0
-  fetch_progress "${unsettled[@]}" || is_read=''
-  for stack in "${unsettled[@]}"; do
-    open_stack "$stack"
-    count_progress # The time for which a task is watched begins when it is first seen.
-    if [[ $is_read && $only != --wait ]] && is_ready_for_long; then
+  local name waiting=() failed='' is_read=yes
+  [[ -z $has_waited || $only == --wait ]] || read_progress "${chosen[@]}" || is_read=''
+  for name in "${chosen[@]}"; do
+    choose_stack "$name"
+    if [[ $is_read && $only != --wait ]] && is_ready "$long_watch"; then
       data_stayed || failed+=" $stack"
     else
       waiting+=("$stack")
     fi
   done
-  for stack in "${waiting[@]}"; do
-    open_stack "$stack"
+  for name in "${waiting[@]}"; do
+    choose_stack "$name"
     wait_for_stack "$long_watch" && data_stayed || failed+=" $stack"
+    [[ $only != --wait ]] || remark_on_other_images
   done
   [[ -z $failed ]] || fail "these stacks do not run what was deployed:$failed"
 }
@@ -238,12 +201,14 @@ main() {
   trap 'die "interrupted. Swarm continues the updates that have started. Run deploy.sh again to finish."' INT TERM
 
   name_manager
+  read_plan
+  check_specs
   if [[ $only == --wait ]]; then
-    for stack in "${chosen[@]}"; do check_sources "$stack" || true; done
+    for stack in "${chosen[@]}"; do check_sources "$stack" && forget_edited_images; done
+    read_progress "${chosen[@]}" || true # The time for which a task is watched begins when it is first seen.
   else
     check_all
   fi
-  check_specs
   if [[ $only == --check ]]; then
     last_line 'The checks passed. Nothing was changed.'
     return

@@ -29,11 +29,12 @@ quoted() { printf %q "$1"; }
 read_objects() {
   local kind list name
   declare -gA exists=()
-  for kind in network secret config; do
+  for kind in network secret; do
     [[ ${uses_kind[$kind]-} ]] || continue
     list=$(swarm "$kind" ls --format '{{.Name}}') || return 1
     for name in $list; do exists[$kind $name]=now; done
   done
+  read_configs || [[ -z ${uses_kind[config]-} ]] # Without the record, the services are only unknown.
 }
 
 check_file() {
@@ -108,7 +109,7 @@ check_labels_of() {
     fi
     check_label "$label"
     status=1
-  done <<<"${new_constraints[$1]}"
+  done <<<"${new_constraints[$1]-}"
   return "$status"
 }
 
@@ -138,36 +139,6 @@ name_needed_paths() {
   done | sort
 }
 
-# If it gets the same update again, Swarm takes the failing task for the right one.
-check_paused_updates() {
-  local service
-  for service in "${services[@]}"; do
-    [[ ${update_of[$service]-} == 'paused start-first' ]] || continue
-    if has_trait "$service" once || changes_image "$service"; then continue; fi
-    problem "The update of $service is paused, and the same deploy would stop the old task that still works." \
-      "docker service rollback --detach $service"
-  done
-}
-
-# Clients before 23 have no `docker stack config`.
-can_print_stacks() { [[ $(docker stack config --help 2>&1) == *--skip-interpolation* ]]; }
-
-# Fails if Docker refuses the files of the open stack. Otherwise it sets the images of its services.
-check_with_client() {
-  local config service
-  if ask config stack_command config && [[ $config == *services:* ]]; then
-    take_images_from_client
-  elif ! can_print_stacks; then
-    forget_edited_images
-  else
-    [[ -z $is_planned || $trouble != *ports*strconv* ]] ||
-      trouble+=$'\n    A variable in a port must be a number. For any other value, use an env file and plan again.'
-    problem "Docker refuses the files of $stack:" "$trouble"
-    return 1
-  fi
-  for service in "${services[@]}"; do checked_image[$service]=${new_image[$service]}; done
-}
-
 # ---- All checks
 
 # Opens every stack, so that the checks know the whole plan. Sets `networks_to_compare`, `chosen_services`, and
@@ -182,18 +153,17 @@ read_plan() {
       networks_to_compare+=("${own_networks[@]}")
       chosen_services+=("${services[@]}")
       for entry in "${needed[@]}" "${created[@]}"; do uses_kind[${entry%%"$gap"*}]=yes; done
-      continue
     fi
     for entry in "${created[@]}"; do
       IFS=$gap read -r kind name _ <<<"$entry"
       creator[$kind $name]=$stack
     done
   done
-  problems=() remarks=() told=() # The stacks that are not chosen may lack their env files.
+  problems=() remarks=() told=() fails_strict='' # The stacks that are not chosen may lack their env files.
 }
 
 read_all() {
-  local label name watched=() networks=()
+  local label name clock ids='' watched=() networks=()
   declare -gA address_of=() engine_label=() node_label=() labels_in_swarm=()
   read_swarm || return 1
   inspect "${!host_name[@]}"
@@ -203,15 +173,21 @@ read_all() {
   done
   read_objects || return 1
   read_running_services || return 1
+  note_services "$service_rows" "${chosen[@]}"
+  digest_specs "${!spec_of[@]}"
   for name in "${!stack_of[@]}"; do
-    if [[ ${mounts_of[$name]-}${planned_stack_of[$name]-} ]]; then watched+=("$name"); fi
+    if [[ ${mounts_of[$name]-}${version[$name]-} ]]; then watched+=("$name"); fi
     holds_ports "$name" "${ports_of[$name]-}"
   done
   for name in "${networks_to_compare[@]}"; do
     if [[ ${exists[network $name]-} ]]; then networks+=("$name"); fi
   done
   read_networks "${networks[@]}"
-  read_tasks "${watched[@]}"
+  read_tasks "${watched[@]}" || return 1
+  for name in "${!version[@]}"; do ids+=${tasks_of[$name]-}; done
+  printf -v clock '%(%s)T' -1
+  # shellcheck disable=SC2086  # each id is a word
+  count_tasks "$clock" $ids && note_old_tasks
 }
 
 has_files_of_services() {
@@ -225,11 +201,13 @@ has_files_of_services() {
 
 # Compares the open stack with what runs.
 check_changes() {
-  if has_files_of_services; then check_with_client || return 0; fi
+  has_files_of_services && read_requests || return 0
+  check_copied_values
   look_up_images "${services[@]}"
+  compare_stack
   check_images
   check_data
-  check_paused_updates
+  check_unfinished
   if [[ $is_edited ]]; then
     remark "the files of $stack have changed since the plan, so its networks and nodes were not checked"
     return
@@ -241,7 +219,6 @@ check_changes() {
 
 check_all() {
   local known
-  read_plan
   read_all ||
     die 'nothing was changed, because the Swarm could not be read. Run this again where docker reaches a manager.'
   check_swarm

@@ -63,7 +63,7 @@ check_port() {
 check_ports() {
   local service port mode
   for service in ${services_in[$stack]-}; do
-    if [[ $prune && -z ${traits[$service]-} ]]; then ports_of[$service]=''; fi
+    if [[ $prune && -z ${change[$service]-} ]]; then ports_of[$service]=''; fi
   done
   for service in "${services[@]}"; do
     while read -r port mode; do
@@ -72,6 +72,28 @@ check_ports() {
     holds_ports "$service" "${ports_of[$service]-}${planned_ports[$service]}"
   done
   for service in "${services[@]}"; do ports_of[$service]=${planned_ports[$service]}; done
+}
+
+# ---- Jobs and updates that have not finished
+
+# Every deploy of a job stops its task and starts a new one.
+check_unfinished() {
+  local service fix
+  for service in "${services[@]}"; do
+    if is_at_work "$service" && { [[ ${is_replaced[$service]-} == @(settings|yes) ]] || is_job "$service"; }; then
+      fix="Wait for it with $(quoted "$0") --wait $stack, and then deploy. Or stop it:${next_line}docker service rm $service"
+      if [[ ${is_sent[$service]-} ]]; then
+        problem "The job $service is still running, and this deploy would stop it." "$fix"
+      elif [[ ${change[$service]} == unknown ]]; then
+        remark "the job $service was running already, so it is not confirmed that it has the requested settings"
+      fi
+    elif [[ ${is_replaced[$service]-} == update && ${update[$service]} == paused ]]; then
+      # If it gets the same update again, Swarm takes the failing task for the right one.
+      [[ ${spec_of[$service]} == *'"Order":"start-first"}'[{n]* ]] || continue
+      problem "The update of $service is paused, and the same deploy would stop the old task that still works." \
+        "docker service rollback --detach $service"
+    fi
+  done
 }
 
 # ---- Networks, which Docker never changes
@@ -96,24 +118,25 @@ read_networks() {
 # check_network NAME
 check_network() {
   local setting fix wanted=${planned_settings[$1]} present=${settings_of[$1]-}
+  local allowed=${accepted[network:$1]-}${accepted[network:${1#"$stack"_}]-}
   if [[ -z $present ]]; then
     remark "the settings of the network $1 could not be read, so they were not checked"
     return
   fi
   while IFS= read -r setting; do
     if [[ -z $setting ]] || has_line "$present" "$setting"; then continue; fi
-    if [[ $setting == @(encrypted|internal) && -z ${accepted[network:$1]-}${accepted[network:${1#"$stack"_}]-} ]]; then
+    if [[ $setting == @(encrypted|internal) && -z $allowed ]]; then
       fix="To move the services to a new network, add this under the network in the stack's file, and plan again:"
       fix+="$next_line  name: $1-2${next_line}It needs another subnet too, if the file sets one."
       fix+=" To keep the existing network, add --allow network:$1"
       problem "The network $1 is not $setting, but the stack requires that. Docker cannot change a network." "$fix"
     else
-      remark "the network $1 lacks the setting $setting, which Docker cannot add"
+      remark "the network $1 lacks the setting $setting, which Docker cannot add" "$allowed"
     fi
   done <<<"$wanted"
   for setting in encrypted internal attachable; do
     if has_line "$present" "$setting" && ! has_line "$wanted" "$setting"; then
-      remark "the network $1 is still $setting, which Docker cannot change"
+      remark "the network $1 is still $setting, which Docker cannot change" "$allowed"
     fi
   done
 }
@@ -131,8 +154,8 @@ forced_update() { say "docker service update --force --detach $1"; }
 
 # needs_new_task SERVICE: a task on a paused node keeps running, and a finished one needs no node.
 needs_new_task() {
-  if ! is_running "$1" || [[ ${has_pending_task[$1]-} ]]; then return 0; fi
-  if changes_image "$1" || ! keeps_constraints "$1" "$1"; then return 0; fi
+  if ! is_running "$1" || [[ ${has_pending_task[$1]-}${is_replaced[$1]-} ]]; then return 0; fi
+  if ((${new_replicas[$1]-0} > ${replicas_of[$1]:-${new_replicas[$1]-0}})); then return 0; fi
   [[ -z ${runs_on[$1]-} ]] && ! has_trait "$1" once
 }
 
@@ -149,8 +172,8 @@ check_room() {
   if has_room "$1" || ! needs_new_task "$1"; then return 0; fi
   if is_allowed down "$1"; then
     is_left_down[$1]=yes
-    complain "note: when a node for $1 is back, run: $(forced_update "$1")"
-    remark "$1 has too few available nodes, so its state is not confirmed"
+    complain "note: if $1 does not start when a node for it is back, run: $(forced_update "$1")"
+    remark "$1 has too few available nodes, so its state is not confirmed" permitted
     return
   fi
   for id in $fitting; do
@@ -158,8 +181,10 @@ check_room() {
   done
   if [[ $idle ]]; then
     cause="$1 needs the node $(names_of "$idle"), which is down, drained or paused."
-    cause+=' If you deploy now, the service will not restart when that node returns.'
+    [[ -z ${is_sent[$1]-} ]] || cause+=' If you deploy now, the service will not restart when that node returns.'
     fix='Deploy when the node is Ready and Active'
+    usable=${usable//[!$'\n']/}
+    [[ -z $usable ]] || fix+=", or reduce the replicas to $((${#usable} * ${new_limit[$1]})) for this release"
   elif [[ $fitting ]]; then
     cause="$1 allows ${new_limit[$1]} of its ${new_replicas[$1]} replicas on each node,"
     cause+=' and too few nodes meet its constraints.'

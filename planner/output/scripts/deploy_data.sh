@@ -17,9 +17,10 @@ failed_for_lack_of() {
   [[ -z ${runs_on[$1]-}${ran_on[$1]-} && ${errors_of[$1]-} == *"does not exist: $2"[\"$'\n']* ]]
 }
 
-# check_mounts RUNNING SERVICE
+# check_mounts RUNNING SERVICE: a store must keep its source also on shared storage.
 check_mounts() {
-  local target source new fix mounts=$'\n'${new_mounts[$2]}
+  local target source new fix mounts=$'\n'${new_mounts[$2]} guarded=${data_of[$1]-}
+  if has_trait "$2" store; then guarded=${mounts_of[$1]-}; fi
   while IFS=$gap read -r target source; do
     [[ $source && $mounts != *$'\n'"no-data$gap$target$gap"* ]] || continue
     [[ $mounts != *"$gap$target$gap$source"$'\n'* ]] || continue
@@ -37,7 +38,50 @@ check_mounts() {
     fi
     [[ $1 == "$2" ]] || new="$2 $new"
     risk "$2" "$1 has its data in $(place_words "$source"), and $new." "$fix"
-  done <<<"${data_of[$1]-}"
+  done <<<"$guarded"
+}
+
+# covers TARGETS FOLDER VOLUME: see `keeps_data_in`.
+covers() {
+  local target
+  while IFS= read -r target; do
+    if [[ $target && (-z $2 || ($2/ == "$target"/* && $target/ == "$3"/*)) ]]; then return 0; fi
+  done <<<"$1"
+  return 1
+}
+
+release_of() { release=${1%@*} && release=${release##*/} && release=${release#*:} && release=${release%%[.-]*}; }
+
+# find_unsaved_folder SERVICE: sets `folder` to one whose data is only in the running container, or fails.
+find_unsaved_folder() {
+  local volume when release new_release saved=${saved_targets_of[$1]-}
+  [[ ${runs_on[$1]-} ]] || return 1
+  release_of "${new_image[$1]}" && new_release=$release
+  release_of "${exact_image_of[$1]}"
+  while IFS=$gap read -r folder volume when; do
+    [[ $when == always || ($when && (-z $saved || $release == "$new_release")) ]] || continue
+    covers "$saved" "$folder" "$volume" || return 0
+  done <<<"${data_folders[$1]-}"
+  return 1
+}
+
+declare -A unsaved_in=() # the task of each service that has data without a mount, and is not expected to restart
+
+# check_service SERVICE: it runs under the same name, and Docker gets it.
+check_service() {
+  local folder known=${#problems[@]}
+  check_postgres "$1" "$1"
+  if ((${#problems[@]} == known)) && find_unsaved_folder "$1"; then
+    if [[ ${is_replaced[$1]-} ]] || has_trait "$1" off; then
+      is_allowed data "$1" || problem "No mount of the running $1 covers ${folder:-its data}, so that data is only in its \
+container on $(names_of "${runs_on[$1]}"). This deploy would replace the container, and delete the data." \
+        "Save the data first, for example with a dump. Then deploy with --allow data:$1, and restore it."
+      return
+    fi
+    unsaved_in[$1]=${task_of[$1]-}
+  fi
+  check_mounts "$1" "$1"
+  if [[ ${data_of[$1]-} ]]; then check_nodes "$1" "$1"; fi
 }
 
 # pin_fix SERVICE: prints how to pin it to the node on which it runs, or to one on which it ran before.
@@ -54,17 +98,16 @@ pin_fix() {
     before="- $before"
     printf %s "Add this under services.$key.deploy.placement.constraints in ${files[-1]}, and plan again:"
   fi
-  printf %s "$next_line  $before$(names_of "$homes")$after"
   for id in $earlier; do
-    printf %s "${next_line}To use the data on $(names_of "$id") instead, add --allow data:$1 and write:"
+    printf %s "${next_line}For the data from before it moved, on $(names_of "$id"), also add --allow data:$1:"
     printf %s "$next_line  $before$(names_of "$id")$after"
   done
+  printf %s "${earlier:+${next_line}For the data on the node where it runs now:}$next_line  $before$(names_of "$homes")$after"
 }
 
 # Swarm deletes the tasks of a service that is scaled to 0, and keeps only the last few of the others.
 has_lost_history() { [[ ${errors_of[$1]-$'\n\n'} == *$'\n'*$'\n' ]]; }
 
-keeps_constraints() { [[ ${new_constraints[$2]} == "${constraints_of[$1]-}" ]]; }
 has_several_lines() { [[ $1 == *$'\n'?* ]]; }
 
 # check_unknown_home RUNNING SERVICE
@@ -78,28 +121,11 @@ check_unknown_home() {
     'Keep its placement constraints, and set their labels only on the node that has the data.'
 }
 
-# reorders_mounts SERVICE: `docker service update` sorts the mounts, so the next deploy replaces the tasks to undo that.
-reorders_mounts() {
-  local target rest=$'\n'${targets_of[$1]-}
-  while IFS=$gap read -r _ target _; do
-    [[ $target ]] || continue
-    has_line "${targets_of[$1]-}" "$target" || continue
-    if [[ $rest == *$'\n'"$target"$'\n'* ]]; then
-      rest=$'\n'${rest#*$'\n'"$target"$'\n'}
-    elif ((${#files[@]} > 1)) && printf %s "${targets_of[$1]}" | LC_ALL=C sort -C; then
-      return 1 # Docker may sort them by their targets when it merges files.
-    else
-      return 0
-    fi
-  done <<<"${new_mounts[$1]}"
-  return 1
-}
-
-# may_get_new_task RUNNING SERVICE: only Docker knows all that replaces a task, so a store is never assumed to stay.
+# may_get_new_task RUNNING SERVICE: without a record, a store is never assumed to stay.
 may_get_new_task() {
-  if [[ $1 != "$2" ]] || has_trait "$2" store || has_trait "$2" pinned; then return 0; fi
-  if changes_mode "$2" || changes_image "$2" || reorders_mounts "$2"; then return 0; fi
-  ! keeps_constraints "$1" "$2"
+  if [[ $1 != "$2" || ${is_replaced[$2]-} ]]; then return 0; fi
+  [[ ${change[$2]} == unknown ]] || return 1
+  has_trait "$2" store || has_trait "$2" pinned || ! keeps_constraints "$1" "$2"
 }
 
 # check_pin RUNNING SERVICE: the single task may also run on nodes that lack its data.
@@ -107,31 +133,43 @@ check_pin() {
   local risk_words fix
   risk_words="It is not pinned, so a new task may start empty on $(names_of "$empty_now")."
   [[ -z $earlier ]] || risk_words='It is not pinned, so a new task may start on any node.'
-  if is_allowed data "$2"; then return 0; fi
-  loose_on[$2]=${homes%%$'\n'*}
-  if is_allowed unpinned "$2"; then return 0; fi
-  if may_get_new_task "$1" "$2"; then
+  if ! may_get_new_task "$1" "$2"; then
+    [[ ${change[$2]} != unknown && -z $earlier ]] || complain "note: $(data_sentence "$1") $risk_words"
+  elif is_allowed data "$2"; then
+    return 0
+  elif ! is_allowed unpinned "$2"; then
     fix=$(pin_fix "$2")$next_line
     fix+="Pinning it to its current node does not restart it. Or accept the risk with --allow unpinned:$2"
-    problem "$(data_sentence "$1") $risk_words" "$fix"
-    return
+    problem "$(data_sentence "$1") $risk_words" "$fix${next_line}If its data may be lost, label it swarmplan.data=disposable."
   fi
-  complain "note: $(data_sentence "$1") $risk_words"
-  [[ -z $earlier ]] || remark "$2 is not pinned, and may have data on $(names_of "$earlier$homes")"
+  loose_on[$2]=${homes%%$'\n'*}
+}
+
+# excluded_by SERVICE NODE: prints the fix for the first constraint that the node does not meet.
+excluded_by() {
+  local constraint key sign value role=${node_label[$2/role]-=worker}
+  while IFS= read -r constraint; do
+    if split_constraint "$constraint" && ! meets "$2"; then break; fi
+  done <<<"${new_constraints[$1]}"
+  if [[ $is_planned && $constraint == node.?(labels.)role' '* ]]; then
+    [[ -z ${manager_status[$2]} ]] || role=manager
+    say "Write this under [$services_table.${1#"$stack"_}] in the spec, and plan again: on = \"${role#=}\""
+  else
+    say "Replace the constraint $constraint with this one, and plan again: node.hostname == $(names_of "$2")"
+  fi
 }
 
 # refuse_to_leave_data RUNNING SERVICE
 refuse_to_leave_data() {
-  local id home consequence fix chosen=''
-  home=$(names_of "${left_behind%%$'\n'*}")
+  local id home=${left_behind%%$'\n'*} consequence fix chosen=''
   consequence="It could no longer run on $(names_of "$left_behind")"
-  fix="Replace the constraint that excludes that node, and plan again: node.hostname == $home"
-  for id in $earlier; do
-    if has_line "$fitting" "$id"; then chosen+=" $id"; fi
+  fix=$(excluded_by "$2" "$home")
+  for id in $fitting; do
+    if has_line "$earlier" "$id" || [[ ${replicas_of[$1]} == 0 ]]; then chosen+=" $id"; fi
   done
   if [[ $chosen ]]; then
     is_allowed data "$2" || problem "$(data_sentence "$1") $consequence." \
-      "To use the data on $(names_of "$chosen"), add --allow data:$2${next_line}To use the data on $home: $fix"
+      "To use the data on $(names_of "$chosen"), add --allow data:$2${next_line}To use the data on $(names_of "$home"): $fix"
     return
   fi
   consequence+=${empty_now:+, and would start without that data on $(names_of "$empty_now")}
@@ -345,30 +383,23 @@ takes_over() {
 }
 
 check_data() {
-  local running service
+  local running service folder
   if [[ -z ${services_in[$stack]-} ]]; then
     [[ $is_edited ]] || check_all_passed_files
     if [[ ${accepted[new:$stack]-} ]]; then return 0; fi
     check_new_stack
   fi
-  for running in ${services_in[$stack]-}; do
-    if [[ $is_edited && ${data_of[$running]-} ]]; then
-      risk "$running" "$running has local data, and its stack file has changed since the plan." \
-        'Run swarmplan plan again.'
-    elif [[ ${traits[$running]-} ]]; then
-      if reorders_mounts "$running"; then
-        complain "note: a deploy restarts $running, because docker service update changed the order of its mounts."
-      fi
-      check_postgres "$running" "$running"
-      [[ ${data_of[$running]-} ]] || continue
-      check_mounts "$running" "$running"
-      check_nodes "$running" "$running"
-    elif [[ -z $prune ]]; then
-      complain "note: the plan does not have $running. It keeps running, unless you add --prune."
+  for service in ${services_in[$stack]-}; do
+    [[ ${change[$service]-} != unchanged || ${is_replaced[$service]-} ]] || continue
+    if [[ $is_edited ]] && { [[ ${data_of[$service]-} ]] || find_unsaved_folder "$service"; }; then
+      is_allowed data "$service" ||
+        problem "The stack $stack has data, and its files have changed since the plan." 'Run swarmplan plan again.'
+    elif [[ ${change[$service]-} && ${traits[$service]-} ]]; then
+      check_service "$service"
     fi
   done
   for service in "${services[@]}"; do
-    if is_running "$service"; then continue; fi
+    if is_running "$service" || [[ -z ${traits[$service]-} ]]; then continue; fi
     for running in "${leaving[@]}"; do check_successor "$running" "$service"; done
     for running in "${outside[@]}"; do
       if takes_over "$running" "$service"; then check_successor "$running" "$service"; fi
@@ -380,6 +411,11 @@ check_data() {
 data_stayed() {
   local service home place home_place status=0
   for service in "${services[@]}"; do
+    if [[ ${unsaved_in[$service]-} && ${task_of[$service]-} != "${unsaved_in[$service]}" ]]; then
+      complain "$service has got a new task, and the data that was only in its old container is lost."
+      is_allowed data "$service" || status=1
+      unsaved_in[$service]=''
+    fi
     home=${loose_on[$service]-}
     [[ $home && ${node_of[$service]-} ]] || continue
     find_place "$service" "$home"
@@ -392,7 +428,7 @@ data_stayed() {
     say "    docker service update --constraint-add node.id==$home $service" >&2
     say "    Then pin it to $(names_of "$home") in its file too, and plan again." >&2
     if is_allowed unpinned "$service"; then
-      remark "$service has moved away from its data on $(names_of "$home")"
+      remark "$service has moved away from its data on $(names_of "$home")" permitted
     else
       status=1
     fi

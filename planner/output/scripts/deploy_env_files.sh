@@ -76,11 +76,12 @@ keep_name() {
 
 # read_lines compose|raw: reads the standard input, or fails and sets `trouble`.
 read_lines() {
-  local line name template number=0 first
+  local line name template number=0 first next=$'[\x80-\xbf]'
+  local utf8=$'^([\x01-\x7f]|[\xc2-\xdf]'"$next|"$'[\xe0-\xef]'"$next$next|"$'[\xf0-\xf4]'"$next$next$next)*\$"
   local start='^[[:space:]]*(export[[:space:]]+)?([^[:space:]=:#]+)[[:space:]]*'
   local bare="$start\$" assignment="${start}[=:][[:space:]]*(.*)\$"
-  while IFS= read -r line || [[ $line ]]; do
-    number=$((number + 1)) first=$number
+  while IFS= read -r line; do
+    number=$((number + 1)) first=$number text=''
     line=${line#$'\xef\xbb\xbf'}
     line=${line#"${line%%[![:space:]]*}"}
     if [[ -z $line || $line == '#'* ]]; then
@@ -98,16 +99,20 @@ read_lines() {
       fix='Write NAME=value, and close each quote and each brace.'
       return 1
     fi
+    [[ $text == *[$'\x80'-$'\xff']* && ! $text =~ $utf8 ]] || continue
+    trouble="Line $first of $path has a value that is not UTF-8." fix='Save it as UTF-8.'
+    return 1
   done
 }
 
-# is_plain_text FILE: it is UTF-8, and its lines end with LF or CRLF.
-is_plain_text() {
-  local whole next=$'[\x80-\xbf]'
-  local utf8=$'^([\x01-\x7f]|[\xc2-\xdf]'"$next|"$'[\xe0-\xef]'"$next$next|"$'[\xf0-\xf4]'"$next$next$next)*\$"
-  if IFS= read -r -d '' whole <"$1"; then return 1; fi # UTF-16 has NUL bytes.
-  [[ $whole != *$'\r'?* || $whole == *$'\n'* ]] || return 1
-  [[ $whole != *[$'\x80'-$'\xff']* || $whole =~ $utf8 ]]
+declare -A env_text=() # Each file is read once, so that Docker gets the values that were checked.
+
+# Reads `path` into `env_text`. Fails if it is UTF-16, which has NUL bytes, or if its lines end with CR alone.
+load_env_file() {
+  local whole
+  [[ -z ${env_text[$path]+read} ]] || return 0
+  if IFS= read -r -d '' whole <"$path"; then return 1; fi
+  [[ $whole != *$'\r'?* || $whole == *$'\n'* ]] && env_text[$path]=$whole
 }
 
 # read_env_file compose|raw PATH NAME...: if it cannot be read, these variables get the flaw TROUBLE, FIX and NAME.
@@ -117,10 +122,10 @@ read_env_file() {
   if [[ -d $path || ! -r $path ]]; then
     trouble="The env file $path of $stack cannot be read." fix='Create the file, or make it readable.'
     [[ -e $path ]] || trouble="The env file $path of $stack does not exist."
-  elif [[ -f $path ]] && ! is_plain_text "$path"; then
+  elif ! load_env_file; then
     trouble="The env file $path of $stack has an encoding or line endings that Docker cannot read."
     fix='Save it as UTF-8, with LF or CRLF.'
-  elif read_lines "$1" <"$path"; then
+  elif read_lines "$1" <<<"${env_text[$path]}"; then
     return 0
   fi
   [[ ! -e $path ]] || remark "$path cannot be read, so its values are not confirmed"

@@ -9,7 +9,9 @@
 declare -A resolved=() # each image that was looked up, as Docker would deploy it: with a digest if a registry has it
 lookups=()             # the temporary services that may exist
 lookups_made=0
-lookup_template='{{.Spec.Name}}|{{.Spec.TaskTemplate.ContainerSpec.Image}}'
+declare -A resolved_platforms=()
+platforms_template='{{with .Placement}}{{json .Platforms}}{{else}}null{{end}}'
+lookup_template="{{.Spec.Name}}|{{with .Spec.TaskTemplate}}{{.ContainerSpec.Image}}|$platforms_template{{end}}"
 
 has_digest() { [[ $1 == *@* ]]; }
 
@@ -27,29 +29,20 @@ has_same_repository() {
   [[ $repository == "$first" ]]
 }
 
-# The user may edit the image lines of a stack file without a new plan. Docker has printed the result as `config`.
-take_images_from_client() {
-  local line service='' section=''
-  while IFS= read -r line; do
-    case $line in
-      [!\ ]*) section=$line ;;
-      '  '[!\ ]*) service=${stack}_${line//[ :\"\']/} ;;
-      '    image: '*) if [[ $section == services: ]]; then new_image[$service]=${line#*: }; fi ;;
-    esac
-  done <<<"$config"
-  for service in "${services[@]}"; do new_image[$service]=${new_image[$service]//[\"\']/}; done
+# full_name IMAGE: sets `full_name` to the name and the tag by which Swarm knows it.
+full_name() {
+  full_name=${1%@*}
+  full_name=${full_name#index.docker.io/} && full_name=${full_name#docker.io/} && full_name=${full_name#library/}
+  [[ ${full_name##*/} == *:* ]] || full_name+=:latest
 }
 
-is_in_files() { [[ $1 && $content == *"$1"[!-.@_[:alnum:]]* ]]; }
-
-# A client before 23 cannot print a stack. An image that has left the files is then the running one, or is not known.
-forget_edited_images() {
-  local service
-  for service in "${services[@]}"; do
-    if [[ ${written_image[$service]} == *'$'* ]] || is_in_files "${new_image[$service]}"; then continue; fi
-    new_image[$service]=''
-    if is_in_files "${image_of[$service]-}"; then new_image[$service]=${image_of[$service]}; fi
-  done
+# is_image RUNNING WANTED: the digest counts only if the second one has it.
+is_image() {
+  local full_name first
+  full_name "$1"
+  first=$full_name
+  full_name "$2"
+  [[ $full_name == "$first" && ($2 != *@* || ${1#*@} == "${2#*@}") ]]
 }
 
 # print_lookup_stack IMAGE...: the network of the host exists, so Docker creates nothing but the services.
@@ -64,10 +57,10 @@ print_lookup_stack() {
 # look_up_images SERVICE...: looks up the new images of those that run, unless that has just been done. A service
 # without replicas starts nothing, and makes the manager ask the registry, which this client may not reach.
 look_up_images() {
-  local service image name found list images=() names=() temporary=$lookup_prefix$$-$RANDOM-$((++lookups_made))
+  local service image name found platforms list images=() names=() temporary=$lookup_prefix$$-$RANDOM-$((++lookups_made))
   [[ $resolve_image == always && -z $only ]] || return 0
   for service; do
-    image=${checked_image[$service]-${planned_image[$service]}}
+    image=${new_image[$service]}
     [[ $image && $image != *[!-./:@_[:alnum:]]* && -z ${resolved[$image]-} ]] || continue
     is_running "$service" || continue
     resolved[$image]=$image
@@ -79,9 +72,12 @@ look_up_images() {
   print_lookup_stack "${images[@]}" |
     swarm stack deploy -c - ${with_login:+--with-registry-auth} "$temporary" &>/dev/null || true
   list=$(rows "$lookup_template" service inspect "${names[@]}" 2>/dev/null) || true
-  while IFS=$gap read -r name found; do
-    if [[ $name == "$temporary"_s+([0-9]) ]]; then resolved[${images[${name##*_s} - 1]}]=$found; fi
+  while IFS=$gap read -r name found platforms; do
+    [[ $name == "$temporary"_s+([0-9]) ]] || continue
+    image=${images[${name##*_s} - 1]}
+    resolved[$image]=$found resolved_platforms[$image]=$platforms
   done <<<"$list"
+  remove_lookups
 }
 
 remove_lookups() {
@@ -90,7 +86,9 @@ remove_lookups() {
   lookups=()
 }
 
-keeps_image_name() { [[ ${new_image[$1]} && ${new_image[$1]} == "${image_of[$1]-}" ]]; }
+keeps_image_name() {
+  [[ ${new_image[$1]} && ${new_image[$1]} == "${image_of[$1]-}" ]] && is_image "${exact_image_of[$1]}" "${new_image[$1]}"
+}
 
 # would_lose_digest SERVICE: its tag stays, and the registry no longer answers for it.
 would_lose_digest() {
@@ -99,17 +97,13 @@ would_lose_digest() {
   [[ ${resolved[${new_image[$1]}]-} ]] && ! has_digest "${resolved[${new_image[$1]}]}"
 }
 
-# has_other_image SERVICE: its tag stays, but was pushed again, or somebody has changed the running service.
-has_other_image() {
-  local now running=${exact_image_of[$1]-}
-  keeps_image_name "$1" || return 1
-  now=${resolved[${new_image[$1]}]-}
-  [[ $now && $running ]] || return 1
-  has_digest "$now" || running=${running%@*}
-  [[ $running != "$now" && $running != "$now:latest" ]]
+# has_new_digest SERVICE: the registry has another image under its tag.
+has_new_digest() {
+  local now=${resolved[${new_image[$1]:-.}]-}
+  has_digest "$now" && [[ ${now#*@} != "${exact_image_of[$1]#*@}" ]]
 }
 
-changes_image() { ! keeps_image_name "$1" || has_other_image "$1"; }
+changes_image() { ! keeps_image_name "$1" || has_new_digest "$1"; }
 
 login_hint() {
   if [[ $with_login ]]; then
@@ -125,6 +119,10 @@ check_images() {
   for service in "${services[@]}"; do
     image=${new_image[$service]}
     [[ $image && ${resolved[$image]-} ]] || continue
+    if would_lose_digest "$service" && [[ ${is_replaced[$service]-} == login ]]; then
+      problem "The registry does not confirm $image. This deploy may restart $service, which may then not get its image." \
+        "Check the registry and run docker login. Or accept the risk with --resolve-image changed"
+    fi
     if has_digest "${resolved[$image]}" || keeps_image_name "$service" || has_trait "$service" off; then continue; fi
     has_digest "${exact_image_of[$service]-}" || continue
     has_same_repository "$image" "${image_of[$service]}" || continue
@@ -139,64 +137,31 @@ check_images() {
   done
 }
 
-# Sets `resolving` to the value of --resolve-image with which no service of the stack loses its digest.
+# choose_resolving SERVICE...: sets `resolving` to the value of --resolve-image with which none of them loses its digest.
 choose_resolving() {
   local service
   resolving=$resolve_image
-  look_up_images "${services[@]}"
-  for service in "${services[@]}"; do
-    would_lose_digest "$service" || continue
-    resolving=changed
-    not_confirmed "${new_image[$service]}"
+  for service; do
+    if would_lose_digest "$service"; then resolving=changed; fi
   done
-  [[ $resolving != always ]] || return 0
-  unresolved_stacks+=${unresolved_stacks:+, }$stack unresolved_as=$resolving
 }
 
-unconfirmed_images='' unresolved_stacks=''
-not_confirmed() { has_line "$unconfirmed_images" "$1" || unconfirmed_images+=$1$'\n'; }
+declare -A is_unconfirmed=() # the images
 
-# Docker does not say if a registry has not answered for a new service. It follows `count_progress`.
-note_images_without_digest() {
-  local image
+# Docker does not say if a registry has not answered for a new service. It follows `read_progress`.
+note_unconfirmed_images() {
+  local service image
   [[ $resolve_image != never ]] || return 0
-  for image in "${deployed_image[@]}"; do
-    if [[ $image ]] && ! has_digest "$image"; then not_confirmed "$image"; fi
+  for service in "${services[@]}"; do
+    image=${deployed_image[$service]-}
+    if [[ $image ]] && { ! has_digest "$image" || would_lose_digest "$service"; }; then is_unconfirmed[${image%@*}]=yes; fi
   done
 }
 
 remark_on_images() {
-  local list=${unconfirmed_images%$'\n'}
-  if [[ $unresolved_stacks ]]; then
-    remark "--resolve-image $unresolved_as was used for $unresolved_stacks, so unchanged tags keep their old images"
-  fi
-  [[ $list ]] || return 0
-  remark "these images are not confirmed, because no registry answered for them: ${list//$'\n'/, } ($(login_hint))"
-}
-
-# has_just_lost_digest SERVICE: a rollback would give it the image with which it ran before this deploy.
-has_just_lost_digest() {
-  local before=${exact_image_of[$1]-} template='{{.Spec.TaskTemplate.ContainerSpec.Image}} '
-  template+='{{with .PreviousSpec}}{{.TaskTemplate.ContainerSpec.Image}}{{end}}'
-  [[ $(swarm service inspect --format "$template" "$1") == "${before%@*} $before" ]]
-}
-
-# keep_digests ANSWER: a registry may fail between the lookup and the deploy. Fails if it has undone an update.
-keep_digests() {
-  local service image status=0
-  [[ $resolving == always ]] || return 0
-  for service in "${services[@]}"; do
-    image=${exact_image_of[$service]-}
-    has_digest "$image" || continue
-    [[ $1 == *"image ${image%@*} could not be accessed"* ]] || continue
-    status=1
-    complain "the registry of ${image%@*} has failed during the deploy."
-    if has_just_lost_digest "$service" && swarm service rollback --detach "$service" >/dev/null; then
-      complain "$service is rolled back to its digest."
-    else
-      complain "If $service does not start, restore its image digest with:"
-      say "    docker service update --detach --no-resolve-image --image $image $service" >&2
-    fi
-  done
-  return "$status"
+  local list permitted=${resolve_image#always}
+  [[ -z $permitted || $only ]] || remark "--resolve-image $permitted was used, so unchanged tags keep their old images" yes
+  ((${#is_unconfirmed[@]})) || return 0
+  list=$(printf '%s\n' "${!is_unconfirmed[@]}" | sort)
+  remark "these images are not confirmed by a registry: ${list//$'\n'/, } ($(login_hint))" "$permitted"
 }

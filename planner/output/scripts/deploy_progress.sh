@@ -5,28 +5,41 @@
 
 # ---- The progress of a deploy
 
-rows_behind=0    # seconds by which the rows of the tasks are older than those of the services
 tasks_replaced=0 # by the rolling updates that were seen
 declare -A first_seen=() failure_seen=() failures=() was_running=()
-declare -A is_old=() # the tasks of a stack before its deploy
+declare -A is_old=()         # the tasks from before the deploy
+declare -A failed_version=() # of the services that had failed by then
 
 # A task has the same values here as its service, unless it is from before the update.
 version_template='{{.ForceUpdate}}{{with .ContainerSpec}}{{.Image}}{{json .Command}}{{json .Args}}{{json .Env}}'
 version_template+='{{json .Labels}}{{json .Mounts}}{{json .Configs}}{{json .Secrets}}{{json .Healthcheck}}{{end}}'
+placement_template='{{with .Placement}}{{range .Constraints}}{{.}}{{end}}{{range .Preferences}}{{json .}}{{end}}'
+placement_template+='{{range .Platforms}}{{json .}}{{end}}{{with .MaxReplicas}}{{.}}{{end}}{{end}}'
 
-service_template="{{.ID}}|{{.Spec.Name}}|{{.UpdatedAt.Unix}}|{{with .Spec.TaskTemplate}}$version_template{{end}}"
+# Docker adds defaults to the spec, but not to the previous one. The outline has the settings that get none.
+outline_template="{{json .Labels}}{{json .Mode}}{{json .EndpointSpec}}{{with .TaskTemplate}}$version_template"
+outline_template+="$placement_template{{with .Resources}}{{with .Limits}}{{json .}}{{end}}{{end}}|"
+outline_template+='{{with .ContainerSpec}}{{.Image}}{{end}}{{end}}'
+
+service_template='progress|{{.Spec.Name}}|{{index .Spec.Labels "com.docker.stack.namespace"}}|{{.ID}}|{{.UpdatedAt.Unix}}|'
+service_template+="{{with .Spec.TaskTemplate}}$placement_template|$platforms_template|$version_template{{end}}"
 service_template+='{{with .JobStatus}}{{.JobIteration.Index}}{{end}}|'
 service_template+='{{with .Spec.Mode.Replicated}}{{.Replicas}}{{end}}'
 service_template+='{{with .Spec.Mode.ReplicatedJob}}{{.TotalCompletions}}{{end}}|'
 service_template+='{{with .Spec.UpdateConfig}}{{printf "%.0f|%.0f" .Monitor.Seconds .Delay.Seconds}}{{else}}0|0{{end}}|'
 service_template+='{{with .UpdateStatus}}{{.State}}|{{.Message}}{{else}}|{{end}}|{{if .JobStatus}}job{{end}}'
-service_template+='{{json .Spec.TaskTemplate.RestartPolicy}}|{{json .Spec.Mode}}{{json .Spec.TaskTemplate}}'
-service_template+='{{json .Spec.EndpointSpec}}|{{index .Spec.Labels "com.docker.stack.namespace"}}|'
-service_template+='{{with .Spec.TaskTemplate.ContainerSpec}}{{.Image}}{{end}}'
+service_template+='{{json .Spec.TaskTemplate.RestartPolicy}}|'
+service_template+="{{with .Spec}}$outline_template{{end}}|{{with .PreviousSpec}}$outline_template{{else}}|{{end}}|"
+# The spec follows in the two halves of a request. A deploy keeps the count of forced updates, so it is left out.
+service_template+='{{with .Spec}}{{with .TaskTemplate}}{{json .ContainerSpec}}{{json .Resources}}{{json .RestartPolicy}}'
+service_template+='{{json .Networks}}{{json .LogDriver}}{{end}}{{json .EndpointSpec}}|{{json .TaskTemplate.Placement}}'
+service_template+='{{json .Labels}}{{json .Mode}}{{json .UpdateConfig}}{{json .RollbackConfig}}{{end}}'
+running_template+=$service_template
 
 task_template='{{.CreatedAt.UnixNano}}|{{.ID}}|{{.ServiceID}}|{{.Slot}}|{{.NodeID}}|{{.UpdatedAt.Unix}}|'
 task_template+="{{with .Spec}}$version_template{{end}}{{with .JobIteration}}{{.Index}}{{end}}|"
-task_template+='{{.DesiredState}}|{{.Status.State}}|{{printf "%q" .Status.Err}}'
+task_template+='{{.DesiredState}}|{{.Status.State}}|{{printf "%q" .Status.Err}}|'
+task_template+="{{with .Spec}}$placement_template{{end}}"
 
 # note_task FIELD...: counts a line of task_template. The newest task comes first.
 note_task() {
@@ -37,7 +50,10 @@ note_task() {
   local newer=${slot_seen[$slot]-} is_current=''
   slot_seen[$slot]=yes error=${error//\\\"/\"}
   [[ $7 != "${version[$name]}" ]] || is_current=yes
-  [[ $state != complete ]] || error='the task ended with exit code 0'
+  if [[ $state == complete ]]; then
+    error='the task ended with exit code 0'
+    if has_health_check "$name"; then error+=', probably because Swarm stopped it when its health check failed'; fi
+  fi
 
   if [[ $state == @(failed|rejected|complete) ]]; then
     [[ $error != *'no longer meets constraints'* ]] || return 0
@@ -52,22 +68,20 @@ note_task() {
     : "${own_error[$name]:=$error}"
     [[ ${failure_seen[$id]-} ]] || add_one failures
     failure_seen[$id]=yes
-    if [[ -z $newer ]] && gives_up "$name" "$state" "$desired"; then
-      add_one abandoned
-      if [[ ${is_old[$id]-} ]]; then add_one abandoned_before; fi
-    fi
+    if [[ -z $newer ]] && gives_up "$name" "$state" "$desired"; then add_one abandoned; fi
   elif [[ $desired == shutdown || $state == @(shutdown|orphaned) ]]; then
     return 0
   elif [[ -z $is_current ]]; then
     add_one outdated
   elif [[ $state == running ]]; then
     add_one running
-    # Both times come from the clock of the managers.
-    age=$((${changed_at[$name]} - since - rows_behind))
+    [[ ${11-} == "${placement_of[$name]}" ]] || has_older_placement[$name]=yes
+    # The clock of this machine may differ from that of the managers, so it counts only before the deploy.
+    age=$(((${changed_at[$name]} > clock ? ${changed_at[$name]} : clock) - since))
     ((age > 0)) || age=0
     if [[ -z ${first_seen[$id]-} && ${update[$name]} == updating ]]; then tasks_replaced=$((tasks_replaced + 1)); fi
     : "${first_seen[$id]:=$((SECONDS - age))}"
-    age=$((SECONDS - ${first_seen[$id]})) node_of[$name]=$node
+    age=$((SECONDS - ${first_seen[$id]})) node_of[$name]=$node task_of[$name]=$id
     ((age > ${youngest[$name]-$age})) || youngest[$name]=$age
   elif [[ $desired != ready ]] || ! is_periodic "$name"; then
     add_one starting
@@ -87,6 +101,8 @@ is_periodic() {
   [[ ${policy[$1]} =~ \"Condition\":\"any\",\"Delay\":([0-9]+) ]] && ((BASH_REMATCH[1] >= 60 * 10 ** 9))
 }
 
+has_health_check() { [[ ${version[$1]} == *'{"Test":["CMD'* ]]; }
+
 # may_finish SERVICE HAS-NEWER-TASK: a task that ends with exit code 0 has done its work.
 may_finish() {
   if [[ ${policy[$1]} == job* || ${traits[$1]-} == *' once '* ]]; then
@@ -95,6 +111,8 @@ may_finish() {
     return 1
   elif [[ ${policy[$1]} == *'"any"'* ]]; then
     is_periodic "$1"
+  elif has_health_check "$1"; then
+    return 1
   else
     [[ -z $2 && (${policy[$1]} == *'"none"'* || -z ${was_running[$1]-}) ]]
   fi
@@ -106,72 +124,57 @@ gives_up() {
     ($3 == shutdown && ${policy[$1]} == *'"MaxAttempts":'[1-9]*) ]]
 }
 
-# Each call of Docker takes its time, so several stacks are read together, and each is counted from its own rows.
-declare -A service_rows=() task_rows=() service_ids=() tasks_read_at=()
-
-# fetch_services IDS STACK...: reads those of the services that belong to these stacks.
-fetch_services() {
-  local list row field owner
-  for owner in "${@:2}"; do service_rows[$owner]='' service_ids[$owner]=''; done
-  [[ $1 ]] || return 0
-  # shellcheck disable=SC2086  # each id is a word
-  ask list rows "$service_template" service inspect $1 || return 1
-  while IFS= read -r row; do
-    [[ $row ]] || continue
-    IFS=$gap read -ra field <<<"$row"
-    owner=${field[11]:-$stack}
-    [[ " ${*:2} " == *" $owner "* ]] || continue
-    stack_with_id[${field[0]}]=$owner
-    service_rows[$owner]+=$row$'\n'
-    service_ids[$owner]+=" ${field[0]}"
-  done <<<"$list"
+# note_services ROWS STACK...: begins a new count with the services of these stacks.
+note_services() {
+  declare -gA name_of_id=() changed_at=() version=() wanted=() monitor=() delay=() update=() message=() policy=()
+  declare -gA running=() finished=() starting=() outdated=() abandoned=() youngest=() node_of=() task_of=()
+  declare -gA slot_seen=() slot_ended=() last_error=() own_error=() hindrance=() forgotten=() members_of=()
+  declare -gA placement_of=() platforms_of=() has_older_placement=() spec_of=() outline=() deployed_image=()
+  declare -gA previous_outline=() previous_image=()
+  local name field stacks=" ${*:2} "
+  task_ids=()
+  while IFS=$gap read -ra field; do
+    [[ ${field[0]-} == progress && $stacks == *" ${field[2]} "* ]] || continue
+    name=${field[1]}
+    members_of[${field[2]}]+=" $name" name_of_id[${field[3]}]=$name changed_at[$name]=${field[4]}
+    placement_of[$name]=${field[5]} platforms_of[$name]=${field[6]} version[$name]=${field[7]} wanted[$name]=${field[8]}
+    monitor[$name]=${field[9]} delay[$name]=${field[10]} update[$name]=${field[11]} message[$name]=${field[12]}
+    policy[$name]=${field[13]} outline[$name]=${field[14]} deployed_image[$name]=${field[15]}
+    previous_outline[$name]=${field[16]} previous_image[$name]=${field[17]} spec_of[$name]=${field[18]}$gap${field[19]}
+  done <<<"$1"
 }
 
-# fetch_progress STACK...: reads their services and tasks. Sets `trouble` if Docker fails.
-fetch_progress() {
-  local name ids list row owner filter=com.docker.stack.namespace
-  local -A stack_with_id=()
-  for name; do task_rows[$name]='' tasks_read_at[$name]=$SECONDS; done
-  if (($# == 1)); then filter+="=$1"; fi
-  ask ids swarm service ls --quiet --filter "label=$filter" || return 1
-  fetch_services "$ids" "$@" || return 1
-  ((${#stack_with_id[@]})) || return 0
-  ask ids swarm service ps --quiet --no-trunc --no-resolve "${!stack_with_id[@]}" || return 1
-  [[ $ids ]] || return 0
+# count_tasks CLOCK ID...: CLOCK is the time in seconds since 1970, or 0.
+count_tasks() {
+  local list field clock=$1
+  (($# > 1)) || return 0
   # Swarm deletes old tasks at any time.
-  # shellcheck disable=SC2086
-  ask list rows "$task_template" inspect --type task $ids || [[ ${trouble,,} == *@(no such|not found)* ]] || return 1
-  while IFS= read -r row; do
-    IFS=$gap read -r _ _ owner _ <<<"$row"
-    if [[ $owner && ${stack_with_id[$owner]-} ]]; then task_rows[${stack_with_id[$owner]}]+=$row$'\n'; fi
+  ask list rows "$task_template" inspect --type task "${@:2}" || [[ ${trouble,,} == *@(no such|not found)* ]] || return 1
+  while IFS=$gap read -ra field; do
+    ((${#field[@]} < 10)) || note_task "${field[@]}"
   done < <(sort -rn <<<"$list")
 }
 
-# Counts the rows of the open stack.
-count_progress() {
-  declare -gA name_of_id=() changed_at=() version=() wanted=() monitor=() delay=() update=() message=() policy=()
-  declare -gA running=() finished=() starting=() outdated=() abandoned=() youngest=() node_of=()
-  declare -gA slot_seen=() slot_ended=() last_error=() own_error=() hindrance=()
-  declare -gA settings=() deployed_image=() abandoned_before=() forgotten=()
-  local name field
-  task_ids=()
-  while IFS=$gap read -ra field; do
-    ((${#field[@]})) || continue
-    name=${field[1]}
-    name_of_id[${field[0]}]=$name changed_at[$name]=${field[2]} version[$name]=${field[3]} wanted[$name]=${field[4]}
-    monitor[$name]=${field[5]} delay[$name]=${field[6]} update[$name]=${field[7]} message[$name]=${field[8]}
-    policy[$name]=${field[9]} settings[$name]=${field[10]-} deployed_image[$name]=${field[12]-}
-  done <<<"${service_rows[$stack]-}"
-  while IFS=$gap read -ra field; do
-    ((${#field[@]} != 10)) || note_task "${field[@]}"
-  done <<<"${task_rows[$stack]-}"
+# read_progress STACK...: reads and counts their services and tasks. Sets `trouble` if Docker fails.
+# shellcheck disable=SC2086  # each id is a word
+read_progress() {
+  local ids list='' filter=com.docker.stack.namespace
+  if (($# == 1)); then filter+="=$1"; fi
+  ask ids swarm service ls --quiet --filter "label=$filter" || return 1
+  [[ -z $ids ]] || ask list rows "$service_template" service inspect $ids || return 1
+  note_services "$list" "$@"
+  ((${#name_of_id[@]})) || return 0
+  ask ids swarm service ps --quiet --no-trunc --no-resolve "${!name_of_id[@]}" && count_tasks 0 $ids
 }
 
-read_progress() {
-  local status=0
-  fetch_progress "$stack" || status=1
-  count_progress
-  return "$status"
+# The tasks and failures that were just counted are not the result of this deploy.
+note_old_tasks() {
+  local name id
+  for id in "${task_ids[@]}"; do is_old[$id]=yes; done
+  for name in "${!version[@]}"; do
+    failures[$name]=0 was_running[$name]=${running[$name]-}
+    if [[ ${own_error[$name]-} ]]; then failed_version[$name]=${version[$name]}; fi
+  done
 }
 
 # ask VARIABLE COMMAND...: keeps the output, which may have secrets, apart from the errors.

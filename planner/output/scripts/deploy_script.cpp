@@ -3,12 +3,16 @@
 #include <array>
 
 #include "embedded/deploy.sh.hpp"
+#include "embedded/deploy_changes.sh.hpp"
 #include "embedded/deploy_checks.sh.hpp"
 #include "embedded/deploy_conflicts.sh.hpp"
 #include "embedded/deploy_data.sh.hpp"
 #include "embedded/deploy_env_files.sh.hpp"
 #include "embedded/deploy_images.sh.hpp"
 #include "embedded/deploy_progress.sh.hpp"
+#include "embedded/deploy_record.sh.hpp"
+#include "embedded/deploy_request.sh.hpp"
+#include "embedded/deploy_send.sh.hpp"
 #include "embedded/deploy_sources.sh.hpp"
 #include "embedded/deploy_target.sh.hpp"
 #include "embedded/deploy_variables.sh.hpp"
@@ -58,6 +62,10 @@ Shell service_lines(const deployment::RecordedService& service) {
     lines += mount.subpath.empty() ? Shell("\n") : Shell(" {}\n", mount.subpath);
     if (mount.needs_path) lines += "          needs_its_path\n";
   }
+  for (const deployment::RecordedFolder& folder : service.data_folders)
+    lines += Shell("        keeps_data_in {} {} {}\n", folder.path, folder.volume,
+                   folder.depends_on_release ? "in-this-release" : "always");
+  if (!service.from_spec.empty()) lines += Shell("        has_from_spec {}\n", Shell::join(service.from_spec, " "));
   for (const deployment::RecordedFiles& files : service.needed_files)
     lines += Shell("        needs_files {} {} {}\n", files.depends ? "reads" : "writes", files.volume,
                    Shell::join(files.suppliers, " "));
@@ -110,7 +118,7 @@ Shell source_lines(const RecordedStack& stack) {
   for (const deployment::RecordedSource& source : stack.sources)
     lines += Shell("      fixed_source {} {}\n", source.checksum, source.path);
   for (const model::HashedFile& file : stack.fixed.files)
-    lines += Shell("      fixed_content {} {}\n", file.digest, file.path);
+    lines += Shell("      fixed_content {} {}\n", file.sha1, file.path);
   for (const model::FixedValue& value : stack.fixed.values)
     lines += Shell("      fixed_value {} {} {}\n", value.from_shell ? "shell" : "files",
                    kOtherInShell.at(static_cast<std::size_t>(value.other)), value.variable);
@@ -172,10 +180,14 @@ Shell emit_deploy_script(const report::Report& report, const deployment::DeployR
   script += embedded::deploy_target_sh::functions;
   script += embedded::deploy_checks_sh::functions;
   script += embedded::deploy_images_sh::functions;
+  script += embedded::deploy_request_sh::functions;
+  script += embedded::deploy_record_sh::functions;
+  script += embedded::deploy_changes_sh::functions;
   script += embedded::deploy_conflicts_sh::functions;
   script += embedded::deploy_data_sh::functions;
   script += embedded::deploy_progress_sh::functions;
   script += embedded::deploy_wait_sh::functions;
+  script += embedded::deploy_send_sh::functions;
   script += embedded::deploy_sh::main;
   return script;
 }

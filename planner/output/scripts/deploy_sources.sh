@@ -6,17 +6,19 @@
 # ---- What has changed since the plan. A source that is not there is not compared.
 
 remarks=()
+fails_strict='' # There is a remark that no option permits.
 
-# remark CLAUSE: the last line names this.
+# remark CLAUSE [PERMITTED]: the last line names this. The second word is not empty if an option permits it.
 remark() {
   [[ ${told[$1]-} ]] || remarks+=("$1")
+  [[ ${2-} ]] || fails_strict=yes
   told[$1]=yes
 }
 
 # stale CLAUSE [FIX]
 stale() {
   if [[ ${accepted[stale]-} || $only == --wait ]]; then
-    remark "$1, and that change is not deployed"
+    remark "$1, and that change is not deployed" "${accepted[stale]-}"
   else
     problem "${1^}." "${2-Run swarmplan plan again}, or deploy what was planned with --allow stale"
   fi
@@ -27,7 +29,9 @@ last_line() {
   local joined
   ((${#remarks[@]})) || { say "$1" && return; }
   printf -v joined '; %s' "${remarks[@]}"
+  [[ -z $strict || -z $fails_strict ]] || complain 'the exit code is 1, because --strict accepts no remark.'
   say "$1 But ${joined#; }."
+  [[ -z $strict || -z $fails_strict ]] || exit 1
 }
 
 # Cuts the comment off `line`, and sets `quote` to the one that stays open.
@@ -76,39 +80,24 @@ without_comments() {
   done
 }
 
+sha1() { sha1sum "$@" 2>/dev/null || shasum "$@"; }
+
 # checksum_of FILE [PREFIX]
 checksum_of() {
   local sum
-  sum=$(without_comments "${2-}" <"$1" | { sha1sum || shasum; } 2>/dev/null) || true
+  sum=$(without_comments "${2-}" <"$1" | sha1) || true
   say "${sum:0:8}"
 }
 
-# hash_bytes NUMBER...: sets `digest` to twelve digits of their FNV-1a hash.
-hash_bytes() {
-  local byte hash=$((0xcbf29ce484222325))
-  for byte; do hash=$(((hash ^ (byte & 255)) * 0x100000001b3)); done
+# hash_text TEXT: sets `digest` to twelve digits of its FNV-1a hash.
+hash_text() {
+  local index byte hash=$((0xcbf29ce484222325))
+  for ((index = 0; index < ${#1}; index++)); do
+    printf -v byte %d "'${1:index:1}"
+    hash=$(((hash ^ (byte & 255)) * 0x100000001b3))
+  done
   printf -v digest %012x $((hash >> 16 & 0xffffffffffff))
 }
-
-hash_input() {
-  local bytes
-  read -r -d '' -a bytes <<<"$(od -A n -v -t u1)" || true
-  hash_bytes "${bytes[@]}"
-}
-
-# hash_text TEXT: a short text is not worth a process.
-hash_text() {
-  local index bytes=()
-  if ((${#1} > 200)); then
-    hash_input < <(printf %s "$1")
-    return
-  fi
-  for ((index = 0; index < ${#1}; index++)); do printf -v 'bytes[index]' %d "'${1:index:1}"; done
-  hash_bytes "${bytes[@]}"
-}
-
-# has_hash DIGEST: tests the standard input.
-has_hash() { hash_input && [[ $digest == "$1" ]]; }
 
 # find_source PATH: sets `path`.
 find_source() {
@@ -127,16 +116,14 @@ fixed_source() {
 fixed_content() {
   absolute "$spec_folder" "$2"
   if [[ $has_spec_folder && -d $path ]]; then
-    (cd "$path" && find -L . -type f ! -name .gitkeep ! -name .gitignore | sort) | has_hash "$1" ||
+    [[ $(cd "$path" && find -L . -type f ! -name .gitkeep ! -name .gitignore | sort | sha1) == "$1"* ]] ||
       stale "the folder $path has had files added or removed since the plan"
     return 0
   fi
   find_source "$2" || return 0
-  has_hash "$1" <"$path" && return
-  tr -d '\r' <"$path" | has_hash "$1" && return
-  sed $'s/$/\r/' <"$path" | has_hash "$1" && return
+  [[ $(sha1 <"$path") != "$1"* ]] || return 0
   if [[ ${accepted[stale]-} ]]; then
-    remark "the file $path has changed since the plan, and is deployed under its old name"
+    remark "the file $path has changed since the plan, and is deployed under its old name" permitted
   else
     stale "the file $path has changed since the plan"
     is_stale[$path]=yes
@@ -159,7 +146,10 @@ fixed_value() {
     [[ $variables_at == deploy ]] || fix='Write variables = "deploy" under [stack] and plan again'
     case $2 in
       refused) stale "your shell has a different value for $shown than the plan of $stack" "$fix" ;;
-      named) remark "your shell has a different value for $shown than the plan of $stack, and it is not deployed" ;;
+      named)
+        remark "your shell has a different value for $shown than the plan of $stack, and it is not deployed" \
+          "${accepted[stale]-}"
+        ;;
     esac
   elif [[ $1 == files ]]; then
     stale "the value of ${shown_as[${name%_line}]-$name in the env files of $stack} has changed since the plan"
@@ -170,14 +160,18 @@ fixed_value() {
 
 # ignores_env_file PATH: Compose would read this file, but the spec does not name it.
 ignores_env_file() {
-  local name
+  local name scope
   find_source "$1" || return 0
-  while IFS='= ' read -r name _ || [[ $name ]]; do
-    if [[ $name && ${for_docker[$name]-} ]] && ! is_set "$name"; then
+  env_of_service "$1"
+  read_env_file compose "$1"
+  for name in "${!template_of[@]}"; do
+    if [[ ${for_docker[$name]-} ]] && ! is_set "$name"; then
       remark "the values in $path are not deployed, because the spec does not name it as env_file"
     fi
-  done <"$path"
+  done
 }
+
+declare -A is_edited_stack=()
 
 # Reads the files of the stack into `content`, and sets `is_edited` if more than comments and images have changed.
 read_stack_files() {
@@ -204,7 +198,7 @@ read_stack_files() {
     sum+=$(checksum_of "$file" image:)
   done
   [[ $sum == "$checksum" ]] && return
-  is_edited=yes
+  is_edited=yes is_edited_stack[$stack]=yes
   [[ $only == --wait ]] ||
     complain "note: the files of $stack have changed since the plan, so the checks may miss something; plan again"
 }
@@ -218,11 +212,36 @@ check_sources() {
   return 0
 }
 
+# TOML and YAML differ in these characters.
+without_quoting() { tr -d $'"\'\\\\$ \t\r'; }
+
+# Sets `changed_specs` to the text of all specs, if they are there and one has changed.
 check_specs() {
   local entry
+  changed_specs=''
   for entry in "${specs[@]}"; do
     if find_source "${entry#*:}" && [[ $(checksum_of "$path") != "${entry%%:*}" ]]; then
-      remark "the spec ${entry#*:} has changed since the plan, and that is not deployed until you plan again"
+      remark "the spec ${entry#*:} has changed since the plan, and that is not deployed until you plan again" \
+        "${accepted[stale]-}"
+      changed_specs=yes
     fi
+  done
+  [[ $changed_specs ]] && has_specs || { changed_specs='' && return; }
+  changed_specs=$(for entry in "${specs[@]}"; do find_source "${entry#*:}" && without_comments <"$path"; done | without_quoting)
+}
+
+# It follows `read_requests`, and looks for the values as planner/commands/pipeline/copied_values.hpp describes.
+check_copied_values() {
+  local service name block setting
+  [[ $changed_specs ]] || return 0
+  for service in "${services[@]}"; do
+    [[ ${copied_from_spec[$service]-} && ${block_of[$service]-} ]] || continue
+    block=$(without_quoting <<<$'\n'"-image=${written_image[$service]}"$'\n'"${block_of[$service]}")
+    for name in ${copied_from_spec[$service]}; do
+      setting=$name=${block#*$'\n'-"$name"=}
+      [[ $changed_specs$'\n' != *"${setting%%$'\n'*}"[],\}$'\n']* ]] || continue
+      [[ $name == image ]] || name="value of $name"
+      stale "the spec no longer has the $name that the plan has for $service"
+    done
   done
 }

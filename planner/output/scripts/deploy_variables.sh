@@ -117,6 +117,11 @@ can_hide() {
   [[ $variables_at == deploy && -z ${for_docker[$1]-} && ${1^^} != @(HOME|PATH|SSH_*|*_PROXY) ]] && ! steers_docker "$1"
 }
 
+is_given_to_docker() {
+  if [[ ${is_empty[$1]-} ]] && can_hide "$1"; then return 1; fi
+  [[ ${from_shell[$1]+set} || (${for_docker[$1]-} && ${from_files[$1]+set}) ]]
+}
+
 lacks_variable() { unset_names[$1]=yes; }
 
 # is_used NAME: a stack file may have got a new variable since the plan.
@@ -172,7 +177,7 @@ check_variables() {
     fi
   done
   for name in "${!is_empty[@]}"; do
-    if [[ ${from_shell[$name]-${for_docker[$name]:+${from_files[$name]-}}} ]] && ! can_hide "$name"; then
+    if is_given_to_docker "$name" && [[ ${from_shell[$name]-${from_files[$name]}} ]]; then
       remark "$name is empty in a service of $stack, so Docker gives it the value of your variable $name"
     fi
   done
@@ -190,15 +195,18 @@ pass_on() {
   fi
 }
 
-# with_variables COMMAND...
+# with_variables COMMAND...: it gets the variables that the checks have used, and none of the script's own. The folder
+# of `share_connections` is on the PATH, and Docker begins relative paths at PWD, so these two stay unless they are used.
 with_variables() (
-  others=() withheld=()
+  others=() withheld=(-u LC_ALL -u OLDPWD)
   for name in "${!from_shell[@]}"; do
-    if [[ ${is_empty[$name]-} ]] && can_hide "$name"; then
+    if [[ $name != [A-Za-z_]*([A-Za-z0-9_]) ]] || { [[ $name == @(PATH|PWD) ]] && ! is_used "$name"; }; then
+      continue
+    elif ! is_given_to_docker "$name"; then
       withheld+=(-u "$name")
     elif [[ ${escaped[$name]-} && ${from_shell[$name]} == *'{{'* ]]; then
       pass_on "$name" "${from_shell[$name]}"
-    elif [[ $name == @(LC_ALL|[a-z]*) && ${!name-} != "${from_shell[$name]}" ]]; then
+    elif [[ $name == @(LC_ALL|OLDPWD) || ${!name-} != "${from_shell[$name]}" ]]; then
       others+=("$name=${from_shell[$name]}")
     fi
   done
@@ -206,7 +214,5 @@ with_variables() (
     if [[ ${from_shell[$name]+set}${flaw_of[$name]-} || $name == -* ]] || steers_docker "$name"; then continue; fi
     if [[ ${for_docker[$name]-} || -z $is_planned ]]; then pass_on "$name" "${from_files[$name]}"; fi
   done
-  # The folder of `share_connections` must not enter a service.
-  if is_used PATH; then others+=("PATH=${from_shell[PATH]}"); fi
   exec env "${withheld[@]}" "${others[@]}" "$@"
 )

@@ -11,9 +11,10 @@
 short_watch=10 long_watch=30
 most_failures=10 # for each replica; then the script does not wait for the timeout
 stuck_after=10   # seconds for which a task may stay pending although a node for it takes tasks
-declare -A is_left_down=() has_node_since=()
-declare -A settings_before=() # of the services of a stack before its deploy
-declare -A stack_of=()        # It stays empty with --wait.
+declare -A is_left_down=() has_node_since=() held_up_since=() has_started=()
+declare -A expected=() # the spec that each service should have
+declare -A mismatch=() # why a service lacks the spec that was sent
+declare -A stack_of=() # It stays empty with --wait.
 
 # has_node_again SERVICE: its pending task waits only for a node that meets its constraints, and one takes tasks now.
 has_node_again() {
@@ -27,12 +28,29 @@ has_node_again() {
 }
 
 is_stuck() {
-  if [[ $is_edited ]] || ! has_node_again "$1"; then
+  if [[ ${is_edited_stack[$stack]-} ]] || ! has_node_again "$1"; then
     has_node_since[$1]=''
     return 1
   fi
   : "${has_node_since[$1]:=$SECONDS}"
   ((SECONDS - ${has_node_since[$1]} >= stuck_after))
+}
+
+# is_overwritten SERVICE: a scheduler such as swarm-cronjob may scale and label a service that has no replicas.
+is_overwritten() {
+  local spec=${expected[$1]-${spec_of[$1]}}
+  [[ $spec != "${spec_of[$1]}" ]] && { ! has_trait "$1" off || [[ ${spec%"$gap"*} != "${spec_of[$1]%"$gap"*}" ]]; }
+}
+
+# is_rolled_back SERVICE: an earlier rollback may have led to the very spec that this deploy wants.
+is_rolled_back() {
+  [[ ${update[$1]} == rollback_* && (${update[$1]} == *paused || ${expected[$1]-} != "${spec_of[$1]}") ]]
+}
+
+# is_held_up SERVICE: Swarm replaces no further task while it waits for one that no node can take.
+is_held_up() {
+  [[ ${outdated[$1]-} && ${hindrance[$1]-} == *'pending: no suitable node'* ]] || return 1
+  ((SECONDS - ${held_up_since[$1 ${outdated[$1]}]:=$SECONDS} >= stuck_after + ${delay[$1]}))
 }
 
 # judge_service NAME LONGEST-WATCH: sets `state` to ready, watched, waiting, looping or failed. `why` has the reason,
@@ -47,19 +65,28 @@ judge_service() {
   ((watch < $2 && ${failures[$1]-0} == 0)) || watch=$2
   ((watch < patience)) || watch=$patience
 
-  if [[ ${update[$1]} == rollback_* ]]; then
+  if [[ ${mismatch[$1]-} ]]; then
+    why=${mismatch[$1]}
+  elif is_rolled_back "$1"; then
     why="it was rolled back: $reason"
     [[ ${update[$1]} != rollback_started ]] || state=waiting why="it is being rolled back: $reason"
     [[ ${update[$1]} != rollback_paused ]] || why="its update failed, and so did the rollback: $reason"
+  elif is_overwritten "$1"; then
+    why="another deploy or a change by hand has overwritten it; it has the image ${deployed_image[$1]%@*}"
+  elif [[ ${is_left_down[$1]-} ]] && is_held_up "$1"; then
+    why="${outdated[$1]} of its tasks keep the old version, because Swarm waits for a task that no node can take"
+    advice="To update them now, deploy it with fewer replicas."
+  elif [[ ${is_left_down[$1]-} ]]; then
+    state=ready why=''
+    [[ -z ${outdated[$1]-} ]] || state=waiting why="${outdated[$1]} of its tasks have the old version"
   elif ((ended > 0 && ended >= all && open == 0)); then
     state=ready why='it has finished' # Swarm pauses an update even if the task ends well.
+    [[ ${policy[$1]} == @(job*|*'"none"'*|*'"any"'*) ]] || has_trait "$1" once ||
+      remark "$1 has ended with exit code 0, and it is not known whether it should keep running"
   elif [[ ${update[$1]} == paused ]]; then
     why="its update is paused: $reason" advice="docker service rollback --detach $1"
   elif ((lost > 0 && up + ended < all)); then
     why="its restart policy allows no further attempt: ${own_error[$1]}"
-    if ((lost == ${abandoned_before[$1]-0})); then
-      why="it failed earlier, and this deploy has not run it again, because it has not changed: ${own_error[$1]}"
-    fi
     advice="$(forced_update "$1")  # runs it again"
   elif is_stuck "$1"; then
     why="its task stays pending although $(names_of "$usable") can take it, because the service was updated meanwhile"
@@ -77,7 +104,7 @@ judge_service() {
     state=waiting why="it has not finished${own_error[$1]:+; ${own_error[$1]}}"
     [[ ${policy[$1]} == job* ]] ||
       advice='If it is meant to keep running, add swarmplan.optional=false to its deploy.labels.'
-  elif [[ ${update[$1]} == updating ]]; then
+  elif [[ ${update[$1]} == @(updating|rollback_started) ]]; then
     state=watched why='Swarm is monitoring its update'
     ((up > 0 && age < ${monitor[$1]} + ${delay[$1]} + long_watch)) || state=waiting
   elif ((up > 0 && age < watch)); then
@@ -94,15 +121,27 @@ show() {
   told[$1: $2]=yes
 }
 
+# A service may fail until another one has started, so its failures count anew from then on.
+note_start() {
+  local other
+  [[ -z ${has_started[$1]-} ]] || return 0
+  has_started[$1]=yes
+  for other in "${!own_error[@]}"; do
+    [[ $other == "$1" ]] || failures[$other]=0
+  done
+}
+
 # judge_stack LONGEST-WATCH: sets `outcome` to the state that decides, and `complaints`. Progress moves the deadline.
 judge_stack() {
-  local name state why advice states=' ready ' progress=$tasks_replaced pause=0 names=("${services[@]}")
+  local name state why advice states=' ready ' progress=$tasks_replaced pause=0 names=${services[*]} working=''
   complaints=''
-  [[ -z $is_edited ]] || ((${#version[@]} == 0)) || names=("${!version[@]}")
-  for name in "${names[@]}"; do
-    if [[ ${is_left_down[$name]-} ]]; then continue; fi
+  [[ -z ${is_edited_stack[$stack]-} ]] || names=${members_of[$stack]-$names}
+  for name in $names; do
+    if [[ ${running[$name]-}${finished[$name]-} ]]; then note_start "$name"; fi
+  done
+  for name in $names; do
     if [[ $only == --wait ]] && is_allowed down "$name"; then
-      remark "$name is not confirmed"
+      remark "$name is not confirmed" permitted
       continue
     fi
     judge_service "$name" "$1"
@@ -111,10 +150,15 @@ judge_stack() {
       pause=${delay[$name]}
     fi
     [[ $state == failed ]] || show "$name" "$why"
-    [[ $state != @(ready|watched) ]] || continue
+    if [[ $state == @(ready|watched) ]]; then
+      [[ ${change[$name]-} != @(new|changed) ]] || working+=" $name"
+      continue
+    fi
+    if [[ ${failed_version[$name]-none} == "${version[$name]-}" ]]; then why="it failed earlier, and has not changed: $why"; fi
     complaints+="- $name: $why"$'\n'"    docker service logs --tail 50 $name"$'\n'
     complaints+=${advice:+    $advice$'\n'}
   done
+  complaints+=${working:+These services run their new version:$working$'\n'}
   ((progress <= most_progress)) || most_progress=$progress deadline=$((SECONDS + pause + patience))
   for outcome in failed waiting looping watched ready; do
     [[ $states != *" $outcome "* ]] || break
@@ -124,10 +168,10 @@ judge_stack() {
 # wait_for_stack LONGEST-WATCH: Swarm needs a moment to act on a change, so an outcome counts once it is seen twice.
 wait_for_stack() {
   local outcome='' before complaints most_progress=0 deadline=$((SECONDS + patience))
-  read_stack_files 2>/dev/null || true
+  has_waited=yes
   while :; do
     before=$outcome
-    if read_progress; then
+    if read_progress "$stack"; then
       judge_stack "$1"
     else
       outcome=waiting complaints="- The Swarm does not answer, so the result is not known: $trouble"$'\n'
@@ -149,52 +193,9 @@ wait_for_stack() {
   return 1
 }
 
-# The counted rows show that all services of the stack have run for long enough.
-is_ready_for_long() {
+# is_ready LONGEST-WATCH: the last count shows that all services of the stack have run for long enough.
+is_ready() {
   local outcome complaints most_progress=0 deadline=$((SECONDS + patience))
-  read_stack_files 2>/dev/null || true
-  judge_stack "$long_watch"
+  judge_stack "$1"
   [[ $outcome == ready ]]
-}
-
-# The deploy has changed no service of the stack, so the tasks from just before it still count.
-runs_unchanged() {
-  local name rows_behind
-  local -A stack_with_id=()
-  read_stack_files 2>/dev/null || true
-  [[ ${service_ids[$stack]-} && -z $is_edited ]] || return 1
-  for name in "${services[@]}"; do
-    [[ ${settings_before[$name]-} ]] || return 1
-  done
-  fetch_services "${service_ids[$stack]}" "$stack" || return 1
-  rows_behind=$((SECONDS - ${tasks_read_at[$stack]} + 1))
-  ((rows_behind <= long_watch)) || return 1
-  count_progress
-  for name in "${!settings[@]}"; do
-    [[ ${settings[$name]} == "${settings_before[$name]-}" ]] || return 1
-  done
-  is_ready_for_long
-}
-
-# A deploy during an update makes Swarm forget what to roll back to. An update that is stuck may be replaced.
-wait_for_earlier_updates() {
-  local name id busy deadline=$((SECONDS + patience))
-  local -A first_seen=() # The age of a task is known only after the deploy.
-  count_progress
-  while ((SECONDS < deadline)); do
-    busy=''
-    for name in "${!update[@]}"; do
-      [[ ${update[$name]} == @(updating|rollback_started) && ${hindrance[$name]-} != *'pending: '* ]] || continue
-      show "$name" 'waiting for an earlier update to finish'
-      busy=yes
-    done
-    [[ $busy ]] || break
-    has_waited=yes
-    sleep 1
-    read_progress || break
-  done
-  for name in "${services[@]}"; do failures[$name]=0 was_running[$name]=${running[$name]-}; done
-  for id in "${task_ids[@]}"; do is_old[$id]=yes; done
-  settings_before=()
-  for name in "${!settings[@]}"; do settings_before[$name]=${settings[$name]}; done
 }

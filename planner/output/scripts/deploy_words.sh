@@ -6,7 +6,9 @@
 # ---- The words of the plan
 
 declare -A from_shell=()
-for exported_name in $(compgen -e); do from_shell[$exported_name]=${!exported_name-}; done
+while IFS= read -r -d '' -u 3 line; do [[ $line != [!=]*=* ]] || from_shell[${line%%=*}]=${line#*=}; done
+exec 3<&-
+((${#from_shell[@]})) || die 'env -0 has failed, so the variables of your shell are not known. Nothing was changed.'
 export LC_ALL=C
 set -f # lists of names are split into words, and are never patterns
 
@@ -93,10 +95,10 @@ has_volume() {
 has_service() {
   service=${stack}_$1
   services+=("$service")
-  expand "$2" || true
-  written_image[$service]=$2 new_image[$service]=$text
-  traits[$service]=" ${*:3} " new_constraints[$service]='' new_mounts[$service]=''
-  planned_stack_of[$service]=$stack planned_image[$service]=$text planned_ports[$service]=''
+  expand "$2" || text=''
+  written_image[$service]=$2 new_image[$service]=${new_image[$service]-$text}
+  traits[$service]=" ${*:3} " new_constraints[$service]='' new_mounts[$service]='' data_folders[$service]=''
+  planned_stack_of[$service]=$stack planned_ports[$service]=''
 }
 
 has_trait() { [[ ${traits[$1]-} == *" $2 "* ]]; }
@@ -127,6 +129,13 @@ has_ports() {
 }
 
 has_pgdata() { written_pgdata[$service]=$1; }
+
+# keeps_data_in FOLDER VOLUME always|in-this-release: a mount must be at or above the folder, but not above the image's
+# own volume. Either may be empty.
+keeps_data_in() { data_folders[$service]+=$1$gap$2$gap$3$'\n'; }
+
+# has_from_spec image|VARIABLE...: the plan has copied these values from the spec.
+has_from_spec() { copied_from_spec[$service]=$*; }
 
 has_constraint() { ! expand "$1" || new_constraints[$service]+=$text$'\n'; }
 
@@ -163,8 +172,9 @@ has_short_mount() {
   [[ -z $target ]] || has_mount "$1" "$target" "$source"
 }
 
-# The first three keep what every stack that was opened has said, and `checked_image` what Docker makes of the files.
-declare -A planned_stack_of=() planned_image=() planned_ports=() checked_image=()
+# These describe the services of all stacks that were opened.
+declare -A planned_stack_of=() planned_ports=() written_image=() new_image=() traits=() new_constraints=() new_mounts=()
+declare -A new_mode=() new_replicas=() new_limit=() written_pgdata=() data_folders=() copied_from_spec=() services_of=()
 
 # open_stack NAME: fills the variables that describe it.
 open_stack() {
@@ -172,8 +182,14 @@ open_stack() {
   stack=$1 is_planned='' compose_folder='' files=() services=() needed=() created=() own_networks=() passed_files=()
   needed_paths=()
   forget_variables
-  declare -gA volume_named=() written_image=() new_image=() traits=() new_constraints=() new_mounts=()
-  declare -gA new_mode=() new_replicas=() new_limit=() written_pgdata=() planned_settings=()
+  declare -gA volume_named=() planned_settings=()
   describe_stack "$stack"
-  for service in "${services[@]}"; do new_image[$service]=${checked_image[$service]-${new_image[$service]}}; done
+  : "${services_of[$stack]=${services[*]}}"
+  choose_stack "$stack"
+}
+
+# choose_stack NAME: sets only `stack` and `services`. Docker may have found other services in an edited file.
+choose_stack() {
+  stack=$1
+  read -r -a services <<<"${services_of[$stack]}"
 }

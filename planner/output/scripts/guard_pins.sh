@@ -32,7 +32,6 @@ is_pinned_by_label() {
 endangered_pins() (
   declare -A fitted=() was_pinned=()
   for name in "${!data_of[@]}"; do
-    if is_allowed data "$name"; then continue; fi
     judge_placement "$name" "${constraints_of[$name]-}"
     if [[ $homes && -z $left_behind ]]; then fitted[$name]=$fitting; fi
     if is_pinned_by_label "$name"; then was_pinned[$name]=yes; fi
@@ -44,12 +43,12 @@ endangered_pins() (
     for id in $empty; do
       has_line "${fitted[$name]}" "$id" || gained+=" $id"
     done
-    if [[ $left_behind ]]; then
-      say "$name has its data on $(names_of "$left_behind"), and the new labels would move it off that node."
-    elif [[ $gained && ${was_pinned[$name]-} ]]; then
-      say "$name has its data on $(names_of "$homes"). With the new labels it may start empty on $(names_of "$gained")."
-    else
+    if [[ -z $left_behind && (-z $gained || -z ${was_pinned[$name]-}) ]] || is_allowed data "$name"; then
       continue
+    elif [[ $left_behind ]]; then
+      say "$name has its data on $(names_of "$left_behind"), and the new labels would move it off that node."
+    else
+      say "$name has its data on $(names_of "$homes"). With the new labels it may start empty on $(names_of "$gained")."
     fi
     say "  In the spec, set its label only on that node, or accept the risk: labels.sh --allow data:$name"
   done

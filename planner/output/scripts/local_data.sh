@@ -7,12 +7,17 @@
 # ---- Local data. The reach of a mount says which nodes have its data: local, zone, region, shared or no-data.
 
 declare -A accepted=()      # the values of --allow
+declare -A meant_by=()      # the service for which each short name among them was taken
 declare -A planned_reach=() # of the mounts that the plan has judged, by service, target and source
 
-# is_allowed KIND SERVICE: the user may leave out the name of the stack.
+# is_allowed KIND SERVICE: the user may leave out the name of the stack, but only one service may lose its data so.
 is_allowed() {
-  local own_stack=${stack_of[$2]-${stack-}}
-  [[ ${accepted[$1:$2]-}${accepted[$1:${2#"$own_stack"_}]-} ]]
+  local short=$1:${2#"${stack_of[$2]-${stack-}}"_}
+  [[ -z ${accepted[$1:$2]-} ]] || return 0
+  [[ ${accepted[$short]-} ]] || return 1
+  [[ $1 != down && ${meant_by[$short]:=$2} != "$2" ]] || return 0
+  complain "--allow $short fits both ${meant_by[$short]} and $2. Write the name with its stack."
+  return 1
 }
 
 # json_value KEY: sets `value` from the `options` of a volume.

@@ -26,8 +26,7 @@ names_of() {
   printf %s "${list# or }"
 }
 
-running_template='{{$name := .Spec.Name}}service|{{$name}}|{{.ID}}|{{with .Spec.Mode.Replicated}}{{.Replicas}}{{end}}|'
-running_template+='{{with .UpdateStatus}}{{.State}}{{end}} {{with .Spec.UpdateConfig}}{{.Order}}{{end}};'
+running_template='{{$name := .Spec.Name}}service|{{$name}}|{{.ID}}|{{with .Spec.Mode.Replicated}}{{.Replicas}}{{end}};'
 running_template+='labels|{{$name}}|{{index .Spec.Labels "com.docker.stack.namespace"}}|'
 running_template+='{{index .Spec.Labels "com.docker.stack.image"}}|{{index .Spec.Labels "swarmplan.data"}};'
 running_template+='mode|{{$name}}|{{with .Spec.Mode}}{{if .Global}}global{{else if .GlobalJob}}global-job'
@@ -43,19 +42,19 @@ running_template+='{{.Type}}|{{$name}}|{{.Target}}|{{.Source}}|{{json .VolumeOpt
 # shellcheck disable=SC2034  # not every script uses all of them
 read_running_services() {
   declare -gA service_named=() stack_of=() services_in=() image_of=() exact_image_of=() constraints_of=()
-  declare -gA replicas_of=() update_of=() mode_of=() ports_of=() pgdata_of=() stated_reach=()
-  declare -gA targets_of=() mounts_of=() data_of=() reach_of=()
+  declare -gA replicas_of=() mode_of=() ports_of=() pgdata_of=() stated_reach=()
+  declare -gA targets_of=() saved_targets_of=() mounts_of=() data_of=() reach_of=()
   local list kind name first second third names=()
-  old_lookups=()
+  old_lookups=() service_rows=''
   list=$(swarm service ls --format '{{.Name}}') || return 1
   for name in $list; do
     if [[ $name == "$lookup_prefix"* ]]; then old_lookups+=("$name"); else names+=("$name"); fi
   done
   ((${#names[@]})) || return 0
-  list=$(rows "$running_template" service inspect "${names[@]}") || return 1
+  service_rows=$(rows "$running_template" service inspect "${names[@]}") || return 1
   while IFS=$gap read -r kind name first second third; do
     case $kind in
-      service) service_named[$first]=$name replicas_of[$name]=$second update_of[$name]=$third ;;
+      service) service_named[$first]=$name replicas_of[$name]=$second ;;
       labels)
         stack_of[$name]=$first image_of[$name]=$second stated_reach[$name]=${third,,}
         if [[ $first ]]; then services_in[$first]+=$name$'\n'; fi
@@ -66,9 +65,12 @@ read_running_services() {
       image) exact_image_of[$name]=$first ;;
       pgdata) pgdata_of[$name]=${first#*=} ;;
       target) targets_of[$name]+=${first%/}$'\n' ;;
-      volume | bind) note_mount "$name" "$first" "$second" "$third" ;;
+      volume | bind | cluster)
+        if [[ $second ]]; then saved_targets_of[$name]+=${first%/}$'\n'; fi
+        [[ $kind == cluster ]] || note_mount "$name" "$first" "$second" "$third"
+        ;;
     esac
-  done <<<"$list"
+  done <<<"$service_rows"
 }
 
 # has_run STATE ERROR: the task has been started on its node.
@@ -77,14 +79,15 @@ has_run() { [[ $1 == *' '@(Running|Shutdown|Failed|Complete|Orphaned)* || $2 == 
 # read_tasks SERVICE...: sets `runs_on` to their nodes, and `ran_on` to those of ended tasks, the latest first.
 # shellcheck disable=SC2034  # not every script uses all of them
 read_tasks() {
-  declare -gA runs_on=() ran_on=() errors_of=() has_pending_task=()
-  local list task node state error name
+  declare -gA runs_on=() ran_on=() errors_of=() has_pending_task=() tasks_of=()
+  local list task node state error id name
   (($#)) || return 0
-  list=$(rows '{{.Name}}|{{.Node}}|{{.DesiredState}} {{.CurrentState}}|{{.Error}}' \
+  list=$(rows '{{.Name}}|{{.Node}}|{{.DesiredState}} {{.CurrentState}}|{{.Error}}|{{.ID}}' \
     service ps --no-resolve --no-trunc "$@") || return 1
-  while IFS=$gap read -r task node state error; do
+  while IFS=$gap read -r task node state error id; do
     [[ $task ]] || continue
     name=${service_named[${task%%.*}]}
+    tasks_of[$name]+=" $id"
     if [[ $state == @(Running|Complete)' Pending'* ]]; then has_pending_task[$name]=yes; fi
     [[ $node && ${host_name[$node]-} ]] || continue
     errors_of[$name]+=$error$'\n'

@@ -1,0 +1,27 @@
+// Finds the images and values that a plan copies from the spec into a stack. deploy.sh refuses if the spec no longer
+// has one of them. It reads no TOML, so it looks for KEY=VALUE in the text, without quotes and blanks.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "planner/base/model/service.hpp"
+
+namespace planner::pipeline {
+
+class CopiedValues {
+ public:
+  /// Takes the text of the spec first, and then that of each base.
+  void add_spec(std::string_view text);
+
+  /// Returns "image" and the names of variables, as far as deploy.sh finds their values in the unchanged spec.
+  std::vector<std::string> names_in(const model::Service& written) const;
+
+ private:
+  bool has(const std::string& key, const model::Text& value) const;
+
+  std::vector<std::vector<std::string>> lines_;  // of each spec
+};
+
+}  // namespace planner::pipeline

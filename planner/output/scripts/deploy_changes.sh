@@ -1,0 +1,186 @@
+## This part of deploy.sh compares the requests of the open stack with the running services, and lists the changes.
+# shellcheck shell=bash
+# shellcheck disable=SC2004,SC2016,SC2034,SC2154  # the other parts of the script share its variables
+## [functions]
+
+# ---- What changes
+
+declare -A change=()      # new, changed, unchanged, or unknown if the record lacks the service
+declare -A is_replaced=() # the running services that get new tasks
+declare -A is_sent=()     # the services that Docker gets
+declare -A removed_from=()
+
+keeps_constraints() { [[ ${new_constraints[$2]-} == "${constraints_of[$1]-}" ]]; }
+is_job() { [[ ${mode_of[$1]-} == *-job ]]; }
+
+# is_at_work SERVICE: it is a job that has not finished. A service that runs once and has failed is only being retried.
+is_at_work() {
+  is_job "$1" || { has_trait "$1" once && [[ -z ${own_error[$1]-} ]]; } || return 1
+  ((${running[$1]-0} + ${outdated[$1]-0} > 0)) || [[ ${hindrance[$1]-} == 'a task is '@(assigned|accepted|preparing|starting)* ]]
+}
+
+# Swarm pauses the update of a service that runs once even if its task ends well.
+is_paused() { [[ ${update[$1]-} == *paused ]] && ! has_trait "$1" once; }
+
+leaves_its_nodes() {
+  local id
+  if keeps_constraints "$1" "$1"; then return 1; fi
+  find_nodes "${new_constraints[$1]-}"
+  for id in ${runs_on[$1]-}; do
+    has_line "$fitting" "$id" || return 0
+  done
+  return 1
+}
+
+# has_other_mounts SERVICE: their order counts too. `docker service update` sorts them, and so may a merge of files.
+has_other_mounts() {
+  local target rest=$'\n'${targets_of[$1]-}
+  while IFS=$gap read -r _ target _; do
+    [[ $target ]] || continue
+    has_line "${targets_of[$1]-}" "$target" || return 0
+    if [[ $rest == *$'\n'"$target"$'\n'* ]]; then
+      rest=$'\n'${rest#*$'\n'"$target"$'\n'}
+    elif ((${#files[@]} == 1)) || ! printf %s "${targets_of[$1]}" | sort -c 2>/dev/null; then
+      return 0
+    fi
+  done <<<"${new_mounts[$1]-}"
+  return 1
+}
+
+# has_other_variable SERVICE: it sees only the values that YAML and JSON write alike.
+has_other_variable() {
+  local line plain='^ +(- "?([[:alnum:]_]+)=|([[:alnum:]_]+): "?)([[:alnum:]/][-[:alnum:]_./:@,=+ ]*)"?$'
+  while IFS= read -r line; do
+    [[ $line =~ $plain && $line != *': null' && $line != '       '* ]] || continue
+    [[ ${spec_of[$1]} == *"\"${BASH_REMATCH[2]}${BASH_REMATCH[3]}=${BASH_REMATCH[4]}"[\"\ ]* ]] || return 0
+  done <<<"${variables_of[$1]-}"
+  return 1
+}
+
+# compare_service SERVICE: sets `change`, and `is_replaced` if its own changes replace its tasks.
+compare_service() {
+  local spec=${held[$1]-} asked=${request[$1]-}
+  if ! is_running "$1"; then
+    change[$1]=new
+  elif [[ -z ${is_recorded[$1]-} || -z $spec || -z $asked ]]; then
+    change[$1]=unknown
+    if has_other_mounts "$1" || has_other_variable "$1"; then is_replaced[$1]=settings; fi
+  elif [[ ${recorded[$1@$spec]-} == "$asked" ]] && ! changes_image "$1"; then
+    change[$1]=unchanged
+  else
+    change[$1]=changed
+    [[ ${recorded_tasks[$1@${spec%.*}=${asked%.*}]-} ]] || is_replaced[$1]=settings
+  fi
+  [[ ${change[$1]} == @(changed|unknown) && -z ${is_replaced[$1]-} ]] || return 0
+  if changes_image "$1" || changes_mode "$1" || leaves_its_nodes "$1"; then is_replaced[$1]=yes; fi
+}
+
+# needs_sending SERVICE: a finished job runs again, and only a deploy resumes a paused update.
+needs_sending() {
+  if is_job "$1" && is_at_work "$1" && [[ -z ${is_replaced[$1]-} && ${change[$1]} != changed ]]; then return 1; fi
+  [[ ${change[$1]} != unchanged ]] || is_job "$1" || is_paused "$1"
+}
+
+# Swarm keeps a task if only its registry login differs from the service, or only its placement, but not if both do.
+# The platforms of the image are part of the placement, and Docker drops them unless a registry names them again.
+may_restart_for_login() {
+  local image=${new_image[$1]:-.} platforms=null
+  [[ $with_login${has_used_login[$stack]-} && ${runs_on[$1]-} && -z $only ]] || return 1
+  if [[ $resolving == always ]]; then platforms=${resolved_platforms[$image]-null}; fi
+  [[ $platforms != "${platforms_of[$1]}" || ${has_older_placement[$1]-} ]] || ! keeps_constraints "$1" "$1"
+}
+
+can_renew_login() {
+  if is_job "$1" || [[ ${has_pending_task[$1]-} || ${update[$1]} == @(updating|rollback_started) ]]; then return 1; fi
+  ! may_restart_for_login "$1"
+}
+
+# choose_sent SERVICE...: Docker gets all of these or none.
+choose_sent() {
+  local service resolving is_needed='' is_renewed=$with_login
+  choose_resolving "$@"
+  for service; do
+    if needs_sending "$service"; then is_needed=yes; fi
+    [[ $is_needed ]] || can_renew_login "$service" || is_renewed=''
+  done
+  if [[ -z $is_needed$is_renewed ]]; then
+    [[ -z $with_login ]] || complain "note: the registry login of $* is not renewed, because that could restart tasks."
+    return 0
+  fi
+  for service; do
+    is_sent[$service]=yes
+    [[ -z ${is_replaced[$service]-} && ${change[$service]} != new ]] || continue
+    if is_paused "$service" || [[ ${update[$service]} == @(updating|rollback_started) ]]; then
+      is_replaced[$service]=update
+    elif may_restart_for_login "$service"; then
+      is_replaced[$service]=login
+    fi
+  done
+}
+
+# describe_change SERVICE: sets `sign` and `words`, which are empty if nothing happens to it.
+describe_change() {
+  local all=() image=${exact_image_of[$1]-}
+  sign='~' words=''
+  if [[ ${change[$1]} == new ]]; then
+    sign=+ words=new
+    return
+  fi
+  if ! is_image "$image" "${new_image[$1]}"; then
+    all+=("image: ${image%@*} -> ${new_image[$1]:-unknown}")
+  elif has_new_digest "$1"; then
+    all+=("image: a new build of ${new_image[$1]}")
+  fi
+  if [[ ${replicas_of[$1]} && ${new_replicas[$1]-${replicas_of[$1]}} != "${replicas_of[$1]}" ]]; then
+    all+=("replicas: ${replicas_of[$1]} -> ${new_replicas[$1]}")
+  fi
+  if [[ ${is_replaced[$1]-} == settings || (${change[$1]} == changed && ${#all[@]} == 0) ]]; then all+=('settings changed'); fi
+  [[ ${is_replaced[$1]-} != update ]] || all+=('its unfinished update continues')
+  [[ ${is_replaced[$1]-} != login ]] || all+=('may restart, because it gets another registry login')
+  if is_job "$1"; then
+    if is_at_work "$1"; then all+=('the job is still running'); else all+=('the job runs again'); fi
+  fi
+  ((${#all[@]} == 0)) || printf -v words ', %s' "${all[@]}"
+  words=${words#, }
+  if [[ ${change[$1]} == unknown ]]; then
+    sign='?' words+="${words:+ (}no record of an earlier deploy${words:+)}"
+  elif [[ ${change[$1]} == changed && -z ${recorded[$1@${held[$1]}]-} ]]; then
+    words+=' (changed by hand since the last deploy)'
+  fi
+}
+
+list_changes() {
+  local service sign words width=0 unchanged=0
+  for service in "${services[@]}" ${removed_from[$stack]-}; do ((${#service} < width)) || width=${#service}; done
+  width=$((width - ${#stack} + 1))
+  say "$stack"
+  for service in "${services[@]}"; do
+    describe_change "$service"
+    [[ $words ]] || unchanged=$((unchanged + 1))
+    [[ -z $words ]] || printf '  %s %-*s %s\n' "$sign" "$width" "${service#"$stack"_}" "${words//[^[:print:]]/?}"
+  done
+  for service in ${removed_from[$stack]-}; do printf '  - %-*s removed\n' "$width" "${service#"$stack"_}"; done
+  ((unchanged != 1)) || say '    1 service is unchanged.'
+  ((unchanged < 2)) || say "    $unchanged services are unchanged."
+}
+
+# Decides what becomes of each service of the open stack, and prints it.
+compare_stack() {
+  local service
+  for service in "${services[@]}"; do compare_service "$service"; done
+  if is_divisible; then
+    for service in "${services[@]}"; do choose_sent "$service"; done
+  else
+    choose_sent "${services[@]}"
+  fi
+  for service in ${services_in[$stack]-}; do
+    if [[ ${change[$service]-} ]]; then
+      expected[$service]=${spec_of[$service]-}
+    elif [[ -z $prune ]]; then
+      complain "note: the plan does not have $service. It keeps running, unless you add --prune."
+    elif [[ -z $is_edited || ${request[${services[0]-.}]-} ]]; then
+      removed_from[$stack]+=" $service"
+    fi
+  done
+  list_changes
+}

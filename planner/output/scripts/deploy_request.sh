@@ -1,0 +1,162 @@
+## This part of deploy.sh finds out what the open stack requests for each service.
+# shellcheck shell=bash
+# shellcheck disable=SC2004,SC2016,SC2034,SC2154  # the other parts of the script share its variables
+## [functions]
+
+# ---- What should run. A request has two halves: `task` has the settings whose change replaces the tasks, and `rest`
+# the others. The image is in neither, because it is compared by itself.
+
+declare -A request=()      # the digests, as TASK.REST
+declare -A variables_of=() # the lines below `environment`
+declare -A block_of=()     # the lines of a service in a generated stack
+declare -A frame_of=()     # the other lines of that stack
+declare -A objects_of=()   # the secrets and configs of a stack, as the sections of a stack file
+declare -A checked_text=() # of a stack that is sent whole
+
+# Clients before 23 have no `docker stack config`.
+can_print_stacks() { [[ $(docker stack config --help 2>&1) == *--skip-interpolation* ]]; }
+
+# A generated stack can be sent in parts, unless the user has edited it or Docker reads an env file for it.
+is_divisible() { [[ $is_planned && -z $is_edited && " ${needed[*]}" != *" file$gap"* ]]; }
+
+# Fills in what Docker would take from the variables and from the folder for the `line` of a generated stack.
+fill_in() {
+  local variable without_value='^ +- "?([^=" ]+)(=?)"?$'
+  if [[ $line == *'$'* ]]; then
+    if expand "$line"; then line=$text; else line+=$text; fi
+  fi
+  if [[ $key == environment && $line =~ $without_value ]]; then
+    variable=${BASH_REMATCH[1]}
+    if is_given_to_docker "$variable" && look_up "$variable"; then line+=${BASH_REMATCH[2]:-=}$value; fi
+    line=${line%\"=}
+  elif [[ $key == volumes && $line == *' source: '?(\")[.~]* ]]; then
+    line=${line#*: }
+    absolute "$base" "${line//\"/}"
+    line=" source: $path"
+  fi
+}
+
+# Adds the `line` below `key` to the request of `service`.
+note_setting() {
+  local reference="^( +(- )?source: | {4,6}(- )?)[\"']?([-._[:alnum:]]+)"
+  case $key:$line in
+    image:*)
+      line=${line#*: }
+      new_image[$service]=${line//[\"\']/}
+      new_image[$service]=${new_image[$service]%% *}
+      return
+      ;;
+    'deploy:    deploy:' | env_file:* | build:* | depends_on:* | x-*) return ;; # Swarm gets none of these.
+    'deploy:      '[!\ -]*)
+      half=task
+      [[ $line != '      '@(replicas|labels|update_config|rollback_config|placement):* ]] || half=rest
+      [[ $line != '      replicas: '+([0-9]) ]] || new_replicas[$service]=${line#*: }
+      ;;
+    environment:*) variables_of[$service]+=$line$'\n' ;;
+    networks:* | volumes:* | secrets:* | configs:*)
+      if [[ $line =~ $reference ]]; then references[$service]+=" $key/${BASH_REMATCH[4]}"; fi
+      ;;
+  esac
+  texts[$service/$half]+=$line$'\n'
+}
+
+# split_stack generated|printed: reads a stack in the layout that swarmplan and Docker print. It fills `texts`,
+# `references` and `definitions`, and sets `found` to its services.
+split_stack() {
+  local line section='' name='' service='' key='' half=task
+  while IFS= read -r line; do
+    line=${line%$'\r'}
+    case $line in
+      '#'* | '  #'* | '    #'*) continue ;;
+      [!\ ]*) section=${line%%:*} service='' name='' key='' ;;
+      '  '[!\ ]*)
+        name=${line%%:*} key=''
+        name=${name//[ \"\']/}
+        if [[ $section == services ]]; then service=${stack}_$name found+=("${stack}_$name"); fi
+        ;;
+      '    '[!\ -]*) key=${line%%:*} key=${key// /} half=task ;;
+    esac
+    if [[ $section == @(secrets|configs) ]]; then objects_of[$stack]+=$line$'\n'; fi
+    if [[ $1 == generated ]]; then
+      if [[ $service ]]; then block_of[$service]+=$line$'\n'; fi
+      [[ $section == services ]] || frame_of[$stack]+=$line$'\n'
+      fill_in
+    fi
+    if [[ $service && $key ]]; then
+      note_setting
+    elif [[ $key && ($section == volumes || $key == @(name|external)) ]]; then
+      definitions[$section/$name]+=$line$'\n'
+    fi
+  done
+}
+
+# Prints all that decides the stack, for a client that cannot print it.
+print_sources() {
+  local file entry name text
+  text=$(
+    for file in "${files[@]}"; do without_comments image: <"$file"; done
+    for entry in "${needed[@]}"; do
+      if [[ $entry == file"$gap"* ]]; then absolute "$base" "${entry#*"$gap"}" && cat -- "$path"; fi
+    done
+  )$'\n'
+  printf %s "$text"
+  for name in "${!from_shell[@]}" "${!from_files[@]}"; do
+    if has_line "$text" "$name" || { [[ $text == *"$name"* ]] && is_used "$name"; }; then
+      look_up "$name" && say "$name=${value@Q}"
+    fi
+  done | sort -u
+}
+
+# Sets `whole_text` to what Docker makes of the files, or else to their sources. Fails if Docker refuses them.
+read_whole_text() {
+  is_printed=yes
+  if ask whole_text stack_command config && [[ $whole_text == *services:* ]]; then return 0; fi
+  if can_print_stacks; then return 1; fi
+  is_printed=''
+  is_divisible || whole_text=$(print_sources)
+}
+
+# Without `docker stack config`, an image that has left the files is the running one, or is not known.
+forget_edited_images() {
+  local service image
+  for service in "${services[@]}"; do
+    [[ ${written_image[$service]} != *'$'* ]] || continue
+    for image in "${new_image[$service]}" "${image_of[$service]-}" ''; do
+      [[ $image && $content != *"$image"[!-.@_[:alnum:]]* ]] || break
+    done
+    new_image[$service]=$image
+  done
+}
+
+# Fills `request` for the open stack. Fails if Docker refuses its files.
+read_requests() {
+  local service word whole_text is_printed found=()
+  local -A texts=() references=() definitions=()
+  if ! read_whole_text; then
+    [[ -z $is_planned || $trouble != *ports*strconv* ]] ||
+      trouble+=$'\n    A variable in a port must be a number. For any other value, use an env file and plan again.'
+    problem "Docker refuses the files of $stack:" "$trouble"
+    return 1
+  fi
+  is_divisible || checked_text[$stack]=$whole_text
+  if is_divisible; then
+    split_stack generated <"${files[0]}"
+  elif [[ $is_printed ]]; then
+    split_stack printed <<<"$whole_text"
+    objects_of[$stack]=${objects_of[$stack]+${objects_of[$stack]//'$'/'$$'}}
+    services=("${found[@]}") services_of[$stack]=${found[*]}
+  else
+    forget_edited_images
+    # Which services an edited file has is not known, so nothing is compared or recorded.
+    [[ -z $is_edited ]] || return 0
+    for service in "${services[@]}"; do
+      texts[$service/task]=$whole_text
+      while IFS=$gap read -r _ word; do texts[$service/task]+=$word; done <<<"${new_mounts[$service]}"
+    done
+  fi
+  for service in "${services[@]}"; do
+    [[ ${references[$service]-} == *' networks/'* ]] || references[$service]+=' networks/default'
+    for word in ${references[$service]}; do texts[$service/task]+=${definitions[$word]-}; done
+  done
+  digest_halves request "${services[@]}"
+}
