@@ -19,11 +19,21 @@ struct OrderSearch {
   void add(const StackSource& stack) {
     if (!seen.insert(&stack).second) return note_cycle(stack);
     waiting.emplace_back(stack.name);
-    for (const std::vector<std::string>* names : {&stack.networks_from, &stack.after})
-      for (const std::string& name : *names)
-        if (const auto earlier = by_name.find(name); earlier != by_name.end()) add(*earlier->second);
+    for (const std::string& name : stack.networks_from)
+      if (std::set<std::string_view> asked; by_name.contains(name) && !follows_waiting(name, asked))
+        add(*by_name.at(name));
+    for (const std::string& name : stack.after)
+      if (by_name.contains(name)) add(*by_name.at(name));
     waiting.pop_back();
     order.stacks.push_back(&stack);
+  }
+
+  /// Returns true if `after` puts this stack behind one that is waiting, directly or through other stacks.
+  bool follows_waiting(std::string_view name, std::set<std::string_view>& asked) const {
+    if (!by_name.contains(name) || !asked.insert(name).second) return false;
+    return std::ranges::any_of(by_name.at(name)->after, [&](const std::string& earlier) {
+      return std::ranges::count(waiting, earlier) > 0 || follows_waiting(earlier, asked);
+    });
   }
 
   void note_cycle(const StackSource& stack) {

@@ -9,7 +9,8 @@
 namespace planner::model {
 
 struct DeployOrder {
-  /// Each stack follows those of its `after` and those whose networks it joins. Otherwise the given order stays.
+  /// Each stack follows those of its `after` and those whose networks it joins. If the two disagree, `after` wins.
+  /// Otherwise the given order stays.
   std::vector<const StackSource*> stacks;
   /// This error names stacks that wait for each other. `stacks` is complete even so.
   std::optional<text::Finding> cycle;

@@ -167,6 +167,9 @@ const Field kStackFields[] = {
     field<&StackSpec::env_file>("env_file", Shape::text_or_texts,
                                 "Values for the variables of every stack. A stack's own env_file wins.",
                                 {.grammar = &kNotEmpty}),
+    field<&StackSpec::after>("after", Shape::text_or_texts,
+                             "Stacks to deploy before the one that has the name of the cluster.",
+                             {.grammar = &kClusterName}),
     field<&StackSpec::variables>("variables", Shape::text,
                                  "When the variables of every stack get their values. plan: the plan has them, and $ "
                                  "in the spec is text. deploy: deploy.sh fills them in.",

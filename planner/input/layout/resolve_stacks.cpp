@@ -96,14 +96,17 @@ void check_stack_names(Resolver& resolver) {
 void check_stack_order(Resolver& resolver) {
   std::vector<std::string_view> names;
   for (const model::StackSource& stack : resolver.cluster.stacks) names.emplace_back(stack.name);
-  for (const NamedStackSpec& spec : resolver.spec.stacks)
-    for (const Located<std::string>& name : spec.after) {
+  const auto check_names = [&](const std::string& table, const Texts& after) {
+    for (const Located<std::string>& name : after) {
       if (std::ranges::count(names, name.value) > 0) continue;
       const std::string_view near = text::nearest(name.value, names);
       resolver.decoder.error("unknown-reference", name.where,
-                             fmt::format("stacks.{}.after: the spec has no stack {}", spec.key, name.value),
+                             fmt::format("{}.after: the spec has no stack {}", table, name.value),
                              near.empty() ? "name a stack of [stacks.NAME]" : fmt::format("did you mean {}?", near));
     }
+  };
+  if (resolver.spec.stack) check_names("stack", resolver.spec.stack->after);
+  for (const NamedStackSpec& spec : resolver.spec.stacks) check_names("stacks." + spec.key, spec.after);
   if (std::optional<text::Finding> cycle = model::deploy_order(resolver.cluster.stacks).cycle)
     resolver.decoder.error(cycle->rule, cycle->where, std::move(cycle->message), std::move(cycle->help));
 }
@@ -117,15 +120,21 @@ void resolve_stacks(Resolver& resolver) {
   cluster.shared = values_of(own.shared);
   if (!own.shared.empty() && own.shared.front().where.file < 0) cluster.shared_of_base = own.shared.size();
   if (spec.stacks.empty() || !spec.services.empty() || !own.compose.empty() || !own.as_configs.empty()) {
-    add_stack(resolver, {.name = cluster.name, .where = cluster.where, .of_cluster = true}, own.compose, {});
+    add_stack(resolver,
+              {.name = cluster.name, .where = cluster.where, .of_cluster = true, .after = values_of(own.after)},
+              own.compose, {});
     add_as_configs(resolver, own.as_configs, cluster.stacks.back());
     cluster.services = resolve_services(resolver, spec.services, cluster.stacks.back());
+  } else if (!own.after.empty()) {
+    resolver.decoder.error("conflicting-keys", own.after.front().where,
+                           "stack.after orders the stack of [services] and [stack] compose, and the spec has neither",
+                           "move after to the table [stacks.NAME] of the stack that must wait");
   }
   if (cluster.control == model::Control::decentralized && own.has_variables_at_deploy())
     resolver.decoder.error("conflicting-keys", own.variables->where,
                            "variables = \"deploy\" needs deploy.sh, and a decentralized plan has none",
                            "remove variables and env_file: the service hosts read the file .env next to compose.yml");
-  if (spec.stacks.empty()) return;
+  if (spec.stacks.empty()) return check_stack_order(resolver);
 
   if (cluster.control == model::Control::decentralized)
     return resolver.decoder.error("conflicting-keys", spec.stacks.front().where,

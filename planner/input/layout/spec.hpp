@@ -108,7 +108,7 @@ struct ServiceSpec {
 
 struct StackSpec {
   text::SourceRange where;
-  Texts compose, env_file, shared, as_configs;
+  Texts compose, env_file, after, shared, as_configs;
   std::optional<Located<std::string>> variables;
 
   bool has_variables_at_deploy() const { return variables && variables->value == "deploy"; }
