@@ -241,6 +241,11 @@ void ServiceComparison::compare_placement(const model::Service& planned, const l
     const bool sayable = text.starts_with("node.labels.") && docker::is_label_key(text);
     return !sayable && std::ranges::find(spread, text) == spread.end();
   });
+  // A stack leaves out the default spread if no node has its label. Where it still runs, it has no effect.
+  const auto has_zone = [](const live::DumpedNode& node) { return !live::label_of(node, "zone").empty(); };
+  if (spread.empty() && !planned.spread_written && preferences == Texts{*model::spread_over("zone")} &&
+      std::ranges::none_of(dump_.nodes, has_zone))
+    preferences.clear();
   if (spread != preferences && !live.is_global()) {  // Swarm ignores those of a global service
     for (const std::string& text : preferences)
       options.insert(options.end(), {"--placement-pref-rm", "spread=" + text});

@@ -4,6 +4,7 @@
 
 #include "planner/base/docker/arch.hpp"
 #include "planner/base/docker/constraint.hpp"
+#include "planner/base/docker/node_match.hpp"
 #include "planner/base/docker/template.hpp"
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/model/node_labels.hpp"
@@ -90,6 +91,8 @@ SwarmNodes swarm_nodes(const model::Topology& topology) {
     if (roles[static_cast<std::size_t>(role)]) nodes.roles.push_back(role);
   nodes.levels = model::level_labels(topology);
   nodes.role_labels = !topology.as_labelled;
+  const auto has_zone = [](const model::Pool& pool) { return !docker::label_of(pool.labels, "zone").empty(); };
+  nodes.zone_label = !topology.as_labelled || topology.labels_unknown || std::ranges::any_of(topology.pools, has_zone);
   return nodes;
 }
 

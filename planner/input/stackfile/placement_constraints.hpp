@@ -16,6 +16,7 @@ struct SwarmNodes {
   std::vector<std::string> archs;  // declared by at least one node, in the engine's spelling; sorted
   std::vector<std::string> levels;
   bool role_labels = true;  // nodes have the label role; else Swarm's own roles are all that services can ask for
+  bool zone_label = true;   // some node has the label zone, or may have it
   mutable std::shared_ptr<EligibleNodes> eligible = {};  // made by the first call of eligible_pools
 };
 

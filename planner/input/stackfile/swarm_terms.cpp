@@ -51,6 +51,7 @@ void complete_grants(const Stack& stack, const std::vector<yaml::YamlField>& def
 model::Service with_placement(model::Service service, const SwarmNodes& nodes) {
   service.constraints = constraints_of(service, nodes);
   if (service.is_global()) service.preferences.clear();  // Swarm ignores the preferences of a global service.
+  if (!service.spread_written && !nodes.zone_label) service.preferences.clear();  // The default would have no effect.
   if (service.on.size() != 1 || service.on.front() != model::Role::worker) return service;
   for (model::Text& preference : service.preferences)
     for (const std::string& level : nodes.levels)

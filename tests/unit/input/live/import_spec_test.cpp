@@ -116,7 +116,11 @@ void check_same(const std::string& json) {
   std::map<std::string, std::string> services;
   const stackfile::Stack stack = stackfile::make_stack(after);
   for (const model::Service& service : stack.services) services.emplace(service.name, described(service));
-  for (const model::Service& service : stackfile::make_stack(before).services) {
+  const bool has_zone_label = std::ranges::any_of(
+      dump.nodes, [](const live::DumpedNode& node) { return !live::label_of(node, "zone").empty(); });
+  for (model::Service service : stackfile::make_stack(before).services) {
+    // The default spread is not carried over if no node has its label.
+    if (!has_zone_label && service.spread() == std::vector<std::string>{"zone"}) service.preferences.clear();
     const std::string name = service.name.starts_with("shop_") ? service.name.substr(5) : service.name;
     CAPTURE(name);
     REQUIRE(services.contains(name));
