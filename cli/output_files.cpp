@@ -17,6 +17,7 @@
 #include "cli/transaction.hpp"
 #include "planner/base/text/sha1.hpp"
 #include "planner/commands/pipeline/plan.hpp"
+#include "planner/output/deployment/deploy_record.hpp"
 
 namespace cli {
 namespace {
@@ -34,8 +35,14 @@ Manifest manifest_in(const fs::path& directory) {
   return read_manifest(text_of_plan_file(directory / kManifestFile).value_or(""));
 }
 
+/// The record belongs to the plan even if its hash has changed, because formatters rewrite JSON files.
+bool is_record(const std::string& name, const std::string& content) {
+  return name == planner::deployment::kRecordFile && planner::pipeline::has_plan_head(name, content);
+}
+
 /// Anybody can compute a hash, so the file must say so too.
 bool is_from_plan(const std::string& name, const std::string& content, const std::string& hash) {
+  if (is_record(name, content)) return true;
   return planner::text::sha1_of(content) == hash && planner::pipeline::has_plan_head(name, content);
 }
 
@@ -44,7 +51,7 @@ bool is_from_plan(const std::string& name, const std::string& content, const std
 bool began_as_artifact(const fs::path& directory, const planner::model::Artifact& artifact, bool force) {
   const std::optional<std::string> content = text_of_plan_file(directory / artifact.path);
   if (!content) return false;
-  if (*content == artifact.content) return true;
+  if (*content == artifact.content || is_record(artifact.path, *content)) return true;
   const Manifest manifest = manifest_in(directory);
   const bool is_beside_plan = look_at(directory / "NEXT.md").has_value();
   return planner::pipeline::has_plan_head(artifact.path, *content) &&
@@ -77,7 +84,7 @@ void refuse_strangers(const fs::path& directory, std::span<const planner::model:
     const fs::path path = directory / artifact.path;
     if (!look_at(path)) continue;
     const std::optional<std::string> content = text_of_plan_file(path);
-    if (content && *content == artifact.content) continue;
+    if (content && (*content == artifact.content || is_record(artifact.path, *content))) continue;
     const auto known = manifest.files.find(artifact.path);
     const bool listed = content && known != manifest.files.end() && known->second == planner::text::sha1_of(*content);
     const bool is_ours = content && planner::pipeline::has_plan_head(artifact.path, *content);

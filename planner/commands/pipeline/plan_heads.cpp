@@ -2,7 +2,10 @@
 #include <algorithm>
 #include <array>
 
+#include "planner/base/text/byte_order_mark.hpp"
 #include "planner/commands/pipeline/plan.hpp"
+#include "planner/input/live/json_values.hpp"
+#include "planner/output/deployment/deploy_record.hpp"
 
 namespace planner::pipeline {
 namespace {
@@ -66,10 +69,19 @@ bool is_report(std::string text) {
          text.find("This is the plan, not the live swarm.") != std::string::npos;  // before 0.3.0
 }
 
+/// A formatter may have changed the indentation and the order of the keys.
+bool has_key_of_record(std::string_view json) {
+  bool found = false;
+  live::read_json(text::without_byte_order_mark(json),
+                  [&](const live::JsonValue& value) { found = found || value.has("swarmplan_record"); });
+  return found;
+}
+
 }  // namespace
 
 bool has_plan_head(std::string_view name, std::string_view content) {
   if (name == "report.txt") return is_report(std::string(content));
+  if (name == deployment::kRecordFile && has_key_of_record(content)) return true;
   return is_plan_file(name) && std::ranges::any_of(kHeads, [&](const Head& head) {
            return name.ends_with(head.ending) && begins_like(first_lines(content, head.lines), head.pattern);
          });

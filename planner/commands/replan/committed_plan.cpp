@@ -1,6 +1,7 @@
 #include "planner/commands/replan/committed_plan.hpp"
 
 #include <algorithm>
+#include <nlohmann/json.hpp>
 #include <set>
 
 #include "planner/base/text/ascii.hpp"
@@ -56,7 +57,8 @@ bool differ_only_in_specs(const SavedRecord& last, const SavedRecord& next, std:
   for (const std::string& spec : last.specs)
     if (const std::string& old = last.checksums.at(spec); before.find(old) != std::string::npos)
       before.replace(before.find(old), old.size(), next.checksums.at(spec));
-  return before == after;
+  const auto json_of = [](std::string_view text) { return nlohmann::json::parse(text, nullptr, false); };
+  return before == after || (json_of(after).is_object() && json_of(before) == json_of(after));
 }
 
 bool may_have_had_passwords(const std::optional<SavedRecord>& last, const std::string& path, std::string_view before,

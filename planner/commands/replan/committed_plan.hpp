@@ -21,6 +21,7 @@ SourcesNow compare_sources(const SavedRecord& record, const model::FileLookup& r
 bool differ_only_in_lines(std::string_view before, std::string_view after);
 
 /// Returns true if a file of the plan differs only in the checksums of the specs, as after `swarmplan fmt`.
+/// The formatting of a JSON file does not count.
 bool differ_only_in_specs(const SavedRecord& last, const SavedRecord& next, std::string before, std::string_view after);
 
 /// Returns true if the file of the last plan may have passwords where `now`, its new text, has variables.
