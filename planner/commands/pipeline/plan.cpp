@@ -83,11 +83,27 @@ bool is_left_out(const report::Report& report, std::string_view file) {
   return std::ranges::count(report.left_out, file) > 0;
 }
 
-void add_stack_files(const report::Report& report, const model::FileLookup& read,
-                     std::vector<model::Artifact>& artifacts) {
+/// deploy.sh reads the bytes of an env file, whereas the plan decodes them first.
+void find_refused_env_files(const deployment::RecordedStack& stack, const model::FileLookup& read, Planned& planned) {
+  const auto check = [&](const std::string& path) {
+    const std::string bytes = read ? read(path).saved.value_or("") : "";
+    if (bytes.find('\0') != std::string::npos)
+      planned.refused_env_files[path] = "it is UTF-16";
+    else if (bytes.find('\n') == std::string::npos && bytes.find('\r') < bytes.size() - 1)
+      planned.refused_env_files[path] = "its lines end with CR alone";
+  };
+  for (const deployment::RecordedEnvFile& file : stack.env_files) check(file.path);
+  for (const model::ServiceEnvFiles& of_service : stack.fixed.env_files)
+    for (const model::ServiceEnvFiles::File& file : of_service.files) check(file.path);
+}
+
+void add_stack_files(const report::Report& report, const model::FileLookup& read, Planned& planned) {
+  std::vector<model::Artifact>& artifacts = planned.artifacts;
   const deployment::DeployRecord record = record_deploy(report, read, artifacts);
-  if (!is_left_out(report, scripts::kDeployScript))
+  if (!is_left_out(report, scripts::kDeployScript)) {
     artifacts.push_back({std::string(scripts::kDeployScript), scripts::emit_deploy_script(report, record), true});
+    for (const deployment::RecordedStack& stack : record.stacks) find_refused_env_files(stack, read, planned);
+  }
   if (!is_left_out(report, deployment::kRecordFile))
     artifacts.push_back(
         {std::string(deployment::kRecordFile), scripts::emit_record_json(report.facts.cluster, record)});
@@ -101,14 +117,14 @@ model::Artifact git_attributes(const std::vector<model::Artifact>& artifacts) {
   return {std::string(kGitAttributes), std::move(text)};
 }
 
-std::vector<model::Artifact> artifacts_of(const report::Report& report, const model::FileLookup& read) {
+void add_artifacts(const report::Report& report, const model::FileLookup& read, Planned& planned) {
   const model::Cluster& cluster = report.facts.cluster;
-  std::vector<model::Artifact> artifacts;
+  std::vector<model::Artifact>& artifacts = planned.artifacts;
   for (const emit::Emitter& emitter : emit::all_emitters()) {
     if (emitter.file.empty() || is_left_out(report, emitter.file) || !fits(emitter, cluster.control)) continue;
     if (emitter.missing != nullptr && !emitter.missing(cluster).empty()) continue;
     if (emitter.name == "stack-yaml")
-      add_stack_files(report, read, artifacts);
+      add_stack_files(report, read, planned);
     else if (emitter.needs == emit::Needs::stack && emitter.file.ends_with(".yml"))
       artifacts.push_back(file_of_services(cluster, std::string(emitter.file), emitter.emit(report)));
     else
@@ -116,7 +132,6 @@ std::vector<model::Artifact> artifacts_of(const report::Report& report, const mo
     artifacts.back().content.shrink_to_fit();  // The memory limit also counts unused capacity.
   }
   if (!is_left_out(report, kGitAttributes)) artifacts.push_back(git_attributes(artifacts));
-  return artifacts;
 }
 
 /// Narrows the report to the stack that `stack` is to print. Returns why there is none, or an empty string.
@@ -182,7 +197,7 @@ Planned plan(std::string_view text, std::string_view file, const model::InputFil
   report.columns = text::kPageWidth;
   report.facts.typed = {};  // the files do not depend on the command line
   report.left_out = left_out;
-  planned.artifacts = artifacts_of(report, beside_spec.read);
+  add_artifacts(report, beside_spec.read, planned);
   name_from_outside(folder, report);
   report.columns = look.columns;
   report.details_file = look.details_file;

@@ -1,5 +1,6 @@
 #pragma once
 // Turns the text of a spec into all artifacts.
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -18,6 +19,9 @@ struct Planned {
   std::vector<text::Finding> findings;
   std::string summary;       // the short report
   std::string relabel = {};  // why labels.sh must run before the deploy; empty if the levels are all that it needs
+  /// Maps each env file that the plan has decoded, but deploy.sh cannot read, to the reason: "it is UTF-16".
+  /// The paths begin at the spec.
+  std::map<std::string, std::string> refused_env_files = {};
 };
 
 struct SummaryLook {
