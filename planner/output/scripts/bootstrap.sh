@@ -218,6 +218,20 @@ list_machines() {
   for line in "${@:2}"; do complain "  $line"; done
 }
 
+# is_about_proxy TEXT: ssh says only that the connection through its proxy has ended, and not why.
+is_about_proxy() { [[ $1 == *@(UNKNOWN port 65535|exchange_identification|banner exchange|stdio forwarding failed)* ]]; }
+
+# ask_jump_host NAME: sets `jump_error`. A shared connection discards the errors of the jump host, so this one is not
+# shared. It waits longer than the connection to the jump host, whose timeout would otherwise be lost.
+ask_jump_host() {
+  local line ssh_options=(-o ControlPath=none -o ConnectTimeout=15 "${ssh_options[@]}")
+  while read -r line; do
+    is_about_proxy "$line" || jump_error=${line%$'\r'}
+  done < <(PATH=${PATH#"$ssh_folder":} on "$(host_of "$1")" true 2>&1)
+  [[ -z $jump_error ]] || complain "the jump host $jump failed on the way to $1: ${jump_error:0:500}"
+  [[ $jump_error != *'Permission denied'* ]] || complain 'to log in to the jump host as another user, write --jump USER@HOST'
+}
+
 # explain_failed_logins WHAT-SSH-SAID
 explain_failed_logins() {
   if [[ $1 == *'Host key verification failed'* ]]; then
@@ -234,18 +248,20 @@ explain_failed_logins() {
 
 # The Swarm is the one to which the plan's first active manager belongs. Nothing is changed before all machines pass.
 check_machines() {
-  local name unreachable=() problems=()
+  local name unreachable=() problems=() behind_jump='' jump_error=''
   step "look at ${#machines[@]} machines"
   look "${machines[@]}"
   for name in "${machines[@]}"; do
     [[ ${state[$name]} != unreachable ]] ||
       unreachable+=("$name, $(host_of "$name"): ${is_manager[$name]}")
+    if [[ $jump ]] && is_about_proxy "${is_manager[$name]}"; then behind_jump=${behind_jump:-$name}; fi
     if [[ -z $control && ${role[$name]} == manager && ${state[$name]} == active && ${is_manager[$name]} == true ]]; then
       control=$name
     fi
   done
   list_machines 'did not answer' "${unreachable[@]}"
-  explain_failed_logins "${unreachable[*]}"
+  [[ -z $behind_jump ]] || ask_jump_host "$behind_jump"
+  explain_failed_logins "${unreachable[*]}$jump_error"
   if [[ $control ]]; then
     read_swarm || die "docker node ls failed on $control: the Swarm has no leader; bring its managers back first"
     is_planned_swarm '' || exit 1

@@ -3,6 +3,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "planner/output/scripts/connection.hpp"
 #include "tests/support/outcome.hpp"
 #include "tests/support/random_cases.hpp"
 #include "tests/unit/output/scripts/fake_swarm.hpp"
@@ -166,6 +167,61 @@ TEST_CASE("through a jump host, or on request, ssh goes to the private addresses
   for (const char* option : {"--jump me@gate:2222", "--private"})
     CHECK(Cloud().bootstrap(outputs({{"machines", kMachines}}), "192.0.2.", option).code == 0);
   CHECK(Cloud().bootstrap(outputs({{"machines", kMachines}, {"jump_host", "203.0.113.9"}}), "192.0.2.").code == 0);
+}
+
+TEST_CASE("the error of a jump host is named, although a shared connection discards it") {
+  // Like OpenSSH, this client shows the errors of its proxy only without ControlPersist.
+  const std::string ssh = R"(#!/bin/sh
+case $* in
+  -V) echo OpenSSH_9.2p1 && exit ;;
+  '-G -F'*) echo controlpath unset && exit ;;
+  -G*) exit ;;
+  *ControlPersist*) ;;
+  *) cat error >&2 ;;
+esac
+printf '%s\r\n' 'kex_exchange_identification: Connection closed by remote host' \
+  'Connection closed by UNKNOWN port 65535' >&2
+exit 255
+)";
+  for (const auto& [error, hint] :
+       std::map<std::string, std::string>{{"Host key verification failed.", "--trust-new-hosts"},
+                                          {"me@gate: Permission denied (publickey).", "--user NAME"},
+                                          {"ssh: connect to host gate port 22: Connection refused", ""}}) {
+    const cli::test::TemporaryFolder programs;
+    std::filesystem::permissions(programs.write("ssh", ssh), std::filesystem::perms::owner_all);
+    const FakeSwarm swarm;
+    swarm.write("error", "a banner\n" + error + "\r\n");
+    const Run run =
+        swarm.run(bootstrap_of(kAddressed), "--jump me@gate", "PATH=" + programs.path.string() + ":\"$PATH\"");
+    CHECK(run.code == 1);
+    CHECK_MESSAGE(has(run.output, "the jump host me@gate failed on the way to m: " + error + "\n"), run.output);
+    CHECK(has(run.output, hint));
+  }
+}
+
+TEST_CASE("one address behind two jump hosts has two sockets, and a repeated call keeps its socket") {
+  // This client prints the path of its socket. As before OpenSSH 9.6, %C would be the same for both aliases.
+  const cli::test::TemporaryFolder programs, shared;
+  const std::string ssh = programs.write("ssh", R"(#!/bin/sh
+case $* in
+  -V) echo OpenSSH_9.2p1 ;;
+  '-G -F'*) printf '%s\n' 'hostname 192.0.2.1' "proxyjump gate-$4" 'controlpath unset' ;;
+  -G*) ;;
+  *) echo "$4" ;;
+esac
+)");
+  for (const std::string& program : {ssh, shared.write("ssh", std::string(scripts::ssh_wrapper()))})
+    std::filesystem::permissions(program, std::filesystem::perms::owner_all);
+  const auto socket_of = [&](const std::string& call) {
+    return FakeSwarm()
+        .run("ssh " + call, "", "PATH=" + shared.path.string() + ":" + programs.path.string() + ":\"$PATH\"")
+        .output;
+  };
+  const std::string first = socket_of("a dial-stdio");
+  CHECK(has(first, "ControlPath="));
+  CHECK(socket_of("b dial-stdio") != first);
+  CHECK(socket_of("a dial-stdio") == first);
+  CHECK(socket_of("a true") == first);
 }
 
 TEST_CASE("ssh goes to a public address of the spec, and to the other one if that does not answer") {
