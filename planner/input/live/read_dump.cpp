@@ -71,7 +71,7 @@ DumpedNode read_node(const JsonValue& value, const text::TextIndex& index) {
   return node;
 }
 
-enum class Kind { node, service, task, network, secret, config, volume, cluster, moment, file, listed, other };
+enum class Kind { node, service, task, network, secret, config, volume, cluster, moment, file, listed, row, other };
 
 Kind kind_of(const JsonValue& value) {
   const JsonValue& spec = value["Spec"];
@@ -86,6 +86,7 @@ Kind kind_of(const JsonValue& value) {
   if (value.has("SystemTime")) return Kind::moment;
   if (value.has("HostConfig") || value.has("RootFS")) return Kind::other;
   if (spec.has("Data")) return Kind::config;
+  if (value.has("Name") && value.has("UpdatedAt")) return Kind::row;  // of docker config ls or secret ls
   if (spec.has("Name") && !spec.has("Role") && !value.has("Description")) return Kind::secret;
   return value.has("ID") || spec.is_object() || value.has("Description") ? Kind::node : Kind::other;
 }
@@ -183,6 +184,7 @@ void read_value(const JsonValue& value, const text::TextIndex& index, Dump& dump
         read_value(cluster, index, dump, pasted);
       return;
     case Kind::file:
+    case Kind::row:
     case Kind::other: return;
   }
 }

@@ -52,6 +52,12 @@ std::string only_the_place(const std::string& key, const std::string& value) {
   return fmt::to_string(fmt::join(kept, ","));
 }
 
+/// deploy.sh keeps its records in configs that no service uses.
+bool is_record_of_deploy(Json& value) {
+  return at_path(value, {"Spec", "Labels", "swarmplan.record"}) != nullptr &&
+         at_path(value, {"Spec", "Data"}) != nullptr;
+}
+
 struct Trimmer {
   bool environment, options;
   LeftOut left_out = {};
@@ -141,7 +147,7 @@ Snapshot make_snapshot(std::span<const std::string> answers, bool environment, b
   Trimmer trimmer{environment, options};
   JsonText text;
   const auto add = [&](Json& value) {
-    if (!value.is_object()) return;
+    if (!value.is_object() || is_record_of_deploy(value)) return;
     trimmer.trim(value);
     text += text.empty() ? JsonText("[\n") : JsonText(",\n");
     text += json_text(value, -1);
