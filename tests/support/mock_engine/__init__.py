@@ -1,4 +1,4 @@
-"""A stateful mock of a Swarm manager, which the real Docker client reaches through a unix socket. It starts no container.
+"""A stateful mock of a Swarm manager, for the real Docker client on a unix socket. It starts no container.
 
 Tests use `MockSwarm` in mock_swarm.py. A request passes these modules:
 

@@ -125,13 +125,14 @@ class Api:
 
     def _list(self, request: Request) -> list[Json]:
         if request.kind == "service":
-            return [{**service_json(each), **({"ServiceStatus": status_json(each)} if request.has_flag("status") else {})}
+            has_status = request.has_flag("status")
+            return [{**service_json(each), **({"ServiceStatus": status_json(each)} if has_status else {})}
                     for each in self.store.services.values()
                     if request.passes(each.current.spec["Labels"], self._service_filters(each))]
         if request.kind == "task":
             self.control.orchestrator.reconcile_all()
-            # Swarm lists tasks by their IDs, and not by their age.
-            return [task_json(service, task) for service, task in sorted(self.store.tasks(), key=lambda each: each[1].id)
+            tasks = sorted(self.store.tasks(), key=lambda each: each[1].id)  # Swarm does not list them by their age.
+            return [task_json(service, task) for service, task in tasks
                     if request.passes(task.revision.spec["Labels"], self._task_filters(service, task))]
         return [object_json(request.kind, item) for key, item in sorted(self.store.objects[request.kind].items())
                 if request.passes(item.get("Spec", item)["Labels"], self._object_filters(request.kind, key, item))]

@@ -22,8 +22,8 @@ def check_version(meta: Json, version: int) -> None:
 
 def references(spec: Json, kind: str) -> dict[str, str]:
     """Returns the names of the configs or the secrets of a service, by their IDs."""
-    word = kind.capitalize()
-    return {each[word + "ID"]: each[word + "Name"] for each in spec["TaskTemplate"]["ContainerSpec"].get(word + "s", [])}
+    word, container = kind.capitalize(), spec["TaskTemplate"]["ContainerSpec"]
+    return {each[word + "ID"]: each[word + "Name"] for each in container.get(word + "s", [])}
 
 
 class Control:
@@ -122,7 +122,8 @@ class Control:
         self.store.touch(item)
 
     def remove_data(self, kind: str, item: Json) -> None:
-        users = [each.name for each in self.store.services.values() if item["ID"] in references(each.current.spec, kind)]
+        users = [each.name for each in self.store.services.values()
+                 if item["ID"] in references(each.current.spec, kind)]
         if users:
             raise invalid(f"{kind} '{name_of(item)}' is in use by the following service{'s' * (len(users) > 1)}: "
                           + ", ".join(users))

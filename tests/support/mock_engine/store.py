@@ -126,7 +126,7 @@ def name_of(item: Json) -> str:
 
 
 def resolve(kind: str, key: str, names: Iterable[tuple[str, str]]) -> str:
-    """Returns the ID that `key` stands for, among pairs of an ID and a name. It may be either, or the start of an ID."""
+    """Returns the ID that `key` stands for, among pairs of an ID and a name. The start of an ID will do."""
     names = list(names)
     found = ([each for each, _ in names if each == key] or [each for each, name in names if name == key]
              or [each for each, _ in names if each.startswith(key)])
