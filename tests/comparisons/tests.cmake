@@ -22,9 +22,6 @@ foreach(name several_stacks named_stacks environments repositories second_plan o
     init_for_compose init_for_swarm first_week guide)
   add_script_test(${name} PROGRAM git COMMAND comparisons/advice/${name}.py ${SWARMPLAN})
 endforeach()
-foreach(name variables plan_in_git guards as_configs)
-  add_script_test(${name} PROGRAM git COMMAND comparisons/deploy/${name}.py ${SWARMPLAN})
-endforeach()
 add_random_test(agreement 40 1000 comparisons/advice/agreement.py)
 add_random_test(worse_files 120 1000 comparisons/advice/worse_files.py)
 add_random_test(random_moves 200 2000 comparisons/advice/random_moves.py)
@@ -80,6 +77,18 @@ add_client_test(random_fixes_against_client advice/random_fixes.py ${SWARMPLAN} 
 add_client_test(same_reading docker_client/same_reading.py ${SWARMPLAN} 100)
 add_client_test(same_report_on_client docker_client/same_report.py ${SWARMPLAN} client 500)
 add_script_test(same_report_in_any_order COMMAND comparisons/docker_client/same_report.py ${SWARMPLAN} order 100)
+
+# deploy.sh runs with Docker's client against a mock of the engine. A client before 23 takes other paths through the
+# script, so each test is repeated with the system's client, which is 20.10 on Debian 12.
+function(add_mock_test name)
+  add_script_test(deploy_on_mock_${name} PART engines CLIENT PROGRAM git COMMAND ${ARGN})
+  add_script_test(deploy_on_mock_${name}_with_system_client PART engines PROGRAM docker COMMAND ${ARGN})
+endfunction()
+add_mock_test(behaviour comparisons/deploy/mock_behaviour.py)
+foreach(name variables plan_in_git guards as_configs)
+  add_script_test(${name} PROGRAM git COMMAND comparisons/deploy/${name}.py ${SWARMPLAN} --without-client)
+  add_mock_test(${name} comparisons/deploy/${name}.py ${SWARMPLAN} --with-client)
+endforeach()
 
 # The files of a plan go to the programs that they are written for.
 add_script_test(diagrams COMMAND comparisons/diagram/diagrams_test.py ${SWARMPLAN} ${TOP}/examples)

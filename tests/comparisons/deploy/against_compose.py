@@ -1,7 +1,7 @@
-"""against_compose.py SWARMPLAN COMPOSE COUNT [FIRST_SEED]: compares what deploy.sh hands to Docker with what Compose
+"""against_compose.py SWARMPLAN COMPOSE COUNT [FIRST_SEED]: compares what deploy.sh gives the Swarm with what Compose
 makes of the same files in the same shell. A stack with `files` is compared with `docker stack config`.
 
-The Swarm is a stand-in, and both clients are real. A fresh plan must deploy the same. After an edit or in another
+The Swarm is a mock, and both clients are real. A fresh plan must deploy the same. After an edit or in another
 shell, the script may also refuse, or name the difference in its last line. A new plan must then deploy the same."""
 import collections
 import contextlib
@@ -41,6 +41,19 @@ def essentials(stack):
     } for name, service in stack["services"].items()}
 
 
+def essentials_in_swarm(services):
+    """Writes the services as a stack file would."""
+    def as_in_file(service):
+        mounts = service.spec["TaskTemplate"]["ContainerSpec"].get("Mounts", [])
+        return {"image": service.image, "command": service.command, "environment": service.environment,
+                "deploy": {"replicas": service.spec["Mode"]["Replicated"]["Replicas"]},
+                "ports": [{"published": published, "target": target} for published, target in service.ports],
+                "volumes": [{"type": each["Type"], "source": each["Source"].removeprefix("shop_"),
+                             "target": each["Target"], "read_only": each.get("ReadOnly", False)} for each in mounts]}
+
+    return essentials({"services": {name.removeprefix("shop_"): as_in_file(each) for name, each in services.items()}})
+
+
 def expected(project):
     env_files = [word for name in project.env_files for word in ("--env-file", name)]
     if not project.as_written:
@@ -54,11 +67,11 @@ def expected(project):
 
 
 def outcome(project):
-    done = deploy(shell=project.shell, services=("web", "api"), client=DOCKER)
+    done = deploy(shell=project.shell)
     if done.code != 0:
-        assert "--allow stale" in done.output and not done.stacks, done.output
+        assert "--allow stale" in done.output and not done.writes, done.output
         return "refused", done
-    deployed, wanted = essentials(done.stacks["shop"]), expected(project)
+    deployed, wanted = essentials_in_swarm(done.services), expected(project)
     if deployed == wanted:
         return "equal", done
     differences = [(name, key, deployed[name][key], value) for name in wanted

@@ -1,11 +1,9 @@
 """as_configs.py SWARMPLAN: checks the files that travel with a stack, and the paths that must be on the nodes."""
 import os
-import sys
-import unittest
 
 import yaml
 
-from deploy_runs import InProject, deploy, edit, planned_web, read, swarmplan, write
+from deploy_runs import InProject, deploy, edit, main, planned_web, read, swarmplan, without_client, write
 
 
 def configs():
@@ -56,6 +54,7 @@ class AsConfigs(InProject):
             names.add(configs()["/page.md"]["name"])
         self.assertEqual(len(names), 4)
 
+    @without_client
     def test_paths_begin_at_the_spec(self):
         self.project()
         write("app/compose.yml", "services: {web: {image: web, volumes: ['./a.conf:/a.conf', '../b.conf:/b.conf']}}\n")
@@ -65,6 +64,7 @@ class AsConfigs(InProject):
         swarmplan("plan")
         self.assertEqual([each["file"] for each in configs().values()], ["./app/a.conf", "./b.conf"])
 
+    @without_client
     def test_each_mistake_is_an_error_with_a_way_out(self):
         write("large", "x" * 1024 * 1000)
         write("unused", "x")
@@ -91,4 +91,4 @@ class PathsOnNodes(InProject):
                                  ["/srv/media", "on", "fra-a-worker-1"]]))
 
 
-unittest.main(argv=sys.argv[:1] + sys.argv[2:])
+main()

@@ -1,8 +1,10 @@
-"""Runs `plan`, and then deploy.sh against the stand-in in empty_swarm/."""
+"""Runs `plan`, and then deploy.sh with the real Docker client against the mock in support/mock_engine."""
 import contextlib
 import dataclasses
 import os
 import pathlib
+import shlex
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -10,8 +12,10 @@ import unittest
 
 import yaml
 
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "support"))
+from mock_engine import MockSwarm, Node  # noqa: E402
+
 SWARMPLAN = os.path.abspath(sys.argv[1])
-STAND_IN = pathlib.Path(__file__).resolve().parent / "empty_swarm"
 LAYOUT = '[cluster]\nname = "shop"\n[fra]\n' + "".join(f"{zone} = {{ managers = 1, workers = 1 }}\n" for zone in "abc")
 AT_DEPLOY = 'variables = "deploy"\n'
 SUCCESS = "Every service runs what was deployed."
@@ -28,9 +32,10 @@ def read(name):
 
 
 def run(words, shell=None, **options):
-    """The command gets no variable of the test but PATH."""
-    return subprocess.run(words, env={"PATH": os.environ["PATH"], "HOME": "/nonexistent", **(shell or {})},
-                          capture_output=True, encoding="utf-8", errors="replace", check=False, **options)
+    """The command gets no variable of the test but PATH, and reaches no engine unless `shell` names one."""
+    own = {"PATH": os.environ["PATH"], "HOME": "/nonexistent", "DOCKER_HOST": "unix:///nonexistent"}
+    return subprocess.run(words, env={**own, **(shell or {})}, capture_output=True, encoding="utf-8", errors="replace",
+                          check=False, **options)
 
 
 def swarmplan(*words, code=0, **options):
@@ -39,24 +44,70 @@ def swarmplan(*words, code=0, **options):
     return " ".join((done.stdout + done.stderr).split())
 
 
+def empty_swarm():
+    return MockSwarm([Node("fra-a-worker-1", {"region": "fra", "zone": "fra.a", "role": "worker"})])
+
+
+@dataclasses.dataclass
+class Service:
+    """The parts of a service in the Swarm that variables can set."""
+    image: str  # without its digest
+    command: list
+    environment: dict
+    ports: list  # pairs of the published port and the target
+    spec: dict
+
+    @classmethod
+    def of(cls, spec):
+        container = spec["TaskTemplate"]["ContainerSpec"]
+        ports = spec["EndpointSpec"].get("Ports", [])
+        return cls(container["Image"].partition("@")[0], container.get("Args"),
+                   dict(each.split("=", 1) for each in container.get("Env", []) if "=" in each),
+                   sorted((port["PublishedPort"], port["TargetPort"]) for port in ports), spec)
+
+
 @dataclasses.dataclass
 class Deploy:
     code: int
     output: str
     last_line: str
-    environments: dict  # that Docker had, by stack
-    stacks: dict  # as the real client read them
+    writes: list  # of this run
+    services: dict  # that the Swarm has afterwards, by their names
 
 
-def deploy(*options, shell=None, services=("web",), client="", script="plan/deploy.sh"):
-    with tempfile.TemporaryDirectory() as folder:
-        done = run([script, *options], {"PATH": f"{STAND_IN}:{os.environ['PATH']}", "DEPLOYED": folder,
-                                        "SERVICES": " ".join(services), "REAL_DOCKER": client, **(shell or {})})
-        environments = {path.stem: dict(each.split("=", 1) for each in read(path).split("\0")[:-1])
-                        for path in pathlib.Path(folder).glob("*.env")}
-        stacks = {path.stem: yaml.safe_load(read(path)) for path in pathlib.Path(folder).glob("*.yml")}
-    return Deploy(done.returncode, done.stdout + done.stderr, done.stdout.rstrip().rpartition("\n")[2], environments,
-                  stacks)
+def deploy(*options, shell=None, script="plan/deploy.sh", swarm=None):
+    """Without `swarm`, the script gets an empty one of its own."""
+    with contextlib.nullcontext(swarm) if swarm else empty_swarm() as swarm:
+        earlier = len(swarm.writes)
+        done = run([script, *options], {**swarm.environment, **(shell or {})})
+        services = {name: Service.of(each["Spec"]) for name, each in swarm.services().items()}
+        return Deploy(done.returncode, done.stdout + done.stderr, done.stdout.rstrip().rpartition("\n")[2],
+                      swarm.writes[earlier:], services)
+
+
+def record_variables_of_client(swarm, file):
+    """Makes each `docker stack deploy` append its environment to the file."""
+    swarm.add_program("docker", f'[ "$1 $2" != "stack deploy" ] || env >>{shlex.quote(os.path.abspath(file))}\n'
+                                f'exec {shlex.quote(shutil.which("docker"))} "$@"')
+
+
+def without_client(test):
+    """Marks a test that does not run Docker's client, and so belongs to the quick tier."""
+    test.is_without_client = True
+    return test
+
+
+def main():
+    """After SWARMPLAN come the arguments of unittest, or --with-client or --without-client to run only such tests."""
+    class Loader(unittest.TestLoader):
+        def getTestCaseNames(self, case):
+            return [name for name in super().getTestCaseNames(case)
+                    if hasattr(getattr(case, name), "is_without_client") == (sys.argv[2] == "--without-client")]
+
+    if sys.argv[2:3] in (["--with-client"], ["--without-client"]):
+        unittest.main(argv=sys.argv[:1] + sys.argv[3:], testLoader=Loader())
+    else:
+        unittest.main(argv=sys.argv[:1] + sys.argv[2:])
 
 
 class InProject(unittest.TestCase):
@@ -70,13 +121,14 @@ class InProject(unittest.TestCase):
         write("cluster.toml", LAYOUT + '[stack]\ncompose = "compose.yml"\nenv_file = "prod.env"\n' + more)
 
     def assert_deploys(self, *options, **keys):
+        """Returns the service web of the stack shop."""
         done = deploy(*options, **keys)
         self.assertEqual((done.code, done.last_line), (0, SUCCESS), done.output)
-        return done.environments["shop"]
+        return done.services["shop_web"]
 
     def assert_refuses(self, words, *options, **keys):
         done = deploy(*options, **keys)
-        self.assertEqual((done.code, done.environments), (1, {}), done.output)
+        self.assertEqual((done.code, done.writes), (1, []), done.output)
         self.assertRegex(done.output, words)
         self.assertNotIn("-secret", done.output)
 

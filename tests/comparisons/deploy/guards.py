@@ -1,23 +1,20 @@
 """guards.py SWARMPLAN: checks what deploy.sh and labels.sh refuse, and that they agree with the report on which data is
-local. Docker is a stand-in; engines/operation shows the same on engines."""
+local. The Swarm is a mock; engines/operation shows the same on engines."""
 import json
 import os
 import pathlib
 import re
 import sys
-import unittest
 
 import yaml
 
-from deploy_runs import SWARMPLAN, InProject, read, run, swarmplan, write
+from deploy_runs import SWARMPLAN, InProject, MockSwarm, Node, deploy, main, read, run, swarmplan, without_client, write
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "advice"))
 from random_swarms import dumped_nodes, dumped_stacks  # noqa: E402
 
-STAND_IN = pathlib.Path(__file__).resolve().parent / "running_swarm"
 ZONES = {"n1": "a", "n2": "b", "n3": "a"}
 FOLDER = "/var/lib/postgresql/data"
-RUNS = "Running Running 2 days ago"
 
 # The definition of a volume, and the narrowest place whose nodes all reach its data.
 VOLUMES = [
@@ -33,9 +30,8 @@ VOLUMES = [
 ]
 
 
-def options_of(volume):
-    config = {"Name": volume.get("driver"), "Options": volume.get("driver_opts")}
-    return json.dumps({"DriverConfig": {key: value for key, value in config.items() if value}}, separators=(",", ":"))
+def labels_in(zone):
+    return {"region": zone.partition(".")[0], "zone": zone, "role": "manager"}
 
 
 def service(*constraints, image="postgres:17", volume="data", **keys):
@@ -43,17 +39,26 @@ def service(*constraints, image="postgres:17", volume="data", **keys):
             "deploy": {"placement": {"constraints": list(constraints)}}, **keys}
 
 
-def running(*constraints, image="postgres:17", volume=None, **keys):
-    return {"image": image, "constraint": [[each] for each in constraints], "tasks": [["n1", RUNS]],
-            "volume": [[FOLDER, "shop_data", options_of(volume or {})]], **keys}
-
-
 class WithSwarm(InProject):
     def setUp(self):
         super().setUp()
-        self.nodes = {host: {"labels": ["region=fra", f"zone=fra.{zone}", "role=manager"]}
-                      for host, zone in ZONES.items()}
-        self.services, self.swarm_id = {}, ""
+        self.new_swarm()
+
+    def new_swarm(self, *nodes, **options):
+        nodes = nodes or [Node(host, labels_in(f"fra.{zone}")) for host, zone in ZONES.items()]
+        self.swarm = self.enterContext(MockSwarm(nodes, **options))
+
+    def start(self, volume=None, node="n1", **stacks):
+        """Deploys the stacks with plain Docker. The next task of each service runs on `node`."""
+        for name, services in stacks.items():
+            for key in services:
+                self.swarm.place_next_task(f"{name}_{key}", node)
+            self.swarm.deploy(name, services, volumes={"data": volume or {}})
+
+    def start_again(self, volume=None, **stacks):
+        """The services have no history afterwards."""
+        self.swarm.docker("stack", "rm", *stacks)
+        self.start(volume, **stacks)
 
     def plan(self, volume=None, spec="", **stacks):
         lines = [spec, 'stack.shared = ["/mnt/pool"]']
@@ -66,11 +71,11 @@ class WithSwarm(InProject):
         write("cluster.toml", "\n".join(lines) + "\n")
         swarmplan("plan")
 
-    def script(self, *words):
-        swarm = {"nodes": self.nodes, "services": self.services, "id": self.swarm_id}
-        path = f"{STAND_IN}:{os.path.dirname(sys.executable)}:{os.environ['PATH']}"
-        done = run(words, {"PATH": path, "SWARM": json.dumps(swarm)})
-        return done.returncode, done.stdout + done.stderr
+    def script(self, path, *options):
+        """These tests run only the checks, which must write nothing."""
+        done = deploy(*options, script=path, swarm=self.swarm)
+        self.assertEqual(done.writes, [], done.output)
+        return done.code, done.output
 
     def passes(self, *options):
         code, output = self.script("plan/deploy.sh", "--check", *options)
@@ -85,21 +90,23 @@ class WithSwarm(InProject):
 
 class LocalData(WithSwarm):
     def test_mounts_in_another_order_replace_the_task(self):
-        self.plan(shop={"files": service(image="app:1", volumes=[f"data:{FOLDER}", "/etc/localtime:/time:ro"])})
-        self.services = {"shop_files": running(image="app:1", target=[[FOLDER], ["/time"]])}
+        shop = {"files": service(image="app:1", volumes=[f"data:{FOLDER}", "/etc/localtime:/time:ro"])}
+        self.plan(shop=shop)
+        self.start(shop=shop)
         self.assertNotIn("order of its mounts", self.passes())
-        self.services["shop_files"]["target"].reverse()
+        self.swarm.place_next_task("shop_files", "n1")
+        self.swarm.docker("service", "update", "--detach", "shop_files")
         self.refuses("(?s)order of its mounts.*--allow unpinned:shop_files")
 
     def test_a_tag_without_a_version_is_named(self):
         self.plan(shop={"db": service("node.hostname == n1", image="postgres")})
-        self.services = {"shop_db": running("node.hostname == n1")}
+        self.start(shop={"db": service("node.hostname == n1")})
         self.assertIn("does not show its version", self.passes())
 
     def test_the_scripts_and_the_report_agree_on_each_volume(self):
-        self.nodes["n1"]["labels"].append("db=true")
+        self.swarm.docker("node", "update", "--label-add", "db=true", "n1")
         for volume, reach in VOLUMES:
-            self.services = {"shop_db": running("node.labels.db == true", volume=volume)}
+            self.start_again(volume, shop={"db": service("node.labels.db == true")})
             for node, is_safe in ("n2", reach == "all"), ("n3", reach != "node"):
                 with self.subTest(volume=volume, node=node):
                     self.plan(volume, f'cluster.labels."db=true" = ["{node}"]',
@@ -110,13 +117,13 @@ class LocalData(WithSwarm):
                     self.assertEqual(self.script("plan/labels.sh", "--dry-run")[0], 0 if is_safe else 1)
 
     def test_a_new_driver_does_not_make_the_old_volume_shared(self):
-        self.services = {"shop_db": running("node.hostname == n1")}
+        self.start(shop={"db": service("node.hostname == n1")})
         for driver in "glusterfs", "rexray/ebs":
             self.plan({"driver": driver}, shop={"db": service("node.hostname == n3")})
             self.refuses("has its data on n1")
 
     def test_a_store_needs_a_pin(self):
-        self.services = {"shop_db": running()}
+        self.start(shop={"db": service()})
         self.plan(shop={"db": service()})
         self.refuses(r"shop.yml, and plan again:\n +- node.hostname == n1\n")
         self.passes("--allow", "unpinned:db")
@@ -127,29 +134,31 @@ class LocalData(WithSwarm):
         self.refuses("could no longer run on n1", "--allow", "unpinned:db")
 
     def test_another_service_needs_a_pin_only_for_a_change(self):
-        self.services = {"shop_web": running(image="web:1")}
+        self.start(shop={"web": service(image="web:1")})
         self.plan(shop={"web": service(image="web:1")})
         self.assertIn("It is not pinned", self.passes())
         self.plan(shop={"web": service(image="web:2")})
         self.refuses("--allow unpinned:shop_web")
 
     def test_two_nodes_are_both_named(self):
-        self.services = {"shop_db": running(tasks=[["n1", RUNS], ["n2", "Shutdown Shutdown 1 hour ago"]])}
+        self.start(node="n2", shop={"db": service()})
+        self.swarm.docker("service", "update", "--detach", "--force", "shop_db")
         self.plan(shop={"db": service()})
         self.refuses(r"(?s)has run on n2 and then on n1, so each of them may have data.*== n1.*== n2")
         self.plan(shop={"db": service("node.hostname == n2")})
         self.refuses("To use the data on n2, add --allow data:shop_db\n +To use the data on n1")
 
     def test_a_stack_that_is_merged_into_another(self):
-        pin, web = "node.hostname == n1", {"image": "web:1", "tasks": [["n1", RUNS]]}
-        self.services = {"blog_web": web, "shop_db": running(pin)}
+        pin, web = "node.hostname == n1", {"image": "web:1"}
+        self.start(blog={"web": web}, shop={"db": service(pin)})
         self.plan(blog={"web": service(image="web:1", volume=""), "db": service(pin)})
         self.refuses("name: shop_data")
-        self.services.update(shop_web=web, shop_worker=web)  # Now shop is another project.
+        self.start(shop={"web": web, "worker": web})  # Now shop is another project.
         self.passes()
         self.plan({"name": "shop_data"}, blog={"web": service(image="web:1", volume=""), "db": service(pin)})
         self.refuses("would both write")
 
+    @without_client
     def test_drift_leaves_the_data_to_the_operator(self):
         stack = {"services": {"db": service("node.labels.db == true")}}
         stack["services"]["db"]["volumes"] = [{"type": "volume", "source": "data", "target": FOLDER}]
@@ -166,7 +175,7 @@ class LocalData(WithSwarm):
         self.assertIn("shop_db has local data", steps)
 
     def test_a_service_that_moves_to_another_stack(self):
-        self.services = {"shop_db": running("node.hostname == n1")}
+        self.start(shop={"db": service("node.hostname == n1")})
         stacks = {"shop": {"web": service(image="web:1", volume="")}, "db": {"db": service("node.hostname == n1")}}
         self.plan(**stacks)
         self.refuses("name: shop_data", "--prune")
@@ -179,7 +188,7 @@ class LocalData(WithSwarm):
 
     def test_postgres_keeps_its_major_version_and_folder(self):
         pin = "node.hostname == n1"
-        self.services = {"shop_db": running(pin, image="postgres:16.4")}
+        self.start(shop={"db": service(pin, image="postgres:16.4")})
         for image in "postgres:16-alpine", "postgres:latest", "pgautoupgrade/pgautoupgrade:17":
             self.plan(shop={"db": service(pin, image=image, environment={"PGDATA": FOLDER})})
             self.passes()
@@ -188,9 +197,9 @@ class LocalData(WithSwarm):
             self.refuses("the data of PostgreSQL 16")
         self.plan(shop={"db": service(pin, image="postgres:16", environment={"PGDATA": FOLDER + "/new"})})
         self.refuses("Remove PGDATA")
-        self.services["shop_db"]["pgdata"] = [[f"PGDATA={FOLDER}/new"]]
+        self.start(shop={"db": service(pin, image="postgres:16.4", environment={"PGDATA": FOLDER + "/new"})})
         self.passes()
-        self.services = {"shop_db": running(pin, image="postgres:18", pgdata=[[f"PGDATA={FOLDER}"]])}
+        self.start_again(shop={"db": service(pin, image="postgres:18", environment={"PGDATA": FOLDER})})
         self.plan(shop={"db": service(pin, image="postgres:18")})
         self.refuses(f"plan again: PGDATA={FOLDER}")
 
@@ -200,11 +209,10 @@ class OtherRefusals(WithSwarm):
         self.plan(shop={"db": service("node.hostname == gone")})
         self.refuses("No node meets the constraints of shop_db")
         self.plan(shop={"db": service("node.hostname == n1")})
-        self.services = {"shop_db": running("node.hostname == n1")}
-        self.nodes["n1"]["availability"] = "Pause"
+        self.start(shop={"db": service("node.hostname == n1")})
+        self.swarm.change_node("n1", availability="pause")
         self.passes()
-        self.nodes["n1"] = {"state": "Down", "labels": []}
-        self.services["shop_db"]["tasks"] = [["", "Running Pending 1 minute ago"], ["n1", "Shutdown Running 1 day ago"]]
+        self.swarm.change_node("n1", state="down", availability="active", labels={})
         self.refuses("shop_db needs the node n1")
         self.assertIn("docker service update --force --detach shop_db", self.passes("--allow", "down:db"))
 
@@ -213,7 +221,7 @@ class OtherRefusals(WithSwarm):
                  "deploy": {"mode": "global", "placement": {"constraints": ["node.labels.edge == true"]}}}
         self.plan(shop={"web": proxy})
         self.assertIn("shop_web has no task", self.passes())
-        self.services = {"shop_web": {"image": "web:1", "tasks": [["n1", RUNS]]}}
+        self.start(shop={"web": {"image": "web:1", "deploy": {"mode": "global"}}})
         self.refuses("No node has the label edge=true")
 
     def test_a_new_stack_whose_services_pass_files(self):
@@ -224,16 +232,17 @@ class OtherRefusals(WithSwarm):
         plan([], [])
         self.refuses("(?s)shop_app and shop_web share files through the local volume data.*node.hostname == n")
         self.passes("--allow", "unpinned:web")
-        self.services = {"shop_web": {"image": "nginx:1.27", "tasks": [["n1", RUNS]]}}
+        self.start(shop={"web": {"image": "nginx:1.27"}})
         self.passes()
-        self.services = {}
+        self.swarm.docker("stack", "rm", "shop")
         plan(["node.hostname == n1"], ["node.hostname == n2"])
         self.refuses("Pin both services to the same node")
         plan(["node.hostname == n2"], ["node.labels.zone == fra.b"])
         self.passes()
 
     def test_ports(self):
-        self.services = {"blog_web": {"image": "web:1", "tasks": [], "port": [["80/tcp", "host"]]}}
+        self.start(blog={"web": {"image": "web:1", "deploy": {"replicas": 0},
+                                 "ports": [{"published": 80, "target": 80, "mode": "host"}]}})
         for port, is_free in ({"mode": "host"}, True), ({"protocol": "udp"}, True), ({}, False):
             self.plan(shop={"web": service(image="web:1", volume="", ports=[{"published": 80, "target": 80, **port}])})
             self.assertEqual(self.script("plan/deploy.sh", "--check")[0], 0 if is_free else 1)
@@ -244,22 +253,22 @@ class OtherRefusals(WithSwarm):
 
     def test_the_swarm_of_another_plan(self):
         self.plan(shop={"web": service(image="web:1", volume="")})
-        self.nodes = {"x1": {"labels": ["region=lab", "zone=lab.a", "role=manager"]}}
+        self.new_swarm(Node("x1", labels_in("lab.a")))
         self.refuses("None of its nodes has a host name or a zone from this plan")
         self.passes("--allow", "swarm")
-        for labels in ["region=fra", "zone=fra.a", "role=manager"], ["zone=eu-1a", "role=web"], []:
-            self.nodes["x1"]["labels"] = labels
+        for labels in labels_in("fra.a"), {"zone": "eu-1a", "role": "web"}, {}:
+            self.swarm.change_node("x1", labels=labels)
             self.passes()
 
     def test_an_environment_does_not_inherit_the_id(self):
-        self.swarm_id = "b" * 25
+        self.new_swarm(swarm_id="b" * 25)
         self.plan(spec=f'cluster.swarm_id = "{"a" * 25}"', shop={"web": service(image="web:1", volume="")})
         self.refuses("correct swarm_id")
         os.rename("cluster.toml", "base.toml")
         write("cluster.toml", 'extends = "base.toml"\n')
         swarmplan("plan")
-        self.assertIn(f'swarm_id = "{self.swarm_id}"', self.passes())
+        self.assertIn(f'swarm_id = "{"b" * 25}"', self.passes())
 
 
 if __name__ == "__main__":
-    unittest.main(argv=[sys.argv[0], *sys.argv[2:]])
+    main()

@@ -1,10 +1,8 @@
 """plan_in_git.py SWARMPLAN: checks a plan that is committed, cloned, copied or damaged."""
 import os
 import subprocess
-import sys
-import unittest
 
-from deploy_runs import AT_DEPLOY, InProject, edit, plan_files, read, swarmplan, write
+from deploy_runs import AT_DEPLOY, InProject, edit, main, plan_files, read, swarmplan, without_client, write
 
 
 def clone(*options, ignored=""):
@@ -16,6 +14,7 @@ def clone(*options, ignored=""):
 
 
 class Clones(InProject):
+    @without_client
     def test_check_passes_also_after_a_comment(self):
         self.project(volumes=["./files:/files"])
         swarmplan("plan")
@@ -27,6 +26,7 @@ class Clones(InProject):
         swarmplan("plan")
         self.assertEqual(os.stat("plan/stack.yml").st_mode & 0o77, 0)
 
+    @without_client
     def test_check_without_the_env_files(self):
         self.project(AT_DEPLOY, env_file="prod.env")
         swarmplan("plan")
@@ -37,6 +37,7 @@ class Clones(InProject):
             self.assertIn(name + ": ", swarmplan("plan", "--check", code=1))
             edit(name, "changed", old)
 
+    @without_client
     def test_diff_prints_no_password(self):
         self.project()
         swarmplan("plan")
@@ -71,6 +72,7 @@ class Damage(InProject):
         self.project('[stacks.own]\nfiles = "compose.yml"\n[stacks.site]\ncompose = "compose.yml"\n')
         swarmplan("plan")
 
+    @without_client
     def test_a_lost_manifest(self):
         os.remove("plan/.swarmplan-manifest")
         swarmplan("plan", "--check")
@@ -81,6 +83,7 @@ class Damage(InProject):
         self.assertNotIn("your own", said)
         self.assertIn("fra-a-worker-2", read("plan/machines.auto.tfvars.json"))
 
+    @without_client
     def test_what_cannot_be_compared_is_named(self):
         for name, named in [("stacks/site.yml", ": the stack site."),
                             ("deploy.json", "node labels and the stack own.")]:
@@ -92,6 +95,7 @@ class Damage(InProject):
             edit("plan/deploy.json", old, new)
             self.assertIn("node labels and the stack own.", swarmplan("plan", "--force"))
 
+    @without_client
     def test_the_users_own_files_stay(self):
         for name in ("deploy.json", ".gitattributes"):
             write("plan/" + name, "mine\n")
@@ -99,4 +103,4 @@ class Damage(InProject):
             self.assertEqual(read("plan/" + name), "mine\n")
 
 
-unittest.main(argv=sys.argv[:1] + sys.argv[2:])
+main()

@@ -1,13 +1,12 @@
 """variables.py SWARMPLAN: checks that deploy.sh deploys the values that the user's files and shell have now, or says
-that it does not. Docker is a stand-in."""
+that it does not. The Swarm is a mock."""
 import json
 import os
 import shutil
-import sys
-import unittest
 
 import typed_env_files
-from deploy_runs import AT_DEPLOY, LAYOUT, InProject, edit, plan_files, planned_web, read, swarmplan, write
+from deploy_runs import (AT_DEPLOY, LAYOUT, InProject, edit, empty_swarm, main, plan_files, planned_web, read,
+                         record_variables_of_client, swarmplan, without_client, write)
 
 AS_WRITTEN = LAYOUT + '[stacks.shop]\nfiles = "compose.yml"\n'
 
@@ -18,6 +17,7 @@ def severities(rule):
 
 
 class AtDeploy(InProject):
+    @without_client
     def test_no_report_takes_a_password_for_a_host(self):
         write("web.env", "SERVER_SECRET_KEY_BASE=planted1\nADMIN_PASSWORD=planted2:2024\n")
         for password in "P@planted3?", "P@planted4,x y", "k;planted5:12;b":
@@ -31,7 +31,7 @@ class AtDeploy(InProject):
         self.project(AT_DEPLOY, "DB_PASSWORD=first-secret\n")
         swarmplan("plan")
         write("prod.env", "DB_PASSWORD=first-secret\nTAG=2.0\nPROMPT=\"\\033[0m\"\n")
-        self.assertEqual(self.assert_deploys()["TAG"], "2.0")
+        self.assertEqual(self.assert_deploys().image, "web:2.0")
         os.remove("prod.env")
         self.assert_refuses("in the shell: TAG\n", shell={"DB_PASSWORD": "x"})
 
@@ -52,11 +52,11 @@ class AtDeploy(InProject):
         self.assertNotIn("web:1.0", files["stack.yml"] + files["deploy.sh"] + files["deploy.json"])
         write("prod.env", "TAG=2.0\nDB_PASSWORD=second-secret\n")
         write("web.env", "API_TOKEN='fourth$secret'\n")
-        seen = self.assert_deploys()
-        names = ("TAG", "DB_PASSWORD", "SWARMPLAN_1_DB_PASSWORD", "SWARMPLAN_WEB_API_TOKEN")
-        self.assertEqual([seen[name] for name in names],
-                         ["2.0", "second-secret", "second-secret", "fourth$secret"])
-        self.assertEqual(self.assert_deploys(shell={"TAG": "1.4.3"})["TAG"], "1.4.3")
+        web = self.assert_deploys()
+        self.assertEqual((web.image, web.command, web.environment),
+                         ("web:2.0", ["run", "second-secret"],
+                          {"DB_PASSWORD": "second-secret", "API_TOKEN": "fourth$secret"}))
+        self.assertEqual(self.assert_deploys(shell={"TAG": "1.4.3"}).image, "web:1.4.3")
         edit("prod.env", "2.0", "1.0")
         swarmplan("plan")
         self.assertEqual(plan_files(), files)
@@ -91,7 +91,7 @@ class AtDeploy(InProject):
         self.project(AT_DEPLOY, command="run ${COMPOSE_PROJECT_NAME}")
         write("more.env", "TAG=2\n")
         swarmplan("plan", "--env-file", "more.env")
-        self.assertEqual(self.assert_deploys()["COMPOSE_PROJECT_NAME"], "shop")
+        self.assertEqual(self.assert_deploys().command, ["run", "shop"])
         self.assertIn("- env file more.env", swarmplan("plan"))
 
     def test_a_dot_env_that_the_spec_does_not_name(self):
@@ -109,6 +109,7 @@ class AtDeploy(InProject):
             self.assert_refuses(f"a different value for {name}", shell={name: value})
         self.assert_deploys(shell={"PORT": "81", "MODE": "replicated"})
 
+    @without_client
     def test_a_later_file_replaces_a_port_by_its_value(self):
         self.project(AT_DEPLOY, "PORT=8080\n", ports=["${PORT}:80"])
         write("prod.yml", "services: {web: {ports: ['8080:80']}}")
@@ -132,10 +133,11 @@ class AtDeploy(InProject):
                           [{"type": "bind", "source": "/srv/a", "target": "/data"}]))
         self.assertIn("node.hostname == fra-a-worker-1", web["deploy"]["placement"]["constraints"])
         self.assert_refuses("DB_PASSWORD is not set")
-        self.assertEqual(self.assert_deploys(shell={"DB_PASSWORD": "x"})["PORT"], "81")
+        self.assertEqual(self.assert_deploys(shell={"DB_PASSWORD": "x"}).ports, [(81, 80)])
         edit("cluster.toml", AT_DEPLOY, "")
         self.assertIn(AT_DEPLOY.strip(), swarmplan("plan", code=2))
 
+    @without_client
     def test_init_writes_both_keys(self):
         self.project()
         os.remove("cluster.toml")
@@ -153,7 +155,10 @@ class InPlan(InProject):
         self.assertIn("do not commit plan/stack.yml", swarmplan("plan"))
         self.assertEqual(planned_web()["environment"], ["DB_PASSWORD=first-secret"])
         edit("prod.env", "UNUSED=a", "UNUSED=b")
-        self.assertNotIn("UNUSED", self.assert_deploys(shell={"TAG": "1.0"}))
+        with empty_swarm() as swarm:
+            record_variables_of_client(swarm, "client.txt")
+            self.assert_deploys(shell={"TAG": "1.0"}, swarm=swarm)
+        self.assertNotIn("UNUSED=", read("client.txt"))
         self.assert_refuses("a different value for TAG", shell={"TAG": "2"})
         self.assert_refuses("a different value for DB_PASSWORD", shell={"DB_PASSWORD": "second-secret"})
         self.assert_names("MODE", shell={"MODE": "b"})
@@ -178,6 +183,7 @@ class InPlan(InProject):
         swarmplan("plan", "--env-file", "prod.env")
         self.assert_refuses("a different value for TAG", shell={"TAG": "2"})
 
+    @without_client
     def test_only_the_stack_has_a_new_digest_of_a_password(self):
         self.project('[stacks.own]\nfiles = "compose.yml"\n', environment={"A": "$DB_PASSWORD"}, command="$DB_PASSWORD")
         swarmplan("plan")
@@ -210,6 +216,7 @@ class InPlan(InProject):
         write("site.conf", "b\n")
         self.assert_refuses("site.conf has changed")
 
+    @without_client
     def test_a_variable_in_the_spec_gets_a_finding(self):
         write("prod.env", "MODE=a\n")
         for line, expected in [('env.DB_PASSWORD = "${A}"', ["warning"]), ('env.A = "${A:?}"', ["warning"]),
@@ -234,8 +241,9 @@ class InPlan(InProject):
             self.assertIn("keeps it as its password", finding)
             edit("cluster.toml", "[stack]\n", '[stack]\nvariables = "deploy"\n')
             swarmplan("plan")
-            self.assertEqual(self.assert_deploys()["DB_PASSWORD"], "secret")
+            self.assertEqual(self.assert_deploys().environment["A"], "secret")
 
+    @without_client
     def test_an_unset_variable_shows_nothing(self):
         for names in ("VIRTUAL_HOST, S3_URL", "VIRTUAL_HOST=, 'S3_URL=${S3_URL:-}'"):
             self.project(env="FILES=./files\n")
@@ -252,15 +260,17 @@ class AsWritten(InProject):
         super().setUp()
         self.project(env="TAG=1.0\nM=/srv/a:/data\nPORT=80\nMODE=live\n", volumes=["${M}"], ports=["${PORT}:80"],
                      environment={"MODE": "${MODE}"})
+        write("compose.yml", 'version: "3.9"\n' + read("compose.yml"))  # A client before 23 needs it.
         write("cluster.toml", AS_WRITTEN)
 
     def test_the_script_has_the_values_of_the_options(self):
         swarmplan("plan", "--env-file", "prod.env")
-        self.assertEqual(self.assert_deploys()["TAG"], "1.0")
+        self.assertEqual(self.assert_deploys().image, "web:1.0")
         self.assertIn("has_short_mount local '${M}'", read("plan/deploy.sh"))
         swarmplan("plan", "--env-file", "/dev/stdin", input=read("prod.env"))
         self.assert_refuses("not set: M MODE PORT TAG")
 
+    @without_client
     def test_a_second_plan_names_new_values(self):
         swarmplan("plan", "--env-file", "prod.env")
         edit("prod.env", "PORT=80\nMODE=live", "PORT=81\nMODE=test")
@@ -271,7 +281,7 @@ class AsWritten(InProject):
         write("deep/er/prod.toml", 'extends = "../../cluster.toml"\n[stack]\nenv_file = "../../prod.env"\n')
         os.symlink("deep/er", "current")
         swarmplan("plan", "current/prod.toml", "-o", "deep/er/plan")
-        self.assertEqual(self.assert_deploys(script="current/plan/deploy.sh")["TAG"], "1.0")
+        self.assertEqual(self.assert_deploys(script="current/plan/deploy.sh").image, "web:1.0")
 
     def test_links_to_the_script_and_to_its_folder(self):
         swarmplan("plan", "--env-file", "prod.env")
@@ -279,7 +289,7 @@ class AsWritten(InProject):
         os.symlink("../../plan/deploy.sh", "deep/er/release")
         os.symlink("../plan", "deep/current")
         for script in ("deep/er/release", "deep/current/deploy.sh"):
-            self.assertEqual(self.assert_deploys(script=script)["TAG"], "1.0")
+            self.assertEqual(self.assert_deploys(script=script).image, "web:1.0")
 
 
 class EnvFiles(InProject):
@@ -299,7 +309,7 @@ class EnvFiles(InProject):
                 swarmplan("plan", "fixed.toml")
                 self.assertEqual(planned_web()["environment"], ["X=" + value.replace("$", "$$")])
                 self.assert_deploys()
-                self.assertEqual(self.assert_deploys(script="open/deploy.sh")["V"], value)
+                self.assertEqual(self.assert_deploys(script="open/deploy.sh").environment["X"], value)
         self.assertFalse(os.path.exists("ran"))
 
     def test_unknown_variables(self):
@@ -310,7 +320,7 @@ class EnvFiles(InProject):
                     self.assertIn("of prod.env uses a variable that is not set",
                                   swarmplan("plan", "fixed.toml", *options))
                     self.assert_refuses(f"Line {line} of .*prod.env.*\n.*single quotes.\n +A database")
-        self.assertEqual(self.assert_deploys(shell={"A": "7"})["V"], "7")
+        self.assertEqual(self.assert_deploys(shell={"A": "7"}).environment["X"], "7")
 
     def test_mistakes(self):
         for text, line in typed_env_files.MALFORMED:
@@ -341,6 +351,7 @@ class Unchanged(InProject):
         self.assert_deploys()
         self.assertIn("prod.env is not there", swarmplan("plan", "--check"))
 
+    @without_client
     def test_formatting_the_spec_leaves_the_plan_current(self):
         self.project()
         swarmplan("plan")
@@ -350,4 +361,4 @@ class Unchanged(InProject):
         swarmplan("plan", "--check", code=1)
 
 
-unittest.main(argv=sys.argv[:1] + sys.argv[2:])
+main()
