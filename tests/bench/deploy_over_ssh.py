@@ -40,7 +40,7 @@ def main():
         seconds = statistics.median(each for each, _ in runs)
         print(f"{what}, 3 unchanged stacks over ssh: {seconds:.2f} s; logins: {runs[-1][1]}")
     ratio = statistics.median(ours[0] / theirs[0] for ours, theirs in pairs)
-    print(f"  {ratio:.1f} times as long (goal: at most 3)")
+    print(f"  {ratio:.1f} times as long (goal: at most 1)")
 
 
 if __name__ == "__main__":

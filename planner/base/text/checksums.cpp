@@ -57,8 +57,8 @@ std::string short_sha1_of(std::string_view content) {
   return sha1_of(content).substr(0, kDigits);
 }
 
-std::string source_checksum(std::string_view bytes, ImageLines images) {
-  constexpr std::size_t kDigits = 8, kNoBlock = std::string_view::npos;
+std::string without_comments(std::string_view bytes, ImageLines images) {
+  constexpr std::size_t kNoBlock = std::string_view::npos;
   std::string whole(without_byte_order_mark(bytes)), kept;
   std::erase(whole, '\0');  // as bash does
   std::size_t block_indent = kNoBlock, empty_lines = 0;
@@ -80,7 +80,12 @@ std::string source_checksum(std::string_view bytes, ImageLines images) {
     }
     kept.append(std::exchange(empty_lines, 0), '\n').append(line).push_back('\n');
   }
-  return sha1_of(kept).substr(0, kDigits);
+  return kept;
+}
+
+std::string source_checksum(std::string_view bytes, ImageLines images) {
+  constexpr std::size_t kDigits = 8;
+  return sha1_of(without_comments(bytes, images)).substr(0, kDigits);
 }
 
 }  // namespace planner::text

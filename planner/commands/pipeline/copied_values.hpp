@@ -2,6 +2,7 @@
 // has one of them. It reads no TOML, so it looks for KEY=VALUE in the text, without quotes and blanks.
 #pragma once
 
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -12,7 +13,7 @@ namespace planner::pipeline {
 
 class CopiedValues {
  public:
-  /// Takes the text of the spec first, and then that of each base.
+  /// Takes the text of the spec, or of one of its bases.
   void add_spec(std::string_view text);
 
   /// Returns "image" and the names of variables, as far as deploy.sh finds their values in the unchanged spec.
@@ -21,7 +22,8 @@ class CopiedValues {
  private:
   bool has(const std::string& key, const model::Text& value) const;
 
-  std::vector<std::vector<std::string>> lines_;  // of each spec
+  std::string text_;
+  std::multimap<std::string, std::size_t> starts_;  // where each KEY=VALUE begins, by the start of that text
 };
 
 }  // namespace planner::pipeline

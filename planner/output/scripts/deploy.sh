@@ -131,8 +131,9 @@ has_specs() {
 
 clean_up() {
   trap '' INT TERM
-  if [[ -z $only ]]; then lookups+=("${old_lookups[@]}"); fi # A run that was killed has left these.
-  remove_lookups
+  finish_lookups
+  # A run that was killed has left these.
+  if [[ -z $only && ${old_lookups[*]} ]]; then swarm service rm "${old_lookups[@]}" &>/dev/null || true; fi
   close_connections
   [[ -z $digest_folder ]] || rm -rf -- "$digest_folder"
 }

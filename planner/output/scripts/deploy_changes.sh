@@ -62,7 +62,7 @@ compare_service() {
   local spec=${held[$1]-} asked=${request[$1]-}
   if ! is_running "$1"; then
     change[$1]=new
-  elif [[ -z ${is_recorded[$1]-} || -z $spec || -z $asked ]]; then
+  elif [[ -z ${some_entry[$1]-} || -z $spec || -z $asked ]]; then
     change[$1]=unknown
     if has_other_mounts "$1" || has_other_variable "$1"; then is_replaced[$1]=settings; fi
   elif [[ ${recorded[$1@$spec]-} == "$asked" ]] && ! changes_image "$1"; then
@@ -79,6 +79,16 @@ compare_service() {
 needs_sending() {
   if is_job "$1" && is_at_work "$1" && [[ -z ${is_replaced[$1]-} && ${change[$1]} != changed ]]; then return 1; fi
   [[ ${change[$1]} != unchanged ]] || is_job "$1" || is_paused "$1"
+}
+
+# Docker does not show the content of a secret, but refuses another one. So a secret is sent even if no service is.
+must_send_objects() {
+  local entry kind name file
+  for entry in "${created[@]}"; do
+    IFS=$gap read -r kind name file <<<"$entry"
+    if [[ $file && ($kind == secret || ${exists[$kind $name]-} != now) ]]; then return 0; fi
+  done
+  return 1
 }
 
 # Swarm keeps a task if only its registry login differs from the service, or only its placement, but not if both do.
@@ -99,6 +109,7 @@ can_renew_login() {
 choose_sent() {
   local service resolving is_needed='' is_renewed=$with_login
   choose_resolving "$@"
+  [[ ${objects_of[$stack]+known} ]] || is_needed=yes # They are needed, and cannot be sent alone.
   for service; do
     if needs_sending "$service"; then is_needed=yes; fi
     [[ $is_needed ]] || can_renew_login "$service" || is_renewed=''
@@ -168,6 +179,7 @@ list_changes() {
 compare_stack() {
   local service
   for service in "${services[@]}"; do compare_service "$service"; done
+  must_send_objects || objects_of[$stack]=''
   if is_divisible; then
     for service in "${services[@]}"; do choose_sent "$service"; done
   else

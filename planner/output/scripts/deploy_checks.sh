@@ -171,8 +171,10 @@ read_all() {
   for label in "${!node_label[@]}"; do
     labels_in_swarm[${label#*/}]=yes labels_in_swarm[${label#*/}${node_label[$label],,}]=yes
   done
-  read_objects || return 1
+  check_swarm
   read_running_services || return 1
+  start_lookups "${chosen_services[@]}"
+  read_objects || return 1
   note_services "$service_rows" "${chosen[@]}"
   digest_specs "${!spec_of[@]}"
   for name in "${!stack_of[@]}"; do
@@ -221,9 +223,7 @@ check_all() {
   local known
   read_all ||
     die 'nothing was changed, because the Swarm could not be read. Run this again where docker reaches a manager.'
-  check_swarm
   find_leaving_services
-  look_up_images "${chosen_services[@]}"
   for stack in "${chosen[@]}"; do
     known=${#problems[@]}
     is_checked[$stack]=yes

@@ -7,9 +7,8 @@
 # ---- Images
 
 declare -A resolved=() # each image that was looked up, as Docker would deploy it: with a digest if a registry has it
-lookups=()             # the temporary services that may exist
-lookups_made=0
 declare -A resolved_platforms=()
+lookups=() looked_up=() # the temporary services that are being created, and their images
 platforms_template='{{with .Placement}}{{json .Platforms}}{{else}}null{{end}}'
 lookup_template="{{.Spec.Name}}|{{with .Spec.TaskTemplate}}{{.ContainerSpec.Image}}|$platforms_template{{end}}"
 
@@ -54,37 +53,41 @@ print_lookup_stack() {
   done
 }
 
-# look_up_images SERVICE...: looks up the new images of those that run, unless that has just been done. A service
+# start_lookups SERVICE...: looks up the new images of those that run, unless that has just been done. A service
 # without replicas starts nothing, and makes the manager ask the registry, which this client may not reach.
-look_up_images() {
-  local service image name found platforms list images=() names=() temporary=$lookup_prefix$$-$RANDOM-$((++lookups_made))
+start_lookups() {
+  local service image temporary=$lookup_prefix$$-$RANDOM
   [[ $resolve_image == always && -z $only ]] || return 0
   for service; do
     image=${new_image[$service]}
     [[ $image && $image != *[!-./:@_[:alnum:]]* && -z ${resolved[$image]-} ]] || continue
     is_running "$service" || continue
     resolved[$image]=$image
-    images+=("$image")
-    names+=("${temporary}_s${#images[@]}")
+    looked_up+=("$image")
+    lookups+=("${temporary}_s${#looked_up[@]}")
   done
-  ((${#images[@]})) || return 0
-  lookups+=("${names[@]}")
-  print_lookup_stack "${images[@]}" |
-    swarm stack deploy -c - ${with_login:+--with-registry-auth} "$temporary" &>/dev/null || true
-  list=$(rows "$lookup_template" service inspect "${names[@]}" 2>/dev/null) || true
-  while IFS=$gap read -r name found platforms; do
-    [[ $name == "$temporary"_s+([0-9]) ]] || continue
-    image=${images[${name##*_s} - 1]}
-    resolved[$image]=$found resolved_platforms[$image]=$platforms
-  done <<<"$list"
-  remove_lookups
+  ((${#lookups[@]})) || return 0
+  exec 4< <(
+    exec 2>/dev/null
+    trap '' INT TERM # The services must not be left behind.
+    print_lookup_stack "${looked_up[@]}" | swarm stack deploy -c - ${with_login:+--with-registry-auth} "$temporary" || true
+    rows "$lookup_template" service inspect "${lookups[@]}" || true
+    swarm service rm "${lookups[@]}"
+  )
 }
 
-remove_lookups() {
+finish_lookups() {
+  local name found platforms image
   ((${#lookups[@]})) || return 0
-  swarm service rm "${lookups[@]}" &>/dev/null || true
-  lookups=()
+  while IFS=$gap read -r -u 4 name found platforms; do
+    [[ $found ]] || continue
+    image=${looked_up[${name##*_s} - 1]}
+    resolved[$image]=$found resolved_platforms[$image]=$platforms
+  done
+  lookups=() looked_up=()
 }
+
+look_up_images() { finish_lookups && start_lookups "$@" && finish_lookups; }
 
 keeps_image_name() {
   [[ ${new_image[$1]} && ${new_image[$1]} == "${image_of[$1]-}" ]] && is_image "${exact_image_of[$1]}" "${new_image[$1]}"

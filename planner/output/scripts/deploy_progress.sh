@@ -73,6 +73,7 @@ note_task() {
     return 0
   elif [[ -z $is_current ]]; then
     add_one outdated
+    if [[ $state == running ]]; then add_one running_outdated; fi
   elif [[ $state == running ]]; then
     add_one running
     [[ ${11-} == "${placement_of[$name]}" ]] || has_older_placement[$name]=yes
@@ -127,10 +128,10 @@ gives_up() {
 # note_services ROWS STACK...: begins a new count with the services of these stacks.
 note_services() {
   declare -gA name_of_id=() changed_at=() version=() wanted=() monitor=() delay=() update=() message=() policy=()
-  declare -gA running=() finished=() starting=() outdated=() abandoned=() youngest=() node_of=() task_of=()
+  declare -gA running=() finished=() starting=() outdated=() running_outdated=() abandoned=() youngest=()
   declare -gA slot_seen=() slot_ended=() last_error=() own_error=() hindrance=() forgotten=() members_of=()
   declare -gA placement_of=() platforms_of=() has_older_placement=() spec_of=() outline=() deployed_image=()
-  declare -gA previous_outline=() previous_image=()
+  declare -gA previous_outline=() previous_image=() node_of=() task_of=()
   local name field stacks=" ${*:2} "
   task_ids=()
   while IFS=$gap read -ra field; do

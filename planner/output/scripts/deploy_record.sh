@@ -10,7 +10,8 @@ record_template='{{.Name}}|{{if eq (.Label "swarmplan.record") "1"}}{{.Label "co
 record_template+='{{.Labels}}{{end}}'
 declare -A recorded=()       # the request, by SERVICE@SPEC
 declare -A recorded_tasks=() # SERVICE@SPEC=REQUEST with only the first half of each digest
-declare -A is_recorded=() records_of=()
+declare -A some_entry=()     # SERVICE@SPEC for each service that the record has
+declare -A records_of=()     # the names of the configs of each stack
 declare -A has_used_login=() # the stacks that some deploy has given a registry login
 declare -A held=()           # the digests of the spec that Swarm holds for each service
 digest_folder=''
@@ -55,7 +56,7 @@ read_configs() {
     for entry in ${labels//,/ }; do
       [[ $entry != swarmplan.login=* ]] || has_used_login[$owner]=yes
       [[ $entry =~ ^(.+)@([0-9a-f]{12})\.[0-9a-f]{12}=([0-9a-f]{12})\.[0-9a-f]{12}$ ]] || continue
-      recorded[${entry%=*}]=${entry##*=} is_recorded[${BASH_REMATCH[1]}]=yes
+      recorded[${entry%=*}]=${entry##*=} some_entry[${BASH_REMATCH[1]}]=${entry%=*}
       recorded_tasks[${BASH_REMATCH[1]}@${BASH_REMATCH[2]}=${BASH_REMATCH[3]}]=yes
     done
   done <<<"$list"
@@ -68,7 +69,8 @@ write_record() {
   local -A entries=()
   for service in "${services[@]}"; do
     entry=$service@${held[$service]-}
-    [[ -z ${recorded[$entry]-} ]] || entries[$entry]=${recorded[$entry]}
+    [[ ${recorded[$entry]-} ]] || entry=${some_entry[$service]-}
+    [[ -z $entry ]] || entries[$entry]=${recorded[$entry]}
   done
   digest_specs "$@"
   for service; do

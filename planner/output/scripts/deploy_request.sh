@@ -12,9 +12,7 @@ declare -A block_of=()     # the lines of a service in a generated stack
 declare -A frame_of=()     # the other lines of that stack
 declare -A objects_of=()   # the secrets and configs of a stack, as the sections of a stack file
 declare -A checked_text=() # of a stack that is sent whole
-
-# Clients before 23 have no `docker stack config`.
-can_print_stacks() { [[ $(docker stack config --help 2>&1) == *--skip-interpolation* ]]; }
+is_printed=yes             # Clients before 23 have no `docker stack config`.
 
 # A generated stack can be sent in parts, unless the user has edited it or Docker reads an env file for it.
 is_divisible() { [[ $is_planned && -z $is_edited && " ${needed[*]}" != *" file$gap"* ]]; }
@@ -64,6 +62,7 @@ note_setting() {
 # `references` and `definitions`, and sets `found` to its services.
 split_stack() {
   local line section='' name='' service='' key='' half=task
+  objects_of[$stack]=''
   while IFS= read -r line; do
     line=${line%$'\r'}
     case $line in
@@ -109,9 +108,10 @@ print_sources() {
 
 # Sets `whole_text` to what Docker makes of the files, or else to their sources. Fails if Docker refuses them.
 read_whole_text() {
-  is_printed=yes
-  if ask whole_text stack_command config && [[ $whole_text == *services:* ]]; then return 0; fi
-  if can_print_stacks; then return 1; fi
+  if [[ $is_printed ]]; then
+    if ask whole_text stack_command config && [[ $whole_text == *services:* ]]; then return 0; fi
+    [[ $(docker stack config --help 2>&1) != *--skip-interpolation* ]] || return 1
+  fi
   is_printed=''
   is_divisible || whole_text=$(print_sources)
 }
@@ -130,7 +130,7 @@ forget_edited_images() {
 
 # Fills `request` for the open stack. Fails if Docker refuses its files.
 read_requests() {
-  local service word whole_text is_printed found=()
+  local service word whole_text='' found=()
   local -A texts=() references=() definitions=()
   if ! read_whole_text; then
     [[ -z $is_planned || $trouble != *ports*strconv* ]] ||
@@ -143,7 +143,7 @@ read_requests() {
     split_stack generated <"${files[0]}"
   elif [[ $is_printed ]]; then
     split_stack printed <<<"$whole_text"
-    objects_of[$stack]=${objects_of[$stack]+${objects_of[$stack]//'$'/'$$'}}
+    objects_of[$stack]=${objects_of[$stack]//'$'/'$$'}
     services=("${found[@]}") services_of[$stack]=${found[*]}
   else
     forget_edited_images

@@ -56,7 +56,7 @@ send_part() {
 }
 
 send_whole() {
-  local whole_text is_printed options=()
+  local whole_text options=()
   if ! read_whole_text || [[ $whole_text != "${checked_text[$stack]}" ]]; then
     complain "the files of $stack have changed since they were checked, so it was not deployed. Run deploy.sh again."
     return 1
@@ -64,17 +64,6 @@ send_whole() {
   if [[ $prune ]]; then options=(--prune); fi
   choose_resolving "${services[@]}"
   deploy_stack '' "${options[@]}"
-}
-
-# Docker does not show the content of a secret, but refuses another one. So secrets are sent even if no service is.
-send_objects() {
-  local entry kind name file resolving=never
-  for entry in "${created[@]}"; do
-    IFS=$gap read -r kind name file <<<"$entry"
-    [[ $file && ($kind == secret || ${exists[$kind $name]} != now) ]] || continue
-    deploy_stack $'version: "3.8"\nservices: {}\n'"${objects_of[$stack]}"
-    return
-  done
 }
 
 # is_own_update SERVICE: the spec that Swarm holds is the one that was just sent. If there was another update too, the
@@ -147,5 +136,9 @@ send_stack() {
     say "  Removing service $service"
     swarm service rm "$service" >/dev/null || return 1
   done
-  if ((${#sent[@]})); then send_services "${sent[@]}"; else send_objects; fi
+  if ((${#sent[@]})); then
+    send_services "${sent[@]}"
+  elif [[ ${objects_of[$stack]-} ]]; then
+    resolving=never deploy_stack $'version: "3.8"\nservices: {}\n'"${objects_of[$stack]}"
+  fi
 }

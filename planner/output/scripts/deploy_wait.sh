@@ -14,7 +14,7 @@ stuck_after=10   # seconds for which a task may stay pending although a node for
 declare -A is_left_down=() has_node_since=() held_up_since=() has_started=()
 declare -A expected=() # the spec that each service should have
 declare -A mismatch=() # why a service lacks the spec that was sent
-declare -A stack_of=() # It stays empty with --wait.
+declare -A stack_of=() image_of=() # These stay empty with --wait.
 
 # has_node_again SERVICE: its pending task waits only for a node that meets its constraints, and one takes tasks now.
 has_node_again() {
@@ -49,8 +49,8 @@ is_rolled_back() {
 
 # is_held_up SERVICE: Swarm replaces no further task while it waits for one that no node can take.
 is_held_up() {
-  [[ ${outdated[$1]-} && ${hindrance[$1]-} == *'pending: no suitable node'* ]] || return 1
-  ((SECONDS - ${held_up_since[$1 ${outdated[$1]}]:=$SECONDS} >= stuck_after + ${delay[$1]}))
+  [[ ${running_outdated[$1]-} && ${hindrance[$1]-} == *'pending: no suitable node'* ]] || return 1
+  ((SECONDS - ${held_up_since[$1 ${running_outdated[$1]}]:=$SECONDS} >= stuck_after + ${delay[$1]}))
 }
 
 # judge_service NAME LONGEST-WATCH: sets `state` to ready, watched, waiting, looping or failed. `why` has the reason,
@@ -74,11 +74,11 @@ judge_service() {
   elif is_overwritten "$1"; then
     why="another deploy or a change by hand has overwritten it; it has the image ${deployed_image[$1]%@*}"
   elif [[ ${is_left_down[$1]-} ]] && is_held_up "$1"; then
-    why="${outdated[$1]} of its tasks keep the old version, because Swarm waits for a task that no node can take"
+    why="${running_outdated[$1]} of its tasks keep the old version, because Swarm waits for a task that no node can take"
     advice="To update them now, deploy it with fewer replicas."
   elif [[ ${is_left_down[$1]-} ]]; then
     state=ready why=''
-    [[ -z ${outdated[$1]-} ]] || state=waiting why="${outdated[$1]} of its tasks have the old version"
+    [[ -z ${running_outdated[$1]-} ]] || state=waiting why="${running_outdated[$1]} of its tasks have the old version"
   elif ((ended > 0 && ended >= all && open == 0)); then
     state=ready why='it has finished' # Swarm pauses an update even if the task ends well.
     [[ ${policy[$1]} == @(job*|*'"none"'*|*'"any"'*) ]] || has_trait "$1" once ||

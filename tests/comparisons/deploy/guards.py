@@ -93,10 +93,10 @@ class LocalData(WithSwarm):
         shop = {"files": service(image="app:1", volumes=[f"data:{FOLDER}", "/etc/localtime:/time:ro"])}
         self.plan(shop=shop)
         self.start(shop=shop)
-        self.assertNotIn("order of its mounts", self.passes())
+        self.assertNotIn("settings changed", self.passes())
         self.swarm.place_next_task("shop_files", "n1")
         self.swarm.docker("service", "update", "--detach", "shop_files")
-        self.refuses("(?s)order of its mounts.*--allow unpinned:shop_files")
+        self.refuses("(?s)settings changed.*--allow unpinned:shop_files")
 
     def test_a_tag_without_a_version_is_named(self):
         self.plan(shop={"db": service("node.hostname == n1", image="postgres")})
@@ -144,7 +144,7 @@ class LocalData(WithSwarm):
         self.start(node="n2", shop={"db": service()})
         self.swarm.docker("service", "update", "--detach", "--force", "shop_db")
         self.plan(shop={"db": service()})
-        self.refuses(r"(?s)has run on n2 and then on n1, so each of them may have data.*== n1.*== n2")
+        self.refuses(r"(?s)has run on n2 and then on n1, so each of them may have data.*== n2.*== n1")
         self.plan(shop={"db": service("node.hostname == n2")})
         self.refuses("To use the data on n2, add --allow data:shop_db\n +To use the data on n1")
 

@@ -27,13 +27,14 @@ class AtDeploy(InProject):
             self.assertIn("db, which these files name", said)
             self.assertEqual([name for name, text in plan_files().items() if "planted" in text], [])
 
-    def test_a_line_that_is_added_later_needs_no_plan_and_its_file_is_missed(self):
+    def test_a_line_that_is_added_later_needs_no_plan(self):
         self.project(AT_DEPLOY, "DB_PASSWORD=first-secret\n")
         swarmplan("plan")
         write("prod.env", "DB_PASSWORD=first-secret\nTAG=2.0\nPROMPT=\"\\033[0m\"\n")
         self.assertEqual(self.assert_deploys().image, "web:2.0")
         os.remove("prod.env")
-        self.assert_refuses("in the shell: TAG\n", shell={"DB_PASSWORD": "x"})
+        self.assert_refuses("in the shell: DB_PASSWORD\n")
+        self.assertEqual(self.assert_deploys(shell={"DB_PASSWORD": "x"}).image, "web:latest")
 
     def test_a_relative_path_from_the_shell_does_not_begin_in_another_folder(self):
         self.project(AT_DEPLOY, volumes=["${DATA}:/data"])
@@ -85,7 +86,7 @@ class AtDeploy(InProject):
         edit("cluster.toml", '"prod.env"', '["private.env", "prod.env"]')
         swarmplan("plan")
         os.remove("private.env")
-        self.assert_refuses("in the shell: PRIVATE TAG\n")
+        self.assert_refuses("in the shell: PRIVATE\n")
 
     def test_the_project_name_and_a_forgotten_option(self):
         self.project(AT_DEPLOY, command="run ${COMPOSE_PROJECT_NAME}")
@@ -100,6 +101,9 @@ class AtDeploy(InProject):
         swarmplan("plan")
         os.rename("prod.env", ".env")
         self.assert_names("the values in .*env are not deployed")
+        for text in "export TAG=2\n", "\ufeffTAG=2\n":
+            write(".env", text)
+            self.assert_names("the values in .*env are not deployed")
 
     def test_what_decides_the_conversion_is_fixed(self):
         self.project(AT_DEPLOY, "DATA=/srv/a\n", volumes=["${DATA}:/data"], ports=["${BIND:-0.0.0.0}:${PORT:-80}:80"],
@@ -328,12 +332,18 @@ class EnvFiles(InProject):
             self.assertIn(f"line {line} ", swarmplan("plan", "fixed.toml", code=2))
             self.assert_refuses(f"Line {line} of .*prod.env", script="open/deploy.sh")
 
+    def test_only_values_must_be_utf_8(self):
+        write("prod.env", b"# f\xfcr alle\nV=1 # gr\xfcn\n")
+        self.assertEqual(self.assert_deploys(script="open/deploy.sh").environment["X"], "1")
+        write("prod.env", b"# f\xfcr alle\nV=gr\xfcn\n")
+        self.assert_refuses("Line 2 of .* is not UTF-8", script="open/deploy.sh")
+
     def test_encodings(self):
         for content in typed_env_files.ENCODED:
             write("prod.env", content)
             swarmplan("plan", "fixed.toml")
             self.assertEqual(planned_web()["environment"], ["X=1"])
-            self.assert_refuses("Save it as UTF-8")
+            self.assert_names("prod.env .* not confirmed")
             self.assert_names("prod.env .* not confirmed", shell={"TAG": "1"})
             self.assert_refuses("Save it as UTF-8", script="open/deploy.sh")
 
