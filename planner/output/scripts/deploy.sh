@@ -106,7 +106,7 @@ read_arguments() {
   done
   named=${named//$'\n'/ }
   [[ $only == --wait || ${#chosen[@]} == 1 || ${named:-${chosen[*]} } == "${chosen[*]} " ]] ||
-    complain "note: the stacks are deployed in the order of the plan: ${chosen[*]}. To change it, write \`after\` in the spec."
+    complain "note: the stacks go in the order of the plan: ${chosen[*]}. To change it, write \`after\` in the spec."
 }
 
 # Sets `here` and `spec_folder`. Links are followed only if need be, because the paths of bind mounts would change.

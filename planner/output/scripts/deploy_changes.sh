@@ -6,9 +6,9 @@
 # ---- What changes
 
 declare -A change=()      # new, changed, unchanged, or unknown if the record lacks the service
-declare -A is_replaced=() # the running services that get new tasks
+declare -A is_replaced=() # why a running service gets new tasks: settings, update, login, or yes for any other reason
 declare -A is_sent=()     # the services that Docker gets
-declare -A removed_from=()
+declare -A removed_from=() # the services of each stack that --prune removes
 
 keeps_constraints() { [[ ${new_constraints[$2]-} == "${constraints_of[$1]-}" ]]; }
 is_job() { [[ ${mode_of[$1]-} == *-job ]]; }
@@ -16,11 +16,12 @@ is_job() { [[ ${mode_of[$1]-} == *-job ]]; }
 # is_at_work SERVICE: it is a job that has not finished. A service that runs once and has failed is only being retried.
 is_at_work() {
   is_job "$1" || { has_trait "$1" once && [[ -z ${own_error[$1]-} ]]; } || return 1
-  ((${running[$1]-0} + ${outdated[$1]-0} > 0)) || [[ ${hindrance[$1]-} == 'a task is '@(assigned|accepted|preparing|starting)* ]]
+  [[ ${running[$1]-}${running_outdated[$1]-} || ${hindrance[$1]-} == 'a task is '@(assigned|preparing|starting)* ]]
 }
 
 # Swarm pauses the update of a service that runs once even if its task ends well.
 is_paused() { [[ ${update[$1]-} == *paused ]] && ! has_trait "$1" once; }
+is_unfinished() { is_paused "$1" || [[ ${update[$1]-} == @(updating|rollback_started) ]]; }
 
 leaves_its_nodes() {
   local id
@@ -75,10 +76,10 @@ compare_service() {
   if changes_image "$1" || changes_mode "$1" || leaves_its_nodes "$1"; then is_replaced[$1]=yes; fi
 }
 
-# needs_sending SERVICE: a finished job runs again, and only a deploy resumes a paused update.
+# needs_sending SERVICE: a finished job runs again, and only a deploy resumes an update or clears a rollback.
 needs_sending() {
   if is_job "$1" && is_at_work "$1" && [[ -z ${is_replaced[$1]-} && ${change[$1]} != changed ]]; then return 1; fi
-  [[ ${change[$1]} != unchanged ]] || is_job "$1" || is_paused "$1"
+  [[ ${change[$1]} != unchanged || ${update[$1]} == rollback_completed ]] || is_job "$1" || is_paused "$1"
 }
 
 # Docker does not show the content of a secret, but refuses another one. So a secret is sent even if no service is.
@@ -101,8 +102,7 @@ may_restart_for_login() {
 }
 
 can_renew_login() {
-  if is_job "$1" || [[ ${has_pending_task[$1]-} || ${update[$1]} == @(updating|rollback_started) ]]; then return 1; fi
-  ! may_restart_for_login "$1"
+  [[ -z ${has_pending_task[$1]-} ]] && ! is_job "$1" && ! is_unfinished "$1" && ! may_restart_for_login "$1"
 }
 
 # choose_sent SERVICE...: Docker gets all of these or none.
@@ -112,7 +112,7 @@ choose_sent() {
   [[ ${objects_of[$stack]+known} ]] || is_needed=yes # They are needed, and cannot be sent alone.
   for service; do
     if needs_sending "$service"; then is_needed=yes; fi
-    [[ $is_needed ]] || can_renew_login "$service" || is_renewed=''
+    if [[ -z $is_needed && $is_renewed ]]; then can_renew_login "$service" || is_renewed=''; fi
   done
   if [[ -z $is_needed$is_renewed ]]; then
     [[ -z $with_login ]] || complain "note: the registry login of $* is not renewed, because that could restart tasks."
@@ -121,7 +121,7 @@ choose_sent() {
   for service; do
     is_sent[$service]=yes
     [[ -z ${is_replaced[$service]-} && ${change[$service]} != new ]] || continue
-    if is_paused "$service" || [[ ${update[$service]} == @(updating|rollback_started) ]]; then
+    if is_unfinished "$service"; then
       is_replaced[$service]=update
     elif may_restart_for_login "$service"; then
       is_replaced[$service]=login
@@ -131,27 +131,27 @@ choose_sent() {
 
 # describe_change SERVICE: sets `sign` and `words`, which are empty if nothing happens to it.
 describe_change() {
-  local all=() image=${exact_image_of[$1]-}
+  local clauses=() image=${exact_image_of[$1]-}
   sign='~' words=''
   if [[ ${change[$1]} == new ]]; then
     sign=+ words=new
     return
   fi
   if ! is_image "$image" "${new_image[$1]}"; then
-    all+=("image: ${image%@*} -> ${new_image[$1]:-unknown}")
+    clauses+=("image: ${image%@*} -> ${new_image[$1]:-unknown}")
   elif has_new_digest "$1"; then
-    all+=("image: a new build of ${new_image[$1]}")
+    clauses+=("image: a new build of ${new_image[$1]}")
   fi
   if [[ ${replicas_of[$1]} && ${new_replicas[$1]-${replicas_of[$1]}} != "${replicas_of[$1]}" ]]; then
-    all+=("replicas: ${replicas_of[$1]} -> ${new_replicas[$1]}")
+    clauses+=("replicas: ${replicas_of[$1]} -> ${new_replicas[$1]}")
   fi
-  if [[ ${is_replaced[$1]-} == settings || (${change[$1]} == changed && ${#all[@]} == 0) ]]; then all+=('settings changed'); fi
-  [[ ${is_replaced[$1]-} != update ]] || all+=('its unfinished update continues')
-  [[ ${is_replaced[$1]-} != login ]] || all+=('may restart, because it gets another registry login')
+  [[ ${is_replaced[$1]-} != settings && ${change[$1]}${clauses[*]} != changed ]] || clauses+=('settings changed')
+  if [[ -z ${clauses[*]} ]] && is_unfinished "$1"; then clauses+=('its update is not finished, and continues'); fi
+  [[ ${is_replaced[$1]-} != login ]] || clauses+=('may restart, because its tasks may have an older registry login')
   if is_job "$1"; then
-    if is_at_work "$1"; then all+=('the job is still running'); else all+=('the job runs again'); fi
+    if is_at_work "$1"; then clauses+=('the job is still running'); else clauses+=('the job runs again'); fi
   fi
-  ((${#all[@]} == 0)) || printf -v words ', %s' "${all[@]}"
+  ((${#clauses[@]} == 0)) || printf -v words ', %s' "${clauses[@]}"
   words=${words#, }
   if [[ ${change[$1]} == unknown ]]; then
     sign='?' words+="${words:+ (}no record of an earlier deploy${words:+)}"

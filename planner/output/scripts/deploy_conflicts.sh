@@ -78,18 +78,18 @@ check_ports() {
 
 # Every deploy of a job stops its task and starts a new one.
 check_unfinished() {
-  local service fix
+  local service
   for service in "${services[@]}"; do
     if is_at_work "$service" && { [[ ${is_replaced[$service]-} == @(settings|yes) ]] || is_job "$service"; }; then
-      fix="Wait for it with $(quoted "$0") --wait $stack, and then deploy. Or stop it:${next_line}docker service rm $service"
       if [[ ${is_sent[$service]-} ]]; then
-        problem "The job $service is still running, and this deploy would stop it." "$fix"
+        problem "The job $service is still running, and this deploy would stop it." \
+          "Wait for it with $(quoted "$0") --wait $stack, or stop it:${next_line}docker service rm $service"
       elif [[ ${change[$service]} == unknown ]]; then
         remark "the job $service was running already, so it is not confirmed that it has the requested settings"
       fi
     elif [[ ${is_replaced[$service]-} == update && ${update[$service]} == paused ]]; then
       # If it gets the same update again, Swarm takes the failing task for the right one.
-      [[ ${spec_of[$service]} == *'"Order":"start-first"}'[{n]* ]] || continue
+      [[ ${spec_of[$service]} == *'"Order":"start-first"}'@('{'|null)* ]] || continue
       problem "The update of $service is paused, and the same deploy would stop the old task that still works." \
         "docker service rollback --detach $service"
     fi

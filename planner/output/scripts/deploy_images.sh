@@ -70,7 +70,8 @@ start_lookups() {
   exec 4< <(
     exec 2>/dev/null
     trap '' INT TERM # The services must not be left behind.
-    print_lookup_stack "${looked_up[@]}" | swarm stack deploy -c - ${with_login:+--with-registry-auth} "$temporary" || true
+    print_lookup_stack "${looked_up[@]}" |
+      swarm stack deploy -c - ${with_login:+--with-registry-auth} "$temporary" || true
     rows "$lookup_template" service inspect "${lookups[@]}" || true
     swarm service rm "${lookups[@]}"
   )
@@ -90,7 +91,8 @@ finish_lookups() {
 look_up_images() { finish_lookups && start_lookups "$@" && finish_lookups; }
 
 keeps_image_name() {
-  [[ ${new_image[$1]} && ${new_image[$1]} == "${image_of[$1]-}" ]] && is_image "${exact_image_of[$1]}" "${new_image[$1]}"
+  local image=${new_image[$1]}
+  [[ $image && $image == "${image_of[$1]-}" ]] && is_image "${exact_image_of[$1]}" "$image"
 }
 
 # would_lose_digest SERVICE: its tag stays, and the registry no longer answers for it.
@@ -123,7 +125,7 @@ check_images() {
     image=${new_image[$service]}
     [[ $image && ${resolved[$image]-} ]] || continue
     if would_lose_digest "$service" && [[ ${is_replaced[$service]-} == login ]]; then
-      problem "The registry does not confirm $image. This deploy may restart $service, which may then not get its image." \
+      problem "This deploy may restart $service, which may then not get $image: its registry does not confirm it." \
         "Check the registry and run docker login. Or accept the risk with --resolve-image changed"
     fi
     if has_digest "${resolved[$image]}" || keeps_image_name "$service" || has_trait "$service" off; then continue; fi
@@ -140,7 +142,7 @@ check_images() {
   done
 }
 
-# choose_resolving SERVICE...: sets `resolving` to the value of --resolve-image with which none of them loses its digest.
+# choose_resolving SERVICE...: sets `resolving` to the --resolve-image with which none of them loses its digest.
 choose_resolving() {
   local service
   resolving=$resolve_image
@@ -157,13 +159,14 @@ note_unconfirmed_images() {
   [[ $resolve_image != never ]] || return 0
   for service in "${services[@]}"; do
     image=${deployed_image[$service]-}
-    if [[ $image ]] && { ! has_digest "$image" || would_lose_digest "$service"; }; then is_unconfirmed[${image%@*}]=yes; fi
+    [[ $image ]] || continue
+    if ! has_digest "$image" || would_lose_digest "$service"; then is_unconfirmed[${image%@*}]=yes; fi
   done
 }
 
 remark_on_images() {
   local list permitted=${resolve_image#always}
-  [[ -z $permitted || $only ]] || remark "--resolve-image $permitted was used, so unchanged tags keep their old images" yes
+  [[ -z $permitted || $only ]] || remark "with --resolve-image $permitted, unchanged tags keep their old images" yes
   ((${#is_unconfirmed[@]})) || return 0
   list=$(printf '%s\n' "${!is_unconfirmed[@]}" | sort)
   remark "these images are not confirmed by a registry: ${list//$'\n'/, } ($(login_hint))" "$permitted"

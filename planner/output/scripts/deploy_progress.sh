@@ -21,9 +21,9 @@ outline_template="{{json .Labels}}{{json .Mode}}{{json .EndpointSpec}}{{with .Ta
 outline_template+="$placement_template{{with .Resources}}{{with .Limits}}{{json .}}{{end}}{{end}}|"
 outline_template+='{{with .ContainerSpec}}{{.Image}}{{end}}{{end}}'
 
-service_template='progress|{{.Spec.Name}}|{{index .Spec.Labels "com.docker.stack.namespace"}}|{{.ID}}|{{.UpdatedAt.Unix}}|'
-service_template+="{{with .Spec.TaskTemplate}}$placement_template|$platforms_template|$version_template{{end}}"
-service_template+='{{with .JobStatus}}{{.JobIteration.Index}}{{end}}|'
+service_template='progress|{{.Spec.Name}}|{{index .Spec.Labels "com.docker.stack.namespace"}}|{{.ID}}|'
+service_template+="{{.UpdatedAt.Unix}}|{{with .Spec.TaskTemplate}}$placement_template|$platforms_template|"
+service_template+=$version_template'{{end}}{{with .JobStatus}}{{.JobIteration.Index}}{{end}}|'
 service_template+='{{with .Spec.Mode.Replicated}}{{.Replicas}}{{end}}'
 service_template+='{{with .Spec.Mode.ReplicatedJob}}{{.TotalCompletions}}{{end}}|'
 service_template+='{{with .Spec.UpdateConfig}}{{printf "%.0f|%.0f" .Monitor.Seconds .Delay.Seconds}}{{else}}0|0{{end}}|'
@@ -31,9 +31,9 @@ service_template+='{{with .UpdateStatus}}{{.State}}|{{.Message}}{{else}}|{{end}}
 service_template+='{{json .Spec.TaskTemplate.RestartPolicy}}|'
 service_template+="{{with .Spec}}$outline_template{{end}}|{{with .PreviousSpec}}$outline_template{{else}}|{{end}}|"
 # The spec follows in the two halves of a request. A deploy keeps the count of forced updates, so it is left out.
-service_template+='{{with .Spec}}{{with .TaskTemplate}}{{json .ContainerSpec}}{{json .Resources}}{{json .RestartPolicy}}'
-service_template+='{{json .Networks}}{{json .LogDriver}}{{end}}{{json .EndpointSpec}}|{{json .TaskTemplate.Placement}}'
-service_template+='{{json .Labels}}{{json .Mode}}{{json .UpdateConfig}}{{json .RollbackConfig}}{{end}}'
+service_template+='{{with .Spec}}{{with .TaskTemplate}}{{json .ContainerSpec}}{{json .Resources}}{{json .Networks}}'
+service_template+='{{json .RestartPolicy}}{{json .LogDriver}}{{end}}{{json .EndpointSpec}}|{{json .Labels}}'
+service_template+='{{json .TaskTemplate.Placement}}{{json .Mode}}{{json .UpdateConfig}}{{json .RollbackConfig}}{{end}}'
 running_template+=$service_template
 
 task_template='{{.CreatedAt.UnixNano}}|{{.ID}}|{{.ServiceID}}|{{.Slot}}|{{.NodeID}}|{{.UpdatedAt.Unix}}|'
@@ -132,10 +132,10 @@ note_services() {
   declare -gA slot_seen=() slot_ended=() last_error=() own_error=() hindrance=() forgotten=() members_of=()
   declare -gA placement_of=() platforms_of=() has_older_placement=() spec_of=() outline=() deployed_image=()
   declare -gA previous_outline=() previous_image=() node_of=() task_of=()
-  local name field stacks=" ${*:2} "
+  local name field
   task_ids=()
   while IFS=$gap read -ra field; do
-    [[ ${field[0]-} == progress && $stacks == *" ${field[2]} "* ]] || continue
+    [[ ${field[0]-} == progress && " ${*:2} " == *" ${field[2]} "* ]] || continue
     name=${field[1]}
     members_of[${field[2]}]+=" $name" name_of_id[${field[3]}]=$name changed_at[$name]=${field[4]}
     placement_of[$name]=${field[5]} platforms_of[$name]=${field[6]} version[$name]=${field[7]} wanted[$name]=${field[8]}
@@ -148,9 +148,10 @@ note_services() {
 # count_tasks CLOCK ID...: CLOCK is the time in seconds since 1970, or 0.
 count_tasks() {
   local list field clock=$1
-  (($# > 1)) || return 0
+  shift
+  (($#)) || return 0
   # Swarm deletes old tasks at any time.
-  ask list rows "$task_template" inspect --type task "${@:2}" || [[ ${trouble,,} == *@(no such|not found)* ]] || return 1
+  ask list rows "$task_template" inspect --type task "$@" || [[ ${trouble,,} == *@(no such|not found)* ]] || return 1
   while IFS=$gap read -ra field; do
     ((${#field[@]} < 10)) || note_task "${field[@]}"
   done < <(sort -rn <<<"$list")

@@ -74,7 +74,8 @@ write_record() {
   done
   digest_specs "$@"
   for service; do
-    if [[ ${held[$service]} && ${request[$service]-} ]]; then entries[$service@${held[$service]}]=${request[$service]}; fi
+    [[ ${held[$service]} && ${request[$service]-} ]] || continue
+    entries[$service@${held[$service]}]=${request[$service]}
   done
   ((${#entries[@]})) || return 0
   [[ -z $with_login${has_used_login[$stack]-} ]] || entries[swarmplan.login]=yes
@@ -85,7 +86,7 @@ write_record() {
   options+=(--label=swarmplan.record=1 "--label=com.docker.stack.namespace=$stack")
   if ! ask entry swarm config create "${options[@]}" "$name" - <<<"deploy.sh compares $stack with these labels." &&
     [[ $trouble != *@(exists|conflicts)* ]]; then
-    complain "note: the record of $stack could not be written, so the next deploy cannot tell what is unchanged: $trouble"
+    complain "note: the record of $stack could not be written, so the next deploy sends all its services: $trouble"
     return
   fi
   entry=${records_of[$stack]-}

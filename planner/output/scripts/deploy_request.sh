@@ -59,7 +59,7 @@ note_setting() {
 }
 
 # split_stack generated|printed: reads a stack in the layout that swarmplan and Docker print. It fills `texts`,
-# `references` and `definitions`, and sets `found` to its services.
+# `references` and `definitions`, and sets `listed` to its services.
 split_stack() {
   local line section='' name='' service='' key='' half=task
   objects_of[$stack]=''
@@ -71,7 +71,7 @@ split_stack() {
       '  '[!\ ]*)
         name=${line%%:*} key=''
         name=${name//[ \"\']/}
-        if [[ $section == services ]]; then service=${stack}_$name found+=("${stack}_$name"); fi
+        if [[ $section == services ]]; then service=${stack}_$name listed+=("${stack}_$name"); fi
         ;;
       '    '[!\ -]*) key=${line%%:*} key=${key// /} half=task ;;
     esac
@@ -130,7 +130,7 @@ forget_edited_images() {
 
 # Fills `request` for the open stack. Fails if Docker refuses its files.
 read_requests() {
-  local service word whole_text='' found=()
+  local service word whole_text='' listed=()
   local -A texts=() references=() definitions=()
   if ! read_whole_text; then
     [[ -z $is_planned || $trouble != *ports*strconv* ]] ||
@@ -144,7 +144,7 @@ read_requests() {
   elif [[ $is_printed ]]; then
     split_stack printed <<<"$whole_text"
     objects_of[$stack]=${objects_of[$stack]//'$'/'$$'}
-    services=("${found[@]}") services_of[$stack]=${found[*]}
+    services=("${listed[@]}") services_of[$stack]=${listed[*]}
   else
     forget_edited_images
     # Which services an edited file has is not known, so nothing is compared or recorded.

@@ -9,6 +9,7 @@
 #include "embedded/deploy_data.sh.hpp"
 #include "embedded/deploy_env_files.sh.hpp"
 #include "embedded/deploy_images.sh.hpp"
+#include "embedded/deploy_new_services.sh.hpp"
 #include "embedded/deploy_progress.sh.hpp"
 #include "embedded/deploy_record.sh.hpp"
 #include "embedded/deploy_request.sh.hpp"
@@ -185,6 +186,7 @@ Shell emit_deploy_script(const report::Report& report, const deployment::DeployR
   script += embedded::deploy_changes_sh::functions;
   script += embedded::deploy_conflicts_sh::functions;
   script += embedded::deploy_data_sh::functions;
+  script += embedded::deploy_new_services_sh::functions;
   script += embedded::deploy_progress_sh::functions;
   script += embedded::deploy_wait_sh::functions;
   script += embedded::deploy_send_sh::functions;

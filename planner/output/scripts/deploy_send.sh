@@ -25,13 +25,12 @@ stack_command() {
 # deploy_stack TEXT [OPTION...]: deploys this text, or the files if it is empty. Docker refuses an update if Swarm
 # changes the service at that moment, so this tries again.
 deploy_stack() {
-  local attempt answer line options=("${@:2}")
+  local attempt answer line command=stack_command options=("${@:2}")
+  if [[ $1 ]]; then command=on_input; fi
   if [[ $with_login ]]; then options+=(--with-registry-auth); fi
   if [[ $resolving != always ]]; then options+=("--resolve-image=$resolving"); fi
   for attempt in 1 2 3; do
-    if answer=$(if [[ $1 ]]; then on_input deploy "${options[@]}" "$stack" <<<"$1"; else
-      stack_command deploy "${options[@]}" "$stack"
-    fi 2>&1); then
+    if answer=$("$command" deploy "${options[@]}" "$stack" 2>&1 <<<"$1"); then
       while IFS= read -r line; do
         [[ $line != @(Creating|Removing|Ignoring|Failed)* ]] || say "  $line"
       done <<<"$answer"
@@ -42,13 +41,13 @@ deploy_stack() {
   complain "docker stack deploy of $stack failed, and may have changed some of its services:"$'\n'"$answer"
   [[ $answer != *'only updates to Labels'* ]] || complain "$(changed_content_fix)"
   [[ $answer != *'network '+([! ])' not found'* ]] ||
-    complain 'After docker stack rm, Swarm needs some seconds to remove a network. Run deploy.sh again when it has gone.'
+    complain 'After docker stack rm, Swarm needs some seconds to remove a network. Then run deploy.sh again.'
   return 1
 }
 
 # send_part SERVICE...: sends the generated stack with only these services.
 send_part() {
-  local service text=${frame_of[$stack]}services:$'\n'
+  local service text=${frame_of[$stack]}services:$'\n' resolving
   (($#)) || return 0
   for service; do text+=${block_of[$service]}; done
   choose_resolving "$@"
@@ -56,7 +55,7 @@ send_part() {
 }
 
 send_whole() {
-  local whole_text options=()
+  local whole_text resolving options=()
   if ! read_whole_text || [[ $whole_text != "${checked_text[$stack]}" ]]; then
     complain "the files of $stack have changed since they were checked, so it was not deployed. Run deploy.sh again."
     return 1
@@ -84,25 +83,31 @@ confirm() {
   elif ! is_own_update "$1"; then
     mismatch[$1]='another deploy has changed it at the same time, so it is not known whose version it has'
   elif [[ $image == "${before%@*}" ]] && has_digest "$before" && keeps_image_name "$1"; then
-    mismatch[$1]='its registry has failed during the deploy, so it is rolled back to its digest'
-    swarm service rollback --detach "$1" >/dev/null || mismatch[$1]="its registry has failed during the deploy. If it \
-does not start, run: docker service update --detach --no-resolve-image --image $before $1"
+    mismatch[$1]='its registry has failed during the deploy, '
+    if swarm service rollback --detach "$1" >/dev/null; then
+      mismatch[$1]+='so it is rolled back to its digest'
+    else
+      mismatch[$1]+="so it may need: docker service update --detach --no-resolve-image --image $before $1"
+    fi
   elif [[ $image == "$before" ]] && has_new_digest "$1"; then
-    mismatch[$1]="the new build of ${new_image[$1]} is not deployed, because another image of the stack would lose its \
-digest. Give the build a new tag, or deploy again when the registry confirms all images"
+    mismatch[$1]="the new build of ${new_image[$1]} is not deployed, because another image of the stack would lose"
+    mismatch[$1]+=' its digest. Give the build a new tag, or deploy again when the registry confirms all images'
   fi
   [[ -z ${mismatch[$1]-} && ${expected[$1]} != none ]]
 }
 
 # send_services SERVICE...
 send_services() {
-  local service status=0 confirmed=() unconfirmed=()
+  local service confirmed=() unconfirmed=()
   local -A outline_before=()
   read_progress "$stack" || fail "the Swarm does not answer, so $stack was not deployed: $trouble"
   note_old_tasks
   for service; do
     outline_before[$service]=${outline[$service]-}
-    if is_job "$service" && is_at_work "$service"; then fail "the job $service has just started, so $stack was not deployed."; fi
+    if is_job "$service" && is_at_work "$service"; then fail "$stack was not deployed: $service has just started."; fi
+    if [[ ${change[$service]} != new && -z ${is_replaced[$service]-} ]] && has_new_digest "$service"; then
+      fail "$stack was not deployed: ${new_image[$service]} was pushed again after the checks. Run deploy.sh again."
+    fi
     if would_lose_digest "$service"; then unconfirmed+=("$service"); else confirmed+=("$service"); fi
     [[ ${update[$service]-} != updating ]] ||
       complain "note: this interrupts an update of $service. A rollback by Swarm now leads to the interrupted version."
@@ -130,7 +135,10 @@ send_stack() {
   open_stack "$stack"
   read_stack_files 2>/dev/null || true
   read_service_files "$stack"
-  if [[ $has_waited ]]; then resolved=() && look_up_images "${sent[@]}"; fi
+  if [[ $has_waited ]]; then
+    for service in "${sent[@]}"; do resolved[${new_image[$service]:-.}]=''; done
+    look_up_images "${sent[@]}"
+  fi
   [[ -z ${sent[*]}${removed_from[$stack]-} ]] || say "$stack: deploying"
   for service in ${removed_from[$stack]-}; do
     say "  Removing service $service"

@@ -80,6 +80,7 @@ without_comments() {
   done
 }
 
+# shellcheck disable=SC2120  # `digest_halves` gives it files
 sha1() { sha1sum "$@" 2>/dev/null || shasum "$@"; }
 
 # checksum_of FILE [PREFIX]
@@ -217,17 +218,18 @@ without_quoting() { tr -d $'"\'\\\\$ \t\r'; }
 
 # Sets `changed_specs` to the text of all specs, if they are there and one has changed.
 check_specs() {
-  local entry
+  local entry is_changed='' paths=()
   changed_specs=''
   for entry in "${specs[@]}"; do
-    if find_source "${entry#*:}" && [[ $(checksum_of "$path") != "${entry%%:*}" ]]; then
-      remark "the spec ${entry#*:} has changed since the plan, and that is not deployed until you plan again" \
-        "${accepted[stale]-}"
-      changed_specs=yes
-    fi
+    find_source "${entry#*:}" || continue
+    paths+=("$path")
+    [[ $(checksum_of "$path") != "${entry%%:*}" ]] || continue
+    remark "the spec ${entry#*:} has changed since the plan, and that is not deployed until you plan again" \
+      "${accepted[stale]-}"
+    is_changed=yes
   done
-  [[ $changed_specs ]] && has_specs || { changed_specs='' && return; }
-  changed_specs=$(for entry in "${specs[@]}"; do find_source "${entry#*:}" && without_comments <"$path"; done | without_quoting)
+  [[ $is_changed && ${#paths[@]} == "${#specs[@]}" ]] || return 0
+  changed_specs=$(for path in "${paths[@]}"; do without_comments <"$path"; done | without_quoting)$'\n'
 }
 
 # It follows `read_requests`, and looks for the values as planner/commands/pipeline/copied_values.hpp describes.
@@ -239,7 +241,7 @@ check_copied_values() {
     block=$(without_quoting <<<$'\n'"-image=${written_image[$service]}"$'\n'"${block_of[$service]}")
     for name in ${copied_from_spec[$service]}; do
       setting=$name=${block#*$'\n'-"$name"=}
-      [[ $changed_specs$'\n' != *"${setting%%$'\n'*}"[],\}$'\n']* ]] || continue
+      [[ $changed_specs != *"${setting%%$'\n'*}"[],\}$'\n']* ]] || continue
       [[ $name == image ]] || name="value of $name"
       stale "the spec no longer has the $name that the plan has for $service"
     done

@@ -195,8 +195,8 @@ pass_on() {
   fi
 }
 
-# with_variables COMMAND...: it gets the variables that the checks have used, and none of the script's own. The folder
-# of `share_connections` is on the PATH, and Docker begins relative paths at PWD, so these two stay unless they are used.
+# with_variables COMMAND...: it gets the variables that the checks have used, and none of the script's own. The client
+# needs the script's PATH for ssh, and its PWD for relative paths, so these two stay unless the stack uses them.
 with_variables() (
   others=() withheld=(-u LC_ALL -u OLDPWD)
   for name in "${!from_shell[@]}"; do

@@ -74,7 +74,7 @@ judge_service() {
   elif is_overwritten "$1"; then
     why="another deploy or a change by hand has overwritten it; it has the image ${deployed_image[$1]%@*}"
   elif [[ ${is_left_down[$1]-} ]] && is_held_up "$1"; then
-    why="${running_outdated[$1]} of its tasks keep the old version, because Swarm waits for a task that no node can take"
+    why="${running_outdated[$1]} of its tasks keep the old version while Swarm waits for one that no node can take"
     advice="To update them now, deploy it with fewer replicas."
   elif [[ ${is_left_down[$1]-} ]]; then
     state=ready why=''
@@ -133,13 +133,14 @@ note_start() {
 
 # judge_stack LONGEST-WATCH: sets `outcome` to the state that decides, and `complaints`. Progress moves the deadline.
 judge_stack() {
-  local name state why advice states=' ready ' progress=$tasks_replaced pause=0 names=${services[*]} working=''
+  local name state why advice states=' ready ' progress=$tasks_replaced pause=0 working=''
+  local names=("${services[@]}")
   complaints=''
-  [[ -z ${is_edited_stack[$stack]-} ]] || names=${members_of[$stack]-$names}
-  for name in $names; do
+  [[ -z ${is_edited_stack[$stack]-} || -z ${members_of[$stack]-} ]] || read -r -a names <<<"${members_of[$stack]}"
+  for name in "${names[@]}"; do
     if [[ ${running[$name]-}${finished[$name]-} ]]; then note_start "$name"; fi
   done
-  for name in $names; do
+  for name in "${names[@]}"; do
     if [[ $only == --wait ]] && is_allowed down "$name"; then
       remark "$name is not confirmed" permitted
       continue
@@ -154,7 +155,7 @@ judge_stack() {
       [[ ${change[$name]-} != @(new|changed) ]] || working+=" $name"
       continue
     fi
-    if [[ ${failed_version[$name]-none} == "${version[$name]-}" ]]; then why="it failed earlier, and has not changed: $why"; fi
+    [[ ${failed_version[$name]-none} != "${version[$name]-}" ]] || why="it failed earlier, and has not changed: $why"
     complaints+="- $name: $why"$'\n'"    docker service logs --tail 50 $name"$'\n'
     complaints+=${advice:+    $advice$'\n'}
   done

@@ -23,7 +23,9 @@ if [ "${1-}" = --close ]; then
 fi
 
 is_openssh() { "$ssh" -V 2>&1 </dev/null | grep -q OpenSSH; }
-has_control_path() { settings=$("$ssh" -G "$@" 2>/dev/null </dev/null) && printf '%s\n' "$settings" | grep -q '^controlpath '; }
+has_control_path() {
+  settings=$("$ssh" -G "$@" 2>/dev/null </dev/null) && printf '%s\n' "$settings" | grep -q '^controlpath '
+}
 
 # The first value of an option wins, so the last line counts unless the user has said `ControlPath none`.
 is_sharing_allowed() {

@@ -254,6 +254,9 @@ class Generated(OnSwarm):
         self.swarm.new_tasks_become("failed", image="web:2")
         for _ in range(2):
             self.deploy(1, says="it was rolled back", TAG="2")
+        self.deploy(0, says="1 service is unchanged")
+        self.assertEqual(self.replaced, set())
+        self.deploy(0, "--wait")
         self.is_unchanged()
 
     def test_a_paused_update_can_be_corrected(self):
@@ -313,7 +316,15 @@ class Generated(OnSwarm):
         self.assertEqual((self.swarm.stored_login("shop_web")[0], self.replaced), ("second", set()))
         self.plan(web={**web, "deploy": {"replicas": 3}}, other=WEB)
         if not self.shares_one_digest:
-            self.refuses("may restart shop_web, which may then not get its image")
+            self.refuses("may restart shop_web, which may then not get registry.example/web:1")
+
+    def test_an_image_that_is_pushed_during_the_deploy_is_not_sent_unchecked(self):
+        write("first.yml", "version: '3.9'\nservices: {app: {image: 'app:${TAG:-1}'}}\n")
+        self.plan('stacks.shop.after = ["first"]\nstacks.first.files = "first.yml"', web=WEB, cache=CACHE)
+        self.deploy(0)
+        self.swarm.after_update("first_app", lambda: self.swarm.registry.push("redis:7"))
+        self.deploy(1 if self.kind == "files" else 0, TAG="2")
+        self.assertNotIn("shop_cache", self.sent)
 
     def test_tasks_that_keep_the_old_version_fail_the_deploy(self):
         self.plan(web={**WEB, "deploy": {"replicas": 3, "placement": {"max_replicas_per_node": 1}}})
@@ -496,6 +507,19 @@ class Endings(OnSwarm):
         self.deploy(0, says="But shop_worker has ended with exit code 0")
         self.plan(migrate=worker)
         self.assertEqual(self.deploy(0, "--prune", "--strict").last_line, SUCCESS)
+
+    def test_failures_count_anew_when_another_service_has_started(self):
+        def look(number):
+            if number in (20, 24):
+                self.swarm.new_tasks_become("running", service="shop_web" if number == 20 else "shop_gate")
+            self.swarm.change_node("n1")  # Swarm looks at all tasks again.
+            self.swarm.after_task_lists(1, lambda: look(number + 1))
+
+        self.plan(gate={"image": "nginx:1"}, web={"image": "web:1"})
+        self.swarm.new_tasks_become("starting", service="shop_web")
+        self.swarm.new_tasks_become("failed", service="shop_gate")
+        look(0)
+        self.deploy(0, "--timeout", "60")
 
 
 if __name__ == "__main__":
