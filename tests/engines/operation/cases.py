@@ -63,11 +63,29 @@ class Images(InLab):
         REGISTRY.stop()
         REGISTRY.start(login=True)
         self.addCleanup(lambda: (REGISTRY.stop(), REGISTRY.start()))
-        self.deploy(0, says=r"But .*--resolve-image changed.*not confirmed.*add --with-registry-auth\)\.\n$")
+        self.deploy(0, says=r"But .*not confirmed.*add --with-registry-auth\)\.\n$")
+        self.deploy(1, "--strict")
         self.assertEqual(self.tasks(), before)
         self.expect(0, "docker", "login", "-u", "lab", "-p", "lab", lab.REGISTRY)
         self.deploy(0, "--with-registry-auth", says=r"runs what was deployed\.\n$")
         self.assertEqual(lab.inside(self.tasks()[0], "cat /version"), REGISTRY.versions[IMAGE])
+
+    def test_login_is_renewed_without_a_restart(self):
+        def log_in(user):
+            self.expect(0, "docker", "login", "-u", user, "-p", "lab", lab.REGISTRY)
+            return "--with-registry-auth"
+
+        self.plan(web=service())
+        REGISTRY.stop()
+        REGISTRY.start(login=True)
+        self.addCleanup(lambda: (REGISTRY.stop(), REGISTRY.start()))
+        self.addCleanup(lab.run, "docker", "logout", lab.REGISTRY)
+        self.deploy(0, log_in("lab"))
+        before = self.tasks()
+        self.assertNotIn("not renewed", self.deploy(0, log_in("second"), says="deploying"))
+        REGISTRY.stop()
+        self.deploy(0, "--with-registry-auth", says="not renewed")
+        self.assertEqual(self.tasks(), before)
 
     def test_local_image_does_not_hold_back_another(self):
         for node in lab.WORKERS:
@@ -84,6 +102,7 @@ class Images(InLab):
     def test_registry_fails_after_the_lookup(self):
         self.plan(web=service())
         self.deploy(0)
+        self.plan(web=service(environment=["A=1"]))
         os.mkdir("bin")
         stop = f'case $* in "stack deploy "*" {self.stack}") kill -9 {REGISTRY.process.pid} ;; esac'
         pathlib.Path("bin/docker").write_text(f'#!/bin/sh\n{stop}\nexec {shutil.which("docker")} "$@"\n')
@@ -113,17 +132,43 @@ class Refusals(InLab):
         name, mounts = f"{self.stack}_web", ["data:/data", "/etc/passwd:/users:ro"]
         self.plan(web=service(volumes=mounts))
         self.deploy(0)
-        self.assertNotIn("order of its mounts", self.deploy(0))
+        self.deploy(0, says="is unchanged")
         lab.docker("service", "update", "--quiet", "--label-add", "by=hand", name)
         self.deploy(0, "--wait")
         before = self.tasks()
-        self.deploy(1, says="(?s)order of its mounts.*--allow unpinned")
+        self.deploy(1, says="(?s)changed by hand.*--allow unpinned")
         self.assertEqual(self.tasks(), before)
         pin = {"placement": {"constraints": [f"node.hostname == {before[0][0]}"]}}
         self.plan(web=service(volumes=mounts, deploy=pin))
-        self.deploy(0, says="a deploy restarts")
+        self.deploy(0, says="changed by hand")
         self.assertNotEqual(self.tasks(), before)
-        self.assertNotIn("order of its mounts", self.deploy(0))
+        self.deploy(0, says="is unchanged")
+
+    def test_data_that_no_mount_covers(self):
+        """Like the official image, this one declares a volume at its data folder, which hides a mount further up."""
+        rows = "/var/lib/postgresql/data"
+        image = REGISTRY.push("postgres:17", volume=rows)
+        pin = {"placement": {"constraints": ["node.hostname == a"]}}
+        for mounts in [], ["data:/var/lib/postgresql"]:
+            self.plan(db=service(image, pin, volumes=mounts))
+            self.deploy(0, "--allow", "data:db")
+            lab.inside(self.tasks("db")[0], f"echo kept >{rows}/row")
+            self.plan(db=service(image, pin, volumes=mounts, environment=["A=1"]))
+            self.deploy(1, says="only in its container on a")
+            self.assertEqual(lab.inside(self.tasks("db")[0], f"cat {rows}/row"), "kept")
+            self.deploy(0, "--allow", "data:db")
+            self.assertEqual(lab.inside(self.tasks("db")[0], f"cat {rows}/row"), "")
+
+    def test_stack_rm_removes_the_record(self):
+        def records():
+            return lab.docker("config", "ls", "-q", "--filter", f"label=com.docker.stack.namespace={self.stack}").split()
+
+        self.plan(web=service())
+        self.deploy(0)
+        self.assertEqual(len(records()), 1)
+        self.assertNotIn("swarmplan-record", self.expect(0, PROGRAM, "snapshot"))
+        lab.docker("stack", "rm", self.stack)
+        self.assertEqual(records(), [])
 
     def test_mode(self):
         self.plan(web=service())
@@ -211,9 +256,36 @@ class Waits(InLab):
         self.follow(self.deploy(1, says="it failed earlier"), "docker service update --force")
         self.assertNotIn("failed earlier", self.deploy(1, "--wait", says=r"non-zero exit \(5\)"))
 
+    def test_unhealthy_task_that_ends_with_exit_code_0(self):
+        self.plan(worker=service(healthcheck={"test": ["CMD", "cat", "/absent"], "interval": "1s", "retries": 1},
+                                 deploy={"restart_policy": {"condition": "on-failure"}}))
+        self.deploy(1, says="health check failed")
+
+    def test_tasks_that_keep_the_old_version(self):
+        """Swarm updates the tasks in any order, so it may reach the pending one last."""
+        def plan(replicas, mode):
+            self.plan(web=service(environment=[f"MODE={mode}"],
+                                  deploy={"replicas": replicas, "placement": {"max_replicas_per_node": 1}}))
+
+        def modes():
+            return [lab.inside(task, "echo $MODE") for task in self.tasks()]
+
+        plan(3, "old")
+        self.deploy(0)
+        lab.docker("node", "update", "--availability", "drain", "c")
+        self.addCleanup(lab.docker, "node", "update", "--availability", "active", "c")
+        lab.wait_for("the drain", lambda: len(self.tasks()) == 2)
+        plan(3, "new")
+        self.deploy(1, says="reduce the replicas to 2")
+        code, output = lab.run("plan/deploy.sh", "--allow", "down:web")
+        self.assertEqual(code, 1 if "old" in modes() else 0, output)
+        plan(2, "new")
+        self.deploy(0)
+        self.assertEqual(modes(), ["new"] * 2)
+
     def test_job_retries_elsewhere(self):
         """It fails on the first node that it gets, which is paused before the second attempt."""
-        if lab.docker("version", "--format", "{{.Client.Version}}").startswith("20."):
+        if lab.has_old_client():
             self.skipTest("This client deploys no job.")
         for node in "b", "c":
             lab.docker("node", "update", "--availability", "pause", node)

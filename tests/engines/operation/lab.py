@@ -49,6 +49,7 @@ class Registry:
                     "http": {"addr": REGISTRY}}
         if login:
             subprocess.run(["htpasswd", "-Bbc", HOME / "users", "lab", "lab"], capture_output=True, check=True)
+            subprocess.run(["htpasswd", "-Bb", HOME / "users", "second", "lab"], capture_output=True, check=True)
             settings["auth"] = {"htpasswd": {"realm": "lab", "path": str(HOME / "users")}}
         (HOME / "registry.yml").write_text(json.dumps(settings))
         self.process = subprocess.Popen(["docker-registry", "serve", HOME / "registry.yml"],
@@ -65,7 +66,7 @@ class Registry:
         with socket.socket() as connection:
             return connection.connect_ex((host, int(port))) == 0
 
-    def push(self, name, script=SERVER):
+    def push(self, name, script=SERVER, volume=""):
         """Pushes BusyBox with a new text in /version, and leaves no copy on the manager."""
         self.pushes += 1
         image, archive = f"{REGISTRY}/{name}", io.BytesIO()
@@ -79,10 +80,19 @@ class Registry:
             version = tarfile.TarInfo("version")
             version.size = len(self.versions[image])
             files.addfile(version, io.BytesIO(self.versions[image].encode()))
-        docker("import", "-c", "CMD " + json.dumps(["/bin/sh", "-c", script]), "-", image, data=archive.getvalue())
+        changes = ["-c", "CMD " + json.dumps(["/bin/sh", "-c", script]), *(["-c", f"VOLUME {volume}"] if volume else [])]
+        docker("import", *changes, "-", image, data=archive.getvalue())
         docker("push", image)
         docker("rmi", image)
         return image
+
+
+def has_old_client():
+    return docker("version", "--format", "{{.Client.Version}}").startswith("20.")
+
+
+def update_state(service):
+    return docker("service", "inspect", "--format", "{{with .UpdateStatus}}{{.State}}{{end}}", service)
 
 
 def node_is(node, state):

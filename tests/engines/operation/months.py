@@ -1,16 +1,19 @@
 """months.py SWARMPLAN SEED COUNT|STEP...: operates a Swarm through a seeded sequence of steps, or through those that
 are named. After each, operator_desk.py checks what the scripts promise. Run it with in_lab."""
 import collections
+import concurrent.futures
 import os
 import random
 import re
+import shutil
 import signal
 import subprocess
 import sys
 import time
 
 import lab
-from operator_desk import REFUSAL, Operator
+from operator_desk import REFUSAL, Operator, listed_services
+from project import Service
 
 
 class Steps(Operator):
@@ -36,11 +39,6 @@ class Steps(Operator):
     def other_node(self, service):
         return self.chance.choice([node for node in lab.WORKERS if node != self.node_of(service)])
 
-    def pin_the_store(self):
-        """A deploy is refused for a store without a pin, which would hide what a step is about."""
-        if not self.project.store.constraint:
-            self.deploy()
-
     def release(self, script=lab.SERVER):
         self.project.tag = self.new_name("v")
         if script:
@@ -57,7 +55,6 @@ class Steps(Operator):
 
     def step_bad_image(self):
         """The tag is absent, or its program crashes. Afterwards the operator goes back."""
-        self.pin_the_store()
         good, is_absent = self.project.tag, self.chance.random() < 0.5
         self.release("" if is_absent else "exit 3")
         code, output = self.try_deploy()
@@ -68,9 +65,7 @@ class Steps(Operator):
         self.deploy()
 
     def edit(self):
-        """Docker does not show beforehand that a new variable replaces a task, so the service must not be loose."""
-        self.chance.choice([each for each in self.project.services
-                            if each is not self.project.uploads or each.constraint]).mode = self.new_name("mode")
+        self.chance.choice(self.project.services).mode = self.new_name("mode")
 
     def step_edit_with_plan(self):
         self.edit()
@@ -78,13 +73,11 @@ class Steps(Operator):
         self.deploy()
 
     def step_edit_without_plan(self):
-        self.pin_the_store()  # The script does not trust a stale plan, so it could not name the pin as well.
         self.edit()
         self.project.write()
         self.deploy()
 
     def step_moved_constraint(self):
-        self.pin_the_store()
         service = self.chance.choice([self.project.db, self.project.store, self.project.uploads])
         service.constraint, service.where = f"node.hostname == {self.other_node(service)}", ""
         self.plan()
@@ -105,7 +98,6 @@ class Steps(Operator):
         self.deploy()
 
     def step_split_stack(self):
-        self.pin_the_store()
         db = self.project.db
         db.stack = "data" if db.stack == "shop" else "shop"
         self.seen.pop(db.name, None)
@@ -124,13 +116,12 @@ class Steps(Operator):
         self.mark_new_data()
 
     def step_registry_down(self):
-        self.pin_the_store()
         self.registry.stop()
         if self.chance.random() < 0.5:
             self.project.app.mode = self.new_name("mode")
             self.project.app.constraint = f"node.hostname == {self.node_of(self.project.app)}"  # That has its image.
             self.plan()
-        assert "--resolve-image changed" in self.deploy()
+        assert "not confirmed by a registry" in self.deploy()
         self.registry.start()
         self.project.app.constraint = ""
         self.plan()
@@ -138,7 +129,6 @@ class Steps(Operator):
 
     def step_node_down(self):
         """Swarm itself would move data without a pin, so such a node stays up."""
-        self.pin_the_store()
         loose = [self.node_of(each) for each in self.project.services
                  if each.volume and not each.constraint and not each.where]
         node = self.chance.choice([node for node in lab.WORKERS if node not in loose])
@@ -154,10 +144,11 @@ class Steps(Operator):
         lab.docker("node", "update", "--label-add", self.new_name("tick="), "m")  # The scheduler looks at its tasks.
         lab.set_power(node, True)
         self.nodes_up.append(node)
-        if pinned and self.chance.random() < 0.5:
-            self.check_that_the_forced_update_is_named(pinned[0])
-        for command in re.findall(r"is back, run: (.*)", output):
-            self.command(*command.split())
+        for service in pinned:
+            if f"{service.name} needs the node {node}, which is down, drained or paused. If you deploy now" in output:
+                if self.chance.random() < 0.5:
+                    self.check_that_the_forced_update_is_named(service)
+                self.command(*re.search(f"is back, run: (.* {service.name})$", output, re.MULTILINE)[1].split())
         self.wait_for_tasks(self.project.services)
         self.deploy()
 
@@ -176,7 +167,6 @@ class Steps(Operator):
 
     def step_interrupted_run(self):
         """The signal reaches the whole group of processes, as from a terminal, during the lookups or the update."""
-        self.pin_the_store()
         self.release()
         during_lookups = self.chance.random() < 0.5
         with subprocess.Popen(["plan/deploy.sh"], start_new_session=True, stdout=subprocess.PIPE, text=True) as script:
@@ -192,8 +182,101 @@ class Steps(Operator):
         self.deploy()
 
     def step_retry(self):
-        self.pin_the_store()
-        assert "it has started" not in self.deploy(), "an unchanged service is watched again"
+        versions = self.versions()
+        output = self.deploy("--strict")
+        assert "it has started" not in output, "an unchanged service is watched again"
+        assert not listed_services(output) and self.versions() == versions, "an unchanged service was sent"
+
+    @staticmethod
+    def versions():
+        return lab.docker("service", "inspect", "--format", "{{.Spec.Name}} {{.UpdatedAt}}",
+                          *sorted(lab.docker("service", "ls", "-q").split()))
+
+    def step_change_by_hand(self):
+        service = self.chance.choice([self.project.web, self.project.app, self.project.cache])
+        change = self.chance.choice([("--replicas", "3"), ("--env-add", "MODE=by-hand"), ("--label-add", "by=hand"),
+                                     ("--image", self.registry.push(f"web:{self.new_name('hand')}"))])
+        lab.docker("service", "update", "--detach", *change, service.name)
+        count = 3 if change[0] == "--replicas" else service.replicas
+        lab.wait_for("the change", lambda: len(lab.containers().get(service.name, [])) == count
+                     and lab.update_state(service.name) in ("", "completed"))
+        self.seen = self.look()
+        if count != service.replicas:
+            self.seen.pop(service.name)  # Swarm chooses the task that goes.
+        assert re.search(rf"~ {service.key} .*changed by hand", self.deploy())
+
+    def step_second_clone(self):
+        shutil.copytree(".", "../second clone", dirs_exist_ok=True)
+        self.script = "../second clone/plan/deploy.sh"
+        assert not listed_services(self.deploy())
+        self.release()
+        shutil.copy("prod.env", "../second clone")
+        assert listed_services(self.deploy()) == {"shop_web"}
+        self.script = "plan/deploy.sh"
+        assert not listed_services(self.deploy())
+
+    def step_two_deploys(self):
+        tags = [self.new_name("v") for _ in range(2)]
+        images = [self.registry.push(f"web:{tag}") for tag in tags]
+        with concurrent.futures.ThreadPoolExecutor() as pool:
+            results = list(pool.map(lambda tag: lab.run("plan/deploy.sh", "shop", shell={"TAG": tag}), tags))
+        print(*(f"# {code}\n{output}" for code, output in results), sep="", flush=True)
+        versions = {answer[0] for answer in self.look()["shop_web"].values()}
+        for (code, _), image in zip(results, images):
+            assert code == 1 or (code, versions) == (0, {self.registry.versions[image]}), versions
+        self.seen.pop("shop_web")
+        assert "shop_web" in listed_services(self.deploy())
+
+    def step_rollback_during_rollout(self):
+        """The faulty version must not reach the second task."""
+        good, self.project.web.delay = self.project.tag, "600s"
+        self.plan()
+        self.release()
+        faulty = self.wanted(self.project.web)[0]
+        with subprocess.Popen(["plan/deploy.sh", "shop"], start_new_session=True) as script:
+            lab.wait_for("the first task", lambda: faulty in [each[0] for each in self.look()["shop_web"].values()])
+            os.killpg(script.pid, signal.SIGINT)
+        untouched = {task: answer for task, answer in self.look()["shop_web"].items() if answer[0] != faulty}
+        self.project.tag, self.project.web.delay = good, "0s"
+        self.plan()
+        self.seen["shop_web"] = untouched
+        assert len(untouched) == 1 and "interrupts an update" in self.deploy()
+
+    def step_slow_job(self):
+        """It outlasts the first deploy. Client 20.10 deploys no job, so it gets a service that runs once."""
+        def plan(mode):
+            job = {} if lab.has_old_client() else {"mode": "replicated-job"}
+            command = ["sh", "-c", "until cat /done; do sleep 0.2; done 2>/dev/null", mode]
+            self.project.jobs = {"migrate": {"image": f"{lab.REGISTRY}/web:1", "command": command,
+                                             "deploy": {"restart_policy": {"condition": "none"}, **job}}}
+            self.plan()
+
+        plan("first")
+        assert "it has not finished" in self.try_deploy("--timeout", "8", "data")[1]
+        (task,) = lab.containers()["data_migrate"]
+        plan("second")
+        assert "docker service rm data_migrate" in self.try_deploy("data")[1]
+        plan("first")
+        with subprocess.Popen(["plan/deploy.sh", "data"], stdout=subprocess.PIPE, text=True) as script:
+            next(line for line in script.stdout if "it has not finished" in line)
+            lab.inside(task, "echo >/done")
+            assert "it has finished" in script.stdout.read()
+        assert script.returncode == 0
+        assert len(lab.docker("service", "ps", "-q", "data_migrate").split()) == 1, "the job was restarted"
+        self.project.jobs = {}
+        self.plan()
+        self.deploy("--prune")
+
+    def step_prune(self):
+        extra = Service(self.chance.choice(["shop", "blog"]), "extra", "app:latest")
+        self.project.services.append(extra)
+        self.plan()
+        self.deploy()
+        self.project.services.remove(extra)
+        self.plan()
+        assert re.search("- extra +removed", self.deploy("--prune"))
+        assert extra.name not in lab.docker("service", "ls")
+        lab.wait_for("the removal", lambda: extra.name not in lab.containers())
 
     def mend(self):
         script = self.command(self.program, "drift", "cluster.toml", "--live", "--format", "sh", codes=(0, 1))[1]
@@ -205,7 +288,6 @@ class Steps(Operator):
 
     def step_drift(self):
         """The files ask for another image of a store, which the script of drift must leave alone."""
-        self.pin_the_store()
         self.command(self.program, "drift", "cluster.toml", "--live")
         self.project.store.image = f"mongo:8.{self.new_name('')}"
         self.registry.push(self.project.store.image)

@@ -9,12 +9,22 @@ SUCCESS = "Every service runs what was deployed.", "Every service with enough av
 REFUSAL = "nothing was changed. Fix this first"
 
 
+def listed_services(output):
+    listed, stack = set(), ""
+    for line in output.splitlines():
+        if re.fullmatch(r"\w+", line):
+            stack = line
+        elif found := re.match(r"  [-+~?] (\S+)", line):
+            listed.add(f"{stack}_{found[1]}")
+    return listed
+
+
 class Operator:
     def __init__(self, program):
         self.program, self.project, self.registry = program, Project(), lab.Registry()
         self.nodes_up = list(lab.WORKERS)
         self.seen = {}  # for each service, its tasks and their answers at the last look
-        self.refusals = 0
+        self.refusals, self.script = 0, "plan/deploy.sh"
 
     def command(self, *words, codes=(0,)):
         """Each command may log in once, and must leave no connection and no temporary service behind."""
@@ -49,6 +59,12 @@ class Operator:
     def wanted(self, service):
         return [self.registry.versions.get(self.project.image_of(service)), service.mode]
 
+    def check_list(self, before, output):
+        """The list names every service whose tasks were replaced. `before` has the containers of each service."""
+        now, listed = lab.containers(self.nodes_up), listed_services(output)
+        for name in before.keys() & now.keys():
+            assert name in listed or set(before[name]) <= set(now[name]), f"{name} was restarted, but is not listed"
+
     def check_promises(self, code, output):
         now = self.look()
         last_line = output.rstrip().rpartition("\n")[2]
@@ -74,7 +90,9 @@ class Operator:
                 lab.inside(next(iter(self.seen[service.name])), f"echo {service.mark} >{service.folder}/mark")
 
     def try_deploy(self, *options):
-        code, output = self.command("plan/deploy.sh", "--timeout", "90", *options, codes=(0, 1))
+        before = lab.containers(self.nodes_up)
+        code, output = self.command(self.script, "--timeout", "90", *options, codes=(0, 1))
+        self.check_list(before, output)
         self.check_promises(code, output)
         return code, output
 
@@ -115,7 +133,7 @@ class Operator:
             self.project.named(f"{found[1]}_{found[2]}").where = found[3]
         elif found := re.search(r"placement\.constraints in .*/blog\.yml.*\n +- (.*)", problem):
             service.constraint = found[1]
-        elif found := re.search(r"Replace the constraint that excludes that node, and plan again: (.*)", problem):
+        elif found := re.search(r"Replace the constraint .* with this one, and plan again: (.*)", problem):
             service.constraint, service.where = found[1], ""
         elif found := re.search(r"under that volume.*: name: (\S+)", problem):
             service.volume_name = found[1]

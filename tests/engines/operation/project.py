@@ -21,6 +21,7 @@ class Service:
     constraint: str = ""  # in its own file
     where: str = ""  # in the spec
     mark: str = ""  # that its data must have
+    delay: str = "0s"  # between the tasks of an update
 
     @property
     def name(self):
@@ -32,7 +33,7 @@ class Service:
 
     def written(self):
         deploy = {"replicas": self.replicas, "restart_policy": {"delay": "1s"},
-                  "update_config": {"monitor": "3s", "delay": "0s", "failure_action": "rollback"},
+                  "update_config": {"monitor": "3s", "delay": self.delay, "failure_action": "rollback"},
                   "rollback_config": {"monitor": "1s", "delay": "0s"}}
         if self.constraint:
             deploy["placement"] = {"constraints": [self.constraint]}
@@ -51,6 +52,7 @@ class Project:
         self.uploads = Service("blog", "uploads", "files:latest", volume="uploads")
         self.cache = Service("data", "cache", "app:latest")
         self.services = [self.web, self.db, self.app, self.store, self.uploads, self.cache]
+        self.jobs = {}  # of the stack data, as they are written
 
     def image_of(self, service):
         return f"{REGISTRY}/{service.image}".replace("${TAG}", self.tag)
@@ -63,7 +65,8 @@ class Project:
             own = [service for service in self.services if service.stack == stack]
             volumes = {each.volume: {"name": each.volume_name} if each.volume_name else {}
                        for each in own if each.volume}
-            content = {"version": "3.8", "services": {each.key: each.written() for each in own}, "volumes": volumes}
+            services = {each.key: each.written() for each in own} | (self.jobs if stack == "data" else {})
+            content = {"version": "3.8", "services": services, "volumes": volumes}
             pathlib.Path(f"{stack}.yml").write_text(yaml.safe_dump(content))
         pathlib.Path("prod.env").write_text(f"TAG={self.tag}\n")
         lines = ["[cluster.labels]", f'"db=true" = ["{self.labelled}"]',

@@ -1,5 +1,5 @@
-"""upgrade.py SWARMPLAN: deploys the plan that 0.7.0 wrote with its own scripts, plans again with this build, and
-deploys. No task may restart. Run it with in_lab. Every image is BusyBox."""
+"""upgrade.py SWARMPLAN RELEASE TASKS: deploys the plan that a release wrote with its own scripts, plans again with this
+build, and deploys. No task may restart. Run it with in_lab. Every image is BusyBox."""
 import os
 import pathlib
 import sys
@@ -17,6 +17,7 @@ def run(*words):
     code, output = lab.run(*words)
     print("$", *words, "\n" + output, flush=True)
     assert code == 0, code
+    return output
 
 
 def deploy():
@@ -30,11 +31,13 @@ def main():
     registry = lab.Registry()
     for name in ("web:1.0", "web:1.1", "postgres:17"):
         registry.push(name)
-    with copy_of(TESTS / "data/releases/526428cc") as folder:
+    with copy_of(TESTS / "data/releases" / sys.argv[2]) as folder:
         os.chdir(folder)
         before = deploy()
-        assert len(before[0]) == 8, before
+        assert len(before[0]) == int(sys.argv[3]), before
         run(PROGRAM, "plan")
+        assert deploy() == before
+        assert "no record" not in run("plan/deploy.sh", "--check")
         assert deploy() == before
         run(PROGRAM, "drift", "cluster.toml", "--live")
 
@@ -43,7 +46,8 @@ def main():
         values.write_text(values.read_text().replace("TAG=1.0", "TAG=1.1"))
         run(PROGRAM, "plan")
         after = deploy()[1]
-        assert [name for name in after if after[name] == before[1][name]] == ["db_postgres"], after
+        kept = {name for name in after if after[name] == before[1][name]}
+        assert kept == {"db_postgres"} | {name for name in after if name.startswith("wiki_")}, after
 
 
 main()

@@ -3,22 +3,25 @@
 #
 # Needs bash 4.4 or later and a docker client that reaches a manager: run it there, or set DOCKER_HOST or the context.
 # `deploy.sh --help` explains more. Printed by swarmplan: to change it, change the spec and plan again.
-# Only `deploy_stack`, near the end, changes your services. `look_up_images` creates temporary ones without replicas.
+# Only `send_stack`, near the end, changes your services. `look_up_images` creates temporary ones without replicas.
 #
 # Variables of the stacks and Docker templates are in single quotes on purpose:
 # shellcheck disable=SC1003,SC2016,SC2088
 set -euo pipefail
+exec 3< <(env -0) # The variables of your shell are taken before the script sets any of its own.
 self=deploy.sh
 
 usage() {
   cat <<'END'
 usage: deploy.sh [OPTION...] [STACK...]
 
-Checks that nothing is missing and that no service would lose its local data.
-Then deploys all stacks, or those that you name, and waits until they run.
+Lists what changes, and checks that nothing is missing and no data would be lost.
+Then deploys the changes of all stacks, or of those that you name, and waits.
 
-  --check                   only run the checks (alias: --dry-run)
+  --check                   only list and check (alias: --dry-run)
   --wait                    only wait; use it after you deploy by hand
+  --strict                  fail if the last line names anything as not confirmed
+                            or not deployed, unless an option permits it
   --timeout SECONDS         fail after SECONDS without progress (default: 300)
   --prune                   remove services that are no longer in the stack
   --with-registry-auth      send your registry credentials to the nodes
@@ -39,7 +42,7 @@ has changed, the script stops, or reports it in its last line.
 Local data is safe only if its service is pinned to one node.
 
 Exit code: 0 if every service runs what was deployed, 1 if the script refused or
-a service failed or was rolled back, and 2 for invalid arguments.
+a service failed, was rolled back or runs something else, 2 for invalid arguments.
 END
 }
 
@@ -74,16 +77,20 @@ describe_stack() {
         runs_as replicated 12 0
         has_ports 8080 1 tcp ingress
         has_constraint 'node.labels.role == worker'
+        has_from_spec image
       has_service accounts postgres:16 server store postgres pinned
         runs_as replicated 1 0
         has_pgdata ''
         has_constraint 'node.labels.role == worker'
         has_constraint 'node.labels.data == accounts'
         has_mount local /var/lib/postgresql/data accounts
+        keeps_data_in /var/lib/postgresql/data /var/lib/postgresql/data in-this-release
+        has_from_spec image POSTGRES_PASSWORD_FILE
       has_service cache varnish:7.6 server
         runs_as global 1 0
         has_ports 80 1 tcp ingress
         has_constraint 'node.labels.role == loadbalancer'
+        has_from_spec image
       ;;
   esac
 }
@@ -123,7 +130,9 @@ if [ "${1-}" = --close ]; then
 fi
 
 is_openssh() { "$ssh" -V 2>&1 </dev/null | grep -q OpenSSH; }
-has_control_path() { "$ssh" -G "$@" 2>/dev/null </dev/null | grep -q '^controlpath '; }
+has_control_path() {
+  settings=$("$ssh" -G "$@" 2>/dev/null </dev/null) && printf '%s\n' "$settings" | grep -q '^controlpath '
+}
 
 # The first value of an option wins, so the last line counts unless the user has said `ControlPath none`.
 is_sharing_allowed() {
@@ -133,10 +142,12 @@ is_sharing_allowed() {
 
 # The Docker client always gives the same arguments, so their answer is kept.
 kept=''
-if [ -f "$folder/shared" ]; then read -r kept <"$folder/shared"; fi
+if [ -f "$folder/shared" ]; then read -r socket kept <"$folder/shared"; fi
 if [ "$*" = "$kept" ] || is_sharing_allowed "$@"; then
-  case $* in *dial-stdio) [ "$kept" ] || printf '%s\n' "$*" >"$folder/shared" ;; esac
-  set -- -o ControlMaster=auto -o ControlPath="$folder/socket-%C" -o ControlPersist=600 -o ServerAliveInterval=10 "$@"
+  # Before OpenSSH 9.6, %C does not depend on the jump host.
+  [ "$*" = "$kept" ] || socket=socket-$(printf '%s\n' "$settings" | grep '^proxy' | cksum | cut -d ' ' -f 1)
+  case $* in *dial-stdio) [ "$kept" ] || printf '%s\n' "$socket $*" >"$folder/shared" ;; esac
+  set -- -o ControlMaster=auto -o ControlPath="$folder/$socket-%C" -o ControlPersist=600 -o ServerAliveInterval=10 "$@"
 fi
 exec "$ssh" "$@"
 END
@@ -199,7 +210,9 @@ suggest_swarm_id() {
 # ---- The words of the plan
 
 declare -A from_shell=()
-for exported_name in $(compgen -e); do from_shell[$exported_name]=${!exported_name-}; done
+while IFS= read -r -d '' -u 3 line; do [[ $line != [!=]*=* ]] || from_shell[${line%%=*}]=${line#*=}; done
+exec 3<&-
+((${#from_shell[@]})) || die 'env -0 has failed, so the variables of your shell are not known. Nothing was changed.'
 export LC_ALL=C
 set -f # lists of names are split into words, and are never patterns
 
@@ -286,10 +299,10 @@ has_volume() {
 has_service() {
   service=${stack}_$1
   services+=("$service")
-  expand "$2" || true
-  written_image[$service]=$2 new_image[$service]=$text
-  traits[$service]=" ${*:3} " new_constraints[$service]='' new_mounts[$service]=''
-  planned_stack_of[$service]=$stack planned_image[$service]=$text planned_ports[$service]=''
+  expand "$2" || text=''
+  written_image[$service]=$2 new_image[$service]=${new_image[$service]-$text}
+  traits[$service]=" ${*:3} " new_constraints[$service]='' new_mounts[$service]='' data_folders[$service]=''
+  planned_stack_of[$service]=$stack planned_ports[$service]=''
 }
 
 has_trait() { [[ ${traits[$1]-} == *" $2 "* ]]; }
@@ -320,6 +333,13 @@ has_ports() {
 }
 
 has_pgdata() { written_pgdata[$service]=$1; }
+
+# keeps_data_in FOLDER VOLUME always|in-this-release: a mount must be at or above the folder, but not above the image's
+# own volume. Either may be empty.
+keeps_data_in() { data_folders[$service]+=$1$gap$2$gap$3$'\n'; }
+
+# has_from_spec image|VARIABLE...: the plan has copied these values from the spec.
+has_from_spec() { copied_from_spec[$service]=$*; }
 
 has_constraint() { ! expand "$1" || new_constraints[$service]+=$text$'\n'; }
 
@@ -356,8 +376,9 @@ has_short_mount() {
   [[ -z $target ]] || has_mount "$1" "$target" "$source"
 }
 
-# The first three keep what every stack that was opened has said, and `checked_image` what Docker makes of the files.
-declare -A planned_stack_of=() planned_image=() planned_ports=() checked_image=()
+# These describe the services of all stacks that were opened.
+declare -A planned_stack_of=() planned_ports=() written_image=() new_image=() traits=() new_constraints=() new_mounts=()
+declare -A new_mode=() new_replicas=() new_limit=() written_pgdata=() data_folders=() copied_from_spec=() services_of=()
 
 # open_stack NAME: fills the variables that describe it.
 open_stack() {
@@ -365,10 +386,16 @@ open_stack() {
   stack=$1 is_planned='' compose_folder='' files=() services=() needed=() created=() own_networks=() passed_files=()
   needed_paths=()
   forget_variables
-  declare -gA volume_named=() written_image=() new_image=() traits=() new_constraints=() new_mounts=()
-  declare -gA new_mode=() new_replicas=() new_limit=() written_pgdata=() planned_settings=()
+  declare -gA volume_named=() planned_settings=()
   describe_stack "$stack"
-  for service in "${services[@]}"; do new_image[$service]=${checked_image[$service]-${new_image[$service]}}; done
+  : "${services_of[$stack]=${services[*]}}"
+  choose_stack "$stack"
+}
+
+# choose_stack NAME: sets only `stack` and `services`. Docker may have found other services in an edited file.
+choose_stack() {
+  stack=$1
+  read -r -a services <<<"${services_of[$stack]}"
 }
 
 # ---- Variables. They mean what they mean to Docker Compose, and no value is printed.
@@ -485,6 +512,11 @@ can_hide() {
   [[ $variables_at == deploy && -z ${for_docker[$1]-} && ${1^^} != @(HOME|PATH|SSH_*|*_PROXY) ]] && ! steers_docker "$1"
 }
 
+is_given_to_docker() {
+  if [[ ${is_empty[$1]-} ]] && can_hide "$1"; then return 1; fi
+  [[ ${from_shell[$1]+set} || (${for_docker[$1]-} && ${from_files[$1]+set}) ]]
+}
+
 lacks_variable() { unset_names[$1]=yes; }
 
 # is_used NAME: a stack file may have got a new variable since the plan.
@@ -540,7 +572,7 @@ check_variables() {
     fi
   done
   for name in "${!is_empty[@]}"; do
-    if [[ ${from_shell[$name]-${for_docker[$name]:+${from_files[$name]-}}} ]] && ! can_hide "$name"; then
+    if is_given_to_docker "$name" && [[ ${from_shell[$name]-${from_files[$name]}} ]]; then
       remark "$name is empty in a service of $stack, so Docker gives it the value of your variable $name"
     fi
   done
@@ -558,15 +590,18 @@ pass_on() {
   fi
 }
 
-# with_variables COMMAND...
+# with_variables COMMAND...: it gets the variables that the checks have used, and none of the script's own. The client
+# needs the script's PATH for ssh, and its PWD for relative paths, so these two stay unless the stack uses them.
 with_variables() (
-  others=() withheld=()
+  others=() withheld=(-u LC_ALL -u OLDPWD)
   for name in "${!from_shell[@]}"; do
-    if [[ ${is_empty[$name]-} ]] && can_hide "$name"; then
+    if [[ $name != [A-Za-z_]*([A-Za-z0-9_]) ]] || { [[ $name == @(PATH|PWD) ]] && ! is_used "$name"; }; then
+      continue
+    elif ! is_given_to_docker "$name"; then
       withheld+=(-u "$name")
     elif [[ ${escaped[$name]-} && ${from_shell[$name]} == *'{{'* ]]; then
       pass_on "$name" "${from_shell[$name]}"
-    elif [[ $name == @(LC_ALL|[a-z]*) && ${!name-} != "${from_shell[$name]}" ]]; then
+    elif [[ $name == @(LC_ALL|OLDPWD) || ${!name-} != "${from_shell[$name]}" ]]; then
       others+=("$name=${from_shell[$name]}")
     fi
   done
@@ -574,8 +609,6 @@ with_variables() (
     if [[ ${from_shell[$name]+set}${flaw_of[$name]-} || $name == -* ]] || steers_docker "$name"; then continue; fi
     if [[ ${for_docker[$name]-} || -z $is_planned ]]; then pass_on "$name" "${from_files[$name]}"; fi
   done
-  # The folder of `share_connections` must not enter a service.
-  if is_used PATH; then others+=("PATH=${from_shell[PATH]}"); fi
   exec env "${withheld[@]}" "${others[@]}" "$@"
 )
 
@@ -652,11 +685,12 @@ keep_name() {
 
 # read_lines compose|raw: reads the standard input, or fails and sets `trouble`.
 read_lines() {
-  local line name template number=0 first
+  local line name template number=0 first next=$'[\x80-\xbf]'
+  local utf8=$'^([\x01-\x7f]|[\xc2-\xdf]'"$next|"$'[\xe0-\xef]'"$next$next|"$'[\xf0-\xf4]'"$next$next$next)*\$"
   local start='^[[:space:]]*(export[[:space:]]+)?([^[:space:]=:#]+)[[:space:]]*'
   local bare="$start\$" assignment="${start}[=:][[:space:]]*(.*)\$"
-  while IFS= read -r line || [[ $line ]]; do
-    number=$((number + 1)) first=$number
+  while IFS= read -r line; do
+    number=$((number + 1)) first=$number text=''
     line=${line#$'\xef\xbb\xbf'}
     line=${line#"${line%%[![:space:]]*}"}
     if [[ -z $line || $line == '#'* ]]; then
@@ -674,16 +708,20 @@ read_lines() {
       fix='Write NAME=value, and close each quote and each brace.'
       return 1
     fi
+    [[ $text == *[$'\x80'-$'\xff']* && ! $text =~ $utf8 ]] || continue
+    trouble="Line $first of $path has a value that is not UTF-8." fix='Save it as UTF-8.'
+    return 1
   done
 }
 
-# is_plain_text FILE: it is UTF-8, and its lines end with LF or CRLF.
-is_plain_text() {
-  local whole next=$'[\x80-\xbf]'
-  local utf8=$'^([\x01-\x7f]|[\xc2-\xdf]'"$next|"$'[\xe0-\xef]'"$next$next|"$'[\xf0-\xf4]'"$next$next$next)*\$"
-  if IFS= read -r -d '' whole <"$1"; then return 1; fi # UTF-16 has NUL bytes.
-  [[ $whole != *$'\r'?* || $whole == *$'\n'* ]] || return 1
-  [[ $whole != *[$'\x80'-$'\xff']* || $whole =~ $utf8 ]]
+declare -A env_text=() # Each file is read once, so that Docker gets the values that were checked.
+
+# Reads `path` into `env_text`. Fails if it is UTF-16, which has NUL bytes, or if its lines end with CR alone.
+load_env_file() {
+  local whole
+  [[ -z ${env_text[$path]+read} ]] || return 0
+  if IFS= read -r -d '' whole <"$path"; then return 1; fi
+  [[ $whole != *$'\r'?* || $whole == *$'\n'* ]] && env_text[$path]=$whole
 }
 
 # read_env_file compose|raw PATH NAME...: if it cannot be read, these variables get the flaw TROUBLE, FIX and NAME.
@@ -693,10 +731,10 @@ read_env_file() {
   if [[ -d $path || ! -r $path ]]; then
     trouble="The env file $path of $stack cannot be read." fix='Create the file, or make it readable.'
     [[ -e $path ]] || trouble="The env file $path of $stack does not exist."
-  elif [[ -f $path ]] && ! is_plain_text "$path"; then
+  elif ! load_env_file; then
     trouble="The env file $path of $stack has an encoding or line endings that Docker cannot read."
     fix='Save it as UTF-8, with LF or CRLF.'
-  elif read_lines "$1" <"$path"; then
+  elif read_lines "$1" <<<"${env_text[$path]}"; then
     return 0
   fi
   [[ ! -e $path ]] || remark "$path cannot be read, so its values are not confirmed"
@@ -768,17 +806,19 @@ passes_no_more() {
 # ---- What has changed since the plan. A source that is not there is not compared.
 
 remarks=()
+fails_strict='' # There is a remark that no option permits.
 
-# remark CLAUSE: the last line names this.
+# remark CLAUSE [PERMITTED]: the last line names this. The second word is not empty if an option permits it.
 remark() {
   [[ ${told[$1]-} ]] || remarks+=("$1")
+  [[ ${2-} ]] || fails_strict=yes
   told[$1]=yes
 }
 
 # stale CLAUSE [FIX]
 stale() {
   if [[ ${accepted[stale]-} || $only == --wait ]]; then
-    remark "$1, and that change is not deployed"
+    remark "$1, and that change is not deployed" "${accepted[stale]-}"
   else
     problem "${1^}." "${2-Run swarmplan plan again}, or deploy what was planned with --allow stale"
   fi
@@ -789,7 +829,9 @@ last_line() {
   local joined
   ((${#remarks[@]})) || { say "$1" && return; }
   printf -v joined '; %s' "${remarks[@]}"
+  [[ -z $strict || -z $fails_strict ]] || complain 'the exit code is 1, because --strict accepts no remark.'
   say "$1 But ${joined#; }."
+  [[ -z $strict || -z $fails_strict ]] || exit 1
 }
 
 # Cuts the comment off `line`, and sets `quote` to the one that stays open.
@@ -838,39 +880,25 @@ without_comments() {
   done
 }
 
+# shellcheck disable=SC2120  # `digest_halves` gives it files
+sha1() { sha1sum "$@" 2>/dev/null || shasum "$@"; }
+
 # checksum_of FILE [PREFIX]
 checksum_of() {
   local sum
-  sum=$(without_comments "${2-}" <"$1" | { sha1sum || shasum; } 2>/dev/null) || true
+  sum=$(without_comments "${2-}" <"$1" | sha1) || true
   say "${sum:0:8}"
 }
 
-# hash_bytes NUMBER...: sets `digest` to twelve digits of their FNV-1a hash.
-hash_bytes() {
-  local byte hash=$((0xcbf29ce484222325))
-  for byte; do hash=$(((hash ^ (byte & 255)) * 0x100000001b3)); done
+# hash_text TEXT: sets `digest` to twelve digits of its FNV-1a hash.
+hash_text() {
+  local index byte hash=$((0xcbf29ce484222325))
+  for ((index = 0; index < ${#1}; index++)); do
+    printf -v byte %d "'${1:index:1}"
+    hash=$(((hash ^ (byte & 255)) * 0x100000001b3))
+  done
   printf -v digest %012x $((hash >> 16 & 0xffffffffffff))
 }
-
-hash_input() {
-  local bytes
-  read -r -d '' -a bytes <<<"$(od -A n -v -t u1)" || true
-  hash_bytes "${bytes[@]}"
-}
-
-# hash_text TEXT: a short text is not worth a process.
-hash_text() {
-  local index bytes=()
-  if ((${#1} > 200)); then
-    hash_input < <(printf %s "$1")
-    return
-  fi
-  for ((index = 0; index < ${#1}; index++)); do printf -v 'bytes[index]' %d "'${1:index:1}"; done
-  hash_bytes "${bytes[@]}"
-}
-
-# has_hash DIGEST: tests the standard input.
-has_hash() { hash_input && [[ $digest == "$1" ]]; }
 
 # find_source PATH: sets `path`.
 find_source() {
@@ -889,16 +917,14 @@ fixed_source() {
 fixed_content() {
   absolute "$spec_folder" "$2"
   if [[ $has_spec_folder && -d $path ]]; then
-    (cd "$path" && find -L . -type f ! -name .gitkeep ! -name .gitignore | sort) | has_hash "$1" ||
+    [[ $(cd "$path" && find -L . -type f ! -name .gitkeep ! -name .gitignore | sort | sha1) == "$1"* ]] ||
       stale "the folder $path has had files added or removed since the plan"
     return 0
   fi
   find_source "$2" || return 0
-  has_hash "$1" <"$path" && return
-  tr -d '\r' <"$path" | has_hash "$1" && return
-  sed $'s/$/\r/' <"$path" | has_hash "$1" && return
+  [[ $(sha1 <"$path") != "$1"* ]] || return 0
   if [[ ${accepted[stale]-} ]]; then
-    remark "the file $path has changed since the plan, and is deployed under its old name"
+    remark "the file $path has changed since the plan, and is deployed under its old name" permitted
   else
     stale "the file $path has changed since the plan"
     is_stale[$path]=yes
@@ -921,7 +947,10 @@ fixed_value() {
     [[ $variables_at == deploy ]] || fix='Write variables = "deploy" under [stack] and plan again'
     case $2 in
       refused) stale "your shell has a different value for $shown than the plan of $stack" "$fix" ;;
-      named) remark "your shell has a different value for $shown than the plan of $stack, and it is not deployed" ;;
+      named)
+        remark "your shell has a different value for $shown than the plan of $stack, and it is not deployed" \
+          "${accepted[stale]-}"
+        ;;
     esac
   elif [[ $1 == files ]]; then
     stale "the value of ${shown_as[${name%_line}]-$name in the env files of $stack} has changed since the plan"
@@ -932,14 +961,18 @@ fixed_value() {
 
 # ignores_env_file PATH: Compose would read this file, but the spec does not name it.
 ignores_env_file() {
-  local name
+  local name scope
   find_source "$1" || return 0
-  while IFS='= ' read -r name _ || [[ $name ]]; do
-    if [[ $name && ${for_docker[$name]-} ]] && ! is_set "$name"; then
+  env_of_service "$1"
+  read_env_file compose "$1"
+  for name in "${!template_of[@]}"; do
+    if [[ ${for_docker[$name]-} ]] && ! is_set "$name"; then
       remark "the values in $path are not deployed, because the spec does not name it as env_file"
     fi
-  done <"$path"
+  done
 }
+
+declare -A is_edited_stack=()
 
 # Reads the files of the stack into `content`, and sets `is_edited` if more than comments and images have changed.
 read_stack_files() {
@@ -966,7 +999,7 @@ read_stack_files() {
     sum+=$(checksum_of "$file" image:)
   done
   [[ $sum == "$checksum" ]] && return
-  is_edited=yes
+  is_edited=yes is_edited_stack[$stack]=yes
   [[ $only == --wait ]] ||
     complain "note: the files of $stack have changed since the plan, so the checks may miss something; plan again"
 }
@@ -980,12 +1013,38 @@ check_sources() {
   return 0
 }
 
+# TOML and YAML differ in these characters.
+without_quoting() { tr -d $'"\'\\\\$ \t\r'; }
+
+# Sets `changed_specs` to the text of all specs, if they are there and one has changed.
 check_specs() {
-  local entry
+  local entry is_changed='' paths=()
+  changed_specs=''
   for entry in "${specs[@]}"; do
-    if find_source "${entry#*:}" && [[ $(checksum_of "$path") != "${entry%%:*}" ]]; then
-      remark "the spec ${entry#*:} has changed since the plan, and that is not deployed until you plan again"
-    fi
+    find_source "${entry#*:}" || continue
+    paths+=("$path")
+    [[ $(checksum_of "$path") != "${entry%%:*}" ]] || continue
+    remark "the spec ${entry#*:} has changed since the plan, and that is not deployed until you plan again" \
+      "${accepted[stale]-}"
+    is_changed=yes
+  done
+  [[ $is_changed && ${#paths[@]} == "${#specs[@]}" ]] || return 0
+  changed_specs=$(for path in "${paths[@]}"; do without_comments <"$path"; done | without_quoting)$'\n'
+}
+
+# It follows `read_requests`, and looks for the values as planner/commands/pipeline/copied_values.hpp describes.
+check_copied_values() {
+  local service name block setting
+  [[ $changed_specs ]] || return 0
+  for service in "${services[@]}"; do
+    [[ ${copied_from_spec[$service]-} && ${block_of[$service]-} ]] || continue
+    block=$(without_quoting <<<$'\n'"-image=${written_image[$service]}"$'\n'"${block_of[$service]}")
+    for name in ${copied_from_spec[$service]}; do
+      setting=$name=${block#*$'\n'-"$name"=}
+      [[ $changed_specs != *"${setting%%$'\n'*}"[],\}$'\n']* ]] || continue
+      [[ $name == image ]] || name="value of $name"
+      stale "the spec no longer has the $name that the plan has for $service"
+    done
   done
 }
 
@@ -1054,8 +1113,7 @@ names_of() {
   printf %s "${list# or }"
 }
 
-running_template='{{$name := .Spec.Name}}service|{{$name}}|{{.ID}}|{{with .Spec.Mode.Replicated}}{{.Replicas}}{{end}}|'
-running_template+='{{with .UpdateStatus}}{{.State}}{{end}} {{with .Spec.UpdateConfig}}{{.Order}}{{end}};'
+running_template='{{$name := .Spec.Name}}service|{{$name}}|{{.ID}}|{{with .Spec.Mode.Replicated}}{{.Replicas}}{{end}};'
 running_template+='labels|{{$name}}|{{index .Spec.Labels "com.docker.stack.namespace"}}|'
 running_template+='{{index .Spec.Labels "com.docker.stack.image"}}|{{index .Spec.Labels "swarmplan.data"}};'
 running_template+='mode|{{$name}}|{{with .Spec.Mode}}{{if .Global}}global{{else if .GlobalJob}}global-job'
@@ -1071,19 +1129,19 @@ running_template+='{{.Type}}|{{$name}}|{{.Target}}|{{.Source}}|{{json .VolumeOpt
 # shellcheck disable=SC2034  # not every script uses all of them
 read_running_services() {
   declare -gA service_named=() stack_of=() services_in=() image_of=() exact_image_of=() constraints_of=()
-  declare -gA replicas_of=() update_of=() mode_of=() ports_of=() pgdata_of=() stated_reach=()
-  declare -gA targets_of=() mounts_of=() data_of=() reach_of=()
+  declare -gA replicas_of=() mode_of=() ports_of=() pgdata_of=() stated_reach=()
+  declare -gA targets_of=() saved_targets_of=() mounts_of=() data_of=() reach_of=()
   local list kind name first second third names=()
-  old_lookups=()
+  old_lookups=() service_rows=''
   list=$(swarm service ls --format '{{.Name}}') || return 1
   for name in $list; do
     if [[ $name == "$lookup_prefix"* ]]; then old_lookups+=("$name"); else names+=("$name"); fi
   done
   ((${#names[@]})) || return 0
-  list=$(rows "$running_template" service inspect "${names[@]}") || return 1
+  service_rows=$(rows "$running_template" service inspect "${names[@]}") || return 1
   while IFS=$gap read -r kind name first second third; do
     case $kind in
-      service) service_named[$first]=$name replicas_of[$name]=$second update_of[$name]=$third ;;
+      service) service_named[$first]=$name replicas_of[$name]=$second ;;
       labels)
         stack_of[$name]=$first image_of[$name]=$second stated_reach[$name]=${third,,}
         if [[ $first ]]; then services_in[$first]+=$name$'\n'; fi
@@ -1094,9 +1152,12 @@ read_running_services() {
       image) exact_image_of[$name]=$first ;;
       pgdata) pgdata_of[$name]=${first#*=} ;;
       target) targets_of[$name]+=${first%/}$'\n' ;;
-      volume | bind) note_mount "$name" "$first" "$second" "$third" ;;
+      volume | bind | cluster)
+        if [[ $second ]]; then saved_targets_of[$name]+=${first%/}$'\n'; fi
+        [[ $kind == cluster ]] || note_mount "$name" "$first" "$second" "$third"
+        ;;
     esac
-  done <<<"$list"
+  done <<<"$service_rows"
 }
 
 # has_run STATE ERROR: the task has been started on its node.
@@ -1105,14 +1166,15 @@ has_run() { [[ $1 == *' '@(Running|Shutdown|Failed|Complete|Orphaned)* || $2 == 
 # read_tasks SERVICE...: sets `runs_on` to their nodes, and `ran_on` to those of ended tasks, the latest first.
 # shellcheck disable=SC2034  # not every script uses all of them
 read_tasks() {
-  declare -gA runs_on=() ran_on=() errors_of=() has_pending_task=()
-  local list task node state error name
+  declare -gA runs_on=() ran_on=() errors_of=() has_pending_task=() tasks_of=()
+  local list task node state error id name
   (($#)) || return 0
-  list=$(rows '{{.Name}}|{{.Node}}|{{.DesiredState}} {{.CurrentState}}|{{.Error}}' \
+  list=$(rows '{{.Name}}|{{.Node}}|{{.DesiredState}} {{.CurrentState}}|{{.Error}}|{{.ID}}' \
     service ps --no-resolve --no-trunc "$@") || return 1
-  while IFS=$gap read -r task node state error; do
+  while IFS=$gap read -r task node state error id; do
     [[ $task ]] || continue
     name=${service_named[${task%%.*}]}
+    tasks_of[$name]+=" $id"
     if [[ $state == @(Running|Complete)' Pending'* ]]; then has_pending_task[$name]=yes; fi
     [[ $node && ${host_name[$node]-} ]] || continue
     errors_of[$name]+=$error$'\n'
@@ -1197,12 +1259,17 @@ no_data_target='^/var/log(/|$)'
 # ---- Local data. The reach of a mount says which nodes have its data: local, zone, region, shared or no-data.
 
 declare -A accepted=()      # the values of --allow
+declare -A meant_by=()      # the service for which each short name among them was taken
 declare -A planned_reach=() # of the mounts that the plan has judged, by service, target and source
 
-# is_allowed KIND SERVICE: the user may leave out the name of the stack.
+# is_allowed KIND SERVICE: the user may leave out the name of the stack, but only one service may lose its data so.
 is_allowed() {
-  local own_stack=${stack_of[$2]-${stack-}}
-  [[ ${accepted[$1:$2]-}${accepted[$1:${2#"$own_stack"_}]-} ]]
+  local short=$1:${2#"${stack_of[$2]-${stack-}}"_}
+  [[ -z ${accepted[$1:$2]-} ]] || return 0
+  [[ ${accepted[$short]-} ]] || return 1
+  [[ $1 != down && ${meant_by[$short]:=$2} != "$2" ]] || return 0
+  complain "--allow $short fits both ${meant_by[$short]} and $2. Write the name with its stack."
+  return 1
 }
 
 # json_value KEY: sets `value` from the `options` of a volume.
@@ -1390,11 +1457,12 @@ quoted() { printf %q "$1"; }
 read_objects() {
   local kind list name
   declare -gA exists=()
-  for kind in network secret config; do
+  for kind in network secret; do
     [[ ${uses_kind[$kind]-} ]] || continue
     list=$(swarm "$kind" ls --format '{{.Name}}') || return 1
     for name in $list; do exists[$kind $name]=now; done
   done
+  read_configs || [[ -z ${uses_kind[config]-} ]] # Without the record, the services are only unknown.
 }
 
 check_file() {
@@ -1469,7 +1537,7 @@ check_labels_of() {
     fi
     check_label "$label"
     status=1
-  done <<<"${new_constraints[$1]}"
+  done <<<"${new_constraints[$1]-}"
   return "$status"
 }
 
@@ -1499,36 +1567,6 @@ name_needed_paths() {
   done | sort
 }
 
-# If it gets the same update again, Swarm takes the failing task for the right one.
-check_paused_updates() {
-  local service
-  for service in "${services[@]}"; do
-    [[ ${update_of[$service]-} == 'paused start-first' ]] || continue
-    if has_trait "$service" once || changes_image "$service"; then continue; fi
-    problem "The update of $service is paused, and the same deploy would stop the old task that still works." \
-      "docker service rollback --detach $service"
-  done
-}
-
-# Clients before 23 have no `docker stack config`.
-can_print_stacks() { [[ $(docker stack config --help 2>&1) == *--skip-interpolation* ]]; }
-
-# Fails if Docker refuses the files of the open stack. Otherwise it sets the images of its services.
-check_with_client() {
-  local config service
-  if ask config stack_command config && [[ $config == *services:* ]]; then
-    take_images_from_client
-  elif ! can_print_stacks; then
-    forget_edited_images
-  else
-    [[ -z $is_planned || $trouble != *ports*strconv* ]] ||
-      trouble+=$'\n    A variable in a port must be a number. For any other value, use an env file and plan again.'
-    problem "Docker refuses the files of $stack:" "$trouble"
-    return 1
-  fi
-  for service in "${services[@]}"; do checked_image[$service]=${new_image[$service]}; done
-}
-
 # ---- All checks
 
 # Opens every stack, so that the checks know the whole plan. Sets `networks_to_compare`, `chosen_services`, and
@@ -1543,18 +1581,17 @@ read_plan() {
       networks_to_compare+=("${own_networks[@]}")
       chosen_services+=("${services[@]}")
       for entry in "${needed[@]}" "${created[@]}"; do uses_kind[${entry%%"$gap"*}]=yes; done
-      continue
     fi
     for entry in "${created[@]}"; do
       IFS=$gap read -r kind name _ <<<"$entry"
       creator[$kind $name]=$stack
     done
   done
-  problems=() remarks=() told=() # The stacks that are not chosen may lack their env files.
+  problems=() remarks=() told=() fails_strict='' # The stacks that are not chosen may lack their env files.
 }
 
 read_all() {
-  local label name watched=() networks=()
+  local label name clock ids='' watched=() networks=()
   declare -gA address_of=() engine_label=() node_label=() labels_in_swarm=()
   read_swarm || return 1
   inspect "${!host_name[@]}"
@@ -1562,17 +1599,25 @@ read_all() {
   for label in "${!node_label[@]}"; do
     labels_in_swarm[${label#*/}]=yes labels_in_swarm[${label#*/}${node_label[$label],,}]=yes
   done
-  read_objects || return 1
+  check_swarm
   read_running_services || return 1
+  start_lookups "${chosen_services[@]}"
+  read_objects || return 1
+  note_services "$service_rows" "${chosen[@]}"
+  digest_specs "${!spec_of[@]}"
   for name in "${!stack_of[@]}"; do
-    if [[ ${mounts_of[$name]-}${planned_stack_of[$name]-} ]]; then watched+=("$name"); fi
+    if [[ ${mounts_of[$name]-}${version[$name]-} ]]; then watched+=("$name"); fi
     holds_ports "$name" "${ports_of[$name]-}"
   done
   for name in "${networks_to_compare[@]}"; do
     if [[ ${exists[network $name]-} ]]; then networks+=("$name"); fi
   done
   read_networks "${networks[@]}"
-  read_tasks "${watched[@]}"
+  read_tasks "${watched[@]}" || return 1
+  for name in "${!version[@]}"; do ids+=${tasks_of[$name]-}; done
+  printf -v clock '%(%s)T' -1
+  # shellcheck disable=SC2086  # each id is a word
+  count_tasks "$clock" $ids && note_old_tasks
 }
 
 has_files_of_services() {
@@ -1586,11 +1631,13 @@ has_files_of_services() {
 
 # Compares the open stack with what runs.
 check_changes() {
-  if has_files_of_services; then check_with_client || return 0; fi
+  has_files_of_services && read_requests || return 0
+  check_copied_values
   look_up_images "${services[@]}"
+  compare_stack
   check_images
   check_data
-  check_paused_updates
+  check_unfinished
   if [[ $is_edited ]]; then
     remark "the files of $stack have changed since the plan, so its networks and nodes were not checked"
     return
@@ -1602,12 +1649,9 @@ check_changes() {
 
 check_all() {
   local known
-  read_plan
   read_all ||
     die 'nothing was changed, because the Swarm could not be read. Run this again where docker reaches a manager.'
-  check_swarm
   find_leaving_services
-  look_up_images "${chosen_services[@]}"
   for stack in "${chosen[@]}"; do
     known=${#problems[@]}
     is_checked[$stack]=yes
@@ -1628,9 +1672,10 @@ check_all() {
 # ---- Images
 
 declare -A resolved=() # each image that was looked up, as Docker would deploy it: with a digest if a registry has it
-lookups=()             # the temporary services that may exist
-lookups_made=0
-lookup_template='{{.Spec.Name}}|{{.Spec.TaskTemplate.ContainerSpec.Image}}'
+declare -A resolved_platforms=()
+lookups=() looked_up=() # the temporary services that are being created, and their images
+platforms_template='{{with .Placement}}{{json .Platforms}}{{else}}null{{end}}'
+lookup_template="{{.Spec.Name}}|{{with .Spec.TaskTemplate}}{{.ContainerSpec.Image}}|$platforms_template{{end}}"
 
 has_digest() { [[ $1 == *@* ]]; }
 
@@ -1648,29 +1693,20 @@ has_same_repository() {
   [[ $repository == "$first" ]]
 }
 
-# The user may edit the image lines of a stack file without a new plan. Docker has printed the result as `config`.
-take_images_from_client() {
-  local line service='' section=''
-  while IFS= read -r line; do
-    case $line in
-      [!\ ]*) section=$line ;;
-      '  '[!\ ]*) service=${stack}_${line//[ :\"\']/} ;;
-      '    image: '*) if [[ $section == services: ]]; then new_image[$service]=${line#*: }; fi ;;
-    esac
-  done <<<"$config"
-  for service in "${services[@]}"; do new_image[$service]=${new_image[$service]//[\"\']/}; done
+# full_name IMAGE: sets `full_name` to the name and the tag by which Swarm knows it.
+full_name() {
+  full_name=${1%@*}
+  full_name=${full_name#index.docker.io/} && full_name=${full_name#docker.io/} && full_name=${full_name#library/}
+  [[ ${full_name##*/} == *:* ]] || full_name+=:latest
 }
 
-is_in_files() { [[ $1 && $content == *"$1"[!-.@_[:alnum:]]* ]]; }
-
-# A client before 23 cannot print a stack. An image that has left the files is then the running one, or is not known.
-forget_edited_images() {
-  local service
-  for service in "${services[@]}"; do
-    if [[ ${written_image[$service]} == *'$'* ]] || is_in_files "${new_image[$service]}"; then continue; fi
-    new_image[$service]=''
-    if is_in_files "${image_of[$service]-}"; then new_image[$service]=${image_of[$service]}; fi
-  done
+# is_image RUNNING WANTED: the digest counts only if the second one has it.
+is_image() {
+  local full_name first
+  full_name "$1"
+  first=$full_name
+  full_name "$2"
+  [[ $full_name == "$first" && ($2 != *@* || ${1#*@} == "${2#*@}") ]]
 }
 
 # print_lookup_stack IMAGE...: the network of the host exists, so Docker creates nothing but the services.
@@ -1682,36 +1718,47 @@ print_lookup_stack() {
   done
 }
 
-# look_up_images SERVICE...: looks up the new images of those that run, unless that has just been done. A service
+# start_lookups SERVICE...: looks up the new images of those that run, unless that has just been done. A service
 # without replicas starts nothing, and makes the manager ask the registry, which this client may not reach.
-look_up_images() {
-  local service image name found list images=() names=() temporary=$lookup_prefix$$-$RANDOM-$((++lookups_made))
+start_lookups() {
+  local service image temporary=$lookup_prefix$$-$RANDOM
   [[ $resolve_image == always && -z $only ]] || return 0
   for service; do
-    image=${checked_image[$service]-${planned_image[$service]}}
+    image=${new_image[$service]}
     [[ $image && $image != *[!-./:@_[:alnum:]]* && -z ${resolved[$image]-} ]] || continue
     is_running "$service" || continue
     resolved[$image]=$image
-    images+=("$image")
-    names+=("${temporary}_s${#images[@]}")
+    looked_up+=("$image")
+    lookups+=("${temporary}_s${#looked_up[@]}")
   done
-  ((${#images[@]})) || return 0
-  lookups+=("${names[@]}")
-  print_lookup_stack "${images[@]}" |
-    swarm stack deploy -c - ${with_login:+--with-registry-auth} "$temporary" &>/dev/null || true
-  list=$(rows "$lookup_template" service inspect "${names[@]}" 2>/dev/null) || true
-  while IFS=$gap read -r name found; do
-    if [[ $name == "$temporary"_s+([0-9]) ]]; then resolved[${images[${name##*_s} - 1]}]=$found; fi
-  done <<<"$list"
-}
-
-remove_lookups() {
   ((${#lookups[@]})) || return 0
-  swarm service rm "${lookups[@]}" &>/dev/null || true
-  lookups=()
+  exec 4< <(
+    exec 2>/dev/null
+    trap '' INT TERM # The services must not be left behind.
+    print_lookup_stack "${looked_up[@]}" |
+      swarm stack deploy -c - ${with_login:+--with-registry-auth} "$temporary" || true
+    rows "$lookup_template" service inspect "${lookups[@]}" || true
+    swarm service rm "${lookups[@]}"
+  )
 }
 
-keeps_image_name() { [[ ${new_image[$1]} && ${new_image[$1]} == "${image_of[$1]-}" ]]; }
+finish_lookups() {
+  local name found platforms image
+  ((${#lookups[@]})) || return 0
+  while IFS=$gap read -r -u 4 name found platforms; do
+    [[ $found ]] || continue
+    image=${looked_up[${name##*_s} - 1]}
+    resolved[$image]=$found resolved_platforms[$image]=$platforms
+  done
+  lookups=() looked_up=()
+}
+
+look_up_images() { finish_lookups && start_lookups "$@" && finish_lookups; }
+
+keeps_image_name() {
+  local image=${new_image[$1]}
+  [[ $image && $image == "${image_of[$1]-}" ]] && is_image "${exact_image_of[$1]}" "$image"
+}
 
 # would_lose_digest SERVICE: its tag stays, and the registry no longer answers for it.
 would_lose_digest() {
@@ -1720,17 +1767,13 @@ would_lose_digest() {
   [[ ${resolved[${new_image[$1]}]-} ]] && ! has_digest "${resolved[${new_image[$1]}]}"
 }
 
-# has_other_image SERVICE: its tag stays, but was pushed again, or somebody has changed the running service.
-has_other_image() {
-  local now running=${exact_image_of[$1]-}
-  keeps_image_name "$1" || return 1
-  now=${resolved[${new_image[$1]}]-}
-  [[ $now && $running ]] || return 1
-  has_digest "$now" || running=${running%@*}
-  [[ $running != "$now" && $running != "$now:latest" ]]
+# has_new_digest SERVICE: the registry has another image under its tag.
+has_new_digest() {
+  local now=${resolved[${new_image[$1]:-.}]-}
+  has_digest "$now" && [[ ${now#*@} != "${exact_image_of[$1]#*@}" ]]
 }
 
-changes_image() { ! keeps_image_name "$1" || has_other_image "$1"; }
+changes_image() { ! keeps_image_name "$1" || has_new_digest "$1"; }
 
 login_hint() {
   if [[ $with_login ]]; then
@@ -1746,6 +1789,10 @@ check_images() {
   for service in "${services[@]}"; do
     image=${new_image[$service]}
     [[ $image && ${resolved[$image]-} ]] || continue
+    if would_lose_digest "$service" && [[ ${is_replaced[$service]-} == login ]]; then
+      problem "This deploy may restart $service, which may then not get $image: its registry does not confirm it." \
+        "Check the registry and run docker login. Or accept the risk with --resolve-image changed"
+    fi
     if has_digest "${resolved[$image]}" || keeps_image_name "$service" || has_trait "$service" off; then continue; fi
     has_digest "${exact_image_of[$service]-}" || continue
     has_same_repository "$image" "${image_of[$service]}" || continue
@@ -1760,66 +1807,478 @@ check_images() {
   done
 }
 
-# Sets `resolving` to the value of --resolve-image with which no service of the stack loses its digest.
+# choose_resolving SERVICE...: sets `resolving` to the --resolve-image with which none of them loses its digest.
 choose_resolving() {
   local service
   resolving=$resolve_image
-  look_up_images "${services[@]}"
-  for service in "${services[@]}"; do
-    would_lose_digest "$service" || continue
-    resolving=changed
-    not_confirmed "${new_image[$service]}"
+  for service; do
+    if would_lose_digest "$service"; then resolving=changed; fi
   done
-  [[ $resolving != always ]] || return 0
-  unresolved_stacks+=${unresolved_stacks:+, }$stack unresolved_as=$resolving
 }
 
-unconfirmed_images='' unresolved_stacks=''
-not_confirmed() { has_line "$unconfirmed_images" "$1" || unconfirmed_images+=$1$'\n'; }
+declare -A is_unconfirmed=() # the images
 
-# Docker does not say if a registry has not answered for a new service. It follows `count_progress`.
-note_images_without_digest() {
-  local image
+# Docker does not say if a registry has not answered for a new service. It follows `read_progress`.
+note_unconfirmed_images() {
+  local service image
   [[ $resolve_image != never ]] || return 0
-  for image in "${deployed_image[@]}"; do
-    if [[ $image ]] && ! has_digest "$image"; then not_confirmed "$image"; fi
+  for service in "${services[@]}"; do
+    image=${deployed_image[$service]-}
+    [[ $image ]] || continue
+    if ! has_digest "$image" || would_lose_digest "$service"; then is_unconfirmed[${image%@*}]=yes; fi
   done
 }
 
 remark_on_images() {
-  local list=${unconfirmed_images%$'\n'}
-  if [[ $unresolved_stacks ]]; then
-    remark "--resolve-image $unresolved_as was used for $unresolved_stacks, so unchanged tags keep their old images"
+  local list permitted=${resolve_image#always}
+  [[ -z $permitted || $only ]] || remark "with --resolve-image $permitted, unchanged tags keep their old images" yes
+  ((${#is_unconfirmed[@]})) || return 0
+  list=$(printf '%s\n' "${!is_unconfirmed[@]}" | sort)
+  remark "these images are not confirmed by a registry: ${list//$'\n'/, } ($(login_hint))" "$permitted"
+}
+
+# ---- What should run. A request has two halves: `task` has the settings whose change replaces the tasks, and `rest`
+# the others. The image is in neither, because it is compared by itself.
+
+declare -A request=()      # the digests, as TASK.REST
+declare -A variables_of=() # the lines below `environment`
+declare -A block_of=()     # the lines of a service in a generated stack
+declare -A frame_of=()     # the other lines of that stack
+declare -A objects_of=()   # the secrets and configs of a stack, as the sections of a stack file
+declare -A checked_text=() # of a stack that is sent whole
+is_printed=yes             # Clients before 23 have no `docker stack config`.
+
+# A generated stack can be sent in parts, unless the user has edited it or Docker reads an env file for it.
+is_divisible() { [[ $is_planned && -z $is_edited && " ${needed[*]}" != *" file$gap"* ]]; }
+
+# Fills in what Docker would take from the variables and from the folder for the `line` of a generated stack.
+fill_in() {
+  local variable without_value='^ +- "?([^=" ]+)(=?)"?$'
+  if [[ $line == *'$'* ]]; then
+    if expand "$line"; then line=$text; else line+=$text; fi
   fi
-  [[ $list ]] || return 0
-  remark "these images are not confirmed, because no registry answered for them: ${list//$'\n'/, } ($(login_hint))"
+  if [[ $key == environment && $line =~ $without_value ]]; then
+    variable=${BASH_REMATCH[1]}
+    if is_given_to_docker "$variable" && look_up "$variable"; then line+=${BASH_REMATCH[2]:-=}$value; fi
+    line=${line%\"=}
+  elif [[ $key == volumes && $line == *' source: '?(\")[.~]* ]]; then
+    line=${line#*: }
+    absolute "$base" "${line//\"/}"
+    line=" source: $path"
+  fi
 }
 
-# has_just_lost_digest SERVICE: a rollback would give it the image with which it ran before this deploy.
-has_just_lost_digest() {
-  local before=${exact_image_of[$1]-} template='{{.Spec.TaskTemplate.ContainerSpec.Image}} '
-  template+='{{with .PreviousSpec}}{{.TaskTemplate.ContainerSpec.Image}}{{end}}'
-  [[ $(swarm service inspect --format "$template" "$1") == "${before%@*} $before" ]]
+# Adds the `line` below `key` to the request of `service`.
+note_setting() {
+  local reference="^( +(- )?source: | {4,6}(- )?)[\"']?([-._[:alnum:]]+)"
+  case $key:$line in
+    image:*)
+      line=${line#*: }
+      new_image[$service]=${line//[\"\']/}
+      new_image[$service]=${new_image[$service]%% *}
+      return
+      ;;
+    'deploy:    deploy:' | env_file:* | build:* | depends_on:* | x-*) return ;; # Swarm gets none of these.
+    'deploy:      '[!\ -]*)
+      half=task
+      [[ $line != '      '@(replicas|labels|update_config|rollback_config|placement):* ]] || half=rest
+      [[ $line != '      replicas: '+([0-9]) ]] || new_replicas[$service]=${line#*: }
+      ;;
+    environment:*) variables_of[$service]+=$line$'\n' ;;
+    networks:* | volumes:* | secrets:* | configs:*)
+      if [[ $line =~ $reference ]]; then references[$service]+=" $key/${BASH_REMATCH[4]}"; fi
+      ;;
+  esac
+  texts[$service/$half]+=$line$'\n'
 }
 
-# keep_digests ANSWER: a registry may fail between the lookup and the deploy. Fails if it has undone an update.
-keep_digests() {
-  local service image status=0
-  [[ $resolving == always ]] || return 0
-  for service in "${services[@]}"; do
-    image=${exact_image_of[$service]-}
-    has_digest "$image" || continue
-    [[ $1 == *"image ${image%@*} could not be accessed"* ]] || continue
-    status=1
-    complain "the registry of ${image%@*} has failed during the deploy."
-    if has_just_lost_digest "$service" && swarm service rollback --detach "$service" >/dev/null; then
-      complain "$service is rolled back to its digest."
-    else
-      complain "If $service does not start, restore its image digest with:"
-      say "    docker service update --detach --no-resolve-image --image $image $service" >&2
+# split_stack generated|printed: reads a stack in the layout that swarmplan and Docker print. It fills `texts`,
+# `references` and `definitions`, and sets `listed` to its services.
+split_stack() {
+  local line section='' name='' service='' key='' half=task
+  objects_of[$stack]=''
+  while IFS= read -r line; do
+    line=${line%$'\r'}
+    case $line in
+      '#'* | '  #'* | '    #'*) continue ;;
+      [!\ ]*) section=${line%%:*} service='' name='' key='' ;;
+      '  '[!\ ]*)
+        name=${line%%:*} key=''
+        name=${name//[ \"\']/}
+        if [[ $section == services ]]; then service=${stack}_$name listed+=("${stack}_$name"); fi
+        ;;
+      '    '[!\ -]*) key=${line%%:*} key=${key// /} half=task ;;
+    esac
+    if [[ $section == @(secrets|configs) ]]; then objects_of[$stack]+=$line$'\n'; fi
+    if [[ $1 == generated ]]; then
+      if [[ $service ]]; then block_of[$service]+=$line$'\n'; fi
+      [[ $section == services ]] || frame_of[$stack]+=$line$'\n'
+      fill_in
+    fi
+    if [[ $service && $key ]]; then
+      note_setting
+    elif [[ $key && ($section == volumes || $key == @(name|external)) ]]; then
+      definitions[$section/$name]+=$line$'\n'
     fi
   done
-  return "$status"
+}
+
+# Prints all that decides the stack, for a client that cannot print it.
+print_sources() {
+  local file entry name text
+  text=$(
+    for file in "${files[@]}"; do without_comments image: <"$file"; done
+    for entry in "${needed[@]}"; do
+      if [[ $entry == file"$gap"* ]]; then absolute "$base" "${entry#*"$gap"}" && cat -- "$path"; fi
+    done
+  )$'\n'
+  printf %s "$text"
+  for name in "${!from_shell[@]}" "${!from_files[@]}"; do
+    if has_line "$text" "$name" || { [[ $text == *"$name"* ]] && is_used "$name"; }; then
+      look_up "$name" && say "$name=${value@Q}"
+    fi
+  done | sort -u
+}
+
+# Sets `whole_text` to what Docker makes of the files, or else to their sources. Fails if Docker refuses them.
+read_whole_text() {
+  if [[ $is_printed ]]; then
+    if ask whole_text stack_command config && [[ $whole_text == *services:* ]]; then return 0; fi
+    [[ $(docker stack config --help 2>&1) != *--skip-interpolation* ]] || return 1
+  fi
+  is_printed=''
+  is_divisible || whole_text=$(print_sources)
+}
+
+# Without `docker stack config`, an image that has left the files is the running one, or is not known.
+forget_edited_images() {
+  local service image
+  for service in "${services[@]}"; do
+    [[ ${written_image[$service]} != *'$'* ]] || continue
+    for image in "${new_image[$service]}" "${image_of[$service]-}" ''; do
+      [[ $image && $content != *"$image"[!-.@_[:alnum:]]* ]] || break
+    done
+    new_image[$service]=$image
+  done
+}
+
+# Fills `request` for the open stack. Fails if Docker refuses its files.
+read_requests() {
+  local service word whole_text='' listed=()
+  local -A texts=() references=() definitions=()
+  if ! read_whole_text; then
+    [[ -z $is_planned || $trouble != *ports*strconv* ]] ||
+      trouble+=$'\n    A variable in a port must be a number. For any other value, use an env file and plan again.'
+    problem "Docker refuses the files of $stack:" "$trouble"
+    return 1
+  fi
+  is_divisible || checked_text[$stack]=$whole_text
+  if is_divisible; then
+    split_stack generated <"${files[0]}"
+  elif [[ $is_printed ]]; then
+    split_stack printed <<<"$whole_text"
+    objects_of[$stack]=${objects_of[$stack]//'$'/'$$'}
+    services=("${listed[@]}") services_of[$stack]=${listed[*]}
+  else
+    forget_edited_images
+    # Which services an edited file has is not known, so nothing is compared or recorded.
+    [[ -z $is_edited ]] || return 0
+    for service in "${services[@]}"; do
+      texts[$service/task]=$whole_text
+      while IFS=$gap read -r _ word; do texts[$service/task]+=$word; done <<<"${new_mounts[$service]}"
+    done
+  fi
+  for service in "${services[@]}"; do
+    [[ ${references[$service]-} == *' networks/'* ]] || references[$service]+=' networks/default'
+    for word in ${references[$service]}; do texts[$service/task]+=${definitions[$word]-}; done
+  done
+  digest_halves request "${services[@]}"
+}
+
+# ---- The record. Each entry says which request gave a service a certain spec. That stays true whatever happens later,
+# so an entry counts whenever its spec runs. The entries are the labels of a config, which `docker stack rm` removes.
+
+record_template='{{.Name}}|{{if eq (.Label "swarmplan.record") "1"}}{{.Label "com.docker.stack.namespace"}}|'
+record_template+='{{.Labels}}{{end}}'
+declare -A recorded=()       # the request, by SERVICE@SPEC
+declare -A recorded_tasks=() # SERVICE@SPEC=REQUEST with only the first half of each digest
+declare -A some_entry=()     # SERVICE@SPEC for each service that the record has
+declare -A records_of=()     # the names of the configs of each stack
+declare -A has_used_login=() # the stacks that some deploy has given a registry login
+declare -A held=()           # the digests of the spec that Swarm holds for each service
+digest_folder=''
+
+# digest_halves TABLE SERVICE...: sets their entries from `texts`. One process computes all digests.
+digest_halves() {
+  local -n digests=$1
+  local service sum file halves=()
+  shift
+  for service; do digests["$service"]=''; done
+  (($#)) && digest_folder=$(mktemp -d) || return 0
+  for service; do
+    for file in "$service/task" "$service/rest"; do
+      printf %s "${texts[$file]-}" >"$digest_folder/${#halves[@]}"
+      halves+=("$service")
+    done
+  done
+  while read -r sum file; do
+    digests["${halves[file]}"]+=${digests[${halves[file]}]:+.}${sum:0:12}
+  done < <(cd "$digest_folder" && sha1 "${!halves[@]}")
+  rm -rf -- "$digest_folder"
+}
+
+# digest_specs SERVICE...: fills `held`. Each client prints the settings that it knows, so the empty ones are left out.
+digest_specs() {
+  local service task rest
+  local -A texts=()
+  while IFS=$gap read -r service task rest; do
+    texts[$service/task]=$task texts[$service/rest]=$rest
+  done < <(for service; do say "$service$gap${spec_of[$service]-}"; done | sed -E 's/,?"[A-Za-z]+":(null|false)//g')
+  digest_halves held "$@"
+}
+
+# Reads the records, and the names of all configs.
+read_configs() {
+  local list name owner labels entry
+  list=$(rows "$record_template" config ls) || return 1
+  while IFS=$gap read -r name owner labels; do
+    exists[config $name]=now
+    [[ $owner ]] || continue
+    records_of[$owner]+=" $name"
+    for entry in ${labels//,/ }; do
+      [[ $entry != swarmplan.login=* ]] || has_used_login[$owner]=yes
+      [[ $entry =~ ^(.+)@([0-9a-f]{12})\.[0-9a-f]{12}=([0-9a-f]{12})\.[0-9a-f]{12}$ ]] || continue
+      recorded[${entry%=*}]=${entry##*=} some_entry[${BASH_REMATCH[1]}]=${entry%=*}
+      recorded_tasks[${BASH_REMATCH[1]}@${BASH_REMATCH[2]}=${BASH_REMATCH[3]}]=yes
+    done
+  done <<<"$list"
+}
+
+# write_record SERVICE...: these now have the spec of their request. The entry for the spec before stays, as Swarm may
+# roll back to it.
+write_record() {
+  local service entry name options=()
+  local -A entries=()
+  for service in "${services[@]}"; do
+    entry=$service@${held[$service]-}
+    [[ ${recorded[$entry]-} ]] || entry=${some_entry[$service]-}
+    [[ -z $entry ]] || entries[$entry]=${recorded[$entry]}
+  done
+  digest_specs "$@"
+  for service; do
+    [[ ${held[$service]} && ${request[$service]-} ]] || continue
+    entries[$service@${held[$service]}]=${request[$service]}
+  done
+  ((${#entries[@]})) || return 0
+  [[ -z $with_login${has_used_login[$stack]-} ]] || entries[swarmplan.login]=yes
+  for entry in "${!entries[@]}"; do options+=("--label=$entry=${entries[$entry]}"); done
+  name=$(printf '%s\n' "$stack" "${options[@]}" | sort | sha1)
+  name=swarmplan-record-${name:0:12}
+  [[ ${records_of[$stack]-} != " $name" ]] || return 0
+  options+=(--label=swarmplan.record=1 "--label=com.docker.stack.namespace=$stack")
+  if ! ask entry swarm config create "${options[@]}" "$name" - <<<"deploy.sh compares $stack with these labels." &&
+    [[ $trouble != *@(exists|conflicts)* ]]; then
+    complain "note: the record of $stack could not be written, so the next deploy sends all its services: $trouble"
+    return
+  fi
+  entry=${records_of[$stack]-}
+  entry=${entry/ "$name"/}
+  # shellcheck disable=SC2086  # each name is a word
+  [[ -z $entry ]] || swarm config rm $entry &>/dev/null || true
+}
+
+# ---- What changes
+
+declare -A change=()      # new, changed, unchanged, or unknown if the record lacks the service
+declare -A is_replaced=() # why a running service gets new tasks: settings, update, login, or yes for any other reason
+declare -A is_sent=()     # the services that Docker gets
+declare -A removed_from=() # the services of each stack that --prune removes
+
+keeps_constraints() { [[ ${new_constraints[$2]-} == "${constraints_of[$1]-}" ]]; }
+is_job() { [[ ${mode_of[$1]-} == *-job ]]; }
+
+# is_at_work SERVICE: it is a job that has not finished. A service that runs once and has failed is only being retried.
+is_at_work() {
+  is_job "$1" || { has_trait "$1" once && [[ -z ${own_error[$1]-} ]]; } || return 1
+  [[ ${running[$1]-}${running_outdated[$1]-} || ${hindrance[$1]-} == 'a task is '@(assigned|preparing|starting)* ]]
+}
+
+# Swarm pauses the update of a service that runs once even if its task ends well.
+is_paused() { [[ ${update[$1]-} == *paused ]] && ! has_trait "$1" once; }
+is_unfinished() { is_paused "$1" || [[ ${update[$1]-} == @(updating|rollback_started) ]]; }
+
+leaves_its_nodes() {
+  local id
+  if keeps_constraints "$1" "$1"; then return 1; fi
+  find_nodes "${new_constraints[$1]-}"
+  for id in ${runs_on[$1]-}; do
+    has_line "$fitting" "$id" || return 0
+  done
+  return 1
+}
+
+# has_other_mounts SERVICE: their order counts too. `docker service update` sorts them, and so may a merge of files.
+has_other_mounts() {
+  local target rest=$'\n'${targets_of[$1]-}
+  while IFS=$gap read -r _ target _; do
+    [[ $target ]] || continue
+    has_line "${targets_of[$1]-}" "$target" || return 0
+    if [[ $rest == *$'\n'"$target"$'\n'* ]]; then
+      rest=$'\n'${rest#*$'\n'"$target"$'\n'}
+    elif ((${#files[@]} == 1)) || ! printf %s "${targets_of[$1]}" | sort -c 2>/dev/null; then
+      return 0
+    fi
+  done <<<"${new_mounts[$1]-}"
+  return 1
+}
+
+# has_other_variable SERVICE: it sees only the values that YAML and JSON write alike.
+has_other_variable() {
+  local line plain='^ +(- "?([[:alnum:]_]+)=|([[:alnum:]_]+): "?)([[:alnum:]/][-[:alnum:]_./:@,=+ ]*)"?$'
+  while IFS= read -r line; do
+    [[ $line =~ $plain && $line != *': null' && $line != '       '* ]] || continue
+    [[ ${spec_of[$1]} == *"\"${BASH_REMATCH[2]}${BASH_REMATCH[3]}=${BASH_REMATCH[4]}"[\"\ ]* ]] || return 0
+  done <<<"${variables_of[$1]-}"
+  return 1
+}
+
+# compare_service SERVICE: sets `change`, and `is_replaced` if its own changes replace its tasks.
+compare_service() {
+  local spec=${held[$1]-} asked=${request[$1]-}
+  if ! is_running "$1"; then
+    change[$1]=new
+  elif [[ -z ${some_entry[$1]-} || -z $spec || -z $asked ]]; then
+    change[$1]=unknown
+    if has_other_mounts "$1" || has_other_variable "$1"; then is_replaced[$1]=settings; fi
+  elif [[ ${recorded[$1@$spec]-} == "$asked" ]] && ! changes_image "$1"; then
+    change[$1]=unchanged
+  else
+    change[$1]=changed
+    [[ ${recorded_tasks[$1@${spec%.*}=${asked%.*}]-} ]] || is_replaced[$1]=settings
+  fi
+  [[ ${change[$1]} == @(changed|unknown) && -z ${is_replaced[$1]-} ]] || return 0
+  if changes_image "$1" || changes_mode "$1" || leaves_its_nodes "$1"; then is_replaced[$1]=yes; fi
+}
+
+# needs_sending SERVICE: a finished job runs again, and only a deploy resumes an update or clears a rollback.
+needs_sending() {
+  if is_job "$1" && is_at_work "$1" && [[ -z ${is_replaced[$1]-} && ${change[$1]} != changed ]]; then return 1; fi
+  [[ ${change[$1]} != unchanged || ${update[$1]} == rollback_completed ]] || is_job "$1" || is_paused "$1"
+}
+
+# Docker does not show the content of a secret, but refuses another one. So a secret is sent even if no service is.
+must_send_objects() {
+  local entry kind name file
+  for entry in "${created[@]}"; do
+    IFS=$gap read -r kind name file <<<"$entry"
+    if [[ $file && ($kind == secret || ${exists[$kind $name]-} != now) ]]; then return 0; fi
+  done
+  return 1
+}
+
+# Swarm keeps a task if only its registry login differs from the service, or only its placement, but not if both do.
+# The platforms of the image are part of the placement, and Docker drops them unless a registry names them again.
+may_restart_for_login() {
+  local image=${new_image[$1]:-.} platforms=null
+  [[ $with_login${has_used_login[$stack]-} && ${runs_on[$1]-} && -z $only ]] || return 1
+  if [[ $resolving == always ]]; then platforms=${resolved_platforms[$image]-null}; fi
+  [[ $platforms != "${platforms_of[$1]}" || ${has_older_placement[$1]-} ]] || ! keeps_constraints "$1" "$1"
+}
+
+can_renew_login() {
+  [[ -z ${has_pending_task[$1]-} ]] && ! is_job "$1" && ! is_unfinished "$1" && ! may_restart_for_login "$1"
+}
+
+# choose_sent SERVICE...: Docker gets all of these or none.
+choose_sent() {
+  local service resolving is_needed='' is_renewed=$with_login
+  choose_resolving "$@"
+  [[ ${objects_of[$stack]+known} ]] || is_needed=yes # They are needed, and cannot be sent alone.
+  for service; do
+    if needs_sending "$service"; then is_needed=yes; fi
+    if [[ -z $is_needed && $is_renewed ]]; then can_renew_login "$service" || is_renewed=''; fi
+  done
+  if [[ -z $is_needed$is_renewed ]]; then
+    [[ -z $with_login ]] || complain "note: the registry login of $* is not renewed, because that could restart tasks."
+    return 0
+  fi
+  for service; do
+    is_sent[$service]=yes
+    [[ -z ${is_replaced[$service]-} && ${change[$service]} != new ]] || continue
+    if is_unfinished "$service"; then
+      is_replaced[$service]=update
+    elif may_restart_for_login "$service"; then
+      is_replaced[$service]=login
+    fi
+  done
+}
+
+# describe_change SERVICE: sets `sign` and `words`, which are empty if nothing happens to it.
+describe_change() {
+  local clauses=() image=${exact_image_of[$1]-}
+  sign='~' words=''
+  if [[ ${change[$1]} == new ]]; then
+    sign=+ words=new
+    return
+  fi
+  if ! is_image "$image" "${new_image[$1]}"; then
+    clauses+=("image: ${image%@*} -> ${new_image[$1]:-unknown}")
+  elif has_new_digest "$1"; then
+    clauses+=("image: a new build of ${new_image[$1]}")
+  fi
+  if [[ ${replicas_of[$1]} && ${new_replicas[$1]-${replicas_of[$1]}} != "${replicas_of[$1]}" ]]; then
+    clauses+=("replicas: ${replicas_of[$1]} -> ${new_replicas[$1]}")
+  fi
+  [[ ${is_replaced[$1]-} != settings && ${change[$1]}${clauses[*]} != changed ]] || clauses+=('settings changed')
+  if [[ -z ${clauses[*]} ]] && is_unfinished "$1"; then clauses+=('its update is not finished, and continues'); fi
+  [[ ${is_replaced[$1]-} != login ]] || clauses+=('may restart, because its tasks may have an older registry login')
+  if is_job "$1"; then
+    if is_at_work "$1"; then clauses+=('the job is still running'); else clauses+=('the job runs again'); fi
+  fi
+  ((${#clauses[@]} == 0)) || printf -v words ', %s' "${clauses[@]}"
+  words=${words#, }
+  if [[ ${change[$1]} == unknown ]]; then
+    sign='?' words+="${words:+ (}no record of an earlier deploy${words:+)}"
+  elif [[ ${change[$1]} == changed && -z ${recorded[$1@${held[$1]}]-} ]]; then
+    words+=' (changed by hand since the last deploy)'
+  fi
+}
+
+list_changes() {
+  local service sign words width=0 unchanged=0
+  for service in "${services[@]}" ${removed_from[$stack]-}; do ((${#service} < width)) || width=${#service}; done
+  width=$((width - ${#stack} + 1))
+  say "$stack"
+  for service in "${services[@]}"; do
+    describe_change "$service"
+    [[ $words ]] || unchanged=$((unchanged + 1))
+    [[ -z $words ]] || printf '  %s %-*s %s\n' "$sign" "$width" "${service#"$stack"_}" "${words//[^[:print:]]/?}"
+  done
+  for service in ${removed_from[$stack]-}; do printf '  - %-*s removed\n' "$width" "${service#"$stack"_}"; done
+  ((unchanged != 1)) || say '    1 service is unchanged.'
+  ((unchanged < 2)) || say "    $unchanged services are unchanged."
+}
+
+# Decides what becomes of each service of the open stack, and prints it.
+compare_stack() {
+  local service
+  for service in "${services[@]}"; do compare_service "$service"; done
+  must_send_objects || objects_of[$stack]=''
+  if is_divisible; then
+    for service in "${services[@]}"; do choose_sent "$service"; done
+  else
+    choose_sent "${services[@]}"
+  fi
+  for service in ${services_in[$stack]-}; do
+    if [[ ${change[$service]-} ]]; then
+      expected[$service]=${spec_of[$service]-}
+    elif [[ -z $prune ]]; then
+      complain "note: the plan does not have $service. It keeps running, unless you add --prune."
+    elif [[ -z $is_edited || ${request[${services[0]-.}]-} ]]; then
+      removed_from[$stack]+=" $service"
+    fi
+  done
+  list_changes
 }
 
 # ---- Modes and ports
@@ -1882,7 +2341,7 @@ check_port() {
 check_ports() {
   local service port mode
   for service in ${services_in[$stack]-}; do
-    if [[ $prune && -z ${traits[$service]-} ]]; then ports_of[$service]=''; fi
+    if [[ $prune && -z ${change[$service]-} ]]; then ports_of[$service]=''; fi
   done
   for service in "${services[@]}"; do
     while read -r port mode; do
@@ -1891,6 +2350,28 @@ check_ports() {
     holds_ports "$service" "${ports_of[$service]-}${planned_ports[$service]}"
   done
   for service in "${services[@]}"; do ports_of[$service]=${planned_ports[$service]}; done
+}
+
+# ---- Jobs and updates that have not finished
+
+# Every deploy of a job stops its task and starts a new one.
+check_unfinished() {
+  local service
+  for service in "${services[@]}"; do
+    if is_at_work "$service" && { [[ ${is_replaced[$service]-} == @(settings|yes) ]] || is_job "$service"; }; then
+      if [[ ${is_sent[$service]-} ]]; then
+        problem "The job $service is still running, and this deploy would stop it." \
+          "Wait for it with $(quoted "$0") --wait $stack, or stop it:${next_line}docker service rm $service"
+      elif [[ ${change[$service]} == unknown ]]; then
+        remark "the job $service was running already, so it is not confirmed that it has the requested settings"
+      fi
+    elif [[ ${is_replaced[$service]-} == update && ${update[$service]} == paused ]]; then
+      # If it gets the same update again, Swarm takes the failing task for the right one.
+      [[ ${spec_of[$service]} == *'"Order":"start-first"}'@('{'|null)* ]] || continue
+      problem "The update of $service is paused, and the same deploy would stop the old task that still works." \
+        "docker service rollback --detach $service"
+    fi
+  done
 }
 
 # ---- Networks, which Docker never changes
@@ -1915,24 +2396,25 @@ read_networks() {
 # check_network NAME
 check_network() {
   local setting fix wanted=${planned_settings[$1]} present=${settings_of[$1]-}
+  local allowed=${accepted[network:$1]-}${accepted[network:${1#"$stack"_}]-}
   if [[ -z $present ]]; then
     remark "the settings of the network $1 could not be read, so they were not checked"
     return
   fi
   while IFS= read -r setting; do
     if [[ -z $setting ]] || has_line "$present" "$setting"; then continue; fi
-    if [[ $setting == @(encrypted|internal) && -z ${accepted[network:$1]-}${accepted[network:${1#"$stack"_}]-} ]]; then
+    if [[ $setting == @(encrypted|internal) && -z $allowed ]]; then
       fix="To move the services to a new network, add this under the network in the stack's file, and plan again:"
       fix+="$next_line  name: $1-2${next_line}It needs another subnet too, if the file sets one."
       fix+=" To keep the existing network, add --allow network:$1"
       problem "The network $1 is not $setting, but the stack requires that. Docker cannot change a network." "$fix"
     else
-      remark "the network $1 lacks the setting $setting, which Docker cannot add"
+      remark "the network $1 lacks the setting $setting, which Docker cannot add" "$allowed"
     fi
   done <<<"$wanted"
   for setting in encrypted internal attachable; do
     if has_line "$present" "$setting" && ! has_line "$wanted" "$setting"; then
-      remark "the network $1 is still $setting, which Docker cannot change"
+      remark "the network $1 is still $setting, which Docker cannot change" "$allowed"
     fi
   done
 }
@@ -1950,8 +2432,8 @@ forced_update() { say "docker service update --force --detach $1"; }
 
 # needs_new_task SERVICE: a task on a paused node keeps running, and a finished one needs no node.
 needs_new_task() {
-  if ! is_running "$1" || [[ ${has_pending_task[$1]-} ]]; then return 0; fi
-  if changes_image "$1" || ! keeps_constraints "$1" "$1"; then return 0; fi
+  if ! is_running "$1" || [[ ${has_pending_task[$1]-}${is_replaced[$1]-} ]]; then return 0; fi
+  if ((${new_replicas[$1]-0} > ${replicas_of[$1]:-${new_replicas[$1]-0}})); then return 0; fi
   [[ -z ${runs_on[$1]-} ]] && ! has_trait "$1" once
 }
 
@@ -1968,8 +2450,8 @@ check_room() {
   if has_room "$1" || ! needs_new_task "$1"; then return 0; fi
   if is_allowed down "$1"; then
     is_left_down[$1]=yes
-    complain "note: when a node for $1 is back, run: $(forced_update "$1")"
-    remark "$1 has too few available nodes, so its state is not confirmed"
+    complain "note: if $1 does not start when a node for it is back, run: $(forced_update "$1")"
+    remark "$1 has too few available nodes, so its state is not confirmed" permitted
     return
   fi
   for id in $fitting; do
@@ -1977,8 +2459,10 @@ check_room() {
   done
   if [[ $idle ]]; then
     cause="$1 needs the node $(names_of "$idle"), which is down, drained or paused."
-    cause+=' If you deploy now, the service will not restart when that node returns.'
+    [[ -z ${is_sent[$1]-} ]] || cause+=' If you deploy now, the service will not restart when that node returns.'
     fix='Deploy when the node is Ready and Active'
+    usable=${usable//[!$'\n']/}
+    [[ -z $usable ]] || fix+=", or reduce the replicas to $((${#usable} * ${new_limit[$1]})) for this release"
   elif [[ $fitting ]]; then
     cause="$1 allows ${new_limit[$1]} of its ${new_replicas[$1]} replicas on each node,"
     cause+=' and too few nodes meet its constraints.'
@@ -2004,9 +2488,10 @@ failed_for_lack_of() {
   [[ -z ${runs_on[$1]-}${ran_on[$1]-} && ${errors_of[$1]-} == *"does not exist: $2"[\"$'\n']* ]]
 }
 
-# check_mounts RUNNING SERVICE
+# check_mounts RUNNING SERVICE: a store must keep its source also on shared storage.
 check_mounts() {
-  local target source new fix mounts=$'\n'${new_mounts[$2]}
+  local target source new fix mounts=$'\n'${new_mounts[$2]} guarded=${data_of[$1]-}
+  if has_trait "$2" store; then guarded=${mounts_of[$1]-}; fi
   while IFS=$gap read -r target source; do
     [[ $source && $mounts != *$'\n'"no-data$gap$target$gap"* ]] || continue
     [[ $mounts != *"$gap$target$gap$source"$'\n'* ]] || continue
@@ -2024,7 +2509,50 @@ check_mounts() {
     fi
     [[ $1 == "$2" ]] || new="$2 $new"
     risk "$2" "$1 has its data in $(place_words "$source"), and $new." "$fix"
-  done <<<"${data_of[$1]-}"
+  done <<<"$guarded"
+}
+
+# covers TARGETS FOLDER VOLUME: see `keeps_data_in`.
+covers() {
+  local target
+  while IFS= read -r target; do
+    if [[ $target && (-z $2 || ($2/ == "$target"/* && $target/ == "$3"/*)) ]]; then return 0; fi
+  done <<<"$1"
+  return 1
+}
+
+release_of() { release=${1%@*} && release=${release##*/} && release=${release#*:} && release=${release%%[.-]*}; }
+
+# find_unsaved_folder SERVICE: sets `folder` to one whose data is only in the running container, or fails.
+find_unsaved_folder() {
+  local volume when release new_release saved=${saved_targets_of[$1]-}
+  [[ ${runs_on[$1]-} ]] || return 1
+  release_of "${new_image[$1]}" && new_release=$release
+  release_of "${exact_image_of[$1]}"
+  while IFS=$gap read -r folder volume when; do
+    [[ $when == always || ($when && (-z $saved || $release == "$new_release")) ]] || continue
+    covers "$saved" "$folder" "$volume" || return 0
+  done <<<"${data_folders[$1]-}"
+  return 1
+}
+
+declare -A unsaved_in=() # the task of each service that has data without a mount, and is not expected to restart
+
+# check_service SERVICE: it runs under the same name, and Docker gets it.
+check_service() {
+  local folder cause known=${#problems[@]}
+  check_postgres "$1" "$1"
+  if ((${#problems[@]} == known)) && find_unsaved_folder "$1"; then
+    if [[ ${is_replaced[$1]-} ]] || has_trait "$1" off; then
+      cause="No mount of the running $1 covers ${folder:-its data folder}, so its data is only in its container"
+      is_allowed data "$1" || problem "$cause on $(names_of "${runs_on[$1]}"). This deploy would delete it." \
+        "Save the data first, for example with a dump. Then deploy with --allow data:$1, and restore it."
+      return
+    fi
+    unsaved_in[$1]=${task_of[$1]-}
+  fi
+  check_mounts "$1" "$1"
+  if [[ ${data_of[$1]-} ]]; then check_nodes "$1" "$1"; fi
 }
 
 # pin_fix SERVICE: prints how to pin it to the node on which it runs, or to one on which it ran before.
@@ -2041,17 +2569,17 @@ pin_fix() {
     before="- $before"
     printf %s "Add this under services.$key.deploy.placement.constraints in ${files[-1]}, and plan again:"
   fi
-  printf %s "$next_line  $before$(names_of "$homes")$after"
   for id in $earlier; do
-    printf %s "${next_line}To use the data on $(names_of "$id") instead, add --allow data:$1 and write:"
+    printf %s "${next_line}For the data from before it moved, on $(names_of "$id"), also add --allow data:$1:"
     printf %s "$next_line  $before$(names_of "$id")$after"
   done
+  [[ -z $earlier ]] || printf %s "${next_line}For the data on the node where it runs now:"
+  printf %s "$next_line  $before$(names_of "$homes")$after"
 }
 
 # Swarm deletes the tasks of a service that is scaled to 0, and keeps only the last few of the others.
 has_lost_history() { [[ ${errors_of[$1]-$'\n\n'} == *$'\n'*$'\n' ]]; }
 
-keeps_constraints() { [[ ${new_constraints[$2]} == "${constraints_of[$1]-}" ]]; }
 has_several_lines() { [[ $1 == *$'\n'?* ]]; }
 
 # check_unknown_home RUNNING SERVICE
@@ -2065,28 +2593,11 @@ check_unknown_home() {
     'Keep its placement constraints, and set their labels only on the node that has the data.'
 }
 
-# reorders_mounts SERVICE: `docker service update` sorts the mounts, so the next deploy replaces the tasks to undo that.
-reorders_mounts() {
-  local target rest=$'\n'${targets_of[$1]-}
-  while IFS=$gap read -r _ target _; do
-    [[ $target ]] || continue
-    has_line "${targets_of[$1]-}" "$target" || continue
-    if [[ $rest == *$'\n'"$target"$'\n'* ]]; then
-      rest=$'\n'${rest#*$'\n'"$target"$'\n'}
-    elif ((${#files[@]} > 1)) && printf %s "${targets_of[$1]}" | LC_ALL=C sort -C; then
-      return 1 # Docker may sort them by their targets when it merges files.
-    else
-      return 0
-    fi
-  done <<<"${new_mounts[$1]}"
-  return 1
-}
-
-# may_get_new_task RUNNING SERVICE: only Docker knows all that replaces a task, so a store is never assumed to stay.
+# may_get_new_task RUNNING SERVICE: without a record, a store is never assumed to stay.
 may_get_new_task() {
-  if [[ $1 != "$2" ]] || has_trait "$2" store || has_trait "$2" pinned; then return 0; fi
-  if changes_mode "$2" || changes_image "$2" || reorders_mounts "$2"; then return 0; fi
-  ! keeps_constraints "$1" "$2"
+  if [[ $1 != "$2" || ${is_replaced[$2]-} ]]; then return 0; fi
+  [[ ${change[$2]} == unknown ]] || return 1
+  has_trait "$2" store || has_trait "$2" pinned || ! keeps_constraints "$1" "$2"
 }
 
 # check_pin RUNNING SERVICE: the single task may also run on nodes that lack its data.
@@ -2094,31 +2605,45 @@ check_pin() {
   local risk_words fix
   risk_words="It is not pinned, so a new task may start empty on $(names_of "$empty_now")."
   [[ -z $earlier ]] || risk_words='It is not pinned, so a new task may start on any node.'
-  if is_allowed data "$2"; then return 0; fi
-  loose_on[$2]=${homes%%$'\n'*}
-  if is_allowed unpinned "$2"; then return 0; fi
-  if may_get_new_task "$1" "$2"; then
+  if ! may_get_new_task "$1" "$2"; then
+    [[ ${change[$2]} != unknown && -z $earlier ]] || complain "note: $(data_sentence "$1") $risk_words"
+  elif is_allowed data "$2"; then
+    return 0
+  elif ! is_allowed unpinned "$2"; then
     fix=$(pin_fix "$2")$next_line
     fix+="Pinning it to its current node does not restart it. Or accept the risk with --allow unpinned:$2"
+    fix+="${next_line}If its data may be lost, add swarmplan.data=disposable to its deploy.labels."
     problem "$(data_sentence "$1") $risk_words" "$fix"
-    return
   fi
-  complain "note: $(data_sentence "$1") $risk_words"
-  [[ -z $earlier ]] || remark "$2 is not pinned, and may have data on $(names_of "$earlier$homes")"
+  loose_on[$2]=${homes%%$'\n'*}
+}
+
+# excluded_by SERVICE NODE: prints the fix for the first constraint that the node does not meet.
+excluded_by() {
+  local constraint key sign value role=${node_label[$2/role]-=worker}
+  while IFS= read -r constraint; do
+    if split_constraint "$constraint" && ! meets "$2"; then break; fi
+  done <<<"${new_constraints[$1]}"
+  if [[ $is_planned && $constraint == node.?(labels.)role' '* ]]; then
+    [[ -z ${manager_status[$2]} ]] || role=manager
+    say "Write this under [$services_table.${1#"$stack"_}] in the spec, and plan again: on = \"${role#=}\""
+  else
+    say "Replace the constraint $constraint with this one, and plan again: node.hostname == $(names_of "$2")"
+  fi
 }
 
 # refuse_to_leave_data RUNNING SERVICE
 refuse_to_leave_data() {
-  local id home consequence fix chosen=''
-  home=$(names_of "${left_behind%%$'\n'*}")
+  local id home=${left_behind%%$'\n'*} consequence fix chosen=''
   consequence="It could no longer run on $(names_of "$left_behind")"
-  fix="Replace the constraint that excludes that node, and plan again: node.hostname == $home"
-  for id in $earlier; do
-    if has_line "$fitting" "$id"; then chosen+=" $id"; fi
+  fix=$(excluded_by "$2" "$home")
+  for id in $fitting; do
+    if has_line "$earlier" "$id" || [[ ${replicas_of[$1]} == 0 ]]; then chosen+=" $id"; fi
   done
   if [[ $chosen ]]; then
-    is_allowed data "$2" || problem "$(data_sentence "$1") $consequence." \
-      "To use the data on $(names_of "$chosen"), add --allow data:$2${next_line}To use the data on $home: $fix"
+    fix="add --allow data:$2${next_line}To use the data on $(names_of "$home"): $fix"
+    fix="To use the data on $(names_of "$chosen"), $fix"
+    is_allowed data "$2" || problem "$(data_sentence "$1") $consequence." "$fix"
     return
   fi
   consequence+=${empty_now:+, and would start without that data on $(names_of "$empty_now")}
@@ -2189,6 +2714,62 @@ check_postgres() {
   if is_same_pgdata "$old_folder" "$(folder_of_postgres "$text" "$old_major")"; then return 0; fi
   risk "$2" "$1 has its data in ${old_folder:-the default folder}, and would start empty in another one." "$fix"
 }
+
+check_data() {
+  local running service folder
+  if [[ -z ${services_in[$stack]-} ]]; then
+    [[ $is_edited ]] || check_all_passed_files
+    if [[ ${accepted[new:$stack]-} ]]; then return 0; fi
+    check_new_stack
+  fi
+  for service in ${services_in[$stack]-}; do
+    [[ ${change[$service]-} != unchanged || ${is_replaced[$service]-} ]] || continue
+    if [[ $is_edited ]] && { [[ ${data_of[$service]-} ]] || find_unsaved_folder "$service"; }; then
+      is_allowed data "$service" ||
+        problem "The stack $stack has data, and its files have changed since the plan." 'Run swarmplan plan again.'
+    elif [[ ${change[$service]-} && ${traits[$service]-} ]]; then
+      check_service "$service"
+    fi
+  done
+  for service in "${services[@]}"; do
+    if is_running "$service" || [[ -z ${traits[$service]-} ]]; then continue; fi
+    for running in "${leaving[@]}"; do check_successor "$running" "$service"; done
+    for running in "${outside[@]}"; do
+      if takes_over "$running" "$service"; then check_successor "$running" "$service"; fi
+    done
+  done
+}
+
+# Fails if the deploy has moved a task without a pin, unless the user has accepted that. It follows `read_progress`.
+data_stayed() {
+  local service home place home_place status=0
+  for service in "${services[@]}"; do
+    if [[ ${unsaved_in[$service]-} && ${task_of[$service]-} != "${unsaved_in[$service]}" ]]; then
+      complain "$service has got a new task, and the data that was only in its old container is lost."
+      is_allowed data "$service" || status=1
+      unsaved_in[$service]=''
+    fi
+    home=${loose_on[$service]-}
+    [[ $home && ${node_of[$service]-} ]] || continue
+    find_place "$service" "$home"
+    home_place=$place
+    find_place "$service" "${node_of[$service]}"
+    [[ $place != "$home_place" ]] || continue
+    loose_on[$service]=''
+    complain "$service now runs on $(names_of "${node_of[$service]}")," \
+      "without the data that it had on $(names_of "$home"). This moves it back:"
+    say "    docker service update --constraint-add node.id==$home $service" >&2
+    say "    Then pin it to $(names_of "$home") in its file too, and plan again." >&2
+    if is_allowed unpinned "$service"; then
+      remark "$service has moved away from its data on $(names_of "$home")" permitted
+    else
+      status=1
+    fi
+  done
+  return "$status"
+}
+
+# ---- New services, which may take the place of a running one, or depend on the files of another
 
 # is_removed_in_time RUNNING: Docker removes the old services of a stack before it creates the new ones.
 is_removed_in_time() { [[ $prune && ${is_checked[${stack_of[$1]}]-} ]]; }
@@ -2331,86 +2912,43 @@ takes_over() {
   return 1
 }
 
-check_data() {
-  local running service
-  if [[ -z ${services_in[$stack]-} ]]; then
-    [[ $is_edited ]] || check_all_passed_files
-    if [[ ${accepted[new:$stack]-} ]]; then return 0; fi
-    check_new_stack
-  fi
-  for running in ${services_in[$stack]-}; do
-    if [[ $is_edited && ${data_of[$running]-} ]]; then
-      risk "$running" "$running has local data, and its stack file has changed since the plan." \
-        'Run swarmplan plan again.'
-    elif [[ ${traits[$running]-} ]]; then
-      if reorders_mounts "$running"; then
-        complain "note: a deploy restarts $running, because docker service update changed the order of its mounts."
-      fi
-      check_postgres "$running" "$running"
-      [[ ${data_of[$running]-} ]] || continue
-      check_mounts "$running" "$running"
-      check_nodes "$running" "$running"
-    elif [[ -z $prune ]]; then
-      complain "note: the plan does not have $running. It keeps running, unless you add --prune."
-    fi
-  done
-  for service in "${services[@]}"; do
-    if is_running "$service"; then continue; fi
-    for running in "${leaving[@]}"; do check_successor "$running" "$service"; done
-    for running in "${outside[@]}"; do
-      if takes_over "$running" "$service"; then check_successor "$running" "$service"; fi
-    done
-  done
-}
-
-# Fails if the deploy has moved a task without a pin, unless the user has accepted that. It follows `read_progress`.
-data_stayed() {
-  local service home place home_place status=0
-  for service in "${services[@]}"; do
-    home=${loose_on[$service]-}
-    [[ $home && ${node_of[$service]-} ]] || continue
-    find_place "$service" "$home"
-    home_place=$place
-    find_place "$service" "${node_of[$service]}"
-    [[ $place != "$home_place" ]] || continue
-    loose_on[$service]=''
-    complain "$service now runs on $(names_of "${node_of[$service]}")," \
-      "without the data that it had on $(names_of "$home"). This moves it back:"
-    say "    docker service update --constraint-add node.id==$home $service" >&2
-    say "    Then pin it to $(names_of "$home") in its file too, and plan again." >&2
-    if is_allowed unpinned "$service"; then
-      remark "$service has moved away from its data on $(names_of "$home")"
-    else
-      status=1
-    fi
-  done
-  return "$status"
-}
-
 # ---- The progress of a deploy
 
-rows_behind=0    # seconds by which the rows of the tasks are older than those of the services
 tasks_replaced=0 # by the rolling updates that were seen
 declare -A first_seen=() failure_seen=() failures=() was_running=()
-declare -A is_old=() # the tasks of a stack before its deploy
+declare -A is_old=()         # the tasks from before the deploy
+declare -A failed_version=() # of the services that had failed by then
 
 # A task has the same values here as its service, unless it is from before the update.
 version_template='{{.ForceUpdate}}{{with .ContainerSpec}}{{.Image}}{{json .Command}}{{json .Args}}{{json .Env}}'
 version_template+='{{json .Labels}}{{json .Mounts}}{{json .Configs}}{{json .Secrets}}{{json .Healthcheck}}{{end}}'
+placement_template='{{with .Placement}}{{range .Constraints}}{{.}}{{end}}{{range .Preferences}}{{json .}}{{end}}'
+placement_template+='{{range .Platforms}}{{json .}}{{end}}{{with .MaxReplicas}}{{.}}{{end}}{{end}}'
 
-service_template="{{.ID}}|{{.Spec.Name}}|{{.UpdatedAt.Unix}}|{{with .Spec.TaskTemplate}}$version_template{{end}}"
-service_template+='{{with .JobStatus}}{{.JobIteration.Index}}{{end}}|'
+# Docker adds defaults to the spec, but not to the previous one. The outline has the settings that get none.
+outline_template="{{json .Labels}}{{json .Mode}}{{json .EndpointSpec}}{{with .TaskTemplate}}$version_template"
+outline_template+="$placement_template{{with .Resources}}{{with .Limits}}{{json .}}{{end}}{{end}}|"
+outline_template+='{{with .ContainerSpec}}{{.Image}}{{end}}{{end}}'
+
+service_template='progress|{{.Spec.Name}}|{{index .Spec.Labels "com.docker.stack.namespace"}}|{{.ID}}|'
+service_template+="{{.UpdatedAt.Unix}}|{{with .Spec.TaskTemplate}}$placement_template|$platforms_template|"
+service_template+=$version_template'{{end}}{{with .JobStatus}}{{.JobIteration.Index}}{{end}}|'
 service_template+='{{with .Spec.Mode.Replicated}}{{.Replicas}}{{end}}'
 service_template+='{{with .Spec.Mode.ReplicatedJob}}{{.TotalCompletions}}{{end}}|'
 service_template+='{{with .Spec.UpdateConfig}}{{printf "%.0f|%.0f" .Monitor.Seconds .Delay.Seconds}}{{else}}0|0{{end}}|'
 service_template+='{{with .UpdateStatus}}{{.State}}|{{.Message}}{{else}}|{{end}}|{{if .JobStatus}}job{{end}}'
-service_template+='{{json .Spec.TaskTemplate.RestartPolicy}}|{{json .Spec.Mode}}{{json .Spec.TaskTemplate}}'
-service_template+='{{json .Spec.EndpointSpec}}|{{index .Spec.Labels "com.docker.stack.namespace"}}|'
-service_template+='{{with .Spec.TaskTemplate.ContainerSpec}}{{.Image}}{{end}}'
+service_template+='{{json .Spec.TaskTemplate.RestartPolicy}}|'
+service_template+="{{with .Spec}}$outline_template{{end}}|{{with .PreviousSpec}}$outline_template{{else}}|{{end}}|"
+# The spec follows in the two halves of a request. A deploy keeps the count of forced updates, so it is left out.
+service_template+='{{with .Spec}}{{with .TaskTemplate}}{{json .ContainerSpec}}{{json .Resources}}{{json .Networks}}'
+service_template+='{{json .RestartPolicy}}{{json .LogDriver}}{{end}}{{json .EndpointSpec}}|{{json .Labels}}'
+service_template+='{{json .TaskTemplate.Placement}}{{json .Mode}}{{json .UpdateConfig}}{{json .RollbackConfig}}{{end}}'
+running_template+=$service_template
 
 task_template='{{.CreatedAt.UnixNano}}|{{.ID}}|{{.ServiceID}}|{{.Slot}}|{{.NodeID}}|{{.UpdatedAt.Unix}}|'
 task_template+="{{with .Spec}}$version_template{{end}}{{with .JobIteration}}{{.Index}}{{end}}|"
-task_template+='{{.DesiredState}}|{{.Status.State}}|{{printf "%q" .Status.Err}}'
+task_template+='{{.DesiredState}}|{{.Status.State}}|{{printf "%q" .Status.Err}}|'
+task_template+="{{with .Spec}}$placement_template{{end}}"
 
 # note_task FIELD...: counts a line of task_template. The newest task comes first.
 note_task() {
@@ -2421,7 +2959,10 @@ note_task() {
   local newer=${slot_seen[$slot]-} is_current=''
   slot_seen[$slot]=yes error=${error//\\\"/\"}
   [[ $7 != "${version[$name]}" ]] || is_current=yes
-  [[ $state != complete ]] || error='the task ended with exit code 0'
+  if [[ $state == complete ]]; then
+    error='the task ended with exit code 0'
+    if has_health_check "$name"; then error+=', probably because Swarm stopped it when its health check failed'; fi
+  fi
 
   if [[ $state == @(failed|rejected|complete) ]]; then
     [[ $error != *'no longer meets constraints'* ]] || return 0
@@ -2436,22 +2977,21 @@ note_task() {
     : "${own_error[$name]:=$error}"
     [[ ${failure_seen[$id]-} ]] || add_one failures
     failure_seen[$id]=yes
-    if [[ -z $newer ]] && gives_up "$name" "$state" "$desired"; then
-      add_one abandoned
-      if [[ ${is_old[$id]-} ]]; then add_one abandoned_before; fi
-    fi
+    if [[ -z $newer ]] && gives_up "$name" "$state" "$desired"; then add_one abandoned; fi
   elif [[ $desired == shutdown || $state == @(shutdown|orphaned) ]]; then
     return 0
   elif [[ -z $is_current ]]; then
     add_one outdated
+    if [[ $state == running ]]; then add_one running_outdated; fi
   elif [[ $state == running ]]; then
     add_one running
-    # Both times come from the clock of the managers.
-    age=$((${changed_at[$name]} - since - rows_behind))
+    [[ ${11-} == "${placement_of[$name]}" ]] || has_older_placement[$name]=yes
+    # The clock of this machine may differ from that of the managers, so it counts only before the deploy.
+    age=$(((${changed_at[$name]} > clock ? ${changed_at[$name]} : clock) - since))
     ((age > 0)) || age=0
     if [[ -z ${first_seen[$id]-} && ${update[$name]} == updating ]]; then tasks_replaced=$((tasks_replaced + 1)); fi
     : "${first_seen[$id]:=$((SECONDS - age))}"
-    age=$((SECONDS - ${first_seen[$id]})) node_of[$name]=$node
+    age=$((SECONDS - ${first_seen[$id]})) node_of[$name]=$node task_of[$name]=$id
     ((age > ${youngest[$name]-$age})) || youngest[$name]=$age
   elif [[ $desired != ready ]] || ! is_periodic "$name"; then
     add_one starting
@@ -2471,6 +3011,8 @@ is_periodic() {
   [[ ${policy[$1]} =~ \"Condition\":\"any\",\"Delay\":([0-9]+) ]] && ((BASH_REMATCH[1] >= 60 * 10 ** 9))
 }
 
+has_health_check() { [[ ${version[$1]} == *'{"Test":["CMD'* ]]; }
+
 # may_finish SERVICE HAS-NEWER-TASK: a task that ends with exit code 0 has done its work.
 may_finish() {
   if [[ ${policy[$1]} == job* || ${traits[$1]-} == *' once '* ]]; then
@@ -2479,6 +3021,8 @@ may_finish() {
     return 1
   elif [[ ${policy[$1]} == *'"any"'* ]]; then
     is_periodic "$1"
+  elif has_health_check "$1"; then
+    return 1
   else
     [[ -z $2 && (${policy[$1]} == *'"none"'* || -z ${was_running[$1]-}) ]]
   fi
@@ -2490,72 +3034,58 @@ gives_up() {
     ($3 == shutdown && ${policy[$1]} == *'"MaxAttempts":'[1-9]*) ]]
 }
 
-# Each call of Docker takes its time, so several stacks are read together, and each is counted from its own rows.
-declare -A service_rows=() task_rows=() service_ids=() tasks_read_at=()
-
-# fetch_services IDS STACK...: reads those of the services that belong to these stacks.
-fetch_services() {
-  local list row field owner
-  for owner in "${@:2}"; do service_rows[$owner]='' service_ids[$owner]=''; done
-  [[ $1 ]] || return 0
-  # shellcheck disable=SC2086  # each id is a word
-  ask list rows "$service_template" service inspect $1 || return 1
-  while IFS= read -r row; do
-    [[ $row ]] || continue
-    IFS=$gap read -ra field <<<"$row"
-    owner=${field[11]:-$stack}
-    [[ " ${*:2} " == *" $owner "* ]] || continue
-    stack_with_id[${field[0]}]=$owner
-    service_rows[$owner]+=$row$'\n'
-    service_ids[$owner]+=" ${field[0]}"
-  done <<<"$list"
-}
-
-# fetch_progress STACK...: reads their services and tasks. Sets `trouble` if Docker fails.
-fetch_progress() {
-  local name ids list row owner filter=com.docker.stack.namespace
-  local -A stack_with_id=()
-  for name; do task_rows[$name]='' tasks_read_at[$name]=$SECONDS; done
-  if (($# == 1)); then filter+="=$1"; fi
-  ask ids swarm service ls --quiet --filter "label=$filter" || return 1
-  fetch_services "$ids" "$@" || return 1
-  ((${#stack_with_id[@]})) || return 0
-  ask ids swarm service ps --quiet --no-trunc --no-resolve "${!stack_with_id[@]}" || return 1
-  [[ $ids ]] || return 0
-  # Swarm deletes old tasks at any time.
-  # shellcheck disable=SC2086
-  ask list rows "$task_template" inspect --type task $ids || [[ ${trouble,,} == *@(no such|not found)* ]] || return 1
-  while IFS= read -r row; do
-    IFS=$gap read -r _ _ owner _ <<<"$row"
-    if [[ $owner && ${stack_with_id[$owner]-} ]]; then task_rows[${stack_with_id[$owner]}]+=$row$'\n'; fi
-  done < <(sort -rn <<<"$list")
-}
-
-# Counts the rows of the open stack.
-count_progress() {
+# note_services ROWS STACK...: begins a new count with the services of these stacks.
+note_services() {
   declare -gA name_of_id=() changed_at=() version=() wanted=() monitor=() delay=() update=() message=() policy=()
-  declare -gA running=() finished=() starting=() outdated=() abandoned=() youngest=() node_of=()
-  declare -gA slot_seen=() slot_ended=() last_error=() own_error=() hindrance=()
-  declare -gA settings=() deployed_image=() abandoned_before=() forgotten=()
+  declare -gA running=() finished=() starting=() outdated=() running_outdated=() abandoned=() youngest=()
+  declare -gA slot_seen=() slot_ended=() last_error=() own_error=() hindrance=() forgotten=() members_of=()
+  declare -gA placement_of=() platforms_of=() has_older_placement=() spec_of=() outline=() deployed_image=()
+  declare -gA previous_outline=() previous_image=() node_of=() task_of=()
   local name field
   task_ids=()
   while IFS=$gap read -ra field; do
-    ((${#field[@]})) || continue
+    [[ ${field[0]-} == progress && " ${*:2} " == *" ${field[2]} "* ]] || continue
     name=${field[1]}
-    name_of_id[${field[0]}]=$name changed_at[$name]=${field[2]} version[$name]=${field[3]} wanted[$name]=${field[4]}
-    monitor[$name]=${field[5]} delay[$name]=${field[6]} update[$name]=${field[7]} message[$name]=${field[8]}
-    policy[$name]=${field[9]} settings[$name]=${field[10]-} deployed_image[$name]=${field[12]-}
-  done <<<"${service_rows[$stack]-}"
-  while IFS=$gap read -ra field; do
-    ((${#field[@]} != 10)) || note_task "${field[@]}"
-  done <<<"${task_rows[$stack]-}"
+    members_of[${field[2]}]+=" $name" name_of_id[${field[3]}]=$name changed_at[$name]=${field[4]}
+    placement_of[$name]=${field[5]} platforms_of[$name]=${field[6]} version[$name]=${field[7]} wanted[$name]=${field[8]}
+    monitor[$name]=${field[9]} delay[$name]=${field[10]} update[$name]=${field[11]} message[$name]=${field[12]}
+    policy[$name]=${field[13]} outline[$name]=${field[14]} deployed_image[$name]=${field[15]}
+    previous_outline[$name]=${field[16]} previous_image[$name]=${field[17]} spec_of[$name]=${field[18]}$gap${field[19]}
+  done <<<"$1"
 }
 
+# count_tasks CLOCK ID...: CLOCK is the time in seconds since 1970, or 0.
+count_tasks() {
+  local list field clock=$1
+  shift
+  (($#)) || return 0
+  # Swarm deletes old tasks at any time.
+  ask list rows "$task_template" inspect --type task "$@" || [[ ${trouble,,} == *@(no such|not found)* ]] || return 1
+  while IFS=$gap read -ra field; do
+    ((${#field[@]} < 10)) || note_task "${field[@]}"
+  done < <(sort -rn <<<"$list")
+}
+
+# read_progress STACK...: reads and counts their services and tasks. Sets `trouble` if Docker fails.
+# shellcheck disable=SC2086  # each id is a word
 read_progress() {
-  local status=0
-  fetch_progress "$stack" || status=1
-  count_progress
-  return "$status"
+  local ids list='' filter=com.docker.stack.namespace
+  if (($# == 1)); then filter+="=$1"; fi
+  ask ids swarm service ls --quiet --filter "label=$filter" || return 1
+  [[ -z $ids ]] || ask list rows "$service_template" service inspect $ids || return 1
+  note_services "$list" "$@"
+  ((${#name_of_id[@]})) || return 0
+  ask ids swarm service ps --quiet --no-trunc --no-resolve "${!name_of_id[@]}" && count_tasks 0 $ids
+}
+
+# The tasks and failures that were just counted are not the result of this deploy.
+note_old_tasks() {
+  local name id
+  for id in "${task_ids[@]}"; do is_old[$id]=yes; done
+  for name in "${!version[@]}"; do
+    failures[$name]=0 was_running[$name]=${running[$name]-}
+    if [[ ${own_error[$name]-} ]]; then failed_version[$name]=${version[$name]}; fi
+  done
 }
 
 # ask VARIABLE COMMAND...: keeps the output, which may have secrets, apart from the errors.
@@ -2579,9 +3109,10 @@ ask() {
 short_watch=10 long_watch=30
 most_failures=10 # for each replica; then the script does not wait for the timeout
 stuck_after=10   # seconds for which a task may stay pending although a node for it takes tasks
-declare -A is_left_down=() has_node_since=()
-declare -A settings_before=() # of the services of a stack before its deploy
-declare -A stack_of=()        # It stays empty with --wait.
+declare -A is_left_down=() has_node_since=() held_up_since=() has_started=()
+declare -A expected=() # the spec that each service should have
+declare -A mismatch=() # why a service lacks the spec that was sent
+declare -A stack_of=() image_of=() # These stay empty with --wait.
 
 # has_node_again SERVICE: its pending task waits only for a node that meets its constraints, and one takes tasks now.
 has_node_again() {
@@ -2595,12 +3126,29 @@ has_node_again() {
 }
 
 is_stuck() {
-  if [[ $is_edited ]] || ! has_node_again "$1"; then
+  if [[ ${is_edited_stack[$stack]-} ]] || ! has_node_again "$1"; then
     has_node_since[$1]=''
     return 1
   fi
   : "${has_node_since[$1]:=$SECONDS}"
   ((SECONDS - ${has_node_since[$1]} >= stuck_after))
+}
+
+# is_overwritten SERVICE: a scheduler such as swarm-cronjob may scale and label a service that has no replicas.
+is_overwritten() {
+  local spec=${expected[$1]-${spec_of[$1]}}
+  [[ $spec != "${spec_of[$1]}" ]] && { ! has_trait "$1" off || [[ ${spec%"$gap"*} != "${spec_of[$1]%"$gap"*}" ]]; }
+}
+
+# is_rolled_back SERVICE: an earlier rollback may have led to the very spec that this deploy wants.
+is_rolled_back() {
+  [[ ${update[$1]} == rollback_* && (${update[$1]} == *paused || ${expected[$1]-} != "${spec_of[$1]}") ]]
+}
+
+# is_held_up SERVICE: Swarm replaces no further task while it waits for one that no node can take.
+is_held_up() {
+  [[ ${running_outdated[$1]-} && ${hindrance[$1]-} == *'pending: no suitable node'* ]] || return 1
+  ((SECONDS - ${held_up_since[$1 ${running_outdated[$1]}]:=$SECONDS} >= stuck_after + ${delay[$1]}))
 }
 
 # judge_service NAME LONGEST-WATCH: sets `state` to ready, watched, waiting, looping or failed. `why` has the reason,
@@ -2615,19 +3163,28 @@ judge_service() {
   ((watch < $2 && ${failures[$1]-0} == 0)) || watch=$2
   ((watch < patience)) || watch=$patience
 
-  if [[ ${update[$1]} == rollback_* ]]; then
+  if [[ ${mismatch[$1]-} ]]; then
+    why=${mismatch[$1]}
+  elif is_rolled_back "$1"; then
     why="it was rolled back: $reason"
     [[ ${update[$1]} != rollback_started ]] || state=waiting why="it is being rolled back: $reason"
     [[ ${update[$1]} != rollback_paused ]] || why="its update failed, and so did the rollback: $reason"
+  elif is_overwritten "$1"; then
+    why="another deploy or a change by hand has overwritten it; it has the image ${deployed_image[$1]%@*}"
+  elif [[ ${is_left_down[$1]-} ]] && is_held_up "$1"; then
+    why="${running_outdated[$1]} of its tasks keep the old version while Swarm waits for one that no node can take"
+    advice="To update them now, deploy it with fewer replicas."
+  elif [[ ${is_left_down[$1]-} ]]; then
+    state=ready why=''
+    [[ -z ${running_outdated[$1]-} ]] || state=waiting why="${running_outdated[$1]} of its tasks have the old version"
   elif ((ended > 0 && ended >= all && open == 0)); then
     state=ready why='it has finished' # Swarm pauses an update even if the task ends well.
+    [[ ${policy[$1]} == @(job*|*'"none"'*|*'"any"'*) ]] || has_trait "$1" once ||
+      remark "$1 has ended with exit code 0, and it is not known whether it should keep running"
   elif [[ ${update[$1]} == paused ]]; then
     why="its update is paused: $reason" advice="docker service rollback --detach $1"
   elif ((lost > 0 && up + ended < all)); then
     why="its restart policy allows no further attempt: ${own_error[$1]}"
-    if ((lost == ${abandoned_before[$1]-0})); then
-      why="it failed earlier, and this deploy has not run it again, because it has not changed: ${own_error[$1]}"
-    fi
     advice="$(forced_update "$1")  # runs it again"
   elif is_stuck "$1"; then
     why="its task stays pending although $(names_of "$usable") can take it, because the service was updated meanwhile"
@@ -2645,7 +3202,7 @@ judge_service() {
     state=waiting why="it has not finished${own_error[$1]:+; ${own_error[$1]}}"
     [[ ${policy[$1]} == job* ]] ||
       advice='If it is meant to keep running, add swarmplan.optional=false to its deploy.labels.'
-  elif [[ ${update[$1]} == updating ]]; then
+  elif [[ ${update[$1]} == @(updating|rollback_started) ]]; then
     state=watched why='Swarm is monitoring its update'
     ((up > 0 && age < ${monitor[$1]} + ${delay[$1]} + long_watch)) || state=waiting
   elif ((up > 0 && age < watch)); then
@@ -2662,15 +3219,28 @@ show() {
   told[$1: $2]=yes
 }
 
+# A service may fail until another one has started, so its failures count anew from then on.
+note_start() {
+  local other
+  [[ -z ${has_started[$1]-} ]] || return 0
+  has_started[$1]=yes
+  for other in "${!own_error[@]}"; do
+    [[ $other == "$1" ]] || failures[$other]=0
+  done
+}
+
 # judge_stack LONGEST-WATCH: sets `outcome` to the state that decides, and `complaints`. Progress moves the deadline.
 judge_stack() {
-  local name state why advice states=' ready ' progress=$tasks_replaced pause=0 names=("${services[@]}")
+  local name state why advice states=' ready ' progress=$tasks_replaced pause=0 working=''
+  local names=("${services[@]}")
   complaints=''
-  [[ -z $is_edited ]] || ((${#version[@]} == 0)) || names=("${!version[@]}")
+  [[ -z ${is_edited_stack[$stack]-} || -z ${members_of[$stack]-} ]] || read -r -a names <<<"${members_of[$stack]}"
   for name in "${names[@]}"; do
-    if [[ ${is_left_down[$name]-} ]]; then continue; fi
+    if [[ ${running[$name]-}${finished[$name]-} ]]; then note_start "$name"; fi
+  done
+  for name in "${names[@]}"; do
     if [[ $only == --wait ]] && is_allowed down "$name"; then
-      remark "$name is not confirmed"
+      remark "$name is not confirmed" permitted
       continue
     fi
     judge_service "$name" "$1"
@@ -2679,10 +3249,15 @@ judge_stack() {
       pause=${delay[$name]}
     fi
     [[ $state == failed ]] || show "$name" "$why"
-    [[ $state != @(ready|watched) ]] || continue
+    if [[ $state == @(ready|watched) ]]; then
+      [[ ${change[$name]-} != @(new|changed) ]] || working+=" $name"
+      continue
+    fi
+    [[ ${failed_version[$name]-none} != "${version[$name]-}" ]] || why="it failed earlier, and has not changed: $why"
     complaints+="- $name: $why"$'\n'"    docker service logs --tail 50 $name"$'\n'
     complaints+=${advice:+    $advice$'\n'}
   done
+  complaints+=${working:+These services run their new version:$working$'\n'}
   ((progress <= most_progress)) || most_progress=$progress deadline=$((SECONDS + pause + patience))
   for outcome in failed waiting looping watched ready; do
     [[ $states != *" $outcome "* ]] || break
@@ -2692,10 +3267,10 @@ judge_stack() {
 # wait_for_stack LONGEST-WATCH: Swarm needs a moment to act on a change, so an outcome counts once it is seen twice.
 wait_for_stack() {
   local outcome='' before complaints most_progress=0 deadline=$((SECONDS + patience))
-  read_stack_files 2>/dev/null || true
+  has_waited=yes
   while :; do
     before=$outcome
-    if read_progress; then
+    if read_progress "$stack"; then
       judge_stack "$1"
     else
       outcome=waiting complaints="- The Swarm does not answer, so the result is not known: $trouble"$'\n'
@@ -2717,125 +3292,169 @@ wait_for_stack() {
   return 1
 }
 
-# The counted rows show that all services of the stack have run for long enough.
-is_ready_for_long() {
+# is_ready LONGEST-WATCH: the last count shows that all services of the stack have run for long enough.
+is_ready() {
   local outcome complaints most_progress=0 deadline=$((SECONDS + patience))
-  read_stack_files 2>/dev/null || true
-  judge_stack "$long_watch"
+  judge_stack "$1"
   [[ $outcome == ready ]]
 }
 
-# The deploy has changed no service of the stack, so the tasks from just before it still count.
-runs_unchanged() {
-  local name rows_behind
-  local -A stack_with_id=()
-  read_stack_files 2>/dev/null || true
-  [[ ${service_ids[$stack]-} && -z $is_edited ]] || return 1
-  for name in "${services[@]}"; do
-    [[ ${settings_before[$name]-} ]] || return 1
-  done
-  fetch_services "${service_ids[$stack]}" "$stack" || return 1
-  rows_behind=$((SECONDS - ${tasks_read_at[$stack]} + 1))
-  ((rows_behind <= long_watch)) || return 1
-  count_progress
-  for name in "${!settings[@]}"; do
-    [[ ${settings[$name]} == "${settings_before[$name]-}" ]] || return 1
-  done
-  is_ready_for_long
-}
+# ---- Sending a stack
 
-# A deploy during an update makes Swarm forget what to roll back to. An update that is stuck may be replaced.
-wait_for_earlier_updates() {
-  local name id busy deadline=$((SECONDS + patience))
-  local -A first_seen=() # The age of a task is known only after the deploy.
-  count_progress
-  while ((SECONDS < deadline)); do
-    busy=''
-    for name in "${!update[@]}"; do
-      [[ ${update[$name]} == @(updating|rollback_started) && ${hindrance[$name]-} != *'pending: '* ]] || continue
-      show "$name" 'waiting for an earlier update to finish'
-      busy=yes
-    done
-    [[ $busy ]] || break
-    has_waited=yes
-    sleep 1
-    read_progress || break
-  done
-  for name in "${services[@]}"; do failures[$name]=0 was_running[$name]=${running[$name]-}; done
-  for id in "${task_ids[@]}"; do is_old[$id]=yes; done
-  settings_before=()
-  for name in "${!settings[@]}"; do settings_before[$name]=${settings[$name]}; done
-}
+# on_input ARGUMENT...: runs `docker stack` on the standard input, with the folder and variables of the open stack.
+on_input() { (cd "$base" && with_variables docker stack "$1" -c - "${@:2}"); }
 
-# ---- The deploy
-
-# stack_command ARGUMENT...: runs `docker stack` with the files and the variables of the open stack.
+# stack_command ARGUMENT...: runs `docker stack` on the files of the open stack.
 stack_command() {
   local file options=()
   if [[ $is_planned ]]; then
-    read_service_files "$stack"
-    (cd "$base" && with_variables docker stack "$1" -c - "${@:2}") <"${files[0]}"
-  else
-    for file in "${files[@]}"; do
-      [[ $file != *[,\"]* ]] || file=\"${file//\"/\"\"}\" # Docker reads the option as CSV.
-      options+=(-c "$file")
-    done
-    with_variables docker stack "$1" "${options[@]}" "${@:2}"
+    on_input "$@" <"${files[0]}"
+    return
   fi
+  for file in "${files[@]}"; do
+    [[ $file != *[,\"]* ]] || file=\"${file//\"/\"\"}\" # Docker reads the option as CSV.
+    options+=(-c "$file")
+  done
+  with_variables docker stack "$1" "${options[@]}" "${@:2}"
 }
 
-# Docker refuses an update if Swarm changes the service at that moment, so this tries again.
+# deploy_stack TEXT [OPTION...]: deploys this text, or the files if it is empty. Docker refuses an update if Swarm
+# changes the service at that moment, so this tries again.
 deploy_stack() {
-  local attempt answer line resolving options=()
-  choose_resolving
-  remove_lookups
-  if [[ $prune ]]; then options+=(--prune); fi
+  local attempt answer line command=stack_command options=("${@:2}")
+  if [[ $1 ]]; then command=on_input; fi
   if [[ $with_login ]]; then options+=(--with-registry-auth); fi
   if [[ $resolving != always ]]; then options+=("--resolve-image=$resolving"); fi
-  say "$stack: deploying"
   for attempt in 1 2 3; do
-    if answer=$(stack_command deploy "${options[@]}" "$stack" 2>&1); then
+    if answer=$("$command" deploy "${options[@]}" "$stack" 2>&1 <<<"$1"); then
       while IFS= read -r line; do
         [[ $line != @(Creating|Removing|Ignoring|Failed)* ]] || say "  $line"
       done <<<"$answer"
-      keep_digests "$answer" || return 1
       return 0
     fi
     [[ $answer == *'out of sequence'* && $attempt != 3 ]] || break
   done
   complain "docker stack deploy of $stack failed, and may have changed some of its services:"$'\n'"$answer"
   [[ $answer != *'only updates to Labels'* ]] || complain "$(changed_content_fix)"
-  keep_digests "$answer" || true
+  [[ $answer != *'network '+([! ])' not found'* ]] ||
+    complain 'After docker stack rm, Swarm needs some seconds to remove a network. Then run deploy.sh again.'
   return 1
 }
 
-has_waited=''            # Time has passed since the Swarm and the registry were read.
-declare -A is_settled=() # the stacks that ran as deployed, and after which nothing has changed
-
-# Fails if the open stack does not run afterwards, or if a service has lost its data.
-deploy_and_wait() {
-  local status=0
-  has_waited=''
-  wait_for_earlier_updates
-  if [[ $has_waited ]]; then resolved=(); fi
-  if ! deploy_stack; then
-    status=1
-    read_progress || true
-  elif runs_unchanged; then
-    is_settled[$stack]=yes
-  else
-    is_settled=() has_waited=yes
-    wait_for_stack "$short_watch" || status=1
-  fi
-  note_images_without_digest
-  data_stayed || status=1
-  return "$status"
+# send_part SERVICE...: sends the generated stack with only these services.
+send_part() {
+  local service text=${frame_of[$stack]}services:$'\n' resolving
+  (($#)) || return 0
+  for service; do text+=${block_of[$service]}; done
+  choose_resolving "$@"
+  deploy_stack "$text"
 }
+
+send_whole() {
+  local whole_text resolving options=()
+  if ! read_whole_text || [[ $whole_text != "${checked_text[$stack]}" ]]; then
+    complain "the files of $stack have changed since they were checked, so it was not deployed. Run deploy.sh again."
+    return 1
+  fi
+  if [[ $prune ]]; then options=(--prune); fi
+  choose_resolving "${services[@]}"
+  deploy_stack '' "${options[@]}"
+}
+
+# is_own_update SERVICE: the spec that Swarm holds is the one that was just sent. If there was another update too, the
+# earlier of the two is the previous spec.
+is_own_update() {
+  [[ ${previous_outline[$1]} == @("${outline_before[$1]-}"|"${outline[$1]}") ]] ||
+    { [[ ${new_image[$1]} ]] && ! is_image "${previous_image[$1]}" "${new_image[$1]}"; }
+}
+
+# confirm SERVICE: fails if Swarm does not hold what was sent. The wait reports `mismatch`.
+confirm() {
+  local image=${deployed_image[$1]-} before=${exact_image_of[$1]-}
+  expected[$1]=${spec_of[$1]-}
+  if [[ -z $image || ${update[$1]} == rollback_* ]]; then
+    expected[$1]=none
+  elif [[ ${new_image[$1]} ]] && ! is_image "$image" "${new_image[$1]}"; then
+    mismatch[$1]="it has the image ${image%@*}, and not ${new_image[$1]}, because something else has changed it"
+  elif ! is_own_update "$1"; then
+    mismatch[$1]='another deploy has changed it at the same time, so it is not known whose version it has'
+  elif [[ $image == "${before%@*}" ]] && has_digest "$before" && keeps_image_name "$1"; then
+    mismatch[$1]='its registry has failed during the deploy, '
+    if swarm service rollback --detach "$1" >/dev/null; then
+      mismatch[$1]+='so it is rolled back to its digest'
+    else
+      mismatch[$1]+="so it may need: docker service update --detach --no-resolve-image --image $before $1"
+    fi
+  elif [[ $image == "$before" ]] && has_new_digest "$1"; then
+    mismatch[$1]="the new build of ${new_image[$1]} is not deployed, because another image of the stack would lose"
+    mismatch[$1]+=' its digest. Give the build a new tag, or deploy again when the registry confirms all images'
+  fi
+  [[ -z ${mismatch[$1]-} && ${expected[$1]} != none ]]
+}
+
+# send_services SERVICE...
+send_services() {
+  local service confirmed=() unconfirmed=()
+  local -A outline_before=()
+  read_progress "$stack" || fail "the Swarm does not answer, so $stack was not deployed: $trouble"
+  note_old_tasks
+  for service; do
+    outline_before[$service]=${outline[$service]-}
+    if is_job "$service" && is_at_work "$service"; then fail "$stack was not deployed: $service has just started."; fi
+    if [[ ${change[$service]} != new && -z ${is_replaced[$service]-} ]] && has_new_digest "$service"; then
+      fail "$stack was not deployed: ${new_image[$service]} was pushed again after the checks. Run deploy.sh again."
+    fi
+    if would_lose_digest "$service"; then unconfirmed+=("$service"); else confirmed+=("$service"); fi
+    [[ ${update[$service]-} != updating ]] ||
+      complain "note: this interrupts an update of $service. A rollback by Swarm now leads to the interrupted version."
+  done
+  if [[ ${checked_text[$stack]+whole} ]]; then
+    send_whole || return 1
+  else
+    send_part "${confirmed[@]}" && send_part "${unconfirmed[@]}" || return 1
+  fi
+  read_progress "$stack" || fail "the Swarm does not answer, so it is not known what $stack runs: $trouble"
+  confirmed=()
+  for service; do
+    if confirm "$service"; then confirmed+=("$service"); fi
+  done
+  write_record "${confirmed[@]}"
+}
+
+# Sends what has changed in the stack, if anything has.
+send_stack() {
+  local service sent=()
+  for service in "${services[@]}"; do
+    if [[ ${is_sent[$service]-} ]]; then sent+=("$service"); fi
+  done
+  [[ ${sent[*]}${removed_from[$stack]-}${objects_of[$stack]-} ]] || return 0
+  open_stack "$stack"
+  read_stack_files 2>/dev/null || true
+  read_service_files "$stack"
+  if [[ $has_waited ]]; then
+    for service in "${sent[@]}"; do resolved[${new_image[$service]:-.}]=''; done
+    look_up_images "${sent[@]}"
+  fi
+  [[ -z ${sent[*]}${removed_from[$stack]-} ]] || say "$stack: deploying"
+  for service in ${removed_from[$stack]-}; do
+    say "  Removing service $service"
+    swarm service rm "$service" >/dev/null || return 1
+  done
+  if ((${#sent[@]})); then
+    send_services "${sent[@]}"
+  elif [[ ${objects_of[$stack]-} ]]; then
+    resolving=never deploy_stack $'version: "3.8"\nservices: {}\n'"${objects_of[$stack]}"
+  fi
+}
+
+# ---- The deploy
+
+has_waited='' # The Swarm may have changed since it was read for the checks.
 
 # fail SENTENCE
 fail() {
   remark_on_images
-  if [[ $unconfirmed_images ]]; then complain "note: ${remarks[-1]}."; fi
+  if ((${#is_unconfirmed[@]})); then complain "note: ${remarks[-1]}."; fi
   die "$1"
 }
 
@@ -2846,7 +3465,7 @@ refuse() {
 
 read_arguments() {
   local name named=''
-  only='' patience=300 prune='' resolve_image=always chosen=()
+  only='' patience=300 prune='' strict='' resolve_image=always chosen=()
   while (($#)); do
     if [[ $1 == --@(timeout|allow|resolve-image)=* ]]; then set -- "${1%%=*}" "${1#*=}" "${@:2}"; fi
     [[ $1 != --dry-run ]] || set -- --check "${@:2}"
@@ -2857,6 +3476,7 @@ read_arguments() {
         only=$1
         ;;
       --prune) prune=yes ;;
+      --strict) strict=yes ;;
       --with-registry-auth) with_login=yes ;;
       --timeout)
         [[ ${2-} =~ ^[1-9][0-9]{0,5}$ ]] || refuse '--timeout takes a number of seconds'
@@ -2882,6 +3502,9 @@ read_arguments() {
   for name in "${stacks[@]}"; do
     if [[ -z $named ]] || has_line "$named" "$name"; then chosen+=("$name"); fi
   done
+  named=${named//$'\n'/ }
+  [[ $only == --wait || ${#chosen[@]} == 1 || ${named:-${chosen[*]} } == "${chosen[*]} " ]] ||
+    complain "note: the stacks go in the order of the plan: ${chosen[*]}. To change it, write \`after\` in the spec."
 }
 
 # Sets `here` and `spec_folder`. Links are followed only if need be, because the paths of bind mounts would change.
@@ -2906,46 +3529,64 @@ has_specs() {
 
 clean_up() {
   trap '' INT TERM
-  if [[ -z $only ]]; then lookups+=("${old_lookups[@]}"); fi # A run that was killed has left these.
-  remove_lookups
+  finish_lookups
+  # A run that was killed has left these.
+  if [[ -z $only && ${old_lookups[*]} ]]; then swarm service rm "${old_lookups[@]}" &>/dev/null || true; fi
   close_connections
+  [[ -z $digest_folder ]] || rm -rf -- "$digest_folder"
+}
+
+# Fails if the chosen stack does not run afterwards, or if a service has lost its data.
+deploy_and_wait() {
+  local status=0 service is_changed=${removed_from[$stack]-}
+  for service in "${services[@]}"; do is_changed+=${is_sent[$service]-}; done
+  if ! send_stack; then
+    status=1
+    read_progress "$stack" || true
+  elif [[ $is_changed ]] || { [[ $has_waited ]] && ! read_progress "$stack"; } || ! is_ready "$short_watch"; then
+    wait_for_stack "$short_watch" || status=1
+  fi
+  note_unconfirmed_images
+  data_stayed || status=1
+  return "$status"
 }
 
 deploy_all() {
-  local index rest is_read=''
+  local index rest
   for index in "${!chosen[@]}"; do
-    open_stack "${chosen[index]}"
-    if [[ $has_waited ]]; then resolved=() is_read=''; fi
-    if [[ -z $is_read ]]; then
-      fetch_progress "${chosen[@]:index}" || fail "the Swarm does not answer, so $stack was not deployed: $trouble"
-      is_read=yes
-    fi
+    choose_stack "${chosen[index]}"
     if deploy_and_wait; then continue; fi
     rest=${chosen[*]:index+1}
     fail "the deploy of $stack failed.${rest:+ These stacks were not deployed: $rest}"
   done
 }
 
+# With --wait, the user may have deployed with other variables.
+remark_on_other_images() {
+  local service image
+  for service in "${services[@]}"; do
+    image=${deployed_image[$service]-}
+    if [[ -z $image || -z ${new_image[$service]} ]] || is_image "$image" "${new_image[$service]}"; then continue; fi
+    remark "$service has the image ${image%@*}, and not ${new_image[$service]}"
+  done
+}
+
 # A later stack can break an earlier one, and some tasks fail late.
 wait_for_all() {
-  local unsettled=() waiting=() failed='' is_read=yes
-  for stack in "${chosen[@]}"; do
-    [[ ${is_settled[$stack]-} ]] || unsettled+=("$stack")
-  done
-  ((${#unsettled[@]})) || return 0
-  fetch_progress "${unsettled[@]}" || is_read=''
-  for stack in "${unsettled[@]}"; do
-    open_stack "$stack"
-    count_progress # The time for which a task is watched begins when it is first seen.
-    if [[ $is_read && $only != --wait ]] && is_ready_for_long; then
+  local name waiting=() failed='' is_read=yes
+  [[ -z $has_waited || $only == --wait ]] || read_progress "${chosen[@]}" || is_read=''
+  for name in "${chosen[@]}"; do
+    choose_stack "$name"
+    if [[ $is_read && $only != --wait ]] && is_ready "$long_watch"; then
       data_stayed || failed+=" $stack"
     else
       waiting+=("$stack")
     fi
   done
-  for stack in "${waiting[@]}"; do
-    open_stack "$stack"
+  for name in "${waiting[@]}"; do
+    choose_stack "$name"
     wait_for_stack "$long_watch" && data_stayed || failed+=" $stack"
+    [[ $only != --wait ]] || remark_on_other_images
   done
   [[ -z $failed ]] || fail "these stacks do not run what was deployed:$failed"
 }
@@ -2959,12 +3600,14 @@ main() {
   trap 'die "interrupted. Swarm continues the updates that have started. Run deploy.sh again to finish."' INT TERM
 
   name_manager
+  read_plan
+  check_specs
   if [[ $only == --wait ]]; then
-    for stack in "${chosen[@]}"; do check_sources "$stack" || true; done
+    for stack in "${chosen[@]}"; do check_sources "$stack" && forget_edited_images; done
+    read_progress "${chosen[@]}" || true # The time for which a task is watched begins when it is first seen.
   else
     check_all
   fi
-  check_specs
   if [[ $only == --check ]]; then
     last_line 'The checks passed. Nothing was changed.'
     return

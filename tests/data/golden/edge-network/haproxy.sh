@@ -62,7 +62,9 @@ if [ "${1-}" = --close ]; then
 fi
 
 is_openssh() { "$ssh" -V 2>&1 </dev/null | grep -q OpenSSH; }
-has_control_path() { "$ssh" -G "$@" 2>/dev/null </dev/null | grep -q '^controlpath '; }
+has_control_path() {
+  settings=$("$ssh" -G "$@" 2>/dev/null </dev/null) && printf '%s\n' "$settings" | grep -q '^controlpath '
+}
 
 # The first value of an option wins, so the last line counts unless the user has said `ControlPath none`.
 is_sharing_allowed() {
@@ -72,10 +74,12 @@ is_sharing_allowed() {
 
 # The Docker client always gives the same arguments, so their answer is kept.
 kept=''
-if [ -f "$folder/shared" ]; then read -r kept <"$folder/shared"; fi
+if [ -f "$folder/shared" ]; then read -r socket kept <"$folder/shared"; fi
 if [ "$*" = "$kept" ] || is_sharing_allowed "$@"; then
-  case $* in *dial-stdio) [ "$kept" ] || printf '%s\n' "$*" >"$folder/shared" ;; esac
-  set -- -o ControlMaster=auto -o ControlPath="$folder/socket-%C" -o ControlPersist=600 -o ServerAliveInterval=10 "$@"
+  # Before OpenSSH 9.6, %C does not depend on the jump host.
+  [ "$*" = "$kept" ] || socket=socket-$(printf '%s\n' "$settings" | grep '^proxy' | cksum | cut -d ' ' -f 1)
+  case $* in *dial-stdio) [ "$kept" ] || printf '%s\n' "$socket $*" >"$folder/shared" ;; esac
+  set -- -o ControlMaster=auto -o ControlPath="$folder/$socket-%C" -o ControlPersist=600 -o ServerAliveInterval=10 "$@"
 fi
 exec "$ssh" "$@"
 END

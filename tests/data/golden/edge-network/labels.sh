@@ -63,7 +63,9 @@ if [ "${1-}" = --close ]; then
 fi
 
 is_openssh() { "$ssh" -V 2>&1 </dev/null | grep -q OpenSSH; }
-has_control_path() { "$ssh" -G "$@" 2>/dev/null </dev/null | grep -q '^controlpath '; }
+has_control_path() {
+  settings=$("$ssh" -G "$@" 2>/dev/null </dev/null) && printf '%s\n' "$settings" | grep -q '^controlpath '
+}
 
 # The first value of an option wins, so the last line counts unless the user has said `ControlPath none`.
 is_sharing_allowed() {
@@ -73,10 +75,12 @@ is_sharing_allowed() {
 
 # The Docker client always gives the same arguments, so their answer is kept.
 kept=''
-if [ -f "$folder/shared" ]; then read -r kept <"$folder/shared"; fi
+if [ -f "$folder/shared" ]; then read -r socket kept <"$folder/shared"; fi
 if [ "$*" = "$kept" ] || is_sharing_allowed "$@"; then
-  case $* in *dial-stdio) [ "$kept" ] || printf '%s\n' "$*" >"$folder/shared" ;; esac
-  set -- -o ControlMaster=auto -o ControlPath="$folder/socket-%C" -o ControlPersist=600 -o ServerAliveInterval=10 "$@"
+  # Before OpenSSH 9.6, %C does not depend on the jump host.
+  [ "$*" = "$kept" ] || socket=socket-$(printf '%s\n' "$settings" | grep '^proxy' | cksum | cut -d ' ' -f 1)
+  case $* in *dial-stdio) [ "$kept" ] || printf '%s\n' "$socket $*" >"$folder/shared" ;; esac
+  set -- -o ControlMaster=auto -o ControlPath="$folder/$socket-%C" -o ControlPersist=600 -o ServerAliveInterval=10 "$@"
 fi
 exec "$ssh" "$@"
 END
@@ -201,8 +205,7 @@ names_of() {
   printf %s "${list# or }"
 }
 
-running_template='{{$name := .Spec.Name}}service|{{$name}}|{{.ID}}|{{with .Spec.Mode.Replicated}}{{.Replicas}}{{end}}|'
-running_template+='{{with .UpdateStatus}}{{.State}}{{end}} {{with .Spec.UpdateConfig}}{{.Order}}{{end}};'
+running_template='{{$name := .Spec.Name}}service|{{$name}}|{{.ID}}|{{with .Spec.Mode.Replicated}}{{.Replicas}}{{end}};'
 running_template+='labels|{{$name}}|{{index .Spec.Labels "com.docker.stack.namespace"}}|'
 running_template+='{{index .Spec.Labels "com.docker.stack.image"}}|{{index .Spec.Labels "swarmplan.data"}};'
 running_template+='mode|{{$name}}|{{with .Spec.Mode}}{{if .Global}}global{{else if .GlobalJob}}global-job'
@@ -218,19 +221,19 @@ running_template+='{{.Type}}|{{$name}}|{{.Target}}|{{.Source}}|{{json .VolumeOpt
 # shellcheck disable=SC2034  # not every script uses all of them
 read_running_services() {
   declare -gA service_named=() stack_of=() services_in=() image_of=() exact_image_of=() constraints_of=()
-  declare -gA replicas_of=() update_of=() mode_of=() ports_of=() pgdata_of=() stated_reach=()
-  declare -gA targets_of=() mounts_of=() data_of=() reach_of=()
+  declare -gA replicas_of=() mode_of=() ports_of=() pgdata_of=() stated_reach=()
+  declare -gA targets_of=() saved_targets_of=() mounts_of=() data_of=() reach_of=()
   local list kind name first second third names=()
-  old_lookups=()
+  old_lookups=() service_rows=''
   list=$(swarm service ls --format '{{.Name}}') || return 1
   for name in $list; do
     if [[ $name == "$lookup_prefix"* ]]; then old_lookups+=("$name"); else names+=("$name"); fi
   done
   ((${#names[@]})) || return 0
-  list=$(rows "$running_template" service inspect "${names[@]}") || return 1
+  service_rows=$(rows "$running_template" service inspect "${names[@]}") || return 1
   while IFS=$gap read -r kind name first second third; do
     case $kind in
-      service) service_named[$first]=$name replicas_of[$name]=$second update_of[$name]=$third ;;
+      service) service_named[$first]=$name replicas_of[$name]=$second ;;
       labels)
         stack_of[$name]=$first image_of[$name]=$second stated_reach[$name]=${third,,}
         if [[ $first ]]; then services_in[$first]+=$name$'\n'; fi
@@ -241,9 +244,12 @@ read_running_services() {
       image) exact_image_of[$name]=$first ;;
       pgdata) pgdata_of[$name]=${first#*=} ;;
       target) targets_of[$name]+=${first%/}$'\n' ;;
-      volume | bind) note_mount "$name" "$first" "$second" "$third" ;;
+      volume | bind | cluster)
+        if [[ $second ]]; then saved_targets_of[$name]+=${first%/}$'\n'; fi
+        [[ $kind == cluster ]] || note_mount "$name" "$first" "$second" "$third"
+        ;;
     esac
-  done <<<"$list"
+  done <<<"$service_rows"
 }
 
 # has_run STATE ERROR: the task has been started on its node.
@@ -252,14 +258,15 @@ has_run() { [[ $1 == *' '@(Running|Shutdown|Failed|Complete|Orphaned)* || $2 == 
 # read_tasks SERVICE...: sets `runs_on` to their nodes, and `ran_on` to those of ended tasks, the latest first.
 # shellcheck disable=SC2034  # not every script uses all of them
 read_tasks() {
-  declare -gA runs_on=() ran_on=() errors_of=() has_pending_task=()
-  local list task node state error name
+  declare -gA runs_on=() ran_on=() errors_of=() has_pending_task=() tasks_of=()
+  local list task node state error id name
   (($#)) || return 0
-  list=$(rows '{{.Name}}|{{.Node}}|{{.DesiredState}} {{.CurrentState}}|{{.Error}}' \
+  list=$(rows '{{.Name}}|{{.Node}}|{{.DesiredState}} {{.CurrentState}}|{{.Error}}|{{.ID}}' \
     service ps --no-resolve --no-trunc "$@") || return 1
-  while IFS=$gap read -r task node state error; do
+  while IFS=$gap read -r task node state error id; do
     [[ $task ]] || continue
     name=${service_named[${task%%.*}]}
+    tasks_of[$name]+=" $id"
     if [[ $state == @(Running|Complete)' Pending'* ]]; then has_pending_task[$name]=yes; fi
     [[ $node && ${host_name[$node]-} ]] || continue
     errors_of[$name]+=$error$'\n'
@@ -344,12 +351,17 @@ no_data_target='^/var/log(/|$)'
 # ---- Local data. The reach of a mount says which nodes have its data: local, zone, region, shared or no-data.
 
 declare -A accepted=()      # the values of --allow
+declare -A meant_by=()      # the service for which each short name among them was taken
 declare -A planned_reach=() # of the mounts that the plan has judged, by service, target and source
 
-# is_allowed KIND SERVICE: the user may leave out the name of the stack.
+# is_allowed KIND SERVICE: the user may leave out the name of the stack, but only one service may lose its data so.
 is_allowed() {
-  local own_stack=${stack_of[$2]-${stack-}}
-  [[ ${accepted[$1:$2]-}${accepted[$1:${2#"$own_stack"_}]-} ]]
+  local short=$1:${2#"${stack_of[$2]-${stack-}}"_}
+  [[ -z ${accepted[$1:$2]-} ]] || return 0
+  [[ ${accepted[$short]-} ]] || return 1
+  [[ $1 != down && ${meant_by[$short]:=$2} != "$2" ]] || return 0
+  complain "--allow $short fits both ${meant_by[$short]} and $2. Write the name with its stack."
+  return 1
 }
 
 # json_value KEY: sets `value` from the `options` of a volume.
@@ -503,7 +515,6 @@ is_pinned_by_label() {
 endangered_pins() (
   declare -A fitted=() was_pinned=()
   for name in "${!data_of[@]}"; do
-    if is_allowed data "$name"; then continue; fi
     judge_placement "$name" "${constraints_of[$name]-}"
     if [[ $homes && -z $left_behind ]]; then fitted[$name]=$fitting; fi
     if is_pinned_by_label "$name"; then was_pinned[$name]=yes; fi
@@ -515,12 +526,12 @@ endangered_pins() (
     for id in $empty; do
       has_line "${fitted[$name]}" "$id" || gained+=" $id"
     done
-    if [[ $left_behind ]]; then
-      say "$name has its data on $(names_of "$left_behind"), and the new labels would move it off that node."
-    elif [[ $gained && ${was_pinned[$name]-} ]]; then
-      say "$name has its data on $(names_of "$homes"). With the new labels it may start empty on $(names_of "$gained")."
-    else
+    if [[ -z $left_behind && (-z $gained || -z ${was_pinned[$name]-}) ]] || is_allowed data "$name"; then
       continue
+    elif [[ $left_behind ]]; then
+      say "$name has its data on $(names_of "$left_behind"), and the new labels would move it off that node."
+    else
+      say "$name has its data on $(names_of "$homes"). With the new labels it may start empty on $(names_of "$gained")."
     fi
     say "  In the spec, set its label only on that node, or accept the risk: labels.sh --allow data:$name"
   done

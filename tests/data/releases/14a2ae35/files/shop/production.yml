@@ -1,0 +1,1 @@
+../../../526428cc/files/shop/production.yml
