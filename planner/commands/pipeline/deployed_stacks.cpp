@@ -114,6 +114,7 @@ class StackRecorder {
     stack.files = {file};
     stack.services_table = source.of_cluster ? "services" : "stacks." + source.name + ".services";
     stack.checksum = text::source_checksum(artifacts_.back().content, text::ImageLines::ignored);
+    stack.whole_checksum = text::source_checksum(artifacts_.back().content);
     stack.variables = std::move(written.variables);
     stack.fixed = deployment::input_of(report.facts).fixed;
     const stackfile::StackFile read = stackfile::read_stack(std::move(written.tree), file);
@@ -129,7 +130,9 @@ class StackRecorder {
                         &text = source.input->texts[stack.files.size()];
       texts[name] = text;
       stack.files.push_back(name);
-      stack.checksum += text::source_checksum(bytes_of(read_, name).value_or(text), text::ImageLines::ignored);
+      const std::string bytes = bytes_of(read_, name).value_or(text);
+      stack.checksum += text::source_checksum(bytes, text::ImageLines::ignored);
+      stack.whole_checksum += text::source_checksum(bytes);
     }
     const stackfile::StackFile written = merge_stacks(texts, stack.files, std::nullopt).stack.value();
     const model::Variables none, &values = source.input->variables ? *source.input->variables : none;

@@ -237,12 +237,13 @@ DataFolder not_covered(const model::Service& service, const PossibleFolder& fold
   const std::string path = text::shortened(folder.path);
   DataFolder result{DataFolder::Mounted::no, path, in_volume ? std::string(folder.volume) : path,
                     "no mount covers its data folder " + path};
-  if (elsewhere.empty()) result.needed = {folder};
+  const bool is_hidden = is_covered(service, {folder.path, ""});
+  if (elsewhere.empty() || is_hidden) result.needed = {folder};  // A hidden mount shows that the owner means this one.
   if (!elsewhere.empty()) {
     result.mounted = DataFolder::Mounted::unknown;
     result.why =
         fmt::format("no mount of {} covers the usual data folder {}, and {}", service.declared_name(), path, elsewhere);
-  } else if (is_covered(service, {folder.path, ""})) {
+  } else if (is_hidden) {
     result.why = fmt::format("its image puts a new volume at {} over your mount", folder.volume);
   }
   return result;

@@ -94,6 +94,7 @@ struct RecordedStack {
   std::vector<std::string> files = {};
   std::string services_table = {};  // The spec has its services here: "stacks.shop.services".
   std::string checksum = {};        // of `files`, without their images
+  std::string whole_checksum = {};  // of `files` with their images
   std::vector<RecordedSource> sources = {};
   std::string compose_folder = {};  // of a converted stack whose variables stay open, unless it is that of the spec
   std::vector<RecordedEnvFile> env_files = {};

@@ -5,10 +5,11 @@
 
 # ---- What changes
 
-declare -A change=()      # new, changed, unchanged, or unknown if the record lacks the service
-declare -A is_replaced=() # why a running service gets new tasks: settings, update, login, or yes for any other reason
-declare -A is_sent=()     # the services that Docker gets
+declare -A change=()       # new, changed, unchanged, or unknown if the record lacks the service
+declare -A is_replaced=()  # why a running service gets new tasks: settings, update, login, or yes for any other reason
+declare -A is_sent=()      # the services that Docker gets
 declare -A removed_from=() # the services of each stack that --prune removes
+declare -A has_other_login=()
 
 keeps_constraints() { [[ ${new_constraints[$2]-} == "${constraints_of[$1]-}" ]]; }
 is_job() { [[ ${mode_of[$1]-} == *-job ]]; }
@@ -26,6 +27,7 @@ is_unfinished() { is_paused "$1" || [[ ${update[$1]-} == @(updating|rollback_sta
 leaves_its_nodes() {
   local id
   if keeps_constraints "$1" "$1"; then return 1; fi
+  [[ ${new_constraints[$1]-} != *node.ip* ]] || return 0 # `meets` cannot judge that.
   find_nodes "${new_constraints[$1]-}"
   for id in ${runs_on[$1]-}; do
     has_line "$fitting" "$id" || return 0
@@ -66,7 +68,7 @@ compare_service() {
   elif [[ -z ${some_entry[$1]-} || -z $spec || -z $asked ]]; then
     change[$1]=unknown
     if has_other_mounts "$1" || has_other_variable "$1"; then is_replaced[$1]=settings; fi
-  elif [[ ${recorded[$1@$spec]-} == "$asked" ]] && ! changes_image "$1"; then
+  elif is_recorded "$1" && ! changes_image "$1"; then
     change[$1]=unchanged
   else
     change[$1]=changed
@@ -83,8 +85,10 @@ needs_sending() {
 }
 
 # Docker does not show the content of a secret, but refuses another one. So a secret is sent even if no service is.
+# The same goes for objects that `check_needs` cannot compare.
 must_send_objects() {
   local entry kind name file
+  if [[ ${objects_of[$stack]-} && ($is_edited || ${objects_of[$stack]} == *' labels:'*) ]]; then return 0; fi
   for entry in "${created[@]}"; do
     IFS=$gap read -r kind name file <<<"$entry"
     if [[ $file && ($kind == secret || ${exists[$kind $name]-} != now) ]]; then return 0; fi
@@ -124,7 +128,8 @@ choose_sent() {
     if is_unfinished "$service"; then
       is_replaced[$service]=update
     elif may_restart_for_login "$service"; then
-      is_replaced[$service]=login
+      has_other_login[$service]=yes
+      [[ ${change[$service]} == unknown ]] || is_replaced[$service]=login
     fi
   done
 }
@@ -147,7 +152,7 @@ describe_change() {
   fi
   [[ ${is_replaced[$1]-} != settings && ${change[$1]}${clauses[*]} != changed ]] || clauses+=('settings changed')
   if [[ -z ${clauses[*]} ]] && is_unfinished "$1"; then clauses+=('its update is not finished, and continues'); fi
-  [[ ${is_replaced[$1]-} != login ]] || clauses+=('may restart, because its tasks may have an older registry login')
+  [[ -z ${has_other_login[$1]-} ]] || clauses+=('may restart, because its tasks may have an older registry login')
   if is_job "$1"; then
     if is_at_work "$1"; then clauses+=('the job is still running'); else clauses+=('the job runs again'); fi
   fi

@@ -62,9 +62,7 @@ check_port() {
 
 check_ports() {
   local service port mode
-  for service in ${services_in[$stack]-}; do
-    if [[ $prune && -z ${change[$service]-} ]]; then ports_of[$service]=''; fi
-  done
+  for service in ${removed_from[$stack]-}; do ports_of[$service]=''; done
   for service in "${services[@]}"; do
     while read -r port mode; do
       if [[ $port ]]; then check_port "$service" "$port" "$mode"; fi

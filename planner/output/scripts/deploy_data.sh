@@ -135,7 +135,7 @@ check_pin() {
   risk_words="It is not pinned, so a new task may start empty on $(names_of "$empty_now")."
   [[ -z $earlier ]] || risk_words='It is not pinned, so a new task may start on any node.'
   if ! may_get_new_task "$1" "$2"; then
-    [[ ${change[$2]} != unknown && -z $earlier ]] || complain "note: $(data_sentence "$1") $risk_words"
+    complain "note: $(data_sentence "$1") $risk_words"
   elif is_allowed data "$2"; then
     return 0
   elif ! is_allowed unpinned "$2"; then

@@ -166,9 +166,6 @@ own_value() {
   store "$scope:$1"
 }
 
-# service_file compose|raw PATH NAME...
-service_file() { read_env_file "$@"; }
-
 # passes NAME GENERATED: the stack has the value under the generated name, which is empty if the line had no value.
 passes() {
   local key=$scope/$1

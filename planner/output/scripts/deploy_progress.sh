@@ -18,8 +18,12 @@ placement_template+='{{range .Platforms}}{{json .}}{{end}}{{with .MaxReplicas}}{
 
 # Docker adds defaults to the spec, but not to the previous one. The outline has the settings that get none.
 outline_template="{{json .Labels}}{{json .Mode}}{{json .EndpointSpec}}{{with .TaskTemplate}}$version_template"
-outline_template+="$placement_template{{with .Resources}}{{with .Limits}}{{json .}}{{end}}{{end}}|"
-outline_template+='{{with .ContainerSpec}}{{.Image}}{{end}}{{end}}'
+outline_template+="$placement_template{{json .Networks}}{{json .LogDriver}}{{with .Resources}}{{with .Limits}}"
+outline_template+='{{json .}}{{end}}{{with .Reservations}}{{json .}}{{end}}{{end}}{{with .ContainerSpec}}'
+for field in User Hostname Dir Hosts CapabilityAdd CapabilityDrop Ulimits Sysctls Init ReadOnly StopSignal; do
+  outline_template+="{{json .$field}}"
+done
+outline_template+='|{{.Image}}{{end}}{{end}}'
 
 service_template='progress|{{.Spec.Name}}|{{index .Spec.Labels "com.docker.stack.namespace"}}|{{.ID}}|'
 service_template+="{{.UpdatedAt.Unix}}|{{with .Spec.TaskTemplate}}$placement_template|$platforms_template|"

@@ -14,7 +14,7 @@ declare -A some_entry=()     # SERVICE@SPEC for each service that the record has
 declare -A records_of=()     # the names of the configs of each stack
 declare -A has_used_login=() # the stacks that some deploy has given a registry login
 declare -A held=()           # the digests of the spec that Swarm holds for each service
-digest_folder=''
+digest_folder='' disputed=000000000000.000000000000
 
 # digest_halves TABLE SERVICE...: sets their entries from `texts`. One process computes all digests.
 digest_halves() {
@@ -45,6 +45,9 @@ digest_specs() {
   digest_halves held "$@"
 }
 
+# is_recorded SERVICE: its request has given it the spec that it has now.
+is_recorded() { [[ ${recorded[$1@${held[$1]-}]-none} == "${request[$1]-}" ]]; }
+
 # Reads the records, and the names of all configs.
 read_configs() {
   local list name owner labels entry
@@ -56,6 +59,8 @@ read_configs() {
     for entry in ${labels//,/ }; do
       [[ $entry != swarmplan.login=* ]] || has_used_login[$owner]=yes
       [[ $entry =~ ^(.+)@([0-9a-f]{12})\.[0-9a-f]{12}=([0-9a-f]{12})\.[0-9a-f]{12}$ ]] || continue
+      # Two deploys at once may both claim a spec.
+      [[ ${recorded[${entry%=*}]-${entry##*=}} == "${entry##*=}" ]] || entry=${entry%=*}=$disputed
       recorded[${entry%=*}]=${entry##*=} some_entry[${BASH_REMATCH[1]}]=${entry%=*}
       recorded_tasks[${BASH_REMATCH[1]}@${BASH_REMATCH[2]}=${BASH_REMATCH[3]}]=yes
     done
@@ -87,7 +92,6 @@ write_record() {
   if ! ask entry swarm config create "${options[@]}" "$name" - <<<"deploy.sh compares $stack with these labels." &&
     [[ $trouble != *@(exists|conflicts)* ]]; then
     complain "note: the record of $stack could not be written, so the next deploy sends all its services: $trouble"
-    return
   fi
   entry=${records_of[$stack]-}
   entry=${entry/ "$name"/}

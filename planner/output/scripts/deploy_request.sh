@@ -25,8 +25,9 @@ fill_in() {
   fi
   if [[ $key == environment && $line =~ $without_value ]]; then
     variable=${BASH_REMATCH[1]}
-    if is_given_to_docker "$variable" && look_up "$variable"; then line+=${BASH_REMATCH[2]:-=}$value; fi
-    line=${line%\"=}
+    if is_given_to_docker "$variable" && look_up "$variable" && [[ $value || -z ${BASH_REMATCH[2]} ]]; then
+      line+="=$value"
+    fi
   elif [[ $key == volumes && $line == *' source: '?(\")[.~]* ]]; then
     line=${line#*: }
     absolute "$base" "${line//\"/}"
@@ -50,7 +51,7 @@ note_setting() {
       [[ $line != '      '@(replicas|labels|update_config|rollback_config|placement):* ]] || half=rest
       [[ $line != '      replicas: '+([0-9]) ]] || new_replicas[$service]=${line#*: }
       ;;
-    environment:*) variables_of[$service]+=$line$'\n' ;;
+    environment:*) [[ $line == *$'\n'* ]] || variables_of[$service]+=$line$'\n' ;;
     networks:* | volumes:* | secrets:* | configs:*)
       if [[ $line =~ $reference ]]; then references[$service]+=" $key/${BASH_REMATCH[4]}"; fi
       ;;
@@ -72,6 +73,7 @@ split_stack() {
         name=${line%%:*} key=''
         name=${name//[ \"\']/}
         if [[ $section == services ]]; then service=${stack}_$name listed+=("${stack}_$name"); fi
+        if [[ $service ]]; then new_image[$service]=''; fi
         ;;
       '    '[!\ -]*) key=${line%%:*} key=${key// /} half=task ;;
     esac
@@ -89,11 +91,11 @@ split_stack() {
   done
 }
 
-# Prints all that decides the stack, for a client that cannot print it.
+# print_sources [PREFIX]: prints all that decides the stack but the lines with this prefix, if the client cannot print it.
 print_sources() {
   local file entry name text
   text=$(
-    for file in "${files[@]}"; do without_comments image: <"$file"; done
+    for file in "${files[@]}"; do without_comments "${1-}" <"$file"; done
     for entry in "${needed[@]}"; do
       if [[ $entry == file"$gap"* ]]; then absolute "$base" "${entry#*"$gap"}" && cat -- "$path"; fi
     done
@@ -116,15 +118,29 @@ read_whole_text() {
   is_divisible || whole_text=$(print_sources)
 }
 
-# Without `docker stack config`, an image that has left the files is the running one, or is not known.
+# Without `docker stack config`, the plan knows an image only until its line is edited. That may have happened if the
+# image has left the files, or if several services had it.
 forget_edited_images() {
-  local service image
+  local file service sum=''
+  local -A users=()
+  for file in "${files[@]}"; do sum+=$(checksum_of "$file"); done
+  [[ $sum != "${checksums#*:}" ]] || return 0
+  for service in "${services[@]}"; do users[.${written_image[$service]}]+=x; done
   for service in "${services[@]}"; do
-    [[ ${written_image[$service]} != *'$'* ]] || continue
-    for image in "${new_image[$service]}" "${image_of[$service]-}" ''; do
-      [[ $image && $content != *"$image"[!-.@_[:alnum:]]* ]] || break
-    done
-    new_image[$service]=$image
+    [[ $content == *"${written_image[$service]}"[!-.@_[:alnum:]]* && ${users[.${written_image[$service]}]} == x ]] ||
+      new_image[$service]=''
+  done
+}
+
+# The services share the text of the sources. An image that is not known counts with its line.
+share_sources() {
+  local service mount without_images image_lines
+  without_images=$(print_sources image:)
+  image_lines=$(grep '^image:' <<<"$content") || true
+  for service in "${services[@]}"; do
+    texts[$service/task]=$without_images texts[$service/rest]=$image_lines
+    [[ ${new_image[$service]} ]] || texts[$service/task]=$whole_text
+    while IFS=$gap read -r _ mount; do texts[$service/task]+=$mount; done <<<"${new_mounts[$service]}"
   done
 }
 
@@ -149,14 +165,14 @@ read_requests() {
     forget_edited_images
     # Which services an edited file has is not known, so nothing is compared or recorded.
     [[ -z $is_edited ]] || return 0
-    for service in "${services[@]}"; do
-      texts[$service/task]=$whole_text
-      while IFS=$gap read -r _ word; do texts[$service/task]+=$word; done <<<"${new_mounts[$service]}"
-    done
+    share_sources
   fi
   for service in "${services[@]}"; do
     [[ ${references[$service]-} == *' networks/'* ]] || references[$service]+=' networks/default'
     for word in ${references[$service]}; do texts[$service/task]+=${definitions[$word]-}; done
   done
   digest_halves request "${services[@]}"
+  for service in "${services[@]}"; do
+    if is_recorded "$service"; then new_image[$service]=${new_image[$service]:-${image_of[$service]}}; fi
+  done
 }

@@ -74,9 +74,10 @@ Shell service_lines(const deployment::RecordedService& service) {
 }
 
 Shell stack_lines(const RecordedStack& stack) {
+  const std::string checksums = stack.checksum + ":" + stack.whole_checksum;
   Shell lines = stack.as_written
-                    ? Shell("      own_files {} {}\n", stack.checksum, Shell::join(stack.files, " "))
-                    : Shell("      planned_file {} {} {}\n", stack.checksum, stack.files.front(), stack.services_table);
+                    ? Shell("      own_files {} {}\n", checksums, Shell::join(stack.files, " "))
+                    : Shell("      planned_file {} {} {}\n", checksums, stack.files.front(), stack.services_table);
   if (!stack.compose_folder.empty()) lines += Shell("      compose_folder {}\n", stack.compose_folder);
   lines += env_file_lines(stack);
   lines += line_of_names("reads_variables", stack.variables.read);
@@ -104,7 +105,7 @@ Shell service_env_lines(const RecordedStack& stack) {
     for (const auto& [name, text] : each.used_from_service) lines += Shell("        own_value {} {}\n", name, text);
     for (const model::ServiceEnvFiles::File& file : each.files)
       lines +=
-          Shell("        service_file {} {}\n", file.raw ? "raw" : "compose", path_and_names(file.path, file.names));
+          Shell("        read_env_file {} {}\n", file.raw ? "raw" : "compose", path_and_names(file.path, file.names));
     for (const auto& [name, generated] : each.passed) lines += Shell("        passes {} {}\n", name, generated);
     lines += "        passes_no_more\n";
   }

@@ -198,7 +198,7 @@ read_stack_files() {
     done <"$file"
     sum+=$(checksum_of "$file" image:)
   done
-  [[ $sum == "$checksum" ]] && return
+  [[ $sum == "${checksums%:*}" ]] && return
   is_edited=yes is_edited_stack[$stack]=yes
   [[ $only == --wait ]] ||
     complain "note: the files of $stack have changed since the plan, so the checks may miss something; plan again"

@@ -18,21 +18,21 @@ planned_hosts=() planned_zones=()
 hosts_are() { planned_hosts=("$@"); }
 zones_are() { planned_zones=("$@"); }
 
-# planned_file CHECKSUM FILE TABLE: the stack is in this folder. Its paths begin at the spec, which has its services in
-# this table.
+# planned_file CHECKSUMS FILE TABLE: the stack is in this folder. Its paths begin at the spec, which has its services in
+# this table. The checksum before the colon leaves out the images.
 planned_file() {
-  checksum=$1 files=("$here/$2") base=$spec_folder is_planned=yes services_table=$3
+  checksums=$1 files=("$here/$2") base=$spec_folder is_planned=yes services_table=$3
   [[ $variables_at == plan ]] || computes COMPOSE_PROJECT_NAME "$stack"
 }
 
-# own_files CHECKSUM FILE...: the paths of the stack begin at its first file.
+# own_files CHECKSUMS FILE...: the paths of the stack begin at its first file.
 own_files() {
   local file
   for file in "${@:2}"; do
     absolute "$spec_folder" "$file"
     files+=("$path")
   done
-  checksum=$1 base=${files[0]%/*}
+  checksums=$1 base=${files[0]%/*}
 }
 
 # absolute FOLDER PATH: sets `path` as Docker would, without following links.

@@ -137,6 +137,40 @@ class Generated(OnSwarm):
         write("web.env", "A=2\n")
         self.assertEqual(self.deploy(0, **shell).services["shop_web"].environment["A"], "2")
 
+    def test_the_same_value_in_another_form_is_no_change(self):
+        self.plan(web={**CACHE, "image": "web:1", "environment": ["A=${A:-}", "B=${B}"]})
+        self.deploy(0, B="one\n  C: two")
+        if not self.shares_one_digest:
+            self.is_unchanged(A="", B="one\n  C: two")
+        self.swarm.docker("config", "rm", *self.records())
+        self.deploy(0, says="web +no record", B="one\n  C: two")
+
+    def test_a_constraint_that_the_script_cannot_judge_may_move_the_task(self):
+        def plan(address):
+            self.plan(cache={**CACHE, "deploy": {"placement": {"constraints": [f"node.ip == {address}"]}}})
+
+        plan("192.0.2.1")
+        self.deploy(0)
+        plan("192.0.2.2")
+        self.refuses("--allow unpinned:shop_cache")
+
+    def test_new_labels_of_a_config_are_sent(self):
+        write("site.conf", "a\n")
+        for value in "a", "b":
+            self.plan(sections={"configs": {"site": {"file": "site.conf", "labels": {"key": value}}}},
+                      web={**WEB, "configs": ["site"]})
+            self.deploy(0)
+        self.assertIn("b", [each["Spec"]["Labels"].get("key") for each in self.swarm.objects("config").values()])
+
+    def test_a_stack_without_a_record_gets_no_refusal_for_its_login(self):
+        self.plan(web={**CACHE, "image": "registry.example/web:1"})
+        self.swarm.log_in("registry.example", "first", "x")
+        self.deploy(0, "--with-registry-auth")
+        self.swarm.docker("config", "rm", *self.records())
+        self.swarm.registry.is_down = True
+        self.deploy(0, "--with-registry-auth", says="may restart")
+        self.assertEqual(self.replaced, set())
+
     def test_each_definition_counts_for_its_users_only(self):
         def plan(network, volume):
             self.plan(sections={"networks": {"back": network}, "volumes": {"data": {}, "tmp": volume}},
@@ -193,6 +227,10 @@ class Generated(OnSwarm):
         self.deploy(0, "--strict", says="the record of shop could not be written")
         self.swarm.accept("create", "config")
         self.deploy(0, says="no record")
+        self.swarm.refuse("create", "config")
+        self.deploy(0, TAG="2")
+        self.swarm.accept("create", "config")
+        self.deploy(0, says="no record")
         self.swarm.refuse("list", "config")
         self.deploy(0, says="no record")
         self.assertEqual(self.replaced, set())
@@ -215,9 +253,9 @@ class Generated(OnSwarm):
         self.assertEqual((sorted(self.swarm.services()), self.replaced), (["shop_cache", "shop_web"], {"shop_web"}))
 
     def test_of_two_deploys_at_once_only_the_later_one_succeeds(self):
-        self.plan(web=WEB)
+        self.plan(web={**WEB, "user": "${AS:-1}"})
         self.deploy(0)
-        for ours, theirs in ({"TAG": "6"}, {"TAG": "7"}), ({"MODE": "b"}, {"MODE": "c"}):
+        for ours, theirs in ({"TAG": "6"}, {"TAG": "7"}), ({"MODE": "b"}, {"MODE": "c"}), ({"AS": "2"}, {"AS": "3"}):
             for moment in "right after the update", "during the wait":
                 with self.subTest(ours=ours, moment=moment):
                     self.other_results, other = [], self.other_deploy(**theirs)
@@ -358,6 +396,33 @@ class AsWritten(Generated):
         self.is_unchanged("--prune")
         edit("shop.yml", "data:/data", "data:/other")
         self.assertNotIn("--allow", self.refuses("Run swarmplan plan again.\n$").output)
+
+    def test_an_image_line_needs_no_plan(self):
+        self.plan(one={"image": "web:1"}, two={"image": "web:1"}, three={"image": "app:${TAG:-1}"}, cache=CACHE)
+        self.deploy(0)
+        for old, new, key, image in [("two:\n    image: web:1", "two:\n    image: web:2", "two", "web:2"),
+                                     (":-1}", ":-2}", "three", "app:2")]:
+            edit("shop.yml", old, new)
+            self.deploy(0, "--strict")
+            self.assertEqual((self.replaced, self.images(f"shop_{key}")), ({f"shop_{key}"}, [image]))
+            self.is_unchanged()
+        self.swarm.registry.push("web:2")
+        self.deploy(0, says="a new build of web:2")
+
+    def test_a_variable_with_the_name_image(self):
+        for value in "a", "b":
+            self.plan(web={**WEB, "environment": {"image": value}})
+            self.assertEqual(self.deploy(0).services["shop_web"].environment, {"image": value})
+
+    def test_an_edit_hides_no_new_content_of_a_config(self):
+        write("a.conf", "a\n")
+        write("b.conf", "b\n")
+        self.plan(sections={"configs": {"site": {"file": "a.conf"}}}, web={**WEB, "configs": ["site"]})
+        self.deploy(0)
+        edit("shop.yml", "a.conf", "b.conf")
+        self.deploy(1, says="Swarm cannot change a config")
+        edit("shop.yml", "services:\n", "services:\n  new: {build: .}\n")
+        self.deploy(1)
 
     def test_an_edit_during_the_deploy_is_not_sent_unchecked(self):
         write("first.yml", "version: '3.9'\nservices: {app: {image: 'app:1'}}\n")

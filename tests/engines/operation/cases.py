@@ -204,7 +204,7 @@ class Refusals(InLab):
         self.plan(web=service())
         line = re.search('swarm_id = "[a-z0-9]+"', self.deploy(0, "--check", says="the manager m"))[0]
         self.plan("cluster." + line, web=service())
-        self.assertNotIn("swarm_id", self.deploy(0, "--check"))
+        self.assertNotIn("swarm_id =", self.deploy(0, "--check"))
         self.plan(f'cluster.swarm_id = "{"x" * 25}"', web=service())
         self.deploy(1, says="is a manager of the Swarm")
         self.expect(1, "plan/labels.sh", says="is a manager of the Swarm")

@@ -195,7 +195,9 @@ case_data() {
   run 1 deploy.sh
   says 'has its data on b' 'without that data on c'
   store shop rows '"b"' ''
-  run 1 deploy.sh
+  run 0 deploy.sh --check
+  says 'It is not pinned'
+  TAG=2 run 1 deploy.sh
   store shop rows '"b"' 'node.labels.db == true' renamed
   run 1 deploy.sh
   says 'would both write'
@@ -210,7 +212,7 @@ case_data() {
   store shop rows '"b"'
   sed -i s/rows/edited/ plan/stack.yml
   run 1 deploy.sh
-  says 'has changed since the plan'
+  says 'has data, and its files have changed since the plan'
   rm plan/stack.yml
   passed 'deploy.sh stops before data is left behind'
 
@@ -222,7 +224,7 @@ case_data() {
   says 'may start empty on c' 'labels.sh --allow data:shop_db'
   [[ $(docker node ls -f node.label=db=true --format '{{.Hostname}}') == b ]] || fail 'a label has changed'
   run 0 labels.sh --allow data:shop_db
-  run 1 deploy.sh
+  TAG=2 run 1 deploy.sh
   [[ $(tasks) == "$before" ]] || fail 'a task has changed'
   passed 'labels.sh stops before it moves or repeats a pin'
 
