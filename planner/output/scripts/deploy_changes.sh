@@ -119,7 +119,8 @@ choose_sent() {
     if [[ -z $is_needed && $is_renewed ]]; then can_renew_login "$service" || is_renewed=''; fi
   done
   if [[ -z $is_needed$is_renewed ]]; then
-    [[ -z $with_login ]] || complain "note: the registry login of $* is not renewed, because that could restart tasks."
+    [[ -z $with_login ]] || complain "note: the registry login of $* is not renewed, as that could restart tasks." \
+      'That matters only if the stored login expires.'
     return 0
   fi
   for service; do
@@ -162,6 +163,8 @@ describe_change() {
     sign='?' words+="${words:+ (}no record of an earlier deploy${words:+)}"
   elif [[ ${change[$1]} == changed && -z ${recorded[$1@${held[$1]}]-} ]]; then
     words+=' (changed by hand since the last deploy)'
+  elif [[ $words && ${update[$1]} == rollback_* ]]; then
+    words+=' (rolled back since the last deploy)'
   fi
 }
 

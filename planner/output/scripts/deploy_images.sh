@@ -127,6 +127,8 @@ check_images() {
     if would_lose_digest "$service" && [[ ${is_replaced[$service]-} == login ]]; then
       problem "This deploy may restart $service, which may then not get $image: its registry does not confirm it." \
         "Check the registry and run docker login. Or accept the risk with --resolve-image changed"
+    elif would_lose_digest "$service" && [[ ${is_replaced[$service]-} ]]; then
+      complain "note: the registry does not confirm $image, so $service can only restart on a node that has it."
     fi
     if has_digest "${resolved[$image]}" || keeps_image_name "$service" || has_trait "$service" off; then continue; fi
     has_digest "${exact_image_of[$service]-}" || continue

@@ -139,7 +139,7 @@ send_stack() {
     for service in "${sent[@]}"; do resolved[${new_image[$service]:-.}]=''; done
     look_up_images "${sent[@]}"
   fi
-  [[ -z ${sent[*]}${removed_from[$stack]-} ]] || say "$stack: deploying"
+  [[ -z ${sent[*]}${removed_from[$stack]-} ]] || say "$stack: deploying${with_login:+, with your registry login}"
   for service in ${removed_from[$stack]-}; do
     say "  Removing service $service"
     swarm service rm "$service" >/dev/null || return 1

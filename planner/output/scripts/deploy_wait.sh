@@ -98,6 +98,7 @@ judge_service() {
     state=waiting reason=${own_error[$1]-${hindrance[$1]-}}
     [[ ${hindrance[$1]-} != *:* ]] || reason=${hindrance[$1]}
     why="$((up + ended)) of $all tasks are ready${reason:+; $reason}"
+    [[ $reason != *'exit code 0' ]] || advice='If it should run only once, set deploy.restart_policy.condition to none.'
     if [[ ${forgotten[$1]+pending} ]]; then advice="$(forced_update "$1")  # when a node can take its task"; fi
     ((${failures[$1]-0} < most_failures * all || all == 0)) || state=looping
   elif ((up > 0)) && [[ ${policy[$1]} == job* || ${traits[$1]-} == *' once '* ]]; then

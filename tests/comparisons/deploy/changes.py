@@ -196,6 +196,9 @@ class Generated(OnSwarm):
         self.deploy(0, says="image: web:7 -> web:1.*by hand")
         self.swarm.docker("service", "update", "--detach", "--force", "shop_web")
         self.is_unchanged()
+        self.deploy(0, TAG="2")
+        self.swarm.docker("service", "rollback", "--detach", "shop_web")
+        self.deploy(0, says=r"web:1 -> web:2 \(rolled back since", TAG="2")
 
     def test_only_a_change_that_replaces_the_task_needs_a_pin(self):
         uploads = {**WEB, "volumes": ["data:/uploads"], "deploy": {}}
@@ -329,7 +332,7 @@ class Generated(OnSwarm):
         self.assertIn("not confirmed by a registry: redis:7", self.is_unchanged().last_line)
         self.deploy(1, "--strict")
         self.deploy(0, "--strict", "--resolve-image", "changed")
-        self.deploy(0, TAG="2", SIZE="2")
+        self.deploy(0, says="shop_cache can only restart on a node that has it", TAG="2", SIZE="2")
         self.assertEqual((self.images(), self.swarm.running()["shop_cache"][0].image), (["web:2"] * 2, image))
         self.swarm.registry.push("web:2")
         if self.kind == "compose":

@@ -75,6 +75,9 @@ class Steps(Operator):
     def step_edit_without_plan(self):
         self.edit()
         self.project.write()
+        code, output = self.try_deploy()
+        assert code == 0 or "Run swarmplan plan again" in output
+        self.plan()  # The script does not trust a stale plan, so only now can it ask for a pin.
         self.deploy()
 
     def step_moved_constraint(self):
