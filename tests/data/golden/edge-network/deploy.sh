@@ -66,7 +66,7 @@ plan() {
 describe_stack() {
   case $1 in
     (network)
-      planned_file f0a06f42 stack.yml services
+      planned_file f0a06f42:52c2c9da stack.yml services
       creates network network_default
       network_has network_default driver=overlay com.docker.network.driver.mtu=1420
       needs secret accounts_password
@@ -222,21 +222,21 @@ planned_hosts=() planned_zones=()
 hosts_are() { planned_hosts=("$@"); }
 zones_are() { planned_zones=("$@"); }
 
-# planned_file CHECKSUM FILE TABLE: the stack is in this folder. Its paths begin at the spec, which has its services in
-# this table.
+# planned_file CHECKSUMS FILE TABLE: the stack is in this folder. Its paths begin at the spec, which has its services in
+# this table. The checksum before the colon leaves out the images.
 planned_file() {
-  checksum=$1 files=("$here/$2") base=$spec_folder is_planned=yes services_table=$3
+  checksums=$1 files=("$here/$2") base=$spec_folder is_planned=yes services_table=$3
   [[ $variables_at == plan ]] || computes COMPOSE_PROJECT_NAME "$stack"
 }
 
-# own_files CHECKSUM FILE...: the paths of the stack begin at its first file.
+# own_files CHECKSUMS FILE...: the paths of the stack begin at its first file.
 own_files() {
   local file
   for file in "${@:2}"; do
     absolute "$spec_folder" "$file"
     files+=("$path")
   done
-  checksum=$1 base=${files[0]%/*}
+  checksums=$1 base=${files[0]%/*}
 }
 
 # absolute FOLDER PATH: sets `path` as Docker would, without following links.
@@ -775,9 +775,6 @@ own_value() {
   store "$scope:$1"
 }
 
-# service_file compose|raw PATH NAME...
-service_file() { read_env_file "$@"; }
-
 # passes NAME GENERATED: the stack has the value under the generated name, which is empty if the line had no value.
 passes() {
   local key=$scope/$1
@@ -998,7 +995,7 @@ read_stack_files() {
     done <"$file"
     sum+=$(checksum_of "$file" image:)
   done
-  [[ $sum == "$checksum" ]] && return
+  [[ $sum == "${checksums%:*}" ]] && return
   is_edited=yes is_edited_stack[$stack]=yes
   [[ $only == --wait ]] ||
     complain "note: the files of $stack have changed since the plan, so the checks may miss something; plan again"
@@ -1792,6 +1789,8 @@ check_images() {
     if would_lose_digest "$service" && [[ ${is_replaced[$service]-} == login ]]; then
       problem "This deploy may restart $service, which may then not get $image: its registry does not confirm it." \
         "Check the registry and run docker login. Or accept the risk with --resolve-image changed"
+    elif would_lose_digest "$service" && [[ ${is_replaced[$service]-} ]]; then
+      complain "note: the registry does not confirm $image, so $service can only restart on a node that has it."
     fi
     if has_digest "${resolved[$image]}" || keeps_image_name "$service" || has_trait "$service" off; then continue; fi
     has_digest "${exact_image_of[$service]-}" || continue
@@ -1859,8 +1858,9 @@ fill_in() {
   fi
   if [[ $key == environment && $line =~ $without_value ]]; then
     variable=${BASH_REMATCH[1]}
-    if is_given_to_docker "$variable" && look_up "$variable"; then line+=${BASH_REMATCH[2]:-=}$value; fi
-    line=${line%\"=}
+    if is_given_to_docker "$variable" && look_up "$variable" && [[ $value || -z ${BASH_REMATCH[2]} ]]; then
+      line+="=$value"
+    fi
   elif [[ $key == volumes && $line == *' source: '?(\")[.~]* ]]; then
     line=${line#*: }
     absolute "$base" "${line//\"/}"
@@ -1884,7 +1884,7 @@ note_setting() {
       [[ $line != '      '@(replicas|labels|update_config|rollback_config|placement):* ]] || half=rest
       [[ $line != '      replicas: '+([0-9]) ]] || new_replicas[$service]=${line#*: }
       ;;
-    environment:*) variables_of[$service]+=$line$'\n' ;;
+    environment:*) [[ $line == *$'\n'* ]] || variables_of[$service]+=$line$'\n' ;;
     networks:* | volumes:* | secrets:* | configs:*)
       if [[ $line =~ $reference ]]; then references[$service]+=" $key/${BASH_REMATCH[4]}"; fi
       ;;
@@ -1906,6 +1906,7 @@ split_stack() {
         name=${line%%:*} key=''
         name=${name//[ \"\']/}
         if [[ $section == services ]]; then service=${stack}_$name listed+=("${stack}_$name"); fi
+        if [[ $service ]]; then new_image[$service]=''; fi
         ;;
       '    '[!\ -]*) key=${line%%:*} key=${key// /} half=task ;;
     esac
@@ -1923,11 +1924,11 @@ split_stack() {
   done
 }
 
-# Prints all that decides the stack, for a client that cannot print it.
+# print_sources [PREFIX]: prints all that decides the stack but the lines with this prefix, if the client cannot print it.
 print_sources() {
   local file entry name text
   text=$(
-    for file in "${files[@]}"; do without_comments image: <"$file"; done
+    for file in "${files[@]}"; do without_comments "${1-}" <"$file"; done
     for entry in "${needed[@]}"; do
       if [[ $entry == file"$gap"* ]]; then absolute "$base" "${entry#*"$gap"}" && cat -- "$path"; fi
     done
@@ -1950,15 +1951,29 @@ read_whole_text() {
   is_divisible || whole_text=$(print_sources)
 }
 
-# Without `docker stack config`, an image that has left the files is the running one, or is not known.
+# Without `docker stack config`, the plan knows an image only until its line is edited. That may have happened if the
+# image has left the files, or if several services had it.
 forget_edited_images() {
-  local service image
+  local file service sum=''
+  local -A users=()
+  for file in "${files[@]}"; do sum+=$(checksum_of "$file"); done
+  [[ $sum != "${checksums#*:}" ]] || return 0
+  for service in "${services[@]}"; do users[.${written_image[$service]}]+=x; done
   for service in "${services[@]}"; do
-    [[ ${written_image[$service]} != *'$'* ]] || continue
-    for image in "${new_image[$service]}" "${image_of[$service]-}" ''; do
-      [[ $image && $content != *"$image"[!-.@_[:alnum:]]* ]] || break
-    done
-    new_image[$service]=$image
+    [[ $content == *"${written_image[$service]}"[!-.@_[:alnum:]]* && ${users[.${written_image[$service]}]} == x ]] ||
+      new_image[$service]=''
+  done
+}
+
+# The services share the text of the sources. An image that is not known counts with its line.
+share_sources() {
+  local service mount without_images image_lines
+  without_images=$(print_sources image:)
+  image_lines=$(grep '^image:' <<<"$content") || true
+  for service in "${services[@]}"; do
+    texts[$service/task]=$without_images texts[$service/rest]=$image_lines
+    [[ ${new_image[$service]} ]] || texts[$service/task]=$whole_text
+    while IFS=$gap read -r _ mount; do texts[$service/task]+=$mount; done <<<"${new_mounts[$service]}"
   done
 }
 
@@ -1983,16 +1998,16 @@ read_requests() {
     forget_edited_images
     # Which services an edited file has is not known, so nothing is compared or recorded.
     [[ -z $is_edited ]] || return 0
-    for service in "${services[@]}"; do
-      texts[$service/task]=$whole_text
-      while IFS=$gap read -r _ word; do texts[$service/task]+=$word; done <<<"${new_mounts[$service]}"
-    done
+    share_sources
   fi
   for service in "${services[@]}"; do
     [[ ${references[$service]-} == *' networks/'* ]] || references[$service]+=' networks/default'
     for word in ${references[$service]}; do texts[$service/task]+=${definitions[$word]-}; done
   done
   digest_halves request "${services[@]}"
+  for service in "${services[@]}"; do
+    if is_recorded "$service"; then new_image[$service]=${new_image[$service]:-${image_of[$service]}}; fi
+  done
 }
 
 # ---- The record. Each entry says which request gave a service a certain spec. That stays true whatever happens later,
@@ -2006,7 +2021,7 @@ declare -A some_entry=()     # SERVICE@SPEC for each service that the record has
 declare -A records_of=()     # the names of the configs of each stack
 declare -A has_used_login=() # the stacks that some deploy has given a registry login
 declare -A held=()           # the digests of the spec that Swarm holds for each service
-digest_folder=''
+digest_folder='' disputed=000000000000.000000000000
 
 # digest_halves TABLE SERVICE...: sets their entries from `texts`. One process computes all digests.
 digest_halves() {
@@ -2037,6 +2052,9 @@ digest_specs() {
   digest_halves held "$@"
 }
 
+# is_recorded SERVICE: its request has given it the spec that it has now.
+is_recorded() { [[ ${recorded[$1@${held[$1]-}]-none} == "${request[$1]-}" ]]; }
+
 # Reads the records, and the names of all configs.
 read_configs() {
   local list name owner labels entry
@@ -2048,6 +2066,8 @@ read_configs() {
     for entry in ${labels//,/ }; do
       [[ $entry != swarmplan.login=* ]] || has_used_login[$owner]=yes
       [[ $entry =~ ^(.+)@([0-9a-f]{12})\.[0-9a-f]{12}=([0-9a-f]{12})\.[0-9a-f]{12}$ ]] || continue
+      # Two deploys at once may both claim a spec.
+      [[ ${recorded[${entry%=*}]-${entry##*=}} == "${entry##*=}" ]] || entry=${entry%=*}=$disputed
       recorded[${entry%=*}]=${entry##*=} some_entry[${BASH_REMATCH[1]}]=${entry%=*}
       recorded_tasks[${BASH_REMATCH[1]}@${BASH_REMATCH[2]}=${BASH_REMATCH[3]}]=yes
     done
@@ -2079,7 +2099,6 @@ write_record() {
   if ! ask entry swarm config create "${options[@]}" "$name" - <<<"deploy.sh compares $stack with these labels." &&
     [[ $trouble != *@(exists|conflicts)* ]]; then
     complain "note: the record of $stack could not be written, so the next deploy sends all its services: $trouble"
-    return
   fi
   entry=${records_of[$stack]-}
   entry=${entry/ "$name"/}
@@ -2089,10 +2108,11 @@ write_record() {
 
 # ---- What changes
 
-declare -A change=()      # new, changed, unchanged, or unknown if the record lacks the service
-declare -A is_replaced=() # why a running service gets new tasks: settings, update, login, or yes for any other reason
-declare -A is_sent=()     # the services that Docker gets
+declare -A change=()       # new, changed, unchanged, or unknown if the record lacks the service
+declare -A is_replaced=()  # why a running service gets new tasks: settings, update, login, or yes for any other reason
+declare -A is_sent=()      # the services that Docker gets
 declare -A removed_from=() # the services of each stack that --prune removes
+declare -A has_other_login=()
 
 keeps_constraints() { [[ ${new_constraints[$2]-} == "${constraints_of[$1]-}" ]]; }
 is_job() { [[ ${mode_of[$1]-} == *-job ]]; }
@@ -2110,6 +2130,7 @@ is_unfinished() { is_paused "$1" || [[ ${update[$1]-} == @(updating|rollback_sta
 leaves_its_nodes() {
   local id
   if keeps_constraints "$1" "$1"; then return 1; fi
+  [[ ${new_constraints[$1]-} != *node.ip* ]] || return 0 # `meets` cannot judge that.
   find_nodes "${new_constraints[$1]-}"
   for id in ${runs_on[$1]-}; do
     has_line "$fitting" "$id" || return 0
@@ -2150,7 +2171,7 @@ compare_service() {
   elif [[ -z ${some_entry[$1]-} || -z $spec || -z $asked ]]; then
     change[$1]=unknown
     if has_other_mounts "$1" || has_other_variable "$1"; then is_replaced[$1]=settings; fi
-  elif [[ ${recorded[$1@$spec]-} == "$asked" ]] && ! changes_image "$1"; then
+  elif is_recorded "$1" && ! changes_image "$1"; then
     change[$1]=unchanged
   else
     change[$1]=changed
@@ -2167,8 +2188,10 @@ needs_sending() {
 }
 
 # Docker does not show the content of a secret, but refuses another one. So a secret is sent even if no service is.
+# The same goes for objects that `check_needs` cannot compare.
 must_send_objects() {
   local entry kind name file
+  if [[ ${objects_of[$stack]-} && ($is_edited || ${objects_of[$stack]} == *' labels:'*) ]]; then return 0; fi
   for entry in "${created[@]}"; do
     IFS=$gap read -r kind name file <<<"$entry"
     if [[ $file && ($kind == secret || ${exists[$kind $name]-} != now) ]]; then return 0; fi
@@ -2199,7 +2222,8 @@ choose_sent() {
     if [[ -z $is_needed && $is_renewed ]]; then can_renew_login "$service" || is_renewed=''; fi
   done
   if [[ -z $is_needed$is_renewed ]]; then
-    [[ -z $with_login ]] || complain "note: the registry login of $* is not renewed, because that could restart tasks."
+    [[ -z $with_login ]] || complain "note: the registry login of $* is not renewed, as that could restart tasks." \
+      'That matters only if the stored login expires.'
     return 0
   fi
   for service; do
@@ -2208,7 +2232,8 @@ choose_sent() {
     if is_unfinished "$service"; then
       is_replaced[$service]=update
     elif may_restart_for_login "$service"; then
-      is_replaced[$service]=login
+      has_other_login[$service]=yes
+      [[ ${change[$service]} == unknown ]] || is_replaced[$service]=login
     fi
   done
 }
@@ -2231,7 +2256,7 @@ describe_change() {
   fi
   [[ ${is_replaced[$1]-} != settings && ${change[$1]}${clauses[*]} != changed ]] || clauses+=('settings changed')
   if [[ -z ${clauses[*]} ]] && is_unfinished "$1"; then clauses+=('its update is not finished, and continues'); fi
-  [[ ${is_replaced[$1]-} != login ]] || clauses+=('may restart, because its tasks may have an older registry login')
+  [[ -z ${has_other_login[$1]-} ]] || clauses+=('may restart, because its tasks may have an older registry login')
   if is_job "$1"; then
     if is_at_work "$1"; then clauses+=('the job is still running'); else clauses+=('the job runs again'); fi
   fi
@@ -2241,6 +2266,8 @@ describe_change() {
     sign='?' words+="${words:+ (}no record of an earlier deploy${words:+)}"
   elif [[ ${change[$1]} == changed && -z ${recorded[$1@${held[$1]}]-} ]]; then
     words+=' (changed by hand since the last deploy)'
+  elif [[ $words && ${update[$1]} == rollback_* ]]; then
+    words+=' (rolled back since the last deploy)'
   fi
 }
 
@@ -2340,9 +2367,7 @@ check_port() {
 
 check_ports() {
   local service port mode
-  for service in ${services_in[$stack]-}; do
-    if [[ $prune && -z ${change[$service]-} ]]; then ports_of[$service]=''; fi
-  done
+  for service in ${removed_from[$stack]-}; do ports_of[$service]=''; done
   for service in "${services[@]}"; do
     while read -r port mode; do
       if [[ $port ]]; then check_port "$service" "$port" "$mode"; fi
@@ -2606,7 +2631,7 @@ check_pin() {
   risk_words="It is not pinned, so a new task may start empty on $(names_of "$empty_now")."
   [[ -z $earlier ]] || risk_words='It is not pinned, so a new task may start on any node.'
   if ! may_get_new_task "$1" "$2"; then
-    [[ ${change[$2]} != unknown && -z $earlier ]] || complain "note: $(data_sentence "$1") $risk_words"
+    complain "note: $(data_sentence "$1") $risk_words"
   elif is_allowed data "$2"; then
     return 0
   elif ! is_allowed unpinned "$2"; then
@@ -2927,8 +2952,12 @@ placement_template+='{{range .Platforms}}{{json .}}{{end}}{{with .MaxReplicas}}{
 
 # Docker adds defaults to the spec, but not to the previous one. The outline has the settings that get none.
 outline_template="{{json .Labels}}{{json .Mode}}{{json .EndpointSpec}}{{with .TaskTemplate}}$version_template"
-outline_template+="$placement_template{{with .Resources}}{{with .Limits}}{{json .}}{{end}}{{end}}|"
-outline_template+='{{with .ContainerSpec}}{{.Image}}{{end}}{{end}}'
+outline_template+="$placement_template{{json .Networks}}{{json .LogDriver}}{{with .Resources}}{{with .Limits}}"
+outline_template+='{{json .}}{{end}}{{with .Reservations}}{{json .}}{{end}}{{end}}{{with .ContainerSpec}}'
+for field in User Hostname Dir Hosts CapabilityAdd CapabilityDrop Ulimits Sysctls Init ReadOnly StopSignal; do
+  outline_template+="{{json .$field}}"
+done
+outline_template+='|{{.Image}}{{end}}{{end}}'
 
 service_template='progress|{{.Spec.Name}}|{{index .Spec.Labels "com.docker.stack.namespace"}}|{{.ID}}|'
 service_template+="{{.UpdatedAt.Unix}}|{{with .Spec.TaskTemplate}}$placement_template|$platforms_template|"
@@ -3196,6 +3225,7 @@ judge_service() {
     state=waiting reason=${own_error[$1]-${hindrance[$1]-}}
     [[ ${hindrance[$1]-} != *:* ]] || reason=${hindrance[$1]}
     why="$((up + ended)) of $all tasks are ready${reason:+; $reason}"
+    [[ $reason != *'exit code 0' ]] || advice='If it should run only once, set deploy.restart_policy.condition to none.'
     if [[ ${forgotten[$1]+pending} ]]; then advice="$(forced_update "$1")  # when a node can take its task"; fi
     ((${failures[$1]-0} < most_failures * all || all == 0)) || state=looping
   elif ((up > 0)) && [[ ${policy[$1]} == job* || ${traits[$1]-} == *' once '* ]]; then
@@ -3435,7 +3465,7 @@ send_stack() {
     for service in "${sent[@]}"; do resolved[${new_image[$service]:-.}]=''; done
     look_up_images "${sent[@]}"
   fi
-  [[ -z ${sent[*]}${removed_from[$stack]-} ]] || say "$stack: deploying"
+  [[ -z ${sent[*]}${removed_from[$stack]-} ]] || say "$stack: deploying${with_login:+, with your registry login}"
   for service in ${removed_from[$stack]-}; do
     say "  Removing service $service"
     swarm service rm "$service" >/dev/null || return 1
