@@ -240,7 +240,8 @@ class Generated(OnSwarm):
 
     def test_a_second_clone_sees_the_record(self):
         write("site.conf", "a\n")
-        self.plan(sections={"configs": {"site": {"file": "./site.conf"}}}, web={**WEB, "configs": ["site"]}, cache=CACHE)
+        self.plan(sections={"configs": {"site": {"file": "./site.conf"}}},
+                  web={**WEB, "configs": ["site"]}, cache=CACHE)
         self.deploy(0)
         shutil.copytree(".", "../" + os.path.basename(os.getcwd()) + "-clone")
         self.addCleanup(shutil.rmtree, os.getcwd() + "-clone")
@@ -502,7 +503,8 @@ class Data(OnSwarm):
 
 class Sources(OnSwarm):
     def test_an_image_or_a_value_of_the_spec_is_stale(self):
-        self.plan_spec('[services.web]\nimage = "web:1"\nreplicas = 2\nenv = { A = "it\'s a, b", N = 4, P = "x-secret" }')
+        self.plan_spec('[services.web]\nimage = "web:1"\nreplicas = 2\n'
+                       'env = { A = "it\'s a, b", N = 4, P = "x-secret" }')
         self.deploy(0)
         for old, new, name in [("web:1", "web:12", "image"), ("a, b", "a, c", "value of A"), ("4", "40", "value of N"),
                                ("x-secret", "y", "value of P")]:

@@ -161,7 +161,7 @@ class Refusals(InLab):
 
     def test_stack_rm_removes_the_record(self):
         def records():
-            return lab.docker("config", "ls", "-q", "--filter", f"label=com.docker.stack.namespace={self.stack}").split()
+            return lab.docker("config", "ls", "-q", "-f", f"label=com.docker.stack.namespace={self.stack}").split()
 
         self.plan(web=service())
         self.deploy(0)

@@ -80,7 +80,8 @@ class Registry:
             version = tarfile.TarInfo("version")
             version.size = len(self.versions[image])
             files.addfile(version, io.BytesIO(self.versions[image].encode()))
-        changes = ["-c", "CMD " + json.dumps(["/bin/sh", "-c", script]), *(["-c", f"VOLUME {volume}"] if volume else [])]
+        changes = ["-c", "CMD " + json.dumps(["/bin/sh", "-c", script])]
+        changes += ["-c", f"VOLUME {volume}"] if volume else []
         docker("import", *changes, "-", image, data=archive.getvalue())
         docker("push", image)
         docker("rmi", image)
