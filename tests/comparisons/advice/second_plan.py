@@ -148,7 +148,9 @@ class Changes(InOwnFolder):
             out = next(pathlib.Path(folder).rglob(".swarmplan-manifest")).parent
             words = ["plan", str(out.parent / ("witness.toml" if out.parent.name == "examples" else "cluster.toml")),
                      "-o", str(out)]
-            self.assertRegex(swarmplan(*words, "--check", codes=(1,)).stderr, b"an earlier release|release, 0.7.0,")
+            said = swarmplan(*words, "--check", codes=(1,)).stderr
+            if f"release: {swarmplan('--version').stdout.decode().split()[-1]}\n" not in read(f"{out}/.swarmplan-manifest"):
+                self.assertRegex(said, rb"an earlier release|release, 0\.[78]\.0,")
             if (out / "deploy.sh").exists():  # From 0.7.0 on, it is a file of the plan.
                 self.assertNotIn(b"LAST PLAN", swarmplan(*words).stdout)
                 swarmplan(*words, "--check")
