@@ -149,7 +149,8 @@ class Changes(InOwnFolder):
             words = ["plan", str(out.parent / ("witness.toml" if out.parent.name == "examples" else "cluster.toml")),
                      "-o", str(out)]
             said = swarmplan(*words, "--check", codes=(1,)).stderr
-            if f"release: {swarmplan('--version').stdout.decode().split()[-1]}\n" not in read(f"{out}/.swarmplan-manifest"):
+            version = swarmplan("--version").stdout.decode().split()[-1]
+            if f"release: {version}\n" not in read(f"{out}/.swarmplan-manifest"):
                 self.assertRegex(said, rb"an earlier release|release, 0\.[78]\.0,")
             if (out / "deploy.sh").exists():  # From 0.7.0 on, it is a file of the plan.
                 self.assertNotIn(b"LAST PLAN", swarmplan(*words).stdout)
