@@ -213,6 +213,15 @@ class Generated(OnSwarm):
         self.swarm.docker("service", "update", "--detach", "--env-add", "A=1", "shop_web")
         self.refuses("--allow unpinned:shop_web")
 
+    def test_a_pin_does_not_count_against_another_service(self):
+        self.plan(cache=CACHE, other={**CACHE, "image": "app:1"}, db=postgres())
+        self.deploy(0, "--allow", "unpinned:other")
+        node = self.swarm.running()["shop_cache"][0].node
+        self.plan(cache=pinned(CACHE, node), other={**CACHE, "image": "app:1"}, db=postgres())
+        self.deploy(0)
+        self.assertEqual(self.replaced, set())
+        self.assertIn("shop_cache", self.sent)
+
     def test_without_a_record_a_new_variable_is_seen(self):
         uploads = {**WEB, "volumes": ["data:/uploads"], "deploy": {}}
         self.plan(web=uploads)

@@ -1965,13 +1965,15 @@ forget_edited_images() {
   done
 }
 
-# The services share the text of the sources. An image that is not known counts with its line.
+# The services share the text of the sources. Images and constraints are compared by themselves, so their lines replace
+# no task, unless the image is not known.
 share_sources() {
-  local service mount without_images image_lines
-  without_images=$(print_sources image:)
-  image_lines=$(grep '^image:' <<<"$content") || true
+  local service mount task rest constraint='["'\'']?(node|engine)\.[^ =!]* *[=!]='
+  local compared="^ *(image:|(deploy|placement|constraints):\$|(- |constraints: *\[)$constraint)"
+  task=$(print_sources image: | grep -Ev "$compared") || true
+  rest=$(grep -E "$compared" <<<"$content") || true
   for service in "${services[@]}"; do
-    texts[$service/task]=$without_images texts[$service/rest]=$image_lines
+    texts[$service/task]=$task texts[$service/rest]=$rest
     [[ ${new_image[$service]} ]] || texts[$service/task]=$whole_text
     while IFS=$gap read -r _ mount; do texts[$service/task]+=$mount; done <<<"${new_mounts[$service]}"
   done
