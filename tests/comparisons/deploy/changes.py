@@ -14,6 +14,7 @@ WEB = {"image": "web:${TAG:-1}", "environment": ["MODE=${MODE:-a}"], "deploy": {
 CACHE = {"image": "redis:7", "volumes": ["data:/data"]}
 JOB = {"image": "web:${TAG:-1}", "deploy": {"mode": "replicated-job", "restart_policy": {"condition": "none"}}}
 ROWS = "/var/lib/postgresql/data"
+GIVE_UP = "--timeout", "1"  # for a wait that cannot end in another way
 
 
 @functools.cache
@@ -57,7 +58,7 @@ class OnSwarm(InProject):
     def deploy(self, code, /, *options, says="", script="plan/deploy.sh", **shell):
         """Also checks that the list names every service whose tasks were replaced."""
         before = self.swarm.running()
-        done = deploy("--timeout", "3", *options, shell=shell, swarm=self.swarm, script=script)
+        done = deploy(*options, shell=shell, swarm=self.swarm, script=script)
         self.assertEqual(done.code, code, done.output)
         self.assertRegex(done.output, says or ".")
         self.assertNotRegex(done.output, r"deploy\.sh: line|-secret")
@@ -87,7 +88,7 @@ class OnSwarm(InProject):
         return sorted(task.image.partition("@")[0] for task in self.swarm.running()[service])
 
     def other_deploy(self, **shell):
-        return lambda: self.other_results.append(deploy("--timeout", "3", shell=shell, swarm=self.swarm).code)
+        return lambda: self.other_results.append(deploy(shell=shell, swarm=self.swarm).code)
 
 
 class Generated(OnSwarm):
@@ -292,8 +293,8 @@ class Generated(OnSwarm):
         self.deploy(0)
         self.swarm.hold_update("shop_web")
         self.swarm.set_task_age(1000)
-        self.deploy(1, says="no progress", TAG="2")
-        self.deploy(1, says="no progress", TAG="2")
+        for _ in range(2):
+            self.deploy(1, *GIVE_UP, says="no progress", TAG="2")
         self.assertEqual(self.sent, set(), "the update that it wants was sent again")
         self.deploy(0, says="interrupts an update of shop_web")
         self.assertEqual([task.image[:5] for task in self.swarm.tasks("shop_web")].count("web:2"), 1)
@@ -323,7 +324,7 @@ class Generated(OnSwarm):
             self.skipTest("This client deploys no job.")
         self.plan(job=JOB, web={**WEB, "image": "web:1"})
         self.swarm.new_tasks_become("running", service="shop_job")
-        self.deploy(1, says="it has not finished")
+        self.deploy(1, *GIVE_UP, says="it has not finished")
         self.refuses("is still running.*docker service rm shop_job", TAG="2")
         if self.kind == "files":
             self.refuses("is still running", MODE="b")
@@ -384,7 +385,7 @@ class Generated(OnSwarm):
         self.refuses("reduce the replicas to 2", TAG="2")
         self.deploy(0, "--strict", "--allow", "down:web")
         self.swarm.hold_update("shop_web", after_tasks=0)
-        self.deploy(1, "--allow", "down:web", says="2 of its tasks (keep|have) the old version", TAG="2")
+        self.deploy(1, *GIVE_UP, "--allow", "down:web", says="2 of its tasks (keep|have) the old version", TAG="2")
 
     def test_a_failure_from_before_is_called_that(self):
         self.plan(web=WEB, broken={"image": "broken:1", "deploy": {"restart_policy": {"condition": "none"}}})
@@ -598,7 +599,7 @@ class Endings(OnSwarm):
         self.swarm.new_tasks_become("starting", service="shop_web")
         self.swarm.new_tasks_become("failed", service="shop_gate")
         look(0)
-        self.deploy(0, "--timeout", "60")
+        self.deploy(0)
 
 
 if __name__ == "__main__":
