@@ -144,7 +144,7 @@ void add_standbys(const model::Cluster& cluster, const CopyPlaces& copies, Appli
   add_copies_elsewhere(copies, part);
   if (part.members.total == 1) return;
   part.members.failover = model::Failover::automatic;
-  part.basis.note = "after a failover the database has the same address, and the services connect to it again";
+  part.basis.note = "after a failover the database has the same address";
   if (in_one_region)
     part.basis.note = fmt::format("the standby is in another zone of {}; {}", topology.places[copies.places.front()].id,
                                   part.basis.note);

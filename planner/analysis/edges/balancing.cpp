@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <optional>
 
+#include "planner/base/docker/address.hpp"
+
 namespace planner::edges {
 namespace {
 
@@ -81,6 +83,31 @@ std::vector<model::PlaceIndex> managed_entries(const model::Topology& topology, 
     places.push_back(*here);
   std::erase_if(places, [&](model::PlaceIndex place) { return topology.places[place].endpoint.empty(); });
   return places;
+}
+
+std::vector<std::string> haproxy_addresses(const model::Cluster& cluster, bool only_at_edges) {
+  const model::Topology& topology = cluster.topology;
+  const BalancedRegions regions = balanced_regions(cluster);
+  std::vector<const model::Node*> senders;
+  bool over_internet = false;  // A machine that connects to a public address does so from its own public one.
+  for (const model::PoolIndex i : named_pools(cluster, regions)) {
+    const model::Pool& pool = topology.pools[i];
+    const model::PlaceIndex region = *model::ancestor(topology, pool.place, model::Level::region);
+    const bool sends = only_at_edges ? topology.places[region].edge : regions.balanced[region];
+    for (const model::NodeIndex index : model::nodes_of(pool)) {
+      const std::optional<docker::Subnet> address = docker::parse_subnet(topology.nodes[index].address);
+      over_internet = over_internet || (address && !docker::is_private(*address));
+      if (sends && pool.role == model::Role::loadbalancer) senders.push_back(&topology.nodes[index]);
+    }
+  }
+  std::vector<std::string> addresses;
+  for (const model::Node* node : senders) {
+    addresses.push_back(node->address);
+    if (!over_internet || cluster.network.wireguard_port) continue;
+    for (const std::string& outside : {node->public_address, node->second_public})
+      if (outside != node->address && docker::parse_subnet(outside)) addresses.push_back(outside);
+  }
+  return addresses;
 }
 
 std::string why_not_balanced(const model::Cluster& cluster) {

@@ -11,6 +11,9 @@
 
 namespace planner::edges {
 
+/// HAProxy forwards this port as HTTP, with X-Forwarded-For, and all others as TCP.
+constexpr int kHttpPort = 80;
+
 /// Lists the published ports to which the load balancers can forward. In a Swarm, a port in host mode counts only if
 /// its service runs on the load balancer nodes. In a decentralized layout, a port counts only if its service runs on
 /// the hosts with the role `service`.
@@ -39,6 +42,10 @@ BalancedRegions balanced_regions(const model::Cluster& cluster);
 /// Returns the places that have a managed entry, that is, a cloud provider's load balancer, for `region`. These can be
 /// its zones, the region itself, and the places that contain it.
 std::vector<model::PlaceIndex> managed_entries(const model::Topology& topology, model::PlaceIndex region);
+
+/// Returns the addresses from which HAProxy connects to the machines behind it: those of all load balancers that run
+/// it, or only those at edges. A receiver of the PROXY protocol must trust these addresses, and no others.
+std::vector<std::string> haproxy_addresses(const model::Cluster& cluster, bool only_at_edges = false);
 
 /// Returns why `swarmplan plan` writes no load balancer configuration, or an empty string if it writes one.
 std::string why_not_balanced(const model::Cluster& cluster);

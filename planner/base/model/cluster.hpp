@@ -1,6 +1,7 @@
 #pragma once
 // The content of a spec, checked and resolved: references are indices, defaults are filled in.
 #include <cstddef>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -100,6 +101,7 @@ struct Network {
   double heartbeat_rtts = 10;  // how many of the worst round trips must fit into a heartbeat; our threshold
   std::string ssh_user = {};   // as whom the scripts log in; empty: as ssh is configured
   std::vector<std::string> ssh_keys = {};  // public; with them there is a user
+  std::map<int, text::SourceRange> proxy_protocol = {};  // published ports on which HAProxy sends the client's address
 };
 
 /// Where one service may keep data, instead of where all others may.

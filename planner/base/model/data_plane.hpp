@@ -2,6 +2,7 @@
 // How clients come in, and where an application stores files and records.
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "planner/base/model/topology.hpp"
@@ -63,6 +64,10 @@ struct Storage {
   std::vector<std::string> uses;     // what is stored there: files, builds, deployments; never empty
   text::SourceRange where;           // of the driver
   text::SourceRange uses_where;
+
+  static constexpr std::string_view kBucketMark = "{bucket}";
+  /// Returns true if the endpoint has the bucket in its host name. Otherwise, the bucket is the start of each path.
+  bool has_bucket_in_host() const { return endpoint.find(kBucketMark) != std::string::npos; }
 };
 
 enum class Hosting { unknown, managed, self };

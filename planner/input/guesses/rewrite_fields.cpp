@@ -70,6 +70,7 @@ std::optional<Value> value_meant(const layout::Field& field, const Value& value,
     case Shape::text_or_texts: return scalar ? text_meant(field, value) : std::nullopt;
     case Shape::integer:
     case Shape::number:
+    case Shape::integer_or_integers:
     case Shape::number_or_numbers: return number_meant(field, value);
     case Shape::boolean:
       if (!value.is_text() || !is_among(value.text, "true false yes no")) return std::nullopt;

@@ -117,17 +117,19 @@ bool read_texts(const Reader& reader, const toml::node& node, bool one_is_enough
   return good;
 }
 
-bool read_numbers(const Reader& reader, const toml::node& node, Numbers& to) {
+template <class T>
+bool read_one_or_many(const Reader& reader, const toml::node& node, std::vector<Located<T>>& to,
+                      bool (*read)(const Reader&, const toml::node&, T&)) {
   const toml::array* array = node.as_array();
   if (!array) {
     to.push_back({0, range_of(node)});
-    return read_number(reader, node, to.back().value);
+    return read(reader, node, to.back().value);
   }
   bool good = true;
   for (std::size_t i = 0; i < array->size(); ++i) {
     const Path element{&reader.path, {}, static_cast<int>(i)};
     to.push_back({0, range_of((*array)[i])});
-    good = read_number({reader.decoder, reader.field, element}, (*array)[i], to.back().value) && good;
+    good = read({reader.decoder, reader.field, element}, (*array)[i], to.back().value) && good;
   }
   return good;
 }
@@ -269,7 +271,8 @@ bool decode_value(Decoder& decoder, const Field& field, const Item& item, const 
     case Shape::size: return read_quantity(reader, node, false, decoded);
     case Shape::texts: return read_texts(reader, node, false, decoded.texts);
     case Shape::text_or_texts: return read_texts(reader, node, true, decoded.texts);
-    case Shape::number_or_numbers: return read_numbers(reader, node, decoded.numbers);
+    case Shape::number_or_numbers: return read_one_or_many(reader, node, decoded.numbers, read_number);
+    case Shape::integer_or_integers: return read_one_or_many(reader, node, decoded.integers, read_integer);
     case Shape::text_map:
     case Shape::text_map_or_texts: return read_text_map(reader, node, decoded.text_map);
     case Shape::integer_map: return read_integer_map(reader, node, decoded.integer_map);

@@ -25,6 +25,7 @@ enum class Shape {
   texts,          // array of strings
   text_or_texts,  // an array of strings, or one string
   number_or_numbers,
+  integer_or_integers,
   text_map,           // table of strings; also accepts integers and booleans
   text_map_or_texts,  // the same, or an array of "K=V"
   integer_map,        // table of integers
@@ -53,6 +54,7 @@ struct Decoded {
   bool boolean = false;
   Texts texts;
   Numbers numbers;
+  Integers integers;
   TextMap text_map;
   IntegerMap integer_map;
   TextListMap text_list_map;
@@ -133,6 +135,7 @@ inline void assign(std::vector<model::GenericResource>& to, Decoded&& v) {
     to.push_back({{std::move(key.value), key.where}, {value.value, value.where}});
 }
 inline void assign(Numbers& to, Decoded&& v) { to = std::move(v.numbers); }
+inline void assign(Integers& to, Decoded&& v) { to = std::move(v.integers); }
 inline void assign(std::optional<TextList>& to, Decoded&& v) { to = {std::move(v.texts), v.where}; }
 inline void assign(TextMap& to, Decoded&& v) { to = std::move(v.text_map); }
 inline void assign(IntegerMap& to, Decoded&& v) { to = std::move(v.integer_map); }

@@ -21,6 +21,7 @@ using Number = std::optional<Located<double>>;
 using Flag = std::optional<Located<bool>>;
 using Texts = std::vector<Located<std::string>>;
 using Numbers = std::vector<Located<double>>;
+using Integers = std::vector<Located<std::int64_t>>;
 
 inline std::vector<std::string> values_of(const Texts& texts) {
   std::vector<std::string> values;

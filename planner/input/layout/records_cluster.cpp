@@ -220,6 +220,11 @@ const Field kNetworkFields[] = {
         "UDP port on which the nodes reach each other through WireGuard tunnels, from `public` to `public` address. "
         "`address` is then a node's address inside the tunnels. Without it, swarmplan plans no tunnels.",
         {.min = 1, .max = 65535}),
+    field<&NetworkSpec::proxy_protocol>(
+        "proxy_protocol", Shape::integer_or_integers,
+        "Published TCP ports on which the generated HAProxy sends the client's address with the PROXY protocol. The "
+        "proxy behind it must accept that, and NEXT.md lists the addresses to trust.",
+        {.fallback = "none", .min = 1, .max = 65535}),
     field<&NetworkSpec::ssh_from>("ssh_from", Shape::text_or_texts,
                                   "Networks from which the nodes accept ssh; the firewall refuses all others.",
                                   {.fallback = "every address", .grammar = &kNetwork}),
@@ -238,7 +243,8 @@ const Field kNetworkFields[] = {
                                         "heartbeat. Real engines needed 5; the default leaves a margin.",
                                         {.fallback = "10", .min = 1, .max = 1e6}),
 };
-const Record kNetworkRecord{"network", "Options of `docker swarm init`, tunnels and firewall.", kNetworkFields};
+const Record kNetworkRecord{"network", "Options of `docker swarm init`, tunnels, firewall and load balancers.",
+                            kNetworkFields};
 
 const Field kCheckFields[] = {
     field<&CheckSpec::path>("path", Shape::text, "HTTP path to request. It must answer with status 200.",
@@ -311,7 +317,9 @@ const Field kStorageFields[] = {
     field<&StorageSpec::regions>("regions", Shape::text_or_texts,
                                  "Provider regions that hold the data; the first one takes the writes.",
                                  {.fallback = "one"}),
-    field<&StorageSpec::endpoint>("endpoint", Shape::text, "Address. Required for r2 and s3-compatible.",
+    field<&StorageSpec::endpoint>("endpoint", Shape::text, 
+                                  "Address. Required for r2 and s3-compatible. `{bucket}` in its host name stands for the "
+                                  "bucket, as in `https://{bucket}.example`.",
                                   {.fallback = "the driver's own"}),
     field<&StorageSpec::uses>("uses", Shape::texts, "What is stored there.",
                               {.fallback = "files, builds and deployments", .choices = kUses}),

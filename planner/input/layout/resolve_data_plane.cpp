@@ -8,6 +8,17 @@
 namespace planner::layout {
 namespace {
 
+/// Appwrite takes the host of the endpoint, and sends no request below its path.
+void check_bucket_mark(Resolver& resolver, const Located<std::string>& endpoint) {
+  const std::string& url = endpoint.value;
+  const std::size_t scheme = url.find("://"), mark = url.find(model::Storage::kBucketMark);
+  if (mark == std::string::npos) return;
+  const std::size_t path = url.find('/', scheme == std::string::npos ? 0 : scheme + 3);
+  if (mark < path && mark == url.rfind(model::Storage::kBucketMark)) return;
+  resolver.decoder.error("invalid-value", endpoint.where, "storage.endpoint may have {bucket} only once, in its host name",
+                         "endpoint = \"https://{bucket}.s3.example\"");
+}
+
 void resolve_storage(Resolver& resolver, const StorageSpec& spec) {
   const catalogue::StorageDriver* driver = spec.driver ? catalogue::find_storage_driver(spec.driver->value) : nullptr;
   if (driver == nullptr) return;  // not given, or already reported
@@ -26,6 +37,7 @@ void resolve_storage(Resolver& resolver, const StorageSpec& spec) {
     resolver.decoder.error("invalid-value", spec.driver->where,
                            "storage.driver local is a node's own disk: it has no bucket, endpoint or regions",
                            "leave them out, or name the driver of the bucket");
+  if (spec.endpoint) check_bucket_mark(resolver, *spec.endpoint);
   if (storage.uses.empty())
     storage.uses = {"files", "builds", "deployments"};
   else

@@ -58,8 +58,11 @@ void resolve_network(Resolver& resolver) {
   if (spec && spec->data_path_port) network.data_path_port = static_cast<int>(spec->data_path_port->value);
   if (spec && spec->mtu) network.mtu = static_cast<int>(spec->mtu->value);
   if (spec && spec->wireguard_port) network.wireguard_port = static_cast<int>(spec->wireguard_port->value);
-  if (spec)
-    for (const Located<std::string>& from : spec->ssh_from) network.ssh_from.push_back(from.value);
+  if (spec) {
+    network.ssh_from = values_of(spec->ssh_from);
+    for (const Located<std::int64_t>& port : spec->proxy_protocol)
+      network.proxy_protocol.emplace(static_cast<int>(port.value), port.where);
+  }
   resolve_login(resolver);
   if (spec && spec->dispatcher_heartbeat)
     network.dispatcher_heartbeat =

@@ -126,6 +126,7 @@ struct NetworkSpec {
   text::SourceRange where;
   Texts address_pool;
   Integer mask, data_path_port, mtu, wireguard_port;
+  Integers proxy_protocol;
   Texts ssh_from, ssh_keys;
   Text ssh_user;
   Number dispatcher_heartbeat, heartbeat_rtts;  // seconds; a count

@@ -83,6 +83,12 @@ struct Bucket {
     return fmt::format("{}{}_{}", kStoragePrefix, driver.variables, key);
   }
   std::string name() const { return storage.bucket.empty() ? deploy_variable(name_of("BUCKET")) : storage.bucket; }
+  /// Returns the endpoint of the spec, with this text in place of {bucket}.
+  std::string endpoint(std::string_view bucket) const {
+    std::string url = storage.endpoint;
+    constexpr std::string_view kMark = model::Storage::kBucketMark;
+    return storage.has_bucket_in_host() ? url.replace(url.find(kMark), kMark.size(), bucket) : url;
+  }
   /// R2 signs requests for the region "auto", wherever the data is.
   std::string region() const {
     if (driver.name == "r2" && !storage.regions.empty()) return std::string(driver.default_region);
@@ -100,8 +106,8 @@ std::vector<AppwriteSetting> storage_settings(const Bucket& bucket, std::string_
   add("ACCESS_KEY", deploy_variable(bucket.name_of("ACCESS_KEY")));
   add("SECRET", deploy_variable(bucket.name_of("SECRET")));
   add("REGION", bucket.region());
-  add("BUCKET", bucket.name());
-  if (!bucket.storage.endpoint.empty()) add("ENDPOINT", bucket.storage.endpoint);
+  if (!bucket.storage.has_bucket_in_host()) add("BUCKET", bucket.name());
+  if (!bucket.storage.endpoint.empty()) add("ENDPOINT", bucket.endpoint(bucket.name()));
   return settings;
 }
 
@@ -110,7 +116,7 @@ std::vector<AppwriteSetting> orchestrator_settings(const Bucket& bucket) {
   std::vector<AppwriteSetting> settings{{"S3_ACCESS_KEY_ID", deploy_variable(bucket.name_of("ACCESS_KEY"))},
                                         {"S3_SECRET_ACCESS_KEY", deploy_variable(bucket.name_of("SECRET"))},
                                         {"S3_REGION", bucket.region()}};
-  const std::string& own = bucket.storage.endpoint;
+  const std::string own = bucket.endpoint(bucket.name());
   const std::string endpoint = own.empty() ? fmt::format(fmt::runtime(bucket.driver.endpoint), bucket.region()) : own;
   if (!endpoint.empty()) settings.push_back({"S3_ENDPOINT", endpoint});
   return settings;
@@ -128,7 +134,7 @@ std::string in_url(std::string_view part) {
 }
 
 /// The executor opens the paths that Appwrite gives it, so both must address the bucket alike: in the host name at
-/// Amazon, in the path at any other endpoint. Its parser demands a host, even for the drivers that ignore it.
+/// Amazon and with {bucket}, or else in the path. Its parser demands a host, even for the drivers that ignore it.
 ///
 /// A secret with / or + changes the URL, so it comes from a variable of its own. The secrets of R2 are hexadecimal.
 /// Docker checks only the last required variable of a string, so each variable is required by an entry of its own.
@@ -146,10 +152,10 @@ std::vector<AppwriteSetting> executor_url_settings(const Bucket& bucket) {
   const std::string name =
       bucket.storage.bucket.empty() ? fmt::format("${{{}}}", bucket.name_of("BUCKET")) : in_url(bucket.name());
   const std::string region = in_url(bucket.region());
-  const std::string place = bucket.driver.name == "s3" ? fmt::format("{}.s3.{}.amazonaws.{}/", name, region,
-                                                                     region.starts_with("cn-") ? "cn" : "com")
-                                                       : "localhost/" + name;
-  const std::string& endpoint = bucket.storage.endpoint;
+  std::string place = bucket.storage.has_bucket_in_host() ? "localhost/" : "localhost/" + name;
+  if (bucket.driver.name == "s3")
+    place = fmt::format("{}.s3.{}.amazonaws.{}/", name, region, region.starts_with("cn-") ? "cn" : "com");
+  const std::string endpoint = bucket.endpoint(name);
   settings.push_back(
       {std::string(kExecutorUrl), fmt::format("{}://${{{}}}:${{{}}}@{}?region={}{}", bucket.driver.device, key, secret,
                                               place, region, endpoint.empty() ? "" : "&url=" + in_url(endpoint))});

@@ -18,6 +18,7 @@
 #include "planner/output/deployment/service_files.hpp"
 #include "planner/output/deployment/written_stack.hpp"
 #include "planner/output/dns/dns_files.hpp"
+#include "planner/output/emit/client_address.hpp"
 #include "planner/output/emit/data_steps.hpp"
 #include "planner/output/emit/emitter.hpp"
 #include "planner/output/emit/pins_step.hpp"
@@ -329,8 +330,8 @@ Markdown load_balancer_step(const model::Cluster& cluster, int number) {
     return edges_by_hand_step(cluster, number, why);
   return Markdown(
       "{}. Configure the load balancers{}, from a machine that reaches them over SSH. HAProxy must be installed "
-      "there:\n\n   ```sh\n   ./haproxy.sh --dry-run\n   ./haproxy.sh\n   ```\n\n",
-      number, cluster.control == model::Control::centralized ? " of the edges" : "");
+      "there:\n\n   ```sh\n   ./haproxy.sh --dry-run\n   ./haproxy.sh\n   ```\n\n{}",
+      number, cluster.control == model::Control::centralized ? " of the edges" : "", client_address_note(cluster));
 }
 
 /// Empty if nothing runs at the edges.

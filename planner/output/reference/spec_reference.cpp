@@ -51,6 +51,7 @@ std::string type_of(const layout::Field& field) {
     case layout::Shape::texts: return "array of: " + text;
     case layout::Shape::text_or_texts: return text + ", or an array of these";
     case layout::Shape::number_or_numbers: return "number, or an array of numbers" + range_of(extra);
+    case layout::Shape::integer_or_integers: return "integer, or an array of integers" + range_of(extra);
     case layout::Shape::text_map: return "table of strings";
     case layout::Shape::text_map_or_texts: return "table of strings, or an array of `\"NAME=VALUE\"`";
     case layout::Shape::integer_map: return "table of integers" + range_of(extra);

@@ -74,6 +74,8 @@ Json shape_of(const layout::Field& field) {
     case layout::Shape::texts: return list_of(text(field));
     case layout::Shape::text_or_texts: return any_of({text(field), list_of(text(field))});
     case layout::Shape::number_or_numbers: return any_of({number(field, "number"), list_of(number(field, "number"))});
+    case layout::Shape::integer_or_integers:
+      return any_of({number(field, "integer"), list_of(number(field, "integer"))});
     case layout::Shape::text_map: return map_of({{"type", plain}});
     case layout::Shape::text_map_or_texts:
       return any_of({map_of({{"type", plain}}), list_of({{"type", "string"}, {"pattern", "^[^=]+="}})});

@@ -20,8 +20,6 @@ namespace {
 /// limit the checks would grow with the square of the regions.
 constexpr std::size_t kRegionsTakingOver = 8;
 
-constexpr int kHttpPort = 80;
-
 /// The place's machines of this role as NAME=ADDRESS.
 std::vector<std::string> machines_in(const model::Topology& topology, const model::Place& place, model::Role role) {
   std::vector<std::string> machines;
@@ -33,9 +31,9 @@ std::vector<std::string> machines_in(const model::Topology& topology, const mode
   return machines;
 }
 
-/// What edges reach in a home: its load balancers, and the managed ones in it and around it.
-std::vector<std::string> entries_of(const model::Topology& topology, model::PlaceIndex home) {
-  std::vector<std::string> entries = machines_in(topology, topology.places[home], model::Role::loadbalancer);
+/// Returns the managed load balancers in a home and around it, as NAME=ADDRESS.
+std::vector<std::string> managed_balancers_of(const model::Topology& topology, model::PlaceIndex home) {
+  std::vector<std::string> entries;
   for (const model::PlaceIndex i : edges::managed_entries(topology, home))
     entries.push_back(haproxy_word(topology.places[i].id) + "=" + haproxy_word(topology.places[i].endpoint));
   return entries;
@@ -52,7 +50,10 @@ void append_region(Shell& script, const model::Cluster& cluster, const edges::Ba
     script += Shell::of(haproxy_word(topology.places[other].id));
   }
   script += "\n";
-  if (regions.homes[index]) append_machine_lines(script, "entries_are", entries_of(topology, index));
+  if (regions.homes[index]) {
+    append_machine_lines(script, "entries_are", machines_in(topology, region, model::Role::loadbalancer));
+    append_machine_lines(script, "managed_entries_are", managed_balancers_of(topology, index));
+  }
   if (!regions.balanced[index]) return;
   for (const model::PlaceIndex child : region.children) {
     const model::Place& zone = topology.places[child];
@@ -78,6 +79,13 @@ IndexedVector<model::PlaceIndex, std::vector<model::PlaceIndex>> taking_over(
   return near;
 }
 
+void append_proxy_protocol(Shell& script, const model::Cluster& cluster) {
+  for (const auto& [port, where] : cluster.network.proxy_protocol) script += Shell("  proxy_protocol {}\n", port);
+  std::vector<std::string> at_edges = edges::haproxy_addresses(cluster, true);
+  for (std::string& address : at_edges) address = haproxy_word(address);
+  append_machine_lines(script, "edges_send_from", at_edges);
+}
+
 void append_haproxy_plan(Shell& script, const model::Cluster& cluster) {
   const edges::BalancedRegions regions = edges::balanced_regions(cluster);
   const edges::BalancedPorts ports = edges::balanced_ports(cluster);
@@ -86,8 +94,9 @@ void append_haproxy_plan(Shell& script, const model::Cluster& cluster) {
               shell_comment(fmt::to_string(fmt::join(ports.others, ", "))) + "\n";
   script += "\nplan() {\n";
   for (const int port : ports.tcp)
-    script += Shell("  publish {} {}{}\n", port, port == kHttpPort ? "http" : "tcp",
+    script += Shell("  publish {} {}{}\n", port, port == edges::kHttpPort ? "http" : "tcp",
                     std::ranges::find(ports.at_edges, port) == ports.at_edges.end() ? Shell() : " edge");
+  if (!cluster.network.proxy_protocol.empty()) append_proxy_protocol(script, cluster);
   IndexedVector<model::PlaceIndex, std::vector<model::PlaceIndex>> near;
   if (cluster.control == model::Control::decentralized) near = taking_over(cluster, regions.balanced);
   for (const model::PlaceIndex i : cluster.topology.places.indices()) {

@@ -123,6 +123,37 @@ std::string declared_words(const model::Cluster& cluster) {
   return clauses.empty() ? "" : fmt::format("As declared, {}.", fmt::join(clauses, "; "));
 }
 
+/// Returns true for a data store that outlives the loss of a node, but whose clients may then lose their connections.
+bool drops_connections(const application::Part& part) {
+  if (!part.required || !part.checked() || part.hindered() || !part.fatal.nodes.empty()) return false;
+  if (part.kind == application::PartKind::database)
+    return part.members.total > 1 && !part.uncertainties.unsure && part.members.failover != model::Failover::manual;
+  return part.kind == application::PartKind::quorum || part.service.store;
+}
+
+/// The verdict counts running tasks, and a task that keeps a dead connection still runs.
+std::string reconnect_words(const model::Cluster& cluster, const application::Application& application) {
+  constexpr std::size_t kNamed = 4;
+  std::vector<std::string> stores;
+  bool inside = false, outside = false;
+  for (const application::Part& part : application.parts) {
+    if (!drops_connections(part)) continue;
+    const bool is_database = part.kind == application::PartKind::database;
+    stores.push_back(is_database ? "the database" : part.id);
+    const bool has_tasks = cluster.control == model::Control::centralized && !is_database &&
+                           (!part.quorum || !cluster.quorums[*part.quorum].services.empty());
+    (has_tasks ? inside : outside) = true;
+  }
+  if (stores.empty()) return "";
+  return fmt::format(
+      "The clients of {} connect again after a failover or restart. A program that keeps its dead connection still "
+      "counts as running.{}{}",
+      text::folded(stores, kNamed), inside ? " To test yours, run `swarmplan rehearse` with --images and --probe." : "",
+      !outside ? ""
+      : inside ? " For a store outside the Swarm, cause a failover yourself."
+               : " To test yours, cause a failover yourself: `swarmplan rehearse` covers only stores in a Swarm.");
+}
+
 }  // namespace
 
 std::string assumed_words(const model::Cluster& cluster, const application::Part& part) {
@@ -174,6 +205,8 @@ Section assumed_section(const model::Cluster& cluster, const application::Applic
     if (part.required && part.service.data.certificates && !part.service.pinned && !part.service.data.may_stay_behind())
       proxies.push_back(part.id);
   }
+  if (std::string words = reconnect_words(cluster, application); !words.empty())
+    sentences.push_back(std::move(words));
   if (!proxies.empty())
     sentences.push_back(
         fmt::format("On another node, {} {} certificates again, and may hit the rate limit of Let's Encrypt.",
