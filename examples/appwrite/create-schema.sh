@@ -3,9 +3,33 @@
 # takes no lock, so servers that start together destroy each other's. This job starts a single one before all others.
 set -eu
 
-until printf 'SET schema-job 1 EX 1\r\nQUIT\r\n' | timeout 2 nc "$_APP_REDIS_HOST" "$_APP_REDIS_PORT" | grep -c OK | grep -qx 2; do
-  echo 'Waiting for Redis to accept writes.'
-  sleep 2
+# query SQL: prints the first column of each row.
+query() {
+  php -- "$1" <<'END'
+<?php
+try {
+    $address = sprintf('pgsql:host=%s;port=%s;dbname=%s',
+        getenv('_APP_DB_HOST'), getenv('_APP_DB_PORT'), getenv('_APP_DB_SCHEMA'));
+    $database = new PDO($address, getenv('_APP_DB_USER'), getenv('_APP_DB_PASS'));
+    echo implode("\n", $database->query($argv[1])->fetchAll(PDO::FETCH_COLUMN));
+} catch (PDOException $error) {
+    error_log($error->getMessage());
+    exit(1);
+}
+END
+}
+
+redis_takes_writes() {
+  printf 'SET create-schema 1 EX 1\r\nQUIT\r\n' | timeout 2 nc "$_APP_REDIS_HOST" "$_APP_REDIS_PORT" | head -n 1 | grep -q '^+OK'
+}
+
+# Appwrite tries this only once. If it is refused then, no later start succeeds.
+for extension in postgis vector pg_trgm; do query "create extension if not exists $extension"; done
+
+deadline=$(($(date +%s) + 120))
+until redis_takes_writes; do
+  [ "$(date +%s)" -lt "$deadline" ] || { echo 'Redis has accepted no write for 120 s.' >&2 && exit 1; }
+  sleep 1
 done
 
 # The server answers only when it has created its tables.
@@ -16,20 +40,13 @@ until curl -fs -m 5 -o /dev/null http://localhost/v1/health/version; do
   sleep 1
 done
 kill "$server"
+wait "$server" || true
 
 # Appwrite skips each table that its metadata lists, so it neither notices nor repairs one that is gone.
-php <<'END'
-<?php
-$database = new PDO(
-    sprintf('pgsql:host=%s;port=%s;dbname=%s', getenv('_APP_DB_HOST'), getenv('_APP_DB_PORT'), getenv('_APP_DB_SCHEMA')),
-    getenv('_APP_DB_USER'),
-    getenv('_APP_DB_PASS'));
-$missing = $database->query(<<<'SQL'
-    select '_console_' || _uid from appwrite._console__metadata
-    union select '_console_bucket_' || _id from appwrite._console_buckets
-    union select 'logsV1_' || _uid from appwrite."logsV1__metadata"
-    except select tablename::text from pg_tables where schemaname = 'appwrite'
-    SQL)->fetchAll(PDO::FETCH_COLUMN);
-echo $missing ? 'These tables are missing: ' . implode(', ', $missing) . ".\n" : "The schema is complete.\n";
-exit($missing ? 1 : 0);
-END
+missing=$(query "
+  select '_console_' || _uid from appwrite._console__metadata
+  union select '_console_bucket_' || _id from appwrite._console_buckets
+  union select 'logsV1_' || _uid from appwrite.\"logsV1__metadata\"
+  except select tablename::text from pg_tables where schemaname = 'appwrite'")
+[ -z "$missing" ] || { printf 'These tables are missing:\n%s\n' "$missing" >&2 && exit 1; }
+echo 'The schema is complete.'

@@ -19,6 +19,9 @@ include(${ENGINES}/operation/tests.cmake)
 add_script_test(firewall_in_namespaces PART engines COMMAND engines/network/firewall_in_namespaces ${SWARMPLAN})
 add_script_test(haproxy_in_namespaces PART engines
   COMMAND engines/network/haproxy_in_namespaces ${SWARMPLAN} ${TOP}/examples/balanced.toml)
+add_script_test(client_address_in_namespaces PART engines
+  COMMAND engines/network/client_address_in_namespaces ${SWARMPLAN} ${DOWNLOADS}/traefik)
+set_tests_properties(client_address_in_namespaces PROPERTIES RESOURCE_LOCK traefik)
 add_script_test(wireguard_in_namespaces PART engines
   COMMAND engines/network/wireguard_in_namespaces ${SWARMPLAN} ${ENGINES}/network/tunnels.toml ${NEWER_ENGINE})
 add_script_test(rehearse_network PART engines MINUTES 5

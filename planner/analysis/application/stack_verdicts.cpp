@@ -74,7 +74,9 @@ PartOutcome worst_of(const StackVerdict& stack, const Application& application, 
   const auto outcome = [&](const Part* part) { return outcomes[at(part - application.parts.data())]; };
   const auto worst = std::ranges::max_element(stack.parts, {}, [&](const Part* part) {
     const Outcome own = outcome(part);
-    return std::tuple(own.state, own.cause == Cause::already, own.promised() ? own.seconds.value_or(0) : 0,
+    // No bound on a restart covers the failover of a database, whose time is not known.
+    const bool unbounded = own.state == State::recovers && part->fails_over();
+    return std::tuple(own.state, own.cause == Cause::already, unbounded, own.promised() ? own.seconds.value_or(0) : 0,
                       part->stack == stack.name, -static_cast<int>(part->importance));
   });
   return worst == stack.parts.end() ? PartOutcome() : PartOutcome{*worst, outcome(*worst)};

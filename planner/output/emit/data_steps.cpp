@@ -12,6 +12,7 @@
 #include "planner/base/catalogue/storage_drivers.hpp"
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/yaml/print_yaml.hpp"
+#include "planner/input/stackfile/appwrite_pitfalls.hpp"
 #include "planner/input/stackfile/appwrite_services.hpp"
 #include "planner/output/deployment/service_files.hpp"
 #include "planner/output/languages/markdown_text.hpp"
@@ -57,6 +58,9 @@ Markdown data_step(const model::Cluster& cluster, int number) {
         "Create {} in {}, and an access key that may read and write it.",
         cluster.storage->bucket.empty() ? Markdown("a bucket") : "the bucket " + markdown_code(cluster.storage->bucket),
         driver->company);
+  const std::vector<std::string> pitfalls = stackfile::appwrite_pitfalls(cluster);
+  if (!pitfalls.empty()) text += "\n\n   Before the first deploy, mind these limits of Appwrite:\n";
+  for (const std::string& pitfall : pitfalls) text += "\n   - " + markdown_sentence(pitfall);
   return text + "\n\n";
 }
 

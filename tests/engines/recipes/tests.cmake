@@ -1,7 +1,7 @@
 # These tests run the recipes and the journey of the guide on real engines, with stand-ins for their images.
 set(RECIPE_IMAGES ${CMAKE_BINARY_DIR}/recipe_images)
 add_script_test(recipe_images PART engines FIXTURE COMMAND engines/recipes/save_all ${RECIPE_IMAGES} ${DOWNLOADS}/traefik)
-set_tests_properties(recipe_images saved_images PROPERTIES RESOURCE_LOCK traefik)  # Both may install Traefik.
+set_tests_properties(recipe_images saved_images PROPERTIES RESOURCE_LOCK traefik)  # Each may install Traefik.
 add_script_test(mariadb_images PART recipes FIXTURE COMMAND engines/recipes/save_mariadb ${RECIPE_IMAGES})
 
 set(NEED_IDLE_MACHINE

@@ -46,6 +46,11 @@ make_stand_ins() {
   for name in $(busybox --list); do [[ -e $root/bin/$name ]] || ln -s busybox "$root/bin/$name"; done
   cat >"$root/bin/stand-in" <<'END'
 #!/bin/sh
+case "${0##*/} $*" in
+  'stand-in sh '*) exec "$@" ;;
+  'php -- '*) exit 0 ;;                                # A query needs a database.
+  'realtime ') tail -f /dev/null | nc redis 6379 & ;;  # Like Appwrite, it does not connect again.
+esac
 echo "${0##*/}" >/www/index.html
 env >/www/v1/health/version
 trap 'exit 0' TERM INT
@@ -53,7 +58,8 @@ httpd -f -h /www &
 wait
 END
   # shellcheck disable=SC2016  # for the inner shell
-  printf '#!/bin/sh\nexec wget -q -O - "$2"\n' >"$root/bin/curl"
+  printf '#!/bin/sh\nfor url; do :; done\nexec wget -q -O - "$url"\n' >"$root/bin/curl"
+  ln -s stand-in "$root/bin/php"
   chmod +x "$root/bin/stand-in" "$root/bin/curl"
   sed -n 's/^    entrypoint: "\?\([a-z-]*\)"\?$/\1/p' "$1" | xargs -I NAME ln -s stand-in "$root/bin/NAME"
   for name in haproxy redis; do cp -a "$root" "$engines_home/$name"; done
@@ -98,13 +104,13 @@ has_variables() {
 # shellcheck disable=SC2016,SC2034  # a password with a dollar stays as it is; for the tests
 {
   given=(ZONE=appwrite.example _APP_OPENSSL_KEY_V1=openssl _APP_EXECUTOR_SECRET=executor '_APP_DB_PASS=pa$s'
-    _APP_STORAGE_S3_ACCESS_KEY=access _APP_STORAGE_S3_SECRET=5ec2e7)
-  endpoint=0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com
+    _APP_EMAIL_CERTIFICATES=admin@appwrite.example _APP_STORAGE_S3_ACCESS_KEY=access _APP_STORAGE_S3_SECRET=5ec2e7)
+  endpoint=appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com
   of_appwrite=(_APP_DOMAIN=api.appwrite.example _APP_DB_ADAPTER=postgresql _APP_DB_HOST=db.provider.example
     _APP_DB_PORT=5432 _APP_DB_USER=appwrite '_APP_DB_PASS=pa$s' _APP_DB_SCHEMA=appwrite _APP_STORAGE_DEVICE=s3
-    _APP_STORAGE_S3_ACCESS_KEY=access _APP_STORAGE_S3_SECRET=5ec2e7 _APP_STORAGE_S3_BUCKET=appwrite-prod
+    _APP_STORAGE_S3_ACCESS_KEY=access _APP_STORAGE_S3_SECRET=5ec2e7 _APP_STORAGE_LIMIT=30000000
     _APP_STORAGE_S3_REGION=auto "_APP_STORAGE_S3_ENDPOINT=https://$endpoint")
-  of_executor="OPR_EXECUTOR_CONNECTION_STORAGE=s3://access:5ec2e7@localhost/appwrite-prod?region=auto&url=https%3A%2F%2F$endpoint"
+  of_executor="OPR_EXECUTOR_CONNECTION_STORAGE=s3://access:5ec2e7@localhost/?region=auto&url=https%3A%2F%2F$endpoint"
 }
 
 # finds_itself ENGINE: asks Docker what the executor asks when it starts.

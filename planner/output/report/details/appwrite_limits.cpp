@@ -5,6 +5,7 @@
 
 #include "planner/base/docker/image_name.hpp"
 #include "planner/input/stackfile/appwrite_database.hpp"
+#include "planner/input/stackfile/appwrite_pitfalls.hpp"
 #include "planner/input/stackfile/appwrite_services.hpp"
 #include "planner/input/stackfile/kept_data.hpp"
 #include "planner/input/stackfile/read_service.hpp"
@@ -47,6 +48,7 @@ Section appwrite_limits_section(const rules::Facts& facts) {
   Section section{"Limits of Appwrite", {}};
   const auto add = [&](std::string words) { section.blocks.emplace_back(Paragraph{std::move(words), "", "-", 0}); };
   if (const std::string caveat = stackfile::appwrite_database_problem(cluster); !caveat.empty()) add(caveat + ".");
+  for (std::string& pitfall : stackfile::appwrite_pitfalls(cluster)) add(std::move(pitfall));
   if (has_schedulers_by_hand(cluster))
     add("Its schedulers run on one host and stop with it, until you start them on another. The table leaves them out.");
   if (std::ranges::any_of(cluster.services,

@@ -133,7 +133,6 @@ bool drops_connections(const application::Part& part) {
 
 /// The verdict counts running tasks, and a task that keeps a dead connection still runs.
 std::string reconnect_words(const model::Cluster& cluster, const application::Application& application) {
-  constexpr std::size_t kNamed = 4;
   std::vector<std::string> stores;
   bool inside = false, outside = false;
   for (const application::Part& part : application.parts) {
@@ -148,7 +147,7 @@ std::string reconnect_words(const model::Cluster& cluster, const application::Ap
   return fmt::format(
       "The clients of {} connect again after a failover or restart. A program that keeps its dead connection still "
       "counts as running.{}{}",
-      text::folded(stores, kNamed), inside ? " To test yours, run `swarmplan rehearse` with --images and --probe." : "",
+      any_of_names(stores, " and "), inside ? " To test yours, run `swarmplan rehearse` with --images and --probe." : "",
       !outside ? ""
       : inside ? " For a store outside the Swarm, cause a failover yourself."
                : " To test yours, cause a failover yourself: `swarmplan rehearse` covers only stores in a Swarm.");

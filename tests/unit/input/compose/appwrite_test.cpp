@@ -185,6 +185,50 @@ TEST_CASE("the report says what Appwrite cannot do on several machines") {
   CHECK_FALSE(has(output("report", kSwarm, "services:\n  a: {image: x}\n"), "Appwrite"));
 }
 
+TEST_CASE("a bucket in the host name replaces the variable that Appwrite's own file passes on") {
+  const std::string storage = "[storage]\ndriver = \"r2\"\nbucket = \"files\"\nendpoint = \"https://{bucket}.x.example\"\n";
+  for (const char* entry : {"_APP_STORAGE_S3_BUCKET", "'_APP_STORAGE_S3_BUCKET=${_APP_STORAGE_S3_BUCKET:-}'"}) {
+    const std::string api = "services:\n  api: {image: appwrite/appwrite, environment: [" + std::string(entry) + "]}\n";
+    const std::string stack = output("stack", kSwarm + storage, api);
+    CHECK(has(stack, "_APP_STORAGE_S3_ENDPOINT=https://files.x.example"));
+    CHECK_FALSE(has(stack, "_APP_STORAGE_S3_BUCKET"));
+  }
+  const TemporaryFolder folder;
+  const std::string in_path = "[a]\nz = { managers = 1 }\n[storage]\ndriver = \"r2\"\nendpoint = \"https://x/{bucket}\"\n";
+  CHECK(has(run({"report", folder.write("cluster.toml", in_path)}).err, "only once, in its host name"));
+}
+
+TEST_CASE("the report names the settings with which Appwrite loses tables, files or jobs") {
+  const std::string spec = kSwarm + "[services.api]\nreplicas = 2\n[storage]\ndriver = \"r2\"\nbucket = \"b\"\n";
+  const std::string plain =
+      "services:\n  api: {image: appwrite/appwrite}\n  w: {image: appwrite/appwrite, entrypoint: worker-deletes}\n";
+  const std::string report = output("report", spec + "endpoint = \"https://x.example\"\n", plain);
+  for (const char* words : {"API servers that start together", "_APP_STORAGE_LIMIT", "_APP_EMAIL_CERTIFICATES",
+                            "With this `endpoint`", "After a failover of Redis"}) {
+    CAPTURE(words);
+    CHECK(has(report, words));
+    for (const char* name : {"examples/appwrite/cluster.toml", "examples/appwrite/decentralized/cluster.toml"}) {
+      const std::string example = run({"report", "--details", repository(name)}).out;
+      CHECK_FALSE(has(example.substr(example.find("Limits of Appwrite")), words));
+    }
+  }
+}
+
+TEST_CASE("the full report says that clients must connect to a store again") {
+  const std::string web = "services:\n  web: {image: x, depends_on: [store]}\n";
+  const std::string words = "The clients of store connect again";
+  const std::string report = output("report", kSwarm, web + "  store: {image: redis}\n");
+  CHECK(has(report, words));
+  CHECK(has(report, "`swarmplan rehearse`"));
+  CHECK_FALSE(has(output("report", kSwarm, web + "  store: {image: y}\n"), words));
+  CHECK_FALSE(has(output("report", kSwarm, web + "  store: {image: redis, volumes: ['/data:/data']}\n"), words));
+  const std::string database =
+      "[database]\nengine = \"postgresql\"\nhosting = \"managed\"\nregions = [\"eu.a\", \"eu.b\"]\nfailover = ";
+  const std::string alone = "services:\n  web: {image: x}\n";
+  CHECK(has(output("report", kSwarm + database + "\"automatic\"\n", alone), "The clients of the database connect"));
+  CHECK_FALSE(has(output("report", kSwarm + database + "\"manual\"\n", alone), "The clients of"));
+}
+
 TEST_CASE("lint and the report warn of a database on which Appwrite is not known to work") {
   const std::string rule = "appwrite-database-unsupported",
                     old = "services:\n  a: {image: 'appwrite/appwrite:1.8.1'}\n";

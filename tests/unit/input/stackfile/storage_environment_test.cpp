@@ -103,6 +103,22 @@ TEST_CASE("a newer executor gets one URL, which addresses the bucket as Appwrite
     CHECK(all.at(name).starts_with("${" + std::string(name) + ":?"));
 }
 
+TEST_CASE("with {bucket}, Appwrite and its executor have the bucket in the host name, and nowhere else") {
+  const model::Service api = service_of("appwrite/appwrite"), executor = service_of("openruntimes/executor");
+  const model::Storage named = of("r2", "b", "https://{bucket}.x.example");
+  CHECK(added(named, api).at("_APP_STORAGE_S3_ENDPOINT") == "https://b.x.example");
+  CHECK_FALSE(added(named, api).contains("_APP_STORAGE_S3_BUCKET"));
+  CHECK(added(named, executor).at("OPR_EXECUTOR_CONNECTION_STORAGE").ends_with("&url=https%3A%2F%2Fb.x.example"));
+  CHECK(added(named, executor).at("OPR_EXECUTOR_CONNECTION_STORAGE").find("@localhost/?") != std::string::npos);
+
+  const model::Storage at_deploy = of("r2", "", "https://{bucket}.x.example");
+  CHECK(added(at_deploy, api).at("_APP_STORAGE_S3_ENDPOINT") ==
+        "https://${_APP_STORAGE_S3_BUCKET:?set it before you deploy}.x.example");
+  CHECK(added(at_deploy, executor)
+            .at("OPR_EXECUTOR_CONNECTION_STORAGE")
+            .ends_with("&url=https://${_APP_STORAGE_S3_BUCKET}.x.example"));
+}
+
 TEST_CASE("the local disk of Appwrite's own file gives way to the bucket, another URL does not") {
   const auto result = [](const char* own) {
     model::Service service = service_of("openruntimes/executor:0.25.4");

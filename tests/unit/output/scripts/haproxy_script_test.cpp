@@ -102,6 +102,25 @@ TEST_CASE("haproxy.sh: an edge serves what runs there, and falls back on its hom
   CHECK(contains(scripts::missing_haproxy_script(cluster), "no address for 1 of the 4"));
 }
 
+TEST_CASE("haproxy.sh: the PROXY protocol goes to our own machines, and is taken only from edges") {
+  model::Cluster cluster = balanced({{"fra.a", 0, 1, 0, 1}, {"lis.a", 0, 1, 0, 0}});
+  model::Topology& topology = cluster.topology;
+  topology.places[model::PlaceIndex(2)].edge = topology.places[model::PlaceIndex(3)].edge = true;
+  topology.places[model::PlaceIndex(2)].home = {model::PlaceIndex(0)};
+  topology.places[model::PlaceIndex(0)].endpoint = "192.0.2.77";
+  CHECK_FALSE(contains(printed(cluster, "fra-a-loadbalancer-1"), "-proxy"));
+  cluster.network.proxy_protocol[443] = {};
+  CHECK(test::shellcheck(script_of(cluster)) == "");
+  const std::string home = printed(cluster, "fra-a-loadbalancer-1"), edge = printed(cluster, "lis-a-loadbalancer-1");
+  CHECK(contains(home,
+                 "  acl from_edge src 192.0.2.3\n  tcp-request connection expect-proxy layer4 if from_edge\n"
+                 "  bind :443\n"));
+  CHECK(contains(home, " 192.0.2.2:443 check send-proxy-v2\n"));
+  CHECK(contains(home, " 192.0.2.2:80 check\n"));
+  CHECK(contains(edge, " 192.0.2.1:443 check send-proxy-v2\n  server fra 192.0.2.77:443 check\n"));
+  CHECK_FALSE(contains(edge, "expect-proxy"));
+}
+
 TEST_CASE("with tunnels, haproxy.sh and services.sh go to public addresses or names, and HAProxy through the tunnels") {
   model::Cluster cluster = balanced({{"fra.a", 0, 2, 0, 2}});
   cluster.network.wireguard_port = 51820;

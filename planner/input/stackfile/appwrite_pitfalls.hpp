@@ -1,0 +1,13 @@
+#pragma once
+// Finds settings with which Appwrite runs, but loses tables, files or jobs. The report and NEXT.md both name them.
+#include <string>
+#include <vector>
+
+#include "planner/base/model/cluster.hpp"
+
+namespace planner::stackfile {
+
+/// Returns a short paragraph for each, with its fix. Backticks mark code. The list is empty without Appwrite.
+std::vector<std::string> appwrite_pitfalls(const model::Cluster& cluster);
+
+}  // namespace planner::stackfile
