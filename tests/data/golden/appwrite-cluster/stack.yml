@@ -1,20 +1,21 @@
 # Printed by swarmplan from cluster.toml: change the spec and print it again.
 # Run labels.sh, then, in the folder of the spec, to which paths in this file are relative:
 #   docker stack deploy -c - appwrite < stack.yml, with the path of this file
-# Taken from docker-compose.yml, ../recipes/redis/stack.yml, swarm.yml: 30 rewritten, 12 left out, 6 added; swarmplan stack cluster.toml --explain lists each.
+# Taken from docker-compose.yml, swarm.yml: 52 rewritten, 6 left out, 6 added; swarmplan stack cluster.toml --explain lists each.
 # By default an update replaces one task at a time, 10s apart, and stops the old task first. Swarm
 # watches each new task for 30s and rolls back if one fails.
 # The secrets and configs named at the end must exist before it is deployed.
-# Set these variables before the deploy, because they have no default: ZONE, _APP_DB_PASS, _APP_EXECUTOR_SECRET, _APP_OPENSSL_KEY_V1, _APP_STORAGE_S3_ACCESS_KEY, _APP_STORAGE_S3_SECRET.
+# Set these variables before the deploy, because they have no default: ZONE, _APP_DB_PASS, _APP_EMAIL_CERTIFICATES, _APP_EXECUTOR_SECRET, _APP_OPENSSL_KEY_V1, _APP_STORAGE_S3_ACCESS_KEY, _APP_STORAGE_S3_SECRET.
 version: "3.8"
 services:
   traefik:
     image: traefik:3.6
-    command:
-      - "--providers.file.filename=/etc/traefik/routes.yml"
-      - "--entrypoints.web.address=:80"
-      - "--entrypoints.web.http.redirections.entrypoint.to=websecure"
-      - "--entrypoints.websecure.address=:443"
+    environment:
+      - "TRAEFIK_PROVIDERS_FILE_FILENAME=/etc/traefik/routes.yml"
+      - "TRAEFIK_ENTRYPOINTS_WEB_ADDRESS=:80"
+      - "TRAEFIK_ENTRYPOINTS_WEB_HTTP_REDIRECTIONS_ENTRYPOINT_TO=websecure"
+      - "TRAEFIK_ENTRYPOINTS_WEBSECURE_ADDRESS=:443"
+      - "TRAEFIK_ENTRYPOINTS_WEBSECURE_PROXYPROTOCOL_TRUSTEDIPS=10.99.11.1,10.99.12.1"
     ports:
       - target: 80
         published: 80
@@ -74,6 +75,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -84,8 +94,7 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
@@ -94,19 +103,22 @@ services:
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
     healthcheck:
       test:
-        - CMD
-        - curl
-        - "-fsS"
-        - http://localhost/v1/health/version
-      interval: "10s"
-      timeout: "5s"
+        - CMD-SHELL
+        - "sh /etc/watch-connections.sh reload; curl -fsS -m 5 http://localhost/v1/health/version"
+      interval: "5s"
+      timeout: "20s"
       start_period: "2m"
       retries: 6
     networks:
       - appwrite
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
     deploy:
       mode: replicated
       replicas: 6
+      labels:
+        swarmplan.uses: "database,storage,redis_redis,openruntimes-executor"
       placement:
         constraints:
           - "node.labels.role == worker"
@@ -125,6 +137,11 @@ services:
         order: stop-first
       restart_policy:
         condition: any
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     logging:
       driver: json-file
       options:
@@ -151,6 +168,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -161,16 +187,26 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
       - "_APP_DB_SCHEMA=${_APP_DB_SCHEMA:-appwrite}"
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
     networks:
       - appwrite
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
     deploy:
       mode: replicated
       replicas: 3
@@ -192,6 +228,11 @@ services:
         order: stop-first
       restart_policy:
         condition: any
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     logging:
       driver: json-file
       options:
@@ -343,6 +384,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -353,16 +403,26 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
       - "_APP_DB_SCHEMA=${_APP_DB_SCHEMA:-appwrite}"
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
     networks:
       - appwrite
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
     deploy:
       mode: replicated
       replicas: 1
@@ -384,6 +444,11 @@ services:
         order: stop-first
       restart_policy:
         condition: any
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     logging:
       driver: json-file
       options:
@@ -411,6 +476,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -421,16 +495,26 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
       - "_APP_DB_SCHEMA=${_APP_DB_SCHEMA:-appwrite}"
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
     networks:
       - appwrite
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
     deploy:
       mode: replicated
       replicas: 1
@@ -452,6 +536,11 @@ services:
         order: stop-first
       restart_policy:
         condition: any
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     logging:
       driver: json-file
       options:
@@ -479,6 +568,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -489,16 +587,26 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
       - "_APP_DB_SCHEMA=${_APP_DB_SCHEMA:-appwrite}"
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
     networks:
       - appwrite
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
     deploy:
       mode: replicated
       replicas: 1
@@ -520,6 +628,11 @@ services:
         order: stop-first
       restart_policy:
         condition: any
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     logging:
       driver: json-file
       options:
@@ -547,6 +660,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -557,16 +679,26 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
       - "_APP_DB_SCHEMA=${_APP_DB_SCHEMA:-appwrite}"
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
     networks:
       - appwrite
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
     deploy:
       mode: replicated
       replicas: 1
@@ -588,6 +720,11 @@ services:
         order: stop-first
       restart_policy:
         condition: any
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     logging:
       driver: json-file
       options:
@@ -615,6 +752,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -625,16 +771,26 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
       - "_APP_DB_SCHEMA=${_APP_DB_SCHEMA:-appwrite}"
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
     networks:
       - appwrite
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
     deploy:
       mode: replicated
       replicas: 1
@@ -656,6 +812,11 @@ services:
         order: stop-first
       restart_policy:
         condition: any
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     logging:
       driver: json-file
       options:
@@ -683,6 +844,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -693,16 +863,26 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
       - "_APP_DB_SCHEMA=${_APP_DB_SCHEMA:-appwrite}"
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
     networks:
       - appwrite
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
     deploy:
       mode: replicated
       replicas: 1
@@ -724,6 +904,11 @@ services:
         order: stop-first
       restart_policy:
         condition: any
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     logging:
       driver: json-file
       options:
@@ -751,6 +936,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -761,16 +955,26 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
       - "_APP_DB_SCHEMA=${_APP_DB_SCHEMA:-appwrite}"
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
     networks:
       - appwrite
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
     deploy:
       mode: replicated
       replicas: 1
@@ -792,6 +996,11 @@ services:
         order: stop-first
       restart_policy:
         condition: any
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     logging:
       driver: json-file
       options:
@@ -819,6 +1028,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -829,16 +1047,26 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
       - "_APP_DB_SCHEMA=${_APP_DB_SCHEMA:-appwrite}"
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
     networks:
       - appwrite
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
     deploy:
       mode: replicated
       replicas: 1
@@ -860,6 +1088,11 @@ services:
         order: stop-first
       restart_policy:
         condition: any
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     logging:
       driver: json-file
       options:
@@ -887,6 +1120,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -897,16 +1139,26 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
       - "_APP_DB_SCHEMA=${_APP_DB_SCHEMA:-appwrite}"
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
     networks:
       - appwrite
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
     deploy:
       mode: replicated
       replicas: 1
@@ -928,6 +1180,11 @@ services:
         order: stop-first
       restart_policy:
         condition: any
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     logging:
       driver: json-file
       options:
@@ -955,6 +1212,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -965,16 +1231,26 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
       - "_APP_DB_SCHEMA=${_APP_DB_SCHEMA:-appwrite}"
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
     networks:
       - appwrite
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
     deploy:
       mode: replicated
       replicas: 1
@@ -996,6 +1272,11 @@ services:
         order: stop-first
       restart_policy:
         condition: any
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     logging:
       driver: json-file
       options:
@@ -1023,6 +1304,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -1033,16 +1323,26 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
       - "_APP_DB_SCHEMA=${_APP_DB_SCHEMA:-appwrite}"
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
     networks:
       - appwrite
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
     deploy:
       mode: replicated
       replicas: 1
@@ -1064,6 +1364,11 @@ services:
         order: stop-first
       restart_policy:
         condition: any
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     logging:
       driver: json-file
       options:
@@ -1091,6 +1396,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -1101,16 +1415,26 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
       - "_APP_DB_SCHEMA=${_APP_DB_SCHEMA:-appwrite}"
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
     networks:
       - appwrite
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
     deploy:
       mode: replicated
       replicas: 1
@@ -1132,6 +1456,11 @@ services:
         order: stop-first
       restart_policy:
         condition: any
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     logging:
       driver: json-file
       options:
@@ -1159,6 +1488,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -1169,16 +1507,26 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
       - "_APP_DB_SCHEMA=${_APP_DB_SCHEMA:-appwrite}"
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
     networks:
       - appwrite
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
     deploy:
       mode: replicated
       replicas: 1
@@ -1200,6 +1548,11 @@ services:
         order: stop-first
       restart_policy:
         condition: any
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     logging:
       driver: json-file
       options:
@@ -1227,6 +1580,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -1237,16 +1599,26 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
       - "_APP_DB_SCHEMA=${_APP_DB_SCHEMA:-appwrite}"
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
     networks:
       - appwrite
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
     deploy:
       mode: replicated
       replicas: 1
@@ -1268,6 +1640,11 @@ services:
         order: stop-first
       restart_policy:
         condition: any
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     logging:
       driver: json-file
       options:
@@ -1293,6 +1670,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -1303,16 +1689,26 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
       - "_APP_DB_SCHEMA=${_APP_DB_SCHEMA:-appwrite}"
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
     networks:
       - appwrite
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
     deploy:
       mode: replicated
       replicas: 1
@@ -1334,6 +1730,11 @@ services:
         order: stop-first
       restart_policy:
         condition: any
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     logging:
       driver: json-file
       options:
@@ -1359,6 +1760,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -1369,16 +1779,26 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
       - "_APP_DB_SCHEMA=${_APP_DB_SCHEMA:-appwrite}"
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
     networks:
       - appwrite
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
     deploy:
       mode: replicated
       replicas: 1
@@ -1400,6 +1820,11 @@ services:
         order: stop-first
       restart_policy:
         condition: any
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     logging:
       driver: json-file
       options:
@@ -1425,6 +1850,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -1435,16 +1869,26 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
       - "_APP_DB_SCHEMA=${_APP_DB_SCHEMA:-appwrite}"
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
     networks:
       - appwrite
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
     deploy:
       mode: replicated
       replicas: 1
@@ -1466,6 +1910,11 @@ services:
         order: stop-first
       restart_policy:
         condition: any
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     logging:
       driver: json-file
       options:
@@ -1491,6 +1940,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -1501,16 +1959,26 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
       - "_APP_DB_SCHEMA=${_APP_DB_SCHEMA:-appwrite}"
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
     networks:
       - appwrite
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
     deploy:
       mode: replicated
       replicas: 1
@@ -1532,6 +2000,11 @@ services:
         order: stop-first
       restart_policy:
         condition: any
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     logging:
       driver: json-file
       options:
@@ -1557,6 +2030,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -1567,16 +2049,26 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
       - "_APP_DB_SCHEMA=${_APP_DB_SCHEMA:-appwrite}"
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
     networks:
       - appwrite
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
     deploy:
       mode: replicated
       replicas: 1
@@ -1598,6 +2090,11 @@ services:
         order: stop-first
       restart_policy:
         condition: any
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     logging:
       driver: json-file
       options:
@@ -1623,6 +2120,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -1633,16 +2139,26 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
       - "_APP_DB_SCHEMA=${_APP_DB_SCHEMA:-appwrite}"
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
     networks:
       - appwrite
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
     deploy:
       mode: replicated
       replicas: 1
@@ -1664,6 +2180,11 @@ services:
         order: stop-first
       restart_policy:
         condition: any
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     logging:
       driver: json-file
       options:
@@ -1679,7 +2200,7 @@ services:
       - "OPR_EXECUTOR_IMAGES=openruntimes/node:v5-22,openruntimes/static:v5-1"
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
-      - "OPR_EXECUTOR_CONNECTION_STORAGE=s3://${_APP_STORAGE_S3_ACCESS_KEY}:${_APP_STORAGE_S3_SECRET}@localhost/appwrite-prod?region=auto&url=https%3A%2F%2F0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "OPR_EXECUTOR_CONNECTION_STORAGE=s3://${_APP_STORAGE_S3_ACCESS_KEY}:${_APP_STORAGE_S3_SECRET}@localhost/?region=auto&url=https%3A%2F%2Fappwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
     networks:
       - appwrite
       - runtimes
@@ -1719,202 +2240,16 @@ services:
       options:
         max-file: "5"
         max-size: "10m"
-  redis:
-    image: haproxy:3.2.25-alpine
-    entrypoint:
-      - sh
-      - "-c"
-      - "set -eu\nREDIS_PASSWORD=$${REDIS_PASSWORD:-}\n[ -z \"$${REDIS_PASSWORD_FILE:-}\" ] || REDIS_PASSWORD=$$(cat \"$$REDIS_PASSWORD_FILE\")\npassword=$$(printf %s \"$$REDIS_PASSWORD\" | od -An -v -tx1 | tr -d '\\n' | sed 's/ /\\\\x/g')\ncat >/tmp/haproxy.cfg <<END\nglobal\n  maxconn 4000\nresolvers docker\n  nameserver embedded 127.0.0.11:53\n  hold valid 2s\nlisten primary\n  bind :6379\n  mode tcp\n  timeout connect 2s\n  option redispatch 1\n  # Subscriptions and blocking reads are silent for long, and a virtual IP forgets a connection after 15 silent minutes.\n  timeout client 24d\n  timeout server 24d\n  option tcpka\n  clitcpka-idle 60s\n  timeout check 2s\n  option tcp-check\n  tcp-check send 'AUTH default \"$$password\"'\\r\\nINFO\\ replication\\r\\nQUIT\\r\\n\n  tcp-check expect string role:master\n  tcp-check expect rstring min_slaves_good_slaves:[1-9]\n  default-server check inter 1s fall 3 rise 1 on-marked-down shutdown-sessions\n  default-server resolvers docker resolve-prefer ipv4 init-addr none\nEND\nfor server in $$REDIS_SERVERS; do echo \"  server $$server $$server\"; done >>/tmp/haproxy.cfg\nexec haproxy -W -db -f /tmp/haproxy.cfg\n"
-    environment:
-      - "REDIS_SERVERS=redis-member1:6380 redis-member2:6380 redis-member3:6380"
-      - "REDIS_PASSWORD="
-      - "REDIS_OPTIONS=--maxmemory 1gb --maxmemory-policy allkeys-lru"
-    healthcheck:
-      test:
-        - CMD-SHELL
-        - "pidof haproxy || exit 1\nstarted=/dev/shm/started-$$(hostname)\nif [ -e \"$$started\" ]; then nslookup -type=a \"$$(hostname).\" 127.0.0.11; else mkdir \"$$started\"; fi\n"
-      interval: "5s"
-    networks:
-      - appwrite
-      - redis-cluster
-    deploy:
-      mode: replicated
-      replicas: 3
-      labels:
-        swarmplan.recipe: redis/2
-        swarmplan.uses: "redis-member1,redis-member2,redis-member3"
-      placement:
-        constraints:
-          - "node.labels.role == worker"
-        preferences:
-          - spread: node.labels.zone
-      update_config:
-        parallelism: 1
-        delay: "10s"
-        failure_action: rollback
-        monitor: "30s"
-        order: stop-first
-      rollback_config:
-        parallelism: 1
-        failure_action: pause
-        monitor: "30s"
-        order: stop-first
-    stop_signal: SIGUSR1
-    logging:
-      driver: json-file
-      options:
-        max-file: "5"
-        max-size: "10m"
-  redis-member1:
-    # swarmplan: allow update-restarts-all-members because you follow "Upgrade one member at a time" in the recipe's README.md
-    image: redis:7.4.11-alpine
-    entrypoint:
-      - sh
-      - "-c"
-      - "set -eu\nmembers='redis-member1 redis-member2 redis-member3'\n# Sentinel remembers old addresses, and Swarm may give one to a proxy. So neither port is that of the proxy.\nserving=6380 waiting=6381\nkey=swarmplan:writable-seconds\nserver='' sentinel=''\n\nREDIS_PASSWORD=$${REDIS_PASSWORD:-}\n[ -z \"$${REDIS_PASSWORD_FILE:-}\" ] || REDIS_PASSWORD=$$(cat \"$$REDIS_PASSWORD_FILE\")\n[ -z \"$$REDIS_PASSWORD\" ] || export REDISCLI_AUTH=\"$$REDIS_PASSWORD\"\n# Each byte is written as \\xNN, so that none has a meaning in a configuration.\npassword=$$(printf %s \"$$REDIS_PASSWORD\" | od -An -v -tx1 | tr -d '\\n' | sed 's/ /\\\\x/g')\n\noptions=$$(printf ' %s' \"$$REDIS_OPTIONS\" | sed 's/[[:space:]]--/\\n/g')\nif printf '%s\\n' \"$$options\" | grep -Eiq '^(requirepass|masterauth|port|dir|replicaof|slaveof) '; then\n  echo 'REDIS_OPTIONS cannot set the password, the port, the folder or the primary. Use REDIS_PASSWORD for the first.' >&2\n  exit 1\nfi\n\n# ask HOST PORT [COMMAND...]\nask() {\n  host=$$1 port=$$2\n  shift 2\n  timeout 2 redis-cli -h \"$$host\" -p \"$$port\" -n 15 \"$$@\" 2>/dev/null | tr -d '\\r'\n}\n\nstart_server() {\n  cat >/tmp/server.conf <<END\nport $$waiting\nreplica-announce-port $$serving\nprotected-mode no\nrequirepass \"$$password\"\nmasterauth \"$$password\"\ndir /data\nappendonly yes\nsave \"\"\nmin-replicas-to-write 1\nmin-replicas-max-lag 3\nrepl-timeout 20\nrepl-diskless-sync-delay 0\n$$options\nEND\n  # The image of Redis 8 has JSON, search and other modules here, and only its own entrypoint loads them.\n  for module in /usr/local/lib/redis/modules/*.so; do\n    [ ! -s \"$$module\" ] || echo \"loadmodule $$module\"\n  done >>/tmp/server.conf\n  redis-server /tmp/server.conf &\n  server=$$!\n}\n\n# describe MEMBER PORT: prints \"COUNT RANK STATE MEMBER ADDRESS\", or nothing if it does not answer or still loads.\n# The rank decides between equal counts: a running primary, then the last one, then any member with keys.\ndescribe() {\n  printf '%s\\n' \"hmget $$key count primary\" 'info replication keyspace' 'client info' | ask \"$$1\" \"$$2\" |\n    awk -v member=\"$$1\" -v waits=\"$$(($$2 == waiting))\" '\n      NR == 1 && !/^[0-9]*$$/ { exit }\n      NR == 1 { count = $$0 + 0; state = waits ? \"waiting\" : \"replica\" }\n      NR == 2 && $$0 == member { rank += 2 }\n      /^db[0-9]+:/ { keys = 1 }\n      /^role:master/ && !waits { state = \"primary\"; rank += 4 }\n      sub(/.* laddr=/, \"\") { sub(/:.*/, \"\"); print count, rank + keys, state, member, $$0 }'\n}\n\nsurvey() {\n  for member in $$members; do\n    describe \"$$member\" \"$$serving\" | grep . || describe \"$$member\" \"$$waiting\"\n  done | sort -k1,1nr -k2,2nr -k4,4 >/tmp/members\n}\n\n# Of two members with data, one has all but the last writes. They give the third 10 s. An empty one proves nothing.\nenough_are_waiting() {\n  [ \"$$(grep -c ' waiting ' /tmp/members)\" -lt 3 ] || return 0\n  [ \"$$(grep -c '^[1-9].* waiting ' /tmp/members)\" -ge 2 ] && [ \"$$(($$(date +%s) - since))\" -ge 10 ]\n}\n\n# Returns when this server has copied the primary, or is the primary. Sets `primary` to its address.\njoin() {\n  # A survey must include this server, or its count is not compared and its Sentinel does not know it.\n  while kill -0 \"$$server\" && [ -z \"$$(describe 127.0.0.1 \"$$waiting\")\" ]; do sleep 1; done\n  since=$$(date +%s) before=''\n  while kill -0 \"$$server\"; do\n    survey\n    seen=$$(cut -d ' ' -f 3,4 /tmp/members | sort | xargs)\n    if [ \"$$seen\" != \"$$before\" ]; then\n      awk '{ print \"Found \" $$4 \" (\" $$3 \") with the count \" $$1 \".\" }' /tmp/members\n      since=$$(date +%s) before=$$seen\n    fi\n    read -r count _ state newest primary </tmp/members || state=''\n    if [ \"$$state\" = primary ]; then\n      ask 127.0.0.1 \"$$waiting\" replicaof \"$$primary\" \"$$serving\" >/dev/null\n      if ask 127.0.0.1 \"$$waiting\" info replication | grep -q master_link_status:up; then return; fi\n    elif [ \"$$state\" = waiting ] && [ \"$$newest\" = \"$$OWN_NAME\" ] && enough_are_waiting; then\n      if ask 127.0.0.1 \"$$waiting\" replicaof no one | grep -q OK; then return; fi\n    fi\n    sleep 1\n  done\n  exit 1\n}\n\n# With its fixed ID, this Sentinel replaces its predecessor in the lists of the others.\nstart_sentinel() {\n  cat >/tmp/sentinel.conf <<END\nprotected-mode no\nrequirepass \"$$password\"\nsentinel myid $$(echo \"$$OWN_NAME\" | sha1sum | cut -c 1-40)\nsentinel monitor main $$primary $$serving 2\nsentinel auth-pass main \"$$password\"\nsentinel down-after-milliseconds main 5000\nsentinel failover-timeout main 10000\n# Tell all replicas of a new primary at once, or the address of a former task holds up the others.\nsentinel parallel-syncs main 1000\nEND\n  if [ \"$$newest\" = \"$$OWN_NAME\" ]; then\n    # This choice must win over that of a Sentinel which has been cut off since before it.\n    printf '%s\\n' \"sentinel current-epoch $$count\" \"sentinel config-epoch main $$count\"\n  else\n    # Sentinel would learn of the replicas only from the primary, every 10 s.\n    awk -v port=\"$$serving\" 'NR > 1 && !seen[$$5]++ { print \"sentinel known-replica main\", $$5, port }' /tmp/members\n  fi >>/tmp/sentinel.conf\n  redis-server /tmp/sentinel.conf --sentinel &\n  sentinel=$$!\n}\n\n# The count goes on from the last one seen if FLUSHALL has removed it, and also when the memory is full.\nadd_to_count() {\n  ask 127.0.0.1 \"$$serving\" eval '#!lua flags=allow-oom\n    local count = math.max(redis.call(\"hget\", KEYS[1], \"count\") or 0, ARGV[1]) + 1\n    redis.call(\"hset\", KEYS[1], \"count\", count, \"primary\", ARGV[2])' 1 \"$$key\" \"$$count\" \"$$OWN_NAME\" >/dev/null\n}\n\n# Returns when this server has been without the others for 30 s. Its data may be old by then.\nserve() {\n  alone=0\n  while [ \"$$alone\" -lt 30 ]; do\n    kill -0 \"$$server\"\n    kill -0 \"$$sentinel\"\n    count=$$(ask 127.0.0.1 \"$$serving\" hget \"$$key\" count | grep -Ex '[0-9]+' || echo \"$$count\")\n    case $$(ask 127.0.0.1 \"$$serving\" info replication) in\n      *role:master*slave0:*) alone=0 && add_to_count ;;\n      *master_link_status:up* | *master_sync_in_progress:1*) alone=0 ;;\n      *role:*) alone=$$((alone + 1)) ;;\n    esac\n    sleep 1\n  done\n  echo 'This member has lost the others, and joins them again.'\n}\n\n# Redis refuses to stop while it writes its first append only file.\nstop() {\n  for process in $$server $$sentinel; do\n    while kill \"$$process\" 2>/dev/null; do sleep 1; done\n  done\n  server='' sentinel=''\n}\n\ntrap stop EXIT\ntrap 'exit 0' TERM\nwhile :; do\n  start_server\n  join\n  ask 127.0.0.1 \"$$waiting\" config set port \"$$serving\" | grep -q OK\n  start_sentinel\n  serve\n  stop\ndone\n"
-    environment:
-      - "OWN_NAME=redis-member1"
-      - "REDIS_PASSWORD="
-      - "REDIS_OPTIONS=--maxmemory 1gb --maxmemory-policy allkeys-lru"
-    stop_grace_period: "30s"
-    networks:
-      - redis-cluster
-    volumes:
-      - type: volume
-        source: redis-disk
-        target: /data
-    deploy:
-      mode: replicated
-      replicas: 1
-      placement:
-        constraints:
-          - "node.labels.redis-member == 1"
-        preferences:
-          - spread: node.labels.zone
-      update_config:
-        parallelism: 1
-        delay: "10s"
-        failure_action: rollback
-        monitor: "30s"
-        order: stop-first
-      rollback_config:
-        parallelism: 1
-        failure_action: pause
-        monitor: "30s"
-        order: stop-first
-      endpoint_mode: dnsrr
-    user: redis
-    logging:
-      driver: json-file
-      options:
-        max-file: "5"
-        max-size: "10m"
-  redis-member2:
-    # swarmplan: allow update-restarts-all-members because you follow "Upgrade one member at a time" in the recipe's README.md
-    image: redis:7.4.11-alpine
-    entrypoint:
-      - sh
-      - "-c"
-      - "set -eu\nmembers='redis-member1 redis-member2 redis-member3'\n# Sentinel remembers old addresses, and Swarm may give one to a proxy. So neither port is that of the proxy.\nserving=6380 waiting=6381\nkey=swarmplan:writable-seconds\nserver='' sentinel=''\n\nREDIS_PASSWORD=$${REDIS_PASSWORD:-}\n[ -z \"$${REDIS_PASSWORD_FILE:-}\" ] || REDIS_PASSWORD=$$(cat \"$$REDIS_PASSWORD_FILE\")\n[ -z \"$$REDIS_PASSWORD\" ] || export REDISCLI_AUTH=\"$$REDIS_PASSWORD\"\n# Each byte is written as \\xNN, so that none has a meaning in a configuration.\npassword=$$(printf %s \"$$REDIS_PASSWORD\" | od -An -v -tx1 | tr -d '\\n' | sed 's/ /\\\\x/g')\n\noptions=$$(printf ' %s' \"$$REDIS_OPTIONS\" | sed 's/[[:space:]]--/\\n/g')\nif printf '%s\\n' \"$$options\" | grep -Eiq '^(requirepass|masterauth|port|dir|replicaof|slaveof) '; then\n  echo 'REDIS_OPTIONS cannot set the password, the port, the folder or the primary. Use REDIS_PASSWORD for the first.' >&2\n  exit 1\nfi\n\n# ask HOST PORT [COMMAND...]\nask() {\n  host=$$1 port=$$2\n  shift 2\n  timeout 2 redis-cli -h \"$$host\" -p \"$$port\" -n 15 \"$$@\" 2>/dev/null | tr -d '\\r'\n}\n\nstart_server() {\n  cat >/tmp/server.conf <<END\nport $$waiting\nreplica-announce-port $$serving\nprotected-mode no\nrequirepass \"$$password\"\nmasterauth \"$$password\"\ndir /data\nappendonly yes\nsave \"\"\nmin-replicas-to-write 1\nmin-replicas-max-lag 3\nrepl-timeout 20\nrepl-diskless-sync-delay 0\n$$options\nEND\n  # The image of Redis 8 has JSON, search and other modules here, and only its own entrypoint loads them.\n  for module in /usr/local/lib/redis/modules/*.so; do\n    [ ! -s \"$$module\" ] || echo \"loadmodule $$module\"\n  done >>/tmp/server.conf\n  redis-server /tmp/server.conf &\n  server=$$!\n}\n\n# describe MEMBER PORT: prints \"COUNT RANK STATE MEMBER ADDRESS\", or nothing if it does not answer or still loads.\n# The rank decides between equal counts: a running primary, then the last one, then any member with keys.\ndescribe() {\n  printf '%s\\n' \"hmget $$key count primary\" 'info replication keyspace' 'client info' | ask \"$$1\" \"$$2\" |\n    awk -v member=\"$$1\" -v waits=\"$$(($$2 == waiting))\" '\n      NR == 1 && !/^[0-9]*$$/ { exit }\n      NR == 1 { count = $$0 + 0; state = waits ? \"waiting\" : \"replica\" }\n      NR == 2 && $$0 == member { rank += 2 }\n      /^db[0-9]+:/ { keys = 1 }\n      /^role:master/ && !waits { state = \"primary\"; rank += 4 }\n      sub(/.* laddr=/, \"\") { sub(/:.*/, \"\"); print count, rank + keys, state, member, $$0 }'\n}\n\nsurvey() {\n  for member in $$members; do\n    describe \"$$member\" \"$$serving\" | grep . || describe \"$$member\" \"$$waiting\"\n  done | sort -k1,1nr -k2,2nr -k4,4 >/tmp/members\n}\n\n# Of two members with data, one has all but the last writes. They give the third 10 s. An empty one proves nothing.\nenough_are_waiting() {\n  [ \"$$(grep -c ' waiting ' /tmp/members)\" -lt 3 ] || return 0\n  [ \"$$(grep -c '^[1-9].* waiting ' /tmp/members)\" -ge 2 ] && [ \"$$(($$(date +%s) - since))\" -ge 10 ]\n}\n\n# Returns when this server has copied the primary, or is the primary. Sets `primary` to its address.\njoin() {\n  # A survey must include this server, or its count is not compared and its Sentinel does not know it.\n  while kill -0 \"$$server\" && [ -z \"$$(describe 127.0.0.1 \"$$waiting\")\" ]; do sleep 1; done\n  since=$$(date +%s) before=''\n  while kill -0 \"$$server\"; do\n    survey\n    seen=$$(cut -d ' ' -f 3,4 /tmp/members | sort | xargs)\n    if [ \"$$seen\" != \"$$before\" ]; then\n      awk '{ print \"Found \" $$4 \" (\" $$3 \") with the count \" $$1 \".\" }' /tmp/members\n      since=$$(date +%s) before=$$seen\n    fi\n    read -r count _ state newest primary </tmp/members || state=''\n    if [ \"$$state\" = primary ]; then\n      ask 127.0.0.1 \"$$waiting\" replicaof \"$$primary\" \"$$serving\" >/dev/null\n      if ask 127.0.0.1 \"$$waiting\" info replication | grep -q master_link_status:up; then return; fi\n    elif [ \"$$state\" = waiting ] && [ \"$$newest\" = \"$$OWN_NAME\" ] && enough_are_waiting; then\n      if ask 127.0.0.1 \"$$waiting\" replicaof no one | grep -q OK; then return; fi\n    fi\n    sleep 1\n  done\n  exit 1\n}\n\n# With its fixed ID, this Sentinel replaces its predecessor in the lists of the others.\nstart_sentinel() {\n  cat >/tmp/sentinel.conf <<END\nprotected-mode no\nrequirepass \"$$password\"\nsentinel myid $$(echo \"$$OWN_NAME\" | sha1sum | cut -c 1-40)\nsentinel monitor main $$primary $$serving 2\nsentinel auth-pass main \"$$password\"\nsentinel down-after-milliseconds main 5000\nsentinel failover-timeout main 10000\n# Tell all replicas of a new primary at once, or the address of a former task holds up the others.\nsentinel parallel-syncs main 1000\nEND\n  if [ \"$$newest\" = \"$$OWN_NAME\" ]; then\n    # This choice must win over that of a Sentinel which has been cut off since before it.\n    printf '%s\\n' \"sentinel current-epoch $$count\" \"sentinel config-epoch main $$count\"\n  else\n    # Sentinel would learn of the replicas only from the primary, every 10 s.\n    awk -v port=\"$$serving\" 'NR > 1 && !seen[$$5]++ { print \"sentinel known-replica main\", $$5, port }' /tmp/members\n  fi >>/tmp/sentinel.conf\n  redis-server /tmp/sentinel.conf --sentinel &\n  sentinel=$$!\n}\n\n# The count goes on from the last one seen if FLUSHALL has removed it, and also when the memory is full.\nadd_to_count() {\n  ask 127.0.0.1 \"$$serving\" eval '#!lua flags=allow-oom\n    local count = math.max(redis.call(\"hget\", KEYS[1], \"count\") or 0, ARGV[1]) + 1\n    redis.call(\"hset\", KEYS[1], \"count\", count, \"primary\", ARGV[2])' 1 \"$$key\" \"$$count\" \"$$OWN_NAME\" >/dev/null\n}\n\n# Returns when this server has been without the others for 30 s. Its data may be old by then.\nserve() {\n  alone=0\n  while [ \"$$alone\" -lt 30 ]; do\n    kill -0 \"$$server\"\n    kill -0 \"$$sentinel\"\n    count=$$(ask 127.0.0.1 \"$$serving\" hget \"$$key\" count | grep -Ex '[0-9]+' || echo \"$$count\")\n    case $$(ask 127.0.0.1 \"$$serving\" info replication) in\n      *role:master*slave0:*) alone=0 && add_to_count ;;\n      *master_link_status:up* | *master_sync_in_progress:1*) alone=0 ;;\n      *role:*) alone=$$((alone + 1)) ;;\n    esac\n    sleep 1\n  done\n  echo 'This member has lost the others, and joins them again.'\n}\n\n# Redis refuses to stop while it writes its first append only file.\nstop() {\n  for process in $$server $$sentinel; do\n    while kill \"$$process\" 2>/dev/null; do sleep 1; done\n  done\n  server='' sentinel=''\n}\n\ntrap stop EXIT\ntrap 'exit 0' TERM\nwhile :; do\n  start_server\n  join\n  ask 127.0.0.1 \"$$waiting\" config set port \"$$serving\" | grep -q OK\n  start_sentinel\n  serve\n  stop\ndone\n"
-    environment:
-      - "OWN_NAME=redis-member2"
-      - "REDIS_PASSWORD="
-      - "REDIS_OPTIONS=--maxmemory 1gb --maxmemory-policy allkeys-lru"
-    stop_grace_period: "30s"
-    networks:
-      - redis-cluster
-    volumes:
-      - type: volume
-        source: redis-disk
-        target: /data
-    deploy:
-      mode: replicated
-      replicas: 1
-      placement:
-        constraints:
-          - "node.labels.redis-member == 2"
-        preferences:
-          - spread: node.labels.zone
-      update_config:
-        parallelism: 1
-        delay: "10s"
-        failure_action: rollback
-        monitor: "30s"
-        order: stop-first
-      rollback_config:
-        parallelism: 1
-        failure_action: pause
-        monitor: "30s"
-        order: stop-first
-      endpoint_mode: dnsrr
-    user: redis
-    logging:
-      driver: json-file
-      options:
-        max-file: "5"
-        max-size: "10m"
-  redis-member3:
-    # swarmplan: allow update-restarts-all-members because you follow "Upgrade one member at a time" in the recipe's README.md
-    image: redis:7.4.11-alpine
-    entrypoint:
-      - sh
-      - "-c"
-      - "set -eu\nmembers='redis-member1 redis-member2 redis-member3'\n# Sentinel remembers old addresses, and Swarm may give one to a proxy. So neither port is that of the proxy.\nserving=6380 waiting=6381\nkey=swarmplan:writable-seconds\nserver='' sentinel=''\n\nREDIS_PASSWORD=$${REDIS_PASSWORD:-}\n[ -z \"$${REDIS_PASSWORD_FILE:-}\" ] || REDIS_PASSWORD=$$(cat \"$$REDIS_PASSWORD_FILE\")\n[ -z \"$$REDIS_PASSWORD\" ] || export REDISCLI_AUTH=\"$$REDIS_PASSWORD\"\n# Each byte is written as \\xNN, so that none has a meaning in a configuration.\npassword=$$(printf %s \"$$REDIS_PASSWORD\" | od -An -v -tx1 | tr -d '\\n' | sed 's/ /\\\\x/g')\n\noptions=$$(printf ' %s' \"$$REDIS_OPTIONS\" | sed 's/[[:space:]]--/\\n/g')\nif printf '%s\\n' \"$$options\" | grep -Eiq '^(requirepass|masterauth|port|dir|replicaof|slaveof) '; then\n  echo 'REDIS_OPTIONS cannot set the password, the port, the folder or the primary. Use REDIS_PASSWORD for the first.' >&2\n  exit 1\nfi\n\n# ask HOST PORT [COMMAND...]\nask() {\n  host=$$1 port=$$2\n  shift 2\n  timeout 2 redis-cli -h \"$$host\" -p \"$$port\" -n 15 \"$$@\" 2>/dev/null | tr -d '\\r'\n}\n\nstart_server() {\n  cat >/tmp/server.conf <<END\nport $$waiting\nreplica-announce-port $$serving\nprotected-mode no\nrequirepass \"$$password\"\nmasterauth \"$$password\"\ndir /data\nappendonly yes\nsave \"\"\nmin-replicas-to-write 1\nmin-replicas-max-lag 3\nrepl-timeout 20\nrepl-diskless-sync-delay 0\n$$options\nEND\n  # The image of Redis 8 has JSON, search and other modules here, and only its own entrypoint loads them.\n  for module in /usr/local/lib/redis/modules/*.so; do\n    [ ! -s \"$$module\" ] || echo \"loadmodule $$module\"\n  done >>/tmp/server.conf\n  redis-server /tmp/server.conf &\n  server=$$!\n}\n\n# describe MEMBER PORT: prints \"COUNT RANK STATE MEMBER ADDRESS\", or nothing if it does not answer or still loads.\n# The rank decides between equal counts: a running primary, then the last one, then any member with keys.\ndescribe() {\n  printf '%s\\n' \"hmget $$key count primary\" 'info replication keyspace' 'client info' | ask \"$$1\" \"$$2\" |\n    awk -v member=\"$$1\" -v waits=\"$$(($$2 == waiting))\" '\n      NR == 1 && !/^[0-9]*$$/ { exit }\n      NR == 1 { count = $$0 + 0; state = waits ? \"waiting\" : \"replica\" }\n      NR == 2 && $$0 == member { rank += 2 }\n      /^db[0-9]+:/ { keys = 1 }\n      /^role:master/ && !waits { state = \"primary\"; rank += 4 }\n      sub(/.* laddr=/, \"\") { sub(/:.*/, \"\"); print count, rank + keys, state, member, $$0 }'\n}\n\nsurvey() {\n  for member in $$members; do\n    describe \"$$member\" \"$$serving\" | grep . || describe \"$$member\" \"$$waiting\"\n  done | sort -k1,1nr -k2,2nr -k4,4 >/tmp/members\n}\n\n# Of two members with data, one has all but the last writes. They give the third 10 s. An empty one proves nothing.\nenough_are_waiting() {\n  [ \"$$(grep -c ' waiting ' /tmp/members)\" -lt 3 ] || return 0\n  [ \"$$(grep -c '^[1-9].* waiting ' /tmp/members)\" -ge 2 ] && [ \"$$(($$(date +%s) - since))\" -ge 10 ]\n}\n\n# Returns when this server has copied the primary, or is the primary. Sets `primary` to its address.\njoin() {\n  # A survey must include this server, or its count is not compared and its Sentinel does not know it.\n  while kill -0 \"$$server\" && [ -z \"$$(describe 127.0.0.1 \"$$waiting\")\" ]; do sleep 1; done\n  since=$$(date +%s) before=''\n  while kill -0 \"$$server\"; do\n    survey\n    seen=$$(cut -d ' ' -f 3,4 /tmp/members | sort | xargs)\n    if [ \"$$seen\" != \"$$before\" ]; then\n      awk '{ print \"Found \" $$4 \" (\" $$3 \") with the count \" $$1 \".\" }' /tmp/members\n      since=$$(date +%s) before=$$seen\n    fi\n    read -r count _ state newest primary </tmp/members || state=''\n    if [ \"$$state\" = primary ]; then\n      ask 127.0.0.1 \"$$waiting\" replicaof \"$$primary\" \"$$serving\" >/dev/null\n      if ask 127.0.0.1 \"$$waiting\" info replication | grep -q master_link_status:up; then return; fi\n    elif [ \"$$state\" = waiting ] && [ \"$$newest\" = \"$$OWN_NAME\" ] && enough_are_waiting; then\n      if ask 127.0.0.1 \"$$waiting\" replicaof no one | grep -q OK; then return; fi\n    fi\n    sleep 1\n  done\n  exit 1\n}\n\n# With its fixed ID, this Sentinel replaces its predecessor in the lists of the others.\nstart_sentinel() {\n  cat >/tmp/sentinel.conf <<END\nprotected-mode no\nrequirepass \"$$password\"\nsentinel myid $$(echo \"$$OWN_NAME\" | sha1sum | cut -c 1-40)\nsentinel monitor main $$primary $$serving 2\nsentinel auth-pass main \"$$password\"\nsentinel down-after-milliseconds main 5000\nsentinel failover-timeout main 10000\n# Tell all replicas of a new primary at once, or the address of a former task holds up the others.\nsentinel parallel-syncs main 1000\nEND\n  if [ \"$$newest\" = \"$$OWN_NAME\" ]; then\n    # This choice must win over that of a Sentinel which has been cut off since before it.\n    printf '%s\\n' \"sentinel current-epoch $$count\" \"sentinel config-epoch main $$count\"\n  else\n    # Sentinel would learn of the replicas only from the primary, every 10 s.\n    awk -v port=\"$$serving\" 'NR > 1 && !seen[$$5]++ { print \"sentinel known-replica main\", $$5, port }' /tmp/members\n  fi >>/tmp/sentinel.conf\n  redis-server /tmp/sentinel.conf --sentinel &\n  sentinel=$$!\n}\n\n# The count goes on from the last one seen if FLUSHALL has removed it, and also when the memory is full.\nadd_to_count() {\n  ask 127.0.0.1 \"$$serving\" eval '#!lua flags=allow-oom\n    local count = math.max(redis.call(\"hget\", KEYS[1], \"count\") or 0, ARGV[1]) + 1\n    redis.call(\"hset\", KEYS[1], \"count\", count, \"primary\", ARGV[2])' 1 \"$$key\" \"$$count\" \"$$OWN_NAME\" >/dev/null\n}\n\n# Returns when this server has been without the others for 30 s. Its data may be old by then.\nserve() {\n  alone=0\n  while [ \"$$alone\" -lt 30 ]; do\n    kill -0 \"$$server\"\n    kill -0 \"$$sentinel\"\n    count=$$(ask 127.0.0.1 \"$$serving\" hget \"$$key\" count | grep -Ex '[0-9]+' || echo \"$$count\")\n    case $$(ask 127.0.0.1 \"$$serving\" info replication) in\n      *role:master*slave0:*) alone=0 && add_to_count ;;\n      *master_link_status:up* | *master_sync_in_progress:1*) alone=0 ;;\n      *role:*) alone=$$((alone + 1)) ;;\n    esac\n    sleep 1\n  done\n  echo 'This member has lost the others, and joins them again.'\n}\n\n# Redis refuses to stop while it writes its first append only file.\nstop() {\n  for process in $$server $$sentinel; do\n    while kill \"$$process\" 2>/dev/null; do sleep 1; done\n  done\n  server='' sentinel=''\n}\n\ntrap stop EXIT\ntrap 'exit 0' TERM\nwhile :; do\n  start_server\n  join\n  ask 127.0.0.1 \"$$waiting\" config set port \"$$serving\" | grep -q OK\n  start_sentinel\n  serve\n  stop\ndone\n"
-    environment:
-      - "OWN_NAME=redis-member3"
-      - "REDIS_PASSWORD="
-      - "REDIS_OPTIONS=--maxmemory 1gb --maxmemory-policy allkeys-lru"
-    stop_grace_period: "30s"
-    networks:
-      - redis-cluster
-    volumes:
-      - type: volume
-        source: redis-disk
-        target: /data
-    deploy:
-      mode: replicated
-      replicas: 1
-      placement:
-        constraints:
-          - "node.labels.redis-member == 3"
-        preferences:
-          - spread: node.labels.zone
-      update_config:
-        parallelism: 1
-        delay: "10s"
-        failure_action: rollback
-        monitor: "30s"
-        order: stop-first
-      rollback_config:
-        parallelism: 1
-        failure_action: pause
-        monitor: "30s"
-        order: stop-first
-      endpoint_mode: dnsrr
-    user: redis
-    logging:
-      driver: json-file
-      options:
-        max-file: "5"
-        max-size: "10m"
 networks:
   appwrite:
-    driver: overlay
-    driver_opts:
-      com.docker.network.driver.mtu: "1420"
-  redis-cluster:
-    driver: overlay
-    driver_opts:
-      com.docker.network.driver.mtu: "1420"
-    internal: true
+    name: appwrite
+    external: true
   runtimes:
     driver: overlay
     driver_opts:
       com.docker.network.driver.mtu: "1420"
     name: appwrite-runtimes
     attachable: true
-volumes:
-  redis-disk: {}
 secrets:
   tls-chain:
     external: true
@@ -1926,3 +2261,6 @@ configs:
   routes:
     file: "./routes.yml"
     name: appwrite_routes-0b774c0bfb03
+  watch-connections:
+    file: "./watch-connections.sh"
+    name: appwrite_watch-connections-efb348d1c6dc

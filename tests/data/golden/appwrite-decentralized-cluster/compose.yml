@@ -5,11 +5,12 @@ name: appwrite
 services:
   traefik:
     image: traefik:3.6
-    command:
-      - "--providers.file.filename=/etc/traefik/routes.yml"
-      - "--entrypoints.web.address=:80"
-      - "--entrypoints.web.http.redirections.entrypoint.to=websecure"
-      - "--entrypoints.websecure.address=:443"
+    environment:
+      - "TRAEFIK_PROVIDERS_FILE_FILENAME=/etc/traefik/routes.yml"
+      - "TRAEFIK_ENTRYPOINTS_WEB_ADDRESS=:80"
+      - "TRAEFIK_ENTRYPOINTS_WEB_HTTP_REDIRECTIONS_ENTRYPOINT_TO=websecure"
+      - "TRAEFIK_ENTRYPOINTS_WEBSECURE_ADDRESS=:443"
+      - "TRAEFIK_ENTRYPOINTS_WEBSECURE_PROXYPROTOCOL_TRUSTEDIPS=10.99.1.1,10.99.1.4,10.99.2.1,10.99.2.4,10.99.3.1,10.99.3.4"
     ports:
       - target: 80
         published: 80
@@ -35,15 +36,11 @@ services:
       swarmplan.files: "3c8f1d15a722"
   appwrite:
     healthcheck:
-      test:
-        - CMD
-        - curl
-        - "-fsS"
-        - http://localhost/v1/health/version
-      interval: "10s"
-      timeout: "5s"
+      test: "sh /etc/watch-connections.sh reload; curl -fsS -m 5 http://localhost/v1/health/version"
       retries: 6
       start_period: "2m"
+      interval: "5s"
+      timeout: "20s"
     image: appwrite/appwrite:1.9.6
     environment:
       - "_APP_ENV=production"
@@ -62,6 +59,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e-mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -72,14 +78,21 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
       - "_APP_DB_SCHEMA=${_APP_DB_SCHEMA:-appwrite}"
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     restart: unless-stopped
     networks:
       appwrite: null
@@ -88,6 +101,11 @@ services:
       options:
         max-file: "5"
         max-size: "10m"
+    depends_on:
+      create-schema:
+        condition: service_completed_successfully
+    labels:
+      swarmplan.files: c2e36aa1d03e
   appwrite-realtime:
     entrypoint: realtime
     environment:
@@ -108,6 +126,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e-mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -118,8 +145,7 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
@@ -127,6 +153,22 @@ services:
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
     image: appwrite/appwrite:1.9.6
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     restart: unless-stopped
     networks:
       appwrite: null
@@ -135,6 +177,8 @@ services:
       options:
         max-file: "5"
         max-size: "10m"
+    labels:
+      swarmplan.files: c2e36aa1d03e
   appwrite-console:
     image: appwrite/console:8.7.30
     restart: unless-stopped
@@ -200,6 +244,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e-mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -210,8 +263,7 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
@@ -219,6 +271,22 @@ services:
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
     image: appwrite/appwrite:1.9.6
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     restart: unless-stopped
     networks:
       appwrite: null
@@ -227,6 +295,8 @@ services:
       options:
         max-file: "5"
         max-size: "10m"
+    labels:
+      swarmplan.files: c2e36aa1d03e
   appwrite-worker-certificates:
     entrypoint: worker-certificates
     environment:
@@ -248,6 +318,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e-mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -258,8 +337,7 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
@@ -267,6 +345,22 @@ services:
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
     image: appwrite/appwrite:1.9.6
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     restart: unless-stopped
     networks:
       appwrite: null
@@ -275,6 +369,8 @@ services:
       options:
         max-file: "5"
         max-size: "10m"
+    labels:
+      swarmplan.files: c2e36aa1d03e
   appwrite-worker-deletes:
     entrypoint: worker-deletes
     environment:
@@ -296,6 +392,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e-mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -306,8 +411,7 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
@@ -315,6 +419,22 @@ services:
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
     image: appwrite/appwrite:1.9.6
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     restart: unless-stopped
     networks:
       appwrite: null
@@ -323,6 +443,8 @@ services:
       options:
         max-file: "5"
         max-size: "10m"
+    labels:
+      swarmplan.files: c2e36aa1d03e
   appwrite-worker-executions:
     entrypoint: worker-executions
     environment:
@@ -344,6 +466,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e-mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -354,8 +485,7 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
@@ -363,6 +493,22 @@ services:
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
     image: appwrite/appwrite:1.9.6
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     restart: unless-stopped
     networks:
       appwrite: null
@@ -371,6 +517,8 @@ services:
       options:
         max-file: "5"
         max-size: "10m"
+    labels:
+      swarmplan.files: c2e36aa1d03e
   appwrite-worker-functions:
     entrypoint: worker-functions
     environment:
@@ -392,6 +540,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e-mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -402,8 +559,7 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
@@ -411,6 +567,22 @@ services:
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
     image: appwrite/appwrite:1.9.6
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     restart: unless-stopped
     networks:
       appwrite: null
@@ -419,6 +591,8 @@ services:
       options:
         max-file: "5"
         max-size: "10m"
+    labels:
+      swarmplan.files: c2e36aa1d03e
   appwrite-worker-screenshots:
     entrypoint: worker-screenshots
     environment:
@@ -440,6 +614,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e-mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -450,8 +633,7 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
@@ -459,6 +641,22 @@ services:
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
     image: appwrite/appwrite:1.9.6
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     restart: unless-stopped
     networks:
       appwrite: null
@@ -467,6 +665,8 @@ services:
       options:
         max-file: "5"
         max-size: "10m"
+    labels:
+      swarmplan.files: c2e36aa1d03e
   appwrite-worker-webhooks:
     entrypoint: worker-webhooks
     environment:
@@ -488,6 +688,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e-mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -498,8 +707,7 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
@@ -507,6 +715,22 @@ services:
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
     image: appwrite/appwrite:1.9.6
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     restart: unless-stopped
     networks:
       appwrite: null
@@ -515,6 +739,8 @@ services:
       options:
         max-file: "5"
         max-size: "10m"
+    labels:
+      swarmplan.files: c2e36aa1d03e
   appwrite-worker-audits:
     entrypoint: worker-audits
     environment:
@@ -536,6 +762,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e-mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -546,8 +781,7 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
@@ -555,6 +789,22 @@ services:
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
     image: appwrite/appwrite:1.9.6
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     restart: unless-stopped
     networks:
       appwrite: null
@@ -563,6 +813,8 @@ services:
       options:
         max-file: "5"
         max-size: "10m"
+    labels:
+      swarmplan.files: c2e36aa1d03e
   appwrite-worker-databases:
     entrypoint: worker-databases
     environment:
@@ -584,6 +836,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e-mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -594,8 +855,7 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
@@ -603,6 +863,22 @@ services:
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
     image: appwrite/appwrite:1.9.6
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     restart: unless-stopped
     networks:
       appwrite: null
@@ -611,6 +887,8 @@ services:
       options:
         max-file: "5"
         max-size: "10m"
+    labels:
+      swarmplan.files: c2e36aa1d03e
   appwrite-worker-mails:
     entrypoint: worker-mails
     environment:
@@ -632,6 +910,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e-mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -642,8 +929,7 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
@@ -651,6 +937,22 @@ services:
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
     image: appwrite/appwrite:1.9.6
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     restart: unless-stopped
     networks:
       appwrite: null
@@ -659,6 +961,8 @@ services:
       options:
         max-file: "5"
         max-size: "10m"
+    labels:
+      swarmplan.files: c2e36aa1d03e
   appwrite-worker-messaging:
     entrypoint: worker-messaging
     environment:
@@ -680,6 +984,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e-mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -690,8 +1003,7 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
@@ -699,6 +1011,22 @@ services:
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
     image: appwrite/appwrite:1.9.6
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     restart: unless-stopped
     networks:
       appwrite: null
@@ -707,6 +1035,8 @@ services:
       options:
         max-file: "5"
         max-size: "10m"
+    labels:
+      swarmplan.files: c2e36aa1d03e
   appwrite-worker-migrations:
     entrypoint: worker-migrations
     environment:
@@ -728,6 +1058,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e-mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -738,8 +1077,7 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
@@ -747,6 +1085,22 @@ services:
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
     image: appwrite/appwrite:1.9.6
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     restart: unless-stopped
     networks:
       appwrite: null
@@ -755,6 +1109,8 @@ services:
       options:
         max-file: "5"
         max-size: "10m"
+    labels:
+      swarmplan.files: c2e36aa1d03e
   appwrite-worker-stats-resources:
     entrypoint: worker-stats-resources
     environment:
@@ -776,6 +1132,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e-mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -786,8 +1151,7 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
@@ -795,6 +1159,22 @@ services:
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
     image: appwrite/appwrite:1.9.6
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     restart: unless-stopped
     networks:
       appwrite: null
@@ -803,6 +1183,8 @@ services:
       options:
         max-file: "5"
         max-size: "10m"
+    labels:
+      swarmplan.files: c2e36aa1d03e
   appwrite-worker-stats-usage:
     entrypoint: worker-stats-usage
     environment:
@@ -824,6 +1206,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e-mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -834,8 +1225,7 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
@@ -843,6 +1233,22 @@ services:
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
     image: appwrite/appwrite:1.9.6
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     restart: unless-stopped
     networks:
       appwrite: null
@@ -851,6 +1257,8 @@ services:
       options:
         max-file: "5"
         max-size: "10m"
+    labels:
+      swarmplan.files: c2e36aa1d03e
   openruntimes-executor:
     image: openruntimes/executor:0.25.4
     hostname: openruntimes-executor
@@ -869,13 +1277,47 @@ services:
       - "OPR_EXECUTOR_IMAGES=openruntimes/node:v5-22,openruntimes/static:v5-1"
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
-      - "OPR_EXECUTOR_CONNECTION_STORAGE=s3://${_APP_STORAGE_S3_ACCESS_KEY}:${_APP_STORAGE_S3_SECRET}@localhost/appwrite-prod?region=auto&url=https%3A%2F%2F0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "OPR_EXECUTOR_CONNECTION_STORAGE=s3://${_APP_STORAGE_S3_ACCESS_KEY}:${_APP_STORAGE_S3_SECRET}@localhost/?region=auto&url=https%3A%2F%2Fappwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
     restart: unless-stopped
     logging:
       driver: json-file
       options:
         max-file: "5"
         max-size: "10m"
+  create-schema:
+    image: appwrite/appwrite:1.9.6
+    command:
+      - sh
+      - /etc/create-schema.sh
+    configs:
+      - source: create-schema
+        target: /etc/create-schema.sh
+    environment:
+      - "_APP_ENV=production"
+      - "_APP_OPENSSL_KEY_V1=${_APP_OPENSSL_KEY_V1:?the key that encrypts secrets and files}"
+      - "_APP_REDIS_HOST=redis"
+      - "_APP_REDIS_PORT=6379"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_CPU_NUM=1"
+      - PGSSLMODE
+      - "_APP_STORAGE_DEVICE=s3"
+      - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
+      - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
+      - "_APP_STORAGE_S3_REGION=auto"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_DB_ADAPTER=postgresql"
+      - "_APP_DB_HOST=db.provider.example"
+      - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
+      - "_APP_DB_SCHEMA=${_APP_DB_SCHEMA:-appwrite}"
+      - "_APP_DB_USER=appwrite"
+      - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
+    networks:
+      appwrite: null
+    depends_on:
+      redis:
+        condition: service_started
+    labels:
+      swarmplan.files: "4a33afc4f845"
   redis:
     image: haproxy:3.2.25-alpine
     entrypoint:
@@ -917,6 +1359,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e-mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -927,14 +1378,29 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
       - "_APP_DB_SCHEMA=${_APP_DB_SCHEMA:-appwrite}"
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     restart: unless-stopped
     networks:
       appwrite: null
@@ -945,6 +1411,8 @@ services:
         max-size: "10m"
     profiles:
       - schedulers
+    labels:
+      swarmplan.files: c2e36aa1d03e
   appwrite-task-maintenance:
     entrypoint: maintenance
     image: appwrite/appwrite:1.9.6
@@ -965,6 +1433,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e-mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -975,14 +1452,29 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
       - "_APP_DB_SCHEMA=${_APP_DB_SCHEMA:-appwrite}"
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     restart: unless-stopped
     networks:
       appwrite: null
@@ -993,6 +1485,8 @@ services:
         max-size: "10m"
     profiles:
       - schedulers
+    labels:
+      swarmplan.files: c2e36aa1d03e
   appwrite-task-stats-resources:
     entrypoint: stats-resources
     image: appwrite/appwrite:1.9.6
@@ -1013,6 +1507,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e-mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -1023,14 +1526,29 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
       - "_APP_DB_SCHEMA=${_APP_DB_SCHEMA:-appwrite}"
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     restart: unless-stopped
     networks:
       appwrite: null
@@ -1041,6 +1559,8 @@ services:
         max-size: "10m"
     profiles:
       - schedulers
+    labels:
+      swarmplan.files: c2e36aa1d03e
   appwrite-task-scheduler-executions:
     entrypoint: schedule-executions
     image: appwrite/appwrite:1.9.6
@@ -1061,6 +1581,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e-mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -1071,14 +1600,29 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
       - "_APP_DB_SCHEMA=${_APP_DB_SCHEMA:-appwrite}"
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     restart: unless-stopped
     networks:
       appwrite: null
@@ -1089,6 +1633,8 @@ services:
         max-size: "10m"
     profiles:
       - schedulers
+    labels:
+      swarmplan.files: c2e36aa1d03e
   appwrite-task-scheduler-functions:
     entrypoint: schedule-functions
     image: appwrite/appwrite:1.9.6
@@ -1109,6 +1655,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e-mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -1119,14 +1674,29 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
       - "_APP_DB_SCHEMA=${_APP_DB_SCHEMA:-appwrite}"
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     restart: unless-stopped
     networks:
       appwrite: null
@@ -1137,6 +1707,8 @@ services:
         max-size: "10m"
     profiles:
       - schedulers
+    labels:
+      swarmplan.files: c2e36aa1d03e
   appwrite-task-scheduler-messages:
     entrypoint: schedule-messages
     image: appwrite/appwrite:1.9.6
@@ -1157,6 +1729,15 @@ services:
       - "_APP_SITES_RUNTIMES=static-1,node-22"
       - "_APP_MIGRATION_HOST=appwrite"
       - "_APP_WORKER_SCREENSHOTS_ROUTER=http://appwrite"
+      - "_APP_CPU_NUM=1"
+      - "_APP_EMAIL_CERTIFICATES=${_APP_EMAIL_CERTIFICATES:?your e-mail address}"
+      - "_APP_STORAGE_LIMIT=30000000"
+      - "_APP_COMPUTE_SIZE_LIMIT=30000000"
+      - "_APP_COMPUTE_BUILD_TIMEOUT=2700"
+      - "_APP_SITES_TIMEOUT=900"
+      - "_APP_USAGE_STATS=enabled"
+      - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
+      - PGSSLMODE
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -1167,14 +1748,29 @@ services:
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
       - "_APP_STORAGE_S3_REGION=auto"
-      - "_APP_STORAGE_S3_BUCKET=appwrite-prod"
-      - "_APP_STORAGE_S3_ENDPOINT=https://0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "_APP_STORAGE_S3_ENDPOINT=https://appwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
       - "_APP_DB_ADAPTER=postgresql"
       - "_APP_DB_HOST=db.provider.example"
       - "_APP_DB_PORT=${_APP_DB_PORT:-5432}"
       - "_APP_DB_SCHEMA=${_APP_DB_SCHEMA:-appwrite}"
       - "_APP_DB_USER=appwrite"
       - "_APP_DB_PASS=${_APP_DB_PASS:?set it before you deploy}"
+    healthcheck:
+      test:
+        - CMD
+        - sh
+        - /etc/watch-connections.sh
+        - restart
+      interval: "5s"
+      timeout: "20s"
+    configs:
+      - source: watch-connections
+        target: /etc/watch-connections.sh
+    init: true
+    sysctls:
+      net.ipv4.tcp_keepalive_time: 20
+      net.ipv4.tcp_keepalive_intvl: 5
+      net.ipv4.tcp_retries2: 7
     restart: unless-stopped
     networks:
       appwrite: null
@@ -1185,6 +1781,8 @@ services:
         max-size: "10m"
     profiles:
       - schedulers
+    labels:
+      swarmplan.files: c2e36aa1d03e
 networks:
   appwrite: {}
   runtimes:
@@ -1196,5 +1794,9 @@ secrets:
   tls-key:
     file: "./files/__/tls/privkey.pem"
 configs:
+  create-schema:
+    file: "./files/__/create-schema.sh"
   routes:
     file: "./files/__/routes.yml"
+  watch-connections:
+    file: "./files/__/watch-connections.sh"

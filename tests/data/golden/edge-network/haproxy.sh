@@ -558,9 +558,9 @@ ssh_user='' tunnels=yes
     blr-2=198.51.100.37 nrt-1=198.51.100.38 nrt-2=198.51.100.39
 
 # Filled by `plan`. Lists are separated by blanks, a machine is NAME=ADDRESS, and every word is quoted for HAProxy.
-ports=() load_balancers=()
+ports=() load_balancers=() edge_addresses=()
 declare -A mode=() at_edge=() edge=() next=() zones=() region_of=() zone_of=() address_of=()
-declare -A hosts=() hosts_in=() entries=()
+declare -A hosts=() hosts_in=() entries=() managed=() sends_proxy=()
 
 # publish PORT http|tcp [edge]: with `edge`, the service hosts of edges serve it too.
 publish() {
@@ -568,6 +568,9 @@ publish() {
   mode[$1]=$2
   at_edge[$1]=${3-}
 }
+# proxy_protocol PORT: each connection that is passed on begins with the client's address.
+proxy_protocol() { sends_proxy[$1]=yes; }
+edges_send_from() { edge_addresses+=("$@"); }
 # region ID REGION...: who takes over when no host of the region works, in this order.
 region() {
   here=$1
@@ -589,6 +592,12 @@ service_hosts() {
 }
 # What edges reach in a home: load balancers, by address or by name.
 entries_are() { entries[$here]+=" $*"; }
+# A provider's load balancer does not read the PROXY protocol.
+managed_entries_are() {
+  local machine
+  entries_are "$@"
+  for machine; do managed[$machine]=yes; done
+}
 # Load balancers that get a configuration, each with the address at which `on` reaches it.
 load_balancers_are() {
   local machine
@@ -611,6 +620,7 @@ tier() {
   fi
   for machine in "${@:2}"; do
     address=${machine#*=} options=check
+    [[ ! ${sends_proxy[$port]-} || ${managed[$machine]-} ]] || options+=' send-proxy-v2'
     if [[ $address == *:* ]]; then
       address="[$address]"
     elif [[ $address == *[!0-9.]* ]]; then
@@ -639,6 +649,14 @@ tiers() {
       tier "$other" ${hosts_in[$other]-}
     fi
   done
+}
+
+# accept_edges ZONE: a load balancer in a home takes the client's address from the edges, and from nobody else.
+accept_edges() {
+  local address
+  [[ ${sends_proxy[$port]-} && ${entries[${region_of[$1]}]-} ]] || return 0
+  for address in "${edge_addresses[@]}"; do printf '  acl from_edge src %s\n' "$address"; done
+  ((${#edge_addresses[@]} == 0)) || printf '  tcp-request connection expect-proxy layer4 if from_edge\n'
 }
 
 # configuration NAME: prints what HAProxy reads on this load balancer. Of a name's addresses HAProxy would prefer IPv6,
@@ -678,6 +696,7 @@ END
     else
       printf '  option tcplog\n'
     fi
+    accept_edges "$1"
     printf '  bind :%s\n  bind :::%s v6only\n%s  default_backend %s\n%s' "$port" "$port" "$rules" "$first" "$backends"
   done
   [[ ! $asks_dns ]] || printf '\nresolvers system\n  parse-resolv-conf\n'
