@@ -2,11 +2,12 @@
 """Tests a running Appwrite through its public API, and exits with 1 at the first step that fails.
 
 It creates a project, a row and a file in several chunks, receives a realtime event, and deletes them again.
-It signs in to the console with EMAIL and the password in APPWRITE_PASSWORD. On a new Appwrite it creates that account,
-which then owns the console. To trust your own certificate authority, set SSL_CERT_FILE."""
+It cannot see whether deleted files have left the object store. It signs in to the console with EMAIL and the password in
+APPWRITE_PASSWORD. To trust your own certificate authority, set SSL_CERT_FILE."""
 import argparse
 import base64
 import contextlib
+import http.client
 import http.cookiejar
 import io
 import json
@@ -28,6 +29,7 @@ CHUNK_BYTES = 5 * 1024 * 1024
 REQUEST_SECONDS = 30
 WORKER_SECONDS = 60
 BUILD_SECONDS = 300
+DELETE_SECONDS = 5
 SCOPES = [f"{thing}.{access}" for access in ("read", "write")
           for thing in ("databases", "tables", "columns", "rows", "buckets", "files", "functions", "executions")]
 
@@ -54,7 +56,7 @@ class Client:
         except urllib.error.HTTPError as error:
             raise Failure(f"{method} {path} gave {error.code}: {error.read(300).decode(errors='replace')}",
                           error.code) from None
-        except OSError as error:
+        except (OSError, http.client.HTTPException) as error:
             raise Failure(f"{method} {path} got no answer: {error}") from None
 
     def call(self, method: str, path: str, headers: dict[str, str] | None = None, **fields: Any) -> Any:
@@ -128,16 +130,6 @@ def realtime(url: str, project: str) -> Iterator[Iterator[Any]]:
         raise Failure(f"realtime sent nothing: {error}") from None
 
 
-def sign_in(console: Client, email: str, password: str) -> None:
-    try:
-        console.call("POST", "/account/sessions/email", email=email, password=password)
-    except Failure as failure:
-        if failure.status != 401:
-            raise
-        console.call("POST", "/account", userId="unique()", email=email, password=password)
-        console.call("POST", "/account/sessions/email", email=email, password=password)
-
-
 def create_project(console: Client, project: str) -> Client:
     """Returns a client with a key of the new project."""
     teams = console.call("GET", "/teams")["teams"] or [console.call("POST", "/teams", teamId="unique()", name="Main")]
@@ -178,8 +170,9 @@ def test_file(api: Client) -> None:
     failed = api.call("GET", "/health/queue/failed/v1-deletes")["size"]
     api.delete("/storage/buckets/test")
     wait_until(lambda: api.call("GET", "/health/queue/deletes")["size"] == 0, "the deletes worker has taken its jobs")
+    time.sleep(DELETE_SECONDS)  # The API does not show when a job has ended, but only if it has failed.
     if api.call("GET", "/health/queue/failed/v1-deletes")["size"] > failed:
-        raise Failure("the deletes worker failed to delete a bucket")
+        raise Failure("a job of the deletes worker has failed; see its log")
 
 
 def test_function(api: Client, runtime: str) -> None:
@@ -205,10 +198,8 @@ def test_function(api: Client, runtime: str) -> None:
     api.delete("/functions/test")
 
 
-def run(url: str, email: str, password: str, runtime: str | None) -> None:
-    console = Client(url, {"X-Appwrite-Project": "console"})
+def run(console: Client, runtime: str | None) -> None:
     project = f"acceptance-{secrets.token_hex(4)}"
-    sign_in(console, email, password)
     print(f"Signed in. Appwrite sees this client as {console.call('GET', '/locale')['ip']}.", flush=True)
     try:
         api = create_project(console, project)
@@ -220,7 +211,7 @@ def run(url: str, email: str, password: str, runtime: str | None) -> None:
         if runtime:
             test_function(api, runtime)
             print("Built a function, ran it, and deleted it.", flush=True)
-    except Failure:
+    except BaseException:
         with contextlib.suppress(Failure):
             console.call("DELETE", f"/projects/{project}")
         raise
@@ -234,13 +225,18 @@ def main() -> None:
     parser.add_argument("url", metavar="URL", help="such as https://api.appwrite.example")
     parser.add_argument("email", metavar="EMAIL", help="the account of the console")
     parser.add_argument("--function", metavar="RUNTIME", help="also build and run a function, with node-22 or the like")
+    parser.add_argument("--sign-up", action="store_true", help="create the account; the first one owns the console")
     arguments = parser.parse_args()
     if not arguments.url.startswith(("http://", "https://")):
         parser.error("URL must begin with http:// or https://")
     if not (password := os.environ.get("APPWRITE_PASSWORD")):
         parser.error("set APPWRITE_PASSWORD to the password of the account")
+    console = Client(arguments.url.rstrip("/").removesuffix("/v1") + "/v1", {"X-Appwrite-Project": "console"})
     try:
-        run(arguments.url.rstrip("/").removesuffix("/v1") + "/v1", arguments.email, password, arguments.function)
+        if arguments.sign_up:
+            console.call("POST", "/account", userId="unique()", email=arguments.email, password=password)
+        console.call("POST", "/account/sessions/email", email=arguments.email, password=password)
+        run(console, arguments.function)
     except Failure as failure:
         sys.exit(f"Failed: {failure}")
 

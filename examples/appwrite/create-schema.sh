@@ -36,17 +36,19 @@ done
 php app/http.php &
 server=$!
 until curl -fs -m 5 -o /dev/null http://localhost/v1/health/version; do
-  kill -0 "$server"
+  kill -0 "$server" 2>/dev/null || { echo 'The server has ended before it answered.' >&2 && exit 1; }
   sleep 1
 done
 kill "$server"
 wait "$server" || true
 
-# Appwrite skips each table that its metadata lists, so it neither notices nor repairs one that is gone.
+# Appwrite skips each table that its metadata or its cache lists, so it neither notices nor repairs one that is gone.
 missing=$(query "
-  select '_console_' || _uid from appwrite._console__metadata
-  union select '_console_bucket_' || _id from appwrite._console_buckets
-  union select 'logsV1_' || _uid from appwrite.\"logsV1__metadata\"
+  select name || suffix from unnest(array['', '_perms']) as suffix, (
+    select '_console_' || unnest(array['projects', 'users', 'keys']) as name
+    union select '_console_' || _uid from appwrite._console__metadata
+    union select '_console_bucket_' || _id from appwrite._console_buckets
+    union select 'logsV1_' || _uid from appwrite.\"logsV1__metadata\") as expected
   except select tablename::text from pg_tables where schemaname = 'appwrite'")
 [ -z "$missing" ] || { printf 'These tables are missing:\n%s\n' "$missing" >&2 && exit 1; }
 echo 'The schema is complete.'

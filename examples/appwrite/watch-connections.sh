@@ -1,39 +1,47 @@
 #!/bin/sh
 # watch-connections.sh restart|reload: a health check that restarts Appwrite, or reloads the processes of its API, when it
-# has lost a connection to Redis or to the database. Appwrite never closes these itself, and does not reliably open them again.
+# has lost a connection to Redis or to the database. Appwrite never closes these itself, and does not always reconnect.
+# It needs the settings beside the check in docker-compose.yml, and `endpoint_mode: dnsrr` for a proxy of Redis.
 set -u
+stores=/dev/shm/stores  # every ADDRESS:PORT that Redis and the database have had
 before=/dev/shm/connections.before
 now=/dev/shm/connections.now
+
+# addresses HOST PORT: prints ADDRESS:PORT for each address in DNS, or for the host itself.
+addresses() {
+  { nslookup "$1." 127.0.0.11 | sed -n 's/^Address: //p' | grep . || echo "$1"; } | sed "s/$/:$2/"
+}
 
 # Prints "good LOCAL REMOTE" or "bad LOCAL REMOTE" for each connection. Appwrite sends no keepalives to Redis, so a
 # connection to a proxy whose node has died stays open. Such a proxy is no longer in Docker's DNS.
 connections() {
-  netstat -tn | awk -v proxies=" $proxies " -v redis="$_APP_REDIS_PORT" -v database="$_APP_DB_PORT" '
-    $6 != "ESTABLISHED" && $6 != "CLOSE_WAIT" { next }
-    { host = port = $5; sub(/:[0-9]+$/, "", host); sub(/.*:/, "", port) }
-    port == redis || port == database {
-      is_good = $6 == "ESTABLISHED" && (port == database || index(proxies, " " host " "))
-      print is_good ? "good" : "bad", $4, $5
-    }'
+  netstat -tn | awk -v proxies=" $proxies " -v port=":$_APP_REDIS_PORT$" '
+    FILENAME != "-" { is_store[$0]; next }
+    $5 in is_store && ($6 == "ESTABLISHED" || $6 == "CLOSE_WAIT") {
+      is_gone = $5 ~ port && !index(proxies, " " $5 " ")
+      print $6 == "ESTABLISHED" && !is_gone ? "good" : "bad", $4, $5
+    }' "$stores" -
 }
 
 redis_answers() {
   for proxy in $proxies; do
-    printf 'PING\r\nQUIT\r\n' | timeout 2 nc "$proxy" "$_APP_REDIS_PORT" | grep -q PONG && return
+    printf 'PING\r\nQUIT\r\n' | timeout 2 nc "${proxy%:*}" "$_APP_REDIS_PORT" | grep -Eq 'PONG|NOAUTH' && return
   done
   return 1
 }
 
-touch "$before"
-proxies=$(nslookup -type=a "$_APP_REDIS_HOST." 127.0.0.11 | sed -n 's/^Address: \([0-9.]*\)$/\1/p' | xargs)
+proxies=$(addresses "$_APP_REDIS_HOST" "$_APP_REDIS_PORT" | xargs)
+{ echo "$proxies" | tr ' ' '\n' && addresses "$_APP_DB_HOST" "$_APP_DB_PORT"; } >>"$stores"
+sort -u -o "$stores" "$stores"
 connections >"$now"
 
-# A process that starts without Redis may never connect. So wait for Redis, and count its absence as a lost connection.
+# A process that starts without Redis may never connect. So wait for Redis, and then restart such a process too.
 if ! redis_answers; then
-  grep -qx 'good Redis' "$before" || echo 'good Redis' >>"$before"
+  [ -e "$before" ] || echo 'good Redis' >"$before"
   exit 0
 fi
 
+touch "$before"
 lost=$(awk 'FILENAME == ARGV[1] { was[$0]; next } { is[$0] } /^bad/ && !($0 in was)
   END { for (line in was) if (line ~ /^good/ && !(line in is)) print line }' "$before" "$now")
 if [ -z "$lost" ]; then

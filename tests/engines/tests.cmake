@@ -22,6 +22,7 @@ add_script_test(haproxy_in_namespaces PART engines
 add_script_test(client_address_in_namespaces PART engines
   COMMAND engines/network/client_address_in_namespaces ${SWARMPLAN} ${DOWNLOADS}/traefik)
 set_tests_properties(client_address_in_namespaces PROPERTIES RESOURCE_LOCK traefik)
+add_script_test(watch_connections PART engines COMMAND engines/swarm/watch_connections ${TOP}/examples/appwrite)
 add_script_test(wireguard_in_namespaces PART engines
   COMMAND engines/network/wireguard_in_namespaces ${SWARMPLAN} ${ENGINES}/network/tunnels.toml ${NEWER_ENGINE})
 add_script_test(rehearse_network PART engines MINUTES 5

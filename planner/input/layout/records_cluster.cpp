@@ -317,7 +317,7 @@ const Field kStorageFields[] = {
     field<&StorageSpec::regions>("regions", Shape::text_or_texts,
                                  "Provider regions that hold the data; the first one takes the writes.",
                                  {.fallback = "one"}),
-    field<&StorageSpec::endpoint>("endpoint", Shape::text, 
+    field<&StorageSpec::endpoint>("endpoint", Shape::text,
                                   "Address. Required for r2 and s3-compatible. `{bucket}` in its host name stands for the "
                                   "bucket, as in `https://{bucket}.example`.",
                                   {.fallback = "the driver's own"}),

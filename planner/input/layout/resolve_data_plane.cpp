@@ -8,15 +8,20 @@
 namespace planner::layout {
 namespace {
 
-/// Appwrite takes the host of the endpoint, and sends no request below its path.
-void check_bucket_mark(Resolver& resolver, const Located<std::string>& endpoint) {
-  const std::string& url = endpoint.value;
+/// Appwrite reads an endpoint only for S3 itself, and sends no request below its path.
+void check_bucket_mark(Resolver& resolver, const catalogue::StorageDriver& driver, const Located<std::string>& endpoint) {
+  std::string url = endpoint.value;
   const std::size_t scheme = url.find("://"), mark = url.find(model::Storage::kBucketMark);
-  if (mark == std::string::npos) return;
-  const std::size_t path = url.find('/', scheme == std::string::npos ? 0 : scheme + 3);
-  if (mark < path && mark == url.rfind(model::Storage::kBucketMark)) return;
-  resolver.decoder.error("invalid-value", endpoint.where, "storage.endpoint may have {bucket} only once, in its host name",
-                         "endpoint = \"https://{bucket}.s3.example\"");
+  if (mark < url.find('/', scheme == std::string::npos ? 0 : scheme + 3)) url.erase(mark, 1);
+  const std::size_t brace = url.find('{');
+  if (brace != std::string::npos && (brace == 0 || url[brace - 1] != '$'))
+    resolver.decoder.error("invalid-value", endpoint.where,
+                           "storage.endpoint may have {bucket} only once, in its host name, and no other word in braces",
+                           "endpoint = \"https://{bucket}.s3.example\"");
+  else if (mark != std::string::npos && !driver.needs_endpoint)
+    resolver.decoder.error("invalid-value", endpoint.where,
+                           fmt::format("storage.driver {} builds its own address, so {{bucket}} has no effect", driver.name),
+                           "remove the endpoint, or use driver = \"s3-compatible\"");
 }
 
 void resolve_storage(Resolver& resolver, const StorageSpec& spec) {
@@ -37,7 +42,7 @@ void resolve_storage(Resolver& resolver, const StorageSpec& spec) {
     resolver.decoder.error("invalid-value", spec.driver->where,
                            "storage.driver local is a node's own disk: it has no bucket, endpoint or regions",
                            "leave them out, or name the driver of the bucket");
-  if (spec.endpoint) check_bucket_mark(resolver, *spec.endpoint);
+  if (spec.endpoint) check_bucket_mark(resolver, *driver, *spec.endpoint);
   if (storage.uses.empty())
     storage.uses = {"files", "builds", "deployments"};
   else

@@ -5,10 +5,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 
 #include "planner/base/catalogue/database_engines.hpp"
-#include "planner/base/docker/image_name.hpp"
 #include "planner/base/text/word_list.hpp"
 #include "planner/input/stackfile/appwrite_services.hpp"
 
@@ -17,15 +15,7 @@ namespace {
 
 constexpr int kFirstMinorWithAdapters = 9;
 
-/// Returns true if the tag of Appwrite's own image is a release before 1.9. Any other tag counts as a current release.
-bool knows_only_mariadb(const model::Service& service) {
-  const std::optional<docker::ImageName> image = docker::parse_image_name(*service.image);
-  if (!image || !image->path.ends_with("appwrite/appwrite")) return false;
-  if (!image->tag.starts_with("1.")) return image->tag.starts_with("0.");
-  int minor = kFirstMinorWithAdapters;
-  std::from_chars(image->tag.data() + 2, image->tag.data() + image->tag.size(), minor);
-  return minor < kFirstMinorWithAdapters;
-}
+bool knows_only_mariadb(const model::Service& service) { return is_appwrite_before(service, kFirstMinorWithAdapters); }
 
 }  // namespace
 

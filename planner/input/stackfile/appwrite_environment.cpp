@@ -74,9 +74,8 @@ void apply_settings(model::Service& service, const std::vector<AppwriteSetting>&
   }
 }
 
-/// Appwrite would put the bucket into each path as well, and the executor would not.
-void drop_bucket(model::Service& service, std::vector<std::string>& kept) {
-  const std::string name = "_APP_STORAGE_S3_BUCKET";
+/// With this variable, a service would put the bucket into each path as well.
+void drop_bucket(model::Service& service, const std::string& name, std::vector<std::string>& kept) {
   const model::Text* own = variable_of(service, name);
   if (own != nullptr && !sole_variable(*own) && !(*own)->empty()) return kept.push_back(name);
   std::erase_if(service.env, [&](const model::Pair& each) { return each.name == name; });
@@ -238,7 +237,8 @@ std::vector<std::string> add_appwrite_environment(const model::Cluster& cluster,
                    kept);
   if (cluster.storage && is_appwrite(service))
     apply_settings(service, storage_settings({*cluster.storage}, kStoragePrefix), kept);
-  if (cluster.storage && cluster.storage->has_bucket_in_host() && is_appwrite(service)) drop_bucket(service, kept);
+  if (cluster.storage && cluster.storage->has_bucket_in_host() && (is_appwrite(service) || is_executor(service)))
+    drop_bucket(service, is_executor(service) ? "OPR_EXECUTOR_STORAGE_S3_BUCKET" : "_APP_STORAGE_S3_BUCKET", kept);
   if (cluster.storage && is_orchestrator(service))
     apply_settings(service, orchestrator_settings({*cluster.storage}), kept);
   note("[storage]");

@@ -1,5 +1,6 @@
 #pragma once
-// Finds settings with which Appwrite runs, but loses tables, files or jobs. The report and NEXT.md both name them.
+// Finds settings with which Appwrite runs, but loses tables, files or jobs. The report names them, and so does the
+// step of NEXT.md for the database and the bucket.
 #include <string>
 #include <vector>
 

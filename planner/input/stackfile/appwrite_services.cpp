@@ -44,6 +44,15 @@ bool is_appwrite(const model::Service& service) {
          (service.image->find("appwrite/appwrite") != std::string::npos || has_variable_like(service, "_APP_STORAGE_"));
 }
 
+bool is_appwrite_before(const model::Service& service, int minor) {
+  const std::optional<docker::ImageName> image = docker::parse_image_name(*service.image);
+  if (!image || !image->path.ends_with("appwrite/appwrite")) return false;
+  if (!image->tag.starts_with("1.")) return image->tag.starts_with("0.");
+  int given = minor;
+  std::from_chars(image->tag.data() + 2, image->tag.data() + image->tag.size(), given);
+  return given < minor;
+}
+
 bool reads_appwrite_database(const model::Service& service) {
   return is_appwrite(service) || variable_of(service, "_APP_DB_HOST") != nullptr;
 }

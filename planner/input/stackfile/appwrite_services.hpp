@@ -15,6 +15,10 @@ const model::Text* variable_of(const model::Service& service, std::string_view n
 /// background tasks.
 bool is_appwrite(const model::Service& service);
 
+/// Returns true if the tag of Appwrite's own image is a release before 1.MINOR. Any other tag counts as a current
+/// release.
+bool is_appwrite_before(const model::Service& service, int minor);
+
 /// Returns true if is_appwrite does, and for any other service that sets _APP_DB_HOST.
 bool reads_appwrite_database(const model::Service& service);
 

@@ -31,7 +31,7 @@ Markdown trusted_note(const model::Cluster& cluster, const std::vector<std::stri
   if (cluster.control == model::Control::centralized)
     text += "   The proxy must also accept connections without it, because clients reach the home regions directly.\n\n";
   if (std::ranges::any_of(cluster.topology.places, [](const model::Place& place) { return !place.endpoint.empty(); }))
-    text += "   Edges do not send it to a managed load balancer, so services behind one see no client's address.\n\n";
+    text += "   Edges also send it to a managed load balancer, which must pass TCP on unchanged and keep the edge's address.\n\n";
   return text;
 }
 

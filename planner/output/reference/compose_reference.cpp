@@ -76,8 +76,8 @@ Services with Appwrite's image get `[storage]` as `_APP_STORAGE_…` and `[datab
 spec replaces the default of a variable, such as `${_APP_DB_HOST:-mariadb}`. A fixed value in the file stays, with a note in the plan.
 
 - Keys and passwords are required at deploy time, as is a host or user that neither the spec nor a usable default gives.
-- Appwrite can delete a bucket's files only if `{bucket}` is in the host name of the `endpoint`, as in `https://{bucket}.example`. It then
-  gets no variable for the bucket. Choose before the first upload: Appwrite does not find the files that it stored with the other form.
+- With `r2` or `s3-compatible`, put `{bucket}` into the host name of the `endpoint`, as in `https://{bucket}.example`. Otherwise, Appwrite 1.9
+  cannot delete a bucket's files. Choose before the first upload, because Appwrite does not find the files that it stored with the other form.
 - The executor gets the bucket as `OPR_EXECUTOR_CONNECTION_STORAGE`, or as `OPR_EXECUTOR_STORAGE_…` if its tag is older than 0.13.
   The first is a URL, so except with R2 you give the secret a second time, as `…_SECRET_IN_URL`, with `%2F` for / and `%2B` for +.
 - The orchestrator of Appwrite 2 gets the endpoint, region and keys as `S3_…`, and the network of its builds becomes attachable.

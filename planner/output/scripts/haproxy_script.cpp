@@ -31,9 +31,9 @@ std::vector<std::string> machines_in(const model::Topology& topology, const mode
   return machines;
 }
 
-/// Returns the managed load balancers in a home and around it, as NAME=ADDRESS.
-std::vector<std::string> managed_balancers_of(const model::Topology& topology, model::PlaceIndex home) {
-  std::vector<std::string> entries;
+/// What edges reach in a home: its load balancers, and the managed ones in it and around it.
+std::vector<std::string> entries_of(const model::Topology& topology, model::PlaceIndex home) {
+  std::vector<std::string> entries = machines_in(topology, topology.places[home], model::Role::loadbalancer);
   for (const model::PlaceIndex i : edges::managed_entries(topology, home))
     entries.push_back(haproxy_word(topology.places[i].id) + "=" + haproxy_word(topology.places[i].endpoint));
   return entries;
@@ -50,10 +50,7 @@ void append_region(Shell& script, const model::Cluster& cluster, const edges::Ba
     script += Shell::of(haproxy_word(topology.places[other].id));
   }
   script += "\n";
-  if (regions.homes[index]) {
-    append_machine_lines(script, "entries_are", machines_in(topology, region, model::Role::loadbalancer));
-    append_machine_lines(script, "managed_entries_are", managed_balancers_of(topology, index));
-  }
+  if (regions.homes[index]) append_machine_lines(script, "entries_are", entries_of(topology, index));
   if (!regions.balanced[index]) return;
   for (const model::PlaceIndex child : region.children) {
     const model::Place& zone = topology.places[child];

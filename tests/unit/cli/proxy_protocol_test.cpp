@@ -67,7 +67,12 @@ TEST_CASE("lint compares the addresses that Traefik trusts with those that send 
   CHECK(has(linted(""), "error: HAProxy sends the PROXY protocol to port 443, where proxy does not expect it"));
   CHECK(has(linted(""), "--entryPoints.tls.proxyProtocol.trustedIPs=10.9.0.1"));
   CHECK(has(linted("trustedips=10.8.0.1"), "does not trust the PROXY protocol from 10.9.0.1"));
-  for (const char* option : {"insecure", "trustedips=0.0.0.0/0"})
+  CHECK_FALSE(has(linted("trustedips=10.9.0.1\", \"--entrypoints.tls.proxyprotocol.trustedips=10.2.0.1"), "PROXY"));
+  CHECK(has(on_spec("lint", kSwarm + traefik(kHostPort, "trustedips=10.9.0.1")).out,
+            "info: proxy trusts the PROXY protocol from the load balancers, which send none on port 443"));
+  CHECK(has(on_spec("lint", kKey + kHosts + traefik("ports = [\"443:8443\", \"444:8443\"]\n", "trustedips=10.1.0.2")).out,
+            "warning: proxy trusts the PROXY protocol from the load balancers, which send none on port 444"));
+  for (const char* option : {"insecure", "trustedips=0.0.0.0/0", "trustedips=0.0.0.0/1,128.0.0.0/1"})
     CHECK(has(linted(option), "can choose its own address"));
   CHECK(has(on_spec("lint", kKey + kSwarm + traefik(kPort, "trustedips=10.9.0.1")).out, "in the routing mesh"));
   CHECK(has(on_spec("lint", kKey + kHosts + traefik("ports = [\"80:80\"]\n", "")).out, "HAProxy forwards only 80"));

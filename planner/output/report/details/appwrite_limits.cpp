@@ -44,11 +44,12 @@ bool has_redis_server(const model::Cluster& cluster, const model::Service& appwr
 Section appwrite_limits_section(const rules::Facts& facts) {
   const model::Cluster& cluster = facts.cluster;
   const auto appwrite = std::ranges::find_if(cluster.services, stackfile::is_appwrite);
-  if (appwrite == cluster.services.end() || rules::task_nodes(cluster).count < 2) return {};
+  if (appwrite == cluster.services.end()) return {};
   Section section{"Limits of Appwrite", {}};
   const auto add = [&](std::string words) { section.blocks.emplace_back(Paragraph{std::move(words), "", "-", 0}); };
   if (const std::string caveat = stackfile::appwrite_database_problem(cluster); !caveat.empty()) add(caveat + ".");
   for (std::string& pitfall : stackfile::appwrite_pitfalls(cluster)) add(std::move(pitfall));
+  if (rules::task_nodes(cluster).count < 2) return section.blocks.empty() ? Section() : section;
   if (has_schedulers_by_hand(cluster))
     add("Its schedulers run on one host and stop with it, until you start them on another. The table leaves them out.");
   if (std::ranges::any_of(cluster.services,

@@ -193,18 +193,27 @@ TEST_CASE("a bucket in the host name replaces the variable that Appwrite's own f
     CHECK(has(stack, "_APP_STORAGE_S3_ENDPOINT=https://files.x.example"));
     CHECK_FALSE(has(stack, "_APP_STORAGE_S3_BUCKET"));
   }
-  const TemporaryFolder folder;
-  const std::string in_path = "[a]\nz = { managers = 1 }\n[storage]\ndriver = \"r2\"\nendpoint = \"https://x/{bucket}\"\n";
-  CHECK(has(run({"report", folder.write("cluster.toml", in_path)}).err, "only once, in its host name"));
+  const auto error = [](const std::string& driver, const std::string& endpoint) {
+    const TemporaryFolder folder;
+    const std::string table = "[storage]\ndriver = \"" + driver + "\"\nendpoint = \"" + endpoint + "\"\n";
+    return run({"report", folder.write("cluster.toml", "[a]\nz = { managers = 1 }\n" + table)}).err;
+  };
+  for (const char* endpoint : {"https://x/{bucket}", "https://{Bucket}.x", "https://{bucket}.{bucket}.x"})
+    CHECK(has(error("r2", endpoint), "only once, in its host name"));
+  CHECK(has(error("wasabi", "https://{bucket}.x"), "builds its own address"));
+  CHECK(error("s3", "https://{bucket}.${HOST}").empty());
 }
 
 TEST_CASE("the report names the settings with which Appwrite loses tables, files or jobs") {
   const std::string spec = kSwarm + "[services.api]\nreplicas = 2\n[storage]\ndriver = \"r2\"\nbucket = \"b\"\n";
   const std::string plain =
-      "services:\n  api: {image: appwrite/appwrite}\n  w: {image: appwrite/appwrite, entrypoint: worker-deletes}\n";
+      "services:\n  api: {image: appwrite/appwrite, environment: [_APP_STORAGE_LIMIT, _APP_STORAGE_DEVICE=local]}\n"
+      "  m: {image: appwrite/appwrite, entrypoint: migrate, deploy: {mode: replicated-job}}\n"
+      "  w:\n    image: appwrite/appwrite\n    entrypoint: worker-deletes\n    healthcheck: {disable: true}\n"
+      "    environment: [_APP_EMAIL_CERTIFICATES=]\n";
   const std::string report = output("report", spec + "endpoint = \"https://x.example\"\n", plain);
   for (const char* words : {"API servers that start together", "_APP_STORAGE_LIMIT", "_APP_EMAIL_CERTIFICATES",
-                            "With this `endpoint`", "After a failover of Redis"}) {
+                            "_APP_STORAGE_DEVICE=local", "With this `endpoint`", "After a failover of Redis"}) {
     CAPTURE(words);
     CHECK(has(report, words));
     for (const char* name : {"examples/appwrite/cluster.toml", "examples/appwrite/decentralized/cluster.toml"}) {
@@ -212,6 +221,12 @@ TEST_CASE("the report names the settings with which Appwrite loses tables, files
       CHECK_FALSE(has(example.substr(example.find("Limits of Appwrite")), words));
     }
   }
+}
+
+TEST_CASE("the row of a stack has no bound on its downtime if it needs a database that fails over") {
+  const std::string screen = run({"report", repository("examples/appwrite/cluster.toml")}).out;
+  CHECK(has(screen, "appwrite  recovers             the database fails over"));
+  CHECK_FALSE(has(screen, "down up to"));
 }
 
 TEST_CASE("the full report says that clients must connect to a store again") {

@@ -102,7 +102,7 @@ TEST_CASE("haproxy.sh: an edge serves what runs there, and falls back on its hom
   CHECK(contains(scripts::missing_haproxy_script(cluster), "no address for 1 of the 4"));
 }
 
-TEST_CASE("haproxy.sh: the PROXY protocol goes to our own machines, and is taken only from edges") {
+TEST_CASE("haproxy.sh: the PROXY protocol goes to every server of its port, and is taken only from edges") {
   model::Cluster cluster = balanced({{"fra.a", 0, 1, 0, 1}, {"lis.a", 0, 1, 0, 0}});
   model::Topology& topology = cluster.topology;
   topology.places[model::PlaceIndex(2)].edge = topology.places[model::PlaceIndex(3)].edge = true;
@@ -117,7 +117,7 @@ TEST_CASE("haproxy.sh: the PROXY protocol goes to our own machines, and is taken
                  "  bind :443\n"));
   CHECK(contains(home, " 192.0.2.2:443 check send-proxy-v2\n"));
   CHECK(contains(home, " 192.0.2.2:80 check\n"));
-  CHECK(contains(edge, " 192.0.2.1:443 check send-proxy-v2\n  server fra 192.0.2.77:443 check\n"));
+  CHECK(contains(edge, " 192.0.2.1:443 check send-proxy-v2\n  server fra 192.0.2.77:443 check send-proxy-v2\n"));
   CHECK_FALSE(contains(edge, "expect-proxy"));
 }
 
