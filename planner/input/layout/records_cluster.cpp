@@ -318,8 +318,8 @@ const Field kStorageFields[] = {
                                  "Provider regions that hold the data; the first one takes the writes.",
                                  {.fallback = "one"}),
     field<&StorageSpec::endpoint>("endpoint", Shape::text,
-                                  "Address. Required for r2 and s3-compatible. `{bucket}` in its host name stands for the "
-                                  "bucket, as in `https://{bucket}.example`.",
+                                  "Address. Required for r2 and s3-compatible. `{bucket}` in its host name stands "
+                                  "for the bucket, as in `https://{bucket}.example`.",
                                   {.fallback = "the driver's own"}),
     field<&StorageSpec::uses>("uses", Shape::texts, "What is stored there.",
                               {.fallback = "files, builds and deployments", .choices = kUses}),

@@ -9,19 +9,19 @@ namespace planner::layout {
 namespace {
 
 /// Appwrite reads an endpoint only for S3 itself, and sends no request below its path.
-void check_bucket_mark(Resolver& resolver, const catalogue::StorageDriver& driver, const Located<std::string>& endpoint) {
+void check_bucket_mark(Decoder& decoder, const catalogue::StorageDriver& driver, const Located<std::string>& endpoint) {
   std::string url = endpoint.value;
   const std::size_t scheme = url.find("://"), mark = url.find(model::Storage::kBucketMark);
   if (mark < url.find('/', scheme == std::string::npos ? 0 : scheme + 3)) url.erase(mark, 1);
   const std::size_t brace = url.find('{');
   if (brace != std::string::npos && (brace == 0 || url[brace - 1] != '$'))
-    resolver.decoder.error("invalid-value", endpoint.where,
-                           "storage.endpoint may have {bucket} only once, in its host name, and no other word in braces",
-                           "endpoint = \"https://{bucket}.s3.example\"");
+    decoder.error("invalid-value", endpoint.where,
+                  "storage.endpoint may have {bucket} only once, in its host name, and no other word in braces",
+                  "endpoint = \"https://{bucket}.s3.example\"");
   else if (mark != std::string::npos && !driver.needs_endpoint)
-    resolver.decoder.error("invalid-value", endpoint.where,
-                           fmt::format("storage.driver {} builds its own address, so {{bucket}} has no effect", driver.name),
-                           "remove the endpoint, or use driver = \"s3-compatible\"");
+    decoder.error("invalid-value", endpoint.where,
+                  fmt::format("storage.driver {} builds its own address, so {{bucket}} has no effect", driver.name),
+                  "remove the endpoint, or use driver = \"s3-compatible\"");
 }
 
 void resolve_storage(Resolver& resolver, const StorageSpec& spec) {
@@ -42,7 +42,7 @@ void resolve_storage(Resolver& resolver, const StorageSpec& spec) {
     resolver.decoder.error("invalid-value", spec.driver->where,
                            "storage.driver local is a node's own disk: it has no bucket, endpoint or regions",
                            "leave them out, or name the driver of the bucket");
-  if (spec.endpoint) check_bucket_mark(resolver, *driver, *spec.endpoint);
+  if (spec.endpoint) check_bucket_mark(resolver.decoder, *driver, *spec.endpoint);
   if (storage.uses.empty())
     storage.uses = {"files", "builds", "deployments"};
   else

@@ -28,7 +28,9 @@ bool lacks_value(const model::Service& service, std::string_view name) {
 
 /// Appwrite's own `migrate` creates no missing table.
 bool may_create_tables(const model::Cluster& cluster, const model::Service& service) {
-  const auto waits = [&](const model::Service& other) { return std::ranges::count(other.awaited, service.name) > 0; };
+  const auto waits = [&](const model::Service& other) {
+    return std::ranges::any_of(other.awaited, [&](const model::Text& name) { return *name == service.name; });
+  };
   return program_of(service) != "migrate" && (service.is_job() || std::ranges::any_of(cluster.services, waits));
 }
 
@@ -65,12 +67,14 @@ std::vector<std::string> appwrite_pitfalls(const model::Cluster& cluster) {
         "API servers that start together on an empty database destroy each other's tables. Start a single one first, "
         "or create the tables with a job, as `examples/appwrite` does.");
   if (any([](const auto& each) { return program_of(each).empty() && lacks_value(each, "_APP_STORAGE_LIMIT"); }))
-    pitfalls.emplace_back("Without a value for `_APP_STORAGE_LIMIT`, it refuses every file. Its installer sets 30000000.");
+    pitfalls.emplace_back(
+        "Without a value for `_APP_STORAGE_LIMIT`, it refuses every file. Its installer sets 30000000.");
   if (any([](const auto& each) {
         return program_of(each) == "worker-deletes" && lacks_value(each, "_APP_EMAIL_CERTIFICATES") &&
                lacks_value(each, "_APP_SYSTEM_SECURITY_EMAIL_ADDRESS");
       }))
-    pitfalls.emplace_back("Without an e-mail address in `_APP_EMAIL_CERTIFICATES`, its deletes worker fails every job.");
+    pitfalls.emplace_back(
+        "Without an e-mail address in `_APP_EMAIL_CERTIFICATES`, its deletes worker fails every job.");
   if (cluster.storage && any([&](const auto& each) { return ignores_bucket(*cluster.storage, each); }))
     pitfalls.emplace_back(
         "Some of its services have `_APP_STORAGE_DEVICE=local`, so they keep files on their node and not in the "

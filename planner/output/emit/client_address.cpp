@@ -24,14 +24,18 @@ Markdown hidden_note(const model::Cluster& cluster, const std::vector<std::strin
 
 Markdown trusted_note(const model::Cluster& cluster, const std::vector<std::string>& ports) {
   Markdown text(
-      "   On {}, HAProxy sends the client's address with the PROXY protocol. Before you run the script, make your proxy "
+      "   On {}, HAProxy sends the client's address with the PROXY protocol. Before you run the script, make your "
+      "proxy "
       "accept it from these addresses. If it trusts others, a client can choose its own address.\n\n"
       "   ```text\n   {}\n   ```\n\n",
       port_words(ports), fmt::to_string(fmt::join(edges::haproxy_addresses(cluster), ",")));
   if (cluster.control == model::Control::centralized)
-    text += "   The proxy must also accept connections without it, because clients reach the home regions directly.\n\n";
+    text +=
+        "   The proxy must also accept connections without it, because clients reach the home regions directly.\n\n";
   if (std::ranges::any_of(cluster.topology.places, [](const model::Place& place) { return !place.endpoint.empty(); }))
-    text += "   Edges also send it to a managed load balancer, which must pass TCP on unchanged and keep the edge's address.\n\n";
+    text +=
+        "   Edges also send it to a managed load balancer, which must pass TCP on unchanged and keep the edge's "
+        "address.\n\n";
   return text;
 }
 

@@ -70,8 +70,9 @@ TEST_CASE("lint compares the addresses that Traefik trusts with those that send 
   CHECK_FALSE(has(linted("trustedips=10.9.0.1\", \"--entrypoints.tls.proxyprotocol.trustedips=10.2.0.1"), "PROXY"));
   CHECK(has(on_spec("lint", kSwarm + traefik(kHostPort, "trustedips=10.9.0.1")).out,
             "info: proxy trusts the PROXY protocol from the load balancers, which send none on port 443"));
-  CHECK(has(on_spec("lint", kKey + kHosts + traefik("ports = [\"443:8443\", \"444:8443\"]\n", "trustedips=10.1.0.2")).out,
-            "warning: proxy trusts the PROXY protocol from the load balancers, which send none on port 444"));
+  CHECK(
+      has(on_spec("lint", kKey + kHosts + traefik("ports = [\"443:8443\", \"444:8443\"]\n", "trustedips=10.1.0.2")).out,
+          "warning: proxy trusts the PROXY protocol from the load balancers, which send none on port 444"));
   for (const char* option : {"insecure", "trustedips=0.0.0.0/0", "trustedips=0.0.0.0/1,128.0.0.0/1"})
     CHECK(has(linted(option), "can choose its own address"));
   CHECK(has(on_spec("lint", kKey + kSwarm + traefik(kPort, "trustedips=10.9.0.1")).out, "in the routing mesh"));

@@ -147,7 +147,8 @@ std::string reconnect_words(const model::Cluster& cluster, const application::Ap
   return fmt::format(
       "The clients of {} connect again after a failover or restart. A program that keeps its dead connection still "
       "counts as running.{}{}",
-      any_of_names(stores, " and "), inside ? " To test yours, run `swarmplan rehearse` with --images and --probe." : "",
+      any_of_names(stores, " and "),
+      inside ? " To test yours, run `swarmplan rehearse` with --images and --probe." : "",
       !outside ? ""
       : inside ? " For a store outside the Swarm, cause a failover yourself."
                : " To test yours, cause a failover yourself: `swarmplan rehearse` covers only stores in a Swarm.");
@@ -204,8 +205,7 @@ Section assumed_section(const model::Cluster& cluster, const application::Applic
     if (part.required && part.service.data.certificates && !part.service.pinned && !part.service.data.may_stay_behind())
       proxies.push_back(part.id);
   }
-  if (std::string words = reconnect_words(cluster, application); !words.empty())
-    sentences.push_back(std::move(words));
+  if (std::string words = reconnect_words(cluster, application); !words.empty()) sentences.push_back(std::move(words));
   if (!proxies.empty())
     sentences.push_back(
         fmt::format("On another node, {} {} certificates again, and may hit the rate limit of Let's Encrypt.",

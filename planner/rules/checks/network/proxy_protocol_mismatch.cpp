@@ -32,7 +32,8 @@ struct Receiver {
   std::string setting;  // The flag or variable with this name lists them.
 
   bool trusts(const std::string& address) const {
-    return std::ranges::any_of(trusted, [&](const auto& each) { return docker::inside(each, *docker::parse_subnet(address)); });
+    return std::ranges::any_of(trusted,
+                               [&](const auto& each) { return docker::inside(each, *docker::parse_subnet(address)); });
   }
 };
 
@@ -88,10 +89,10 @@ std::optional<text::Finding> check_unlisted(const model::Cluster& cluster, const
   const auto is_trusted = [&](const std::string& sender) { return receiver.trusts(sender); };
   if (port == edges::kHttpPort || std::ranges::none_of(edges::haproxy_addresses(cluster), is_trusted))
     return std::nullopt;
-  text::Finding finding =
-      warning({fmt::format("{} trusts the PROXY protocol from the load balancers, which send none on port {}", name, port),
-               "a client can send it through them, and so choose its own address"},
-              fmt::format("add {} to `proxy_protocol` under [network]", port));
+  text::Finding finding = warning(
+      {fmt::format("{} trusts the PROXY protocol from the load balancers, which send none on port {}", name, port),
+       "a client can send it through them, and so choose its own address"},
+      fmt::format("add {} to `proxy_protocol` under [network]", port));
   if (cluster.network.proxy_protocol.empty()) finding.severity = text::Severity::info;
   return finding;
 }
@@ -126,7 +127,8 @@ std::vector<text::Finding> check(const Facts& facts) {
   }
   for (const model::Service& service : cluster.services)
     for (const model::PortMapping& port : service.ports) {
-      if (!port.published || port.protocol != "tcp" || !std::ranges::binary_search(forwarded, *port.published)) continue;
+      if (!port.published || port.protocol != "tcp" || !std::ranges::binary_search(forwarded, *port.published))
+        continue;
       std::optional<text::Finding> finding = check_port(cluster, service, port);
       if (!finding) continue;
       finding->where = listed.contains(*port.published) ? listed.at(*port.published) : service.where;

@@ -84,6 +84,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -106,7 +107,7 @@ services:
         - CMD-SHELL
         - "sh /etc/watch-connections.sh reload; curl -fsS -m 5 http://localhost/v1/health/version"
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
       start_period: "2m"
       retries: 6
     networks:
@@ -177,6 +178,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -201,7 +203,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     networks:
       - appwrite
     configs:
@@ -393,6 +395,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -417,7 +420,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     networks:
       - appwrite
     configs:
@@ -485,6 +488,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -509,7 +513,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     networks:
       - appwrite
     configs:
@@ -577,6 +581,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -601,7 +606,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     networks:
       - appwrite
     configs:
@@ -669,6 +674,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -693,7 +699,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     networks:
       - appwrite
     configs:
@@ -761,6 +767,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -785,7 +792,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     networks:
       - appwrite
     configs:
@@ -853,6 +860,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -877,7 +885,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     networks:
       - appwrite
     configs:
@@ -945,6 +953,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -969,7 +978,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     networks:
       - appwrite
     configs:
@@ -1037,6 +1046,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -1061,7 +1071,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     networks:
       - appwrite
     configs:
@@ -1129,6 +1139,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -1153,7 +1164,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     networks:
       - appwrite
     configs:
@@ -1221,6 +1232,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -1245,7 +1257,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     networks:
       - appwrite
     configs:
@@ -1313,6 +1325,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -1337,7 +1350,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     networks:
       - appwrite
     configs:
@@ -1405,6 +1418,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -1429,7 +1443,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     networks:
       - appwrite
     configs:
@@ -1497,6 +1511,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -1521,7 +1536,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     networks:
       - appwrite
     configs:
@@ -1589,6 +1604,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -1613,7 +1629,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     networks:
       - appwrite
     configs:
@@ -1679,6 +1695,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -1703,7 +1720,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     networks:
       - appwrite
     configs:
@@ -1769,6 +1786,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -1793,7 +1811,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     networks:
       - appwrite
     configs:
@@ -1859,6 +1877,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -1883,7 +1902,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     networks:
       - appwrite
     configs:
@@ -1949,6 +1968,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -1973,7 +1993,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     networks:
       - appwrite
     configs:
@@ -2039,6 +2059,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -2063,7 +2084,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     networks:
       - appwrite
     configs:
@@ -2129,6 +2150,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -2153,7 +2175,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     networks:
       - appwrite
     configs:
@@ -2263,4 +2285,4 @@ configs:
     name: appwrite_routes-0b774c0bfb03
   watch-connections:
     file: "./watch-connections.sh"
-    name: appwrite_watch-connections-efb348d1c6dc
+    name: appwrite_watch-connections-17e091e66b13

@@ -40,7 +40,7 @@ services:
       retries: 6
       start_period: "2m"
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     image: appwrite/appwrite:1.9.6
     environment:
       - "_APP_ENV=production"
@@ -68,6 +68,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -105,7 +106,7 @@ services:
       create-schema:
         condition: service_completed_successfully
     labels:
-      swarmplan.files: c2e36aa1d03e
+      swarmplan.files: b59fd4709147
   appwrite-realtime:
     entrypoint: realtime
     environment:
@@ -135,6 +136,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -160,7 +162,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     configs:
       - source: watch-connections
         target: /etc/watch-connections.sh
@@ -178,7 +180,7 @@ services:
         max-file: "5"
         max-size: "10m"
     labels:
-      swarmplan.files: c2e36aa1d03e
+      swarmplan.files: b59fd4709147
   appwrite-console:
     image: appwrite/console:8.7.30
     restart: unless-stopped
@@ -253,6 +255,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -278,7 +281,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     configs:
       - source: watch-connections
         target: /etc/watch-connections.sh
@@ -296,7 +299,7 @@ services:
         max-file: "5"
         max-size: "10m"
     labels:
-      swarmplan.files: c2e36aa1d03e
+      swarmplan.files: b59fd4709147
   appwrite-worker-certificates:
     entrypoint: worker-certificates
     environment:
@@ -327,6 +330,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -352,7 +356,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     configs:
       - source: watch-connections
         target: /etc/watch-connections.sh
@@ -370,7 +374,7 @@ services:
         max-file: "5"
         max-size: "10m"
     labels:
-      swarmplan.files: c2e36aa1d03e
+      swarmplan.files: b59fd4709147
   appwrite-worker-deletes:
     entrypoint: worker-deletes
     environment:
@@ -401,6 +405,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -426,7 +431,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     configs:
       - source: watch-connections
         target: /etc/watch-connections.sh
@@ -444,7 +449,7 @@ services:
         max-file: "5"
         max-size: "10m"
     labels:
-      swarmplan.files: c2e36aa1d03e
+      swarmplan.files: b59fd4709147
   appwrite-worker-executions:
     entrypoint: worker-executions
     environment:
@@ -475,6 +480,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -500,7 +506,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     configs:
       - source: watch-connections
         target: /etc/watch-connections.sh
@@ -518,7 +524,7 @@ services:
         max-file: "5"
         max-size: "10m"
     labels:
-      swarmplan.files: c2e36aa1d03e
+      swarmplan.files: b59fd4709147
   appwrite-worker-functions:
     entrypoint: worker-functions
     environment:
@@ -549,6 +555,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -574,7 +581,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     configs:
       - source: watch-connections
         target: /etc/watch-connections.sh
@@ -592,7 +599,7 @@ services:
         max-file: "5"
         max-size: "10m"
     labels:
-      swarmplan.files: c2e36aa1d03e
+      swarmplan.files: b59fd4709147
   appwrite-worker-screenshots:
     entrypoint: worker-screenshots
     environment:
@@ -623,6 +630,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -648,7 +656,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     configs:
       - source: watch-connections
         target: /etc/watch-connections.sh
@@ -666,7 +674,7 @@ services:
         max-file: "5"
         max-size: "10m"
     labels:
-      swarmplan.files: c2e36aa1d03e
+      swarmplan.files: b59fd4709147
   appwrite-worker-webhooks:
     entrypoint: worker-webhooks
     environment:
@@ -697,6 +705,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -722,7 +731,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     configs:
       - source: watch-connections
         target: /etc/watch-connections.sh
@@ -740,7 +749,7 @@ services:
         max-file: "5"
         max-size: "10m"
     labels:
-      swarmplan.files: c2e36aa1d03e
+      swarmplan.files: b59fd4709147
   appwrite-worker-audits:
     entrypoint: worker-audits
     environment:
@@ -771,6 +780,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -796,7 +806,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     configs:
       - source: watch-connections
         target: /etc/watch-connections.sh
@@ -814,7 +824,7 @@ services:
         max-file: "5"
         max-size: "10m"
     labels:
-      swarmplan.files: c2e36aa1d03e
+      swarmplan.files: b59fd4709147
   appwrite-worker-databases:
     entrypoint: worker-databases
     environment:
@@ -845,6 +855,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -870,7 +881,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     configs:
       - source: watch-connections
         target: /etc/watch-connections.sh
@@ -888,7 +899,7 @@ services:
         max-file: "5"
         max-size: "10m"
     labels:
-      swarmplan.files: c2e36aa1d03e
+      swarmplan.files: b59fd4709147
   appwrite-worker-mails:
     entrypoint: worker-mails
     environment:
@@ -919,6 +930,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -944,7 +956,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     configs:
       - source: watch-connections
         target: /etc/watch-connections.sh
@@ -962,7 +974,7 @@ services:
         max-file: "5"
         max-size: "10m"
     labels:
-      swarmplan.files: c2e36aa1d03e
+      swarmplan.files: b59fd4709147
   appwrite-worker-messaging:
     entrypoint: worker-messaging
     environment:
@@ -993,6 +1005,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -1018,7 +1031,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     configs:
       - source: watch-connections
         target: /etc/watch-connections.sh
@@ -1036,7 +1049,7 @@ services:
         max-file: "5"
         max-size: "10m"
     labels:
-      swarmplan.files: c2e36aa1d03e
+      swarmplan.files: b59fd4709147
   appwrite-worker-migrations:
     entrypoint: worker-migrations
     environment:
@@ -1067,6 +1080,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -1092,7 +1106,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     configs:
       - source: watch-connections
         target: /etc/watch-connections.sh
@@ -1110,7 +1124,7 @@ services:
         max-file: "5"
         max-size: "10m"
     labels:
-      swarmplan.files: c2e36aa1d03e
+      swarmplan.files: b59fd4709147
   appwrite-worker-stats-resources:
     entrypoint: worker-stats-resources
     environment:
@@ -1141,6 +1155,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -1166,7 +1181,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     configs:
       - source: watch-connections
         target: /etc/watch-connections.sh
@@ -1184,7 +1199,7 @@ services:
         max-file: "5"
         max-size: "10m"
     labels:
-      swarmplan.files: c2e36aa1d03e
+      swarmplan.files: b59fd4709147
   appwrite-worker-stats-usage:
     entrypoint: worker-stats-usage
     environment:
@@ -1215,6 +1230,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -1240,7 +1256,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     configs:
       - source: watch-connections
         target: /etc/watch-connections.sh
@@ -1258,7 +1274,7 @@ services:
         max-file: "5"
         max-size: "10m"
     labels:
-      swarmplan.files: c2e36aa1d03e
+      swarmplan.files: b59fd4709147
   openruntimes-executor:
     image: openruntimes/executor:0.25.4
     hostname: openruntimes-executor
@@ -1317,7 +1333,7 @@ services:
       redis:
         condition: service_started
     labels:
-      swarmplan.files: "4a33afc4f845"
+      swarmplan.files: b398dba545b0
   redis:
     image: haproxy:3.2.25-alpine
     entrypoint:
@@ -1368,6 +1384,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -1392,7 +1409,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     configs:
       - source: watch-connections
         target: /etc/watch-connections.sh
@@ -1412,7 +1429,7 @@ services:
     profiles:
       - schedulers
     labels:
-      swarmplan.files: c2e36aa1d03e
+      swarmplan.files: b59fd4709147
   appwrite-task-maintenance:
     entrypoint: maintenance
     image: appwrite/appwrite:1.9.6
@@ -1442,6 +1459,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -1466,7 +1484,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     configs:
       - source: watch-connections
         target: /etc/watch-connections.sh
@@ -1486,7 +1504,7 @@ services:
     profiles:
       - schedulers
     labels:
-      swarmplan.files: c2e36aa1d03e
+      swarmplan.files: b59fd4709147
   appwrite-task-stats-resources:
     entrypoint: stats-resources
     image: appwrite/appwrite:1.9.6
@@ -1516,6 +1534,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -1540,7 +1559,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     configs:
       - source: watch-connections
         target: /etc/watch-connections.sh
@@ -1560,7 +1579,7 @@ services:
     profiles:
       - schedulers
     labels:
-      swarmplan.files: c2e36aa1d03e
+      swarmplan.files: b59fd4709147
   appwrite-task-scheduler-executions:
     entrypoint: schedule-executions
     image: appwrite/appwrite:1.9.6
@@ -1590,6 +1609,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -1614,7 +1634,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     configs:
       - source: watch-connections
         target: /etc/watch-connections.sh
@@ -1634,7 +1654,7 @@ services:
     profiles:
       - schedulers
     labels:
-      swarmplan.files: c2e36aa1d03e
+      swarmplan.files: b59fd4709147
   appwrite-task-scheduler-functions:
     entrypoint: schedule-functions
     image: appwrite/appwrite:1.9.6
@@ -1664,6 +1684,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -1688,7 +1709,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     configs:
       - source: watch-connections
         target: /etc/watch-connections.sh
@@ -1708,7 +1729,7 @@ services:
     profiles:
       - schedulers
     labels:
-      swarmplan.files: c2e36aa1d03e
+      swarmplan.files: b59fd4709147
   appwrite-task-scheduler-messages:
     entrypoint: schedule-messages
     image: appwrite/appwrite:1.9.6
@@ -1738,6 +1759,7 @@ services:
       - "_APP_USAGE_STATS=enabled"
       - "_APP_SYSTEM_EMAIL_NAME=Appwrite"
       - PGSSLMODE
+      - "_APP_CONSOLE_WHITELIST_EMAILS"
       - "_APP_SYSTEM_EMAIL_ADDRESS"
       - "_APP_SMTP_HOST"
       - "_APP_SMTP_PORT"
@@ -1762,7 +1784,7 @@ services:
         - /etc/watch-connections.sh
         - restart
       interval: "5s"
-      timeout: "20s"
+      timeout: "30s"
     configs:
       - source: watch-connections
         target: /etc/watch-connections.sh
@@ -1782,7 +1804,7 @@ services:
     profiles:
       - schedulers
     labels:
-      swarmplan.files: c2e36aa1d03e
+      swarmplan.files: b59fd4709147
 networks:
   appwrite: {}
   runtimes:

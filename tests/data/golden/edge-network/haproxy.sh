@@ -560,7 +560,7 @@ ssh_user='' tunnels=yes
 # Filled by `plan`. Lists are separated by blanks, a machine is NAME=ADDRESS, and every word is quoted for HAProxy.
 ports=() load_balancers=() edge_addresses=()
 declare -A mode=() at_edge=() edge=() next=() zones=() region_of=() zone_of=() address_of=()
-declare -A hosts=() hosts_in=() entries=() managed=() sends_proxy=()
+declare -A hosts=() hosts_in=() entries=() sends_proxy=()
 
 # publish PORT http|tcp [edge]: with `edge`, the service hosts of edges serve it too.
 publish() {
@@ -592,12 +592,6 @@ service_hosts() {
 }
 # What edges reach in a home: load balancers, by address or by name.
 entries_are() { entries[$here]+=" $*"; }
-# A provider's load balancer does not read the PROXY protocol.
-managed_entries_are() {
-  local machine
-  entries_are "$@"
-  for machine; do managed[$machine]=yes; done
-}
 # Load balancers that get a configuration, each with the address at which `on` reaches it.
 load_balancers_are() {
   local machine
@@ -620,7 +614,7 @@ tier() {
   fi
   for machine in "${@:2}"; do
     address=${machine#*=} options=check
-    [[ ! ${sends_proxy[$port]-} || ${managed[$machine]-} ]] || options+=' send-proxy-v2'
+    [[ ! ${sends_proxy[$port]-} ]] || options+=' send-proxy-v2'
     if [[ $address == *:* ]]; then
       address="[$address]"
     elif [[ $address == *[!0-9.]* ]]; then

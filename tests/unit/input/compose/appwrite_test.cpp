@@ -186,7 +186,8 @@ TEST_CASE("the report says what Appwrite cannot do on several machines") {
 }
 
 TEST_CASE("a bucket in the host name replaces the variable that Appwrite's own file passes on") {
-  const std::string storage = "[storage]\ndriver = \"r2\"\nbucket = \"files\"\nendpoint = \"https://{bucket}.x.example\"\n";
+  const std::string storage =
+      "[storage]\ndriver = \"r2\"\nbucket = \"files\"\nendpoint = \"https://{bucket}.x.example\"\n";
   for (const char* entry : {"_APP_STORAGE_S3_BUCKET", "'_APP_STORAGE_S3_BUCKET=${_APP_STORAGE_S3_BUCKET:-}'"}) {
     const std::string api = "services:\n  api: {image: appwrite/appwrite, environment: [" + std::string(entry) + "]}\n";
     const std::string stack = output("stack", kSwarm + storage, api);

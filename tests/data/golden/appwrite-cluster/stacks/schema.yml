@@ -53,4 +53,4 @@ networks:
 configs:
   create-schema:
     file: "./create-schema.sh"
-    name: schema_create-schema-a3180fbeca81
+    name: schema_create-schema-5c66afb50c44
