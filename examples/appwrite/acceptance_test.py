@@ -2,8 +2,8 @@
 """Tests a running Appwrite through its public API, and exits with 1 at the first step that fails.
 
 It creates a project, a row and a file in several chunks, receives a realtime event, and deletes them again.
-It cannot see whether deleted files have left the object store. It signs in to the console with EMAIL and the password in
-APPWRITE_PASSWORD. To trust your own certificate authority, set SSL_CERT_FILE."""
+It cannot see whether deleted files have left the object store. It signs in to the console with EMAIL and the password
+in APPWRITE_PASSWORD. To trust your own certificate authority, set SSL_CERT_FILE."""
 import argparse
 import base64
 import contextlib
@@ -82,7 +82,7 @@ class Client:
         raise Failure(f"{path} still exists after it was deleted")
 
 
-def wait_until(condition: Callable[[], bool], what: str, seconds: int = WORKER_SECONDS) -> None:
+def wait_until(condition: Callable[[], object], what: str, seconds: int = WORKER_SECONDS) -> None:
     deadline = time.monotonic() + seconds
     while not condition():
         if time.monotonic() > deadline:
@@ -135,7 +135,7 @@ def create_project(console: Client, project: str) -> Client:
     teams = console.call("GET", "/teams")["teams"] or [console.call("POST", "/teams", teamId="unique()", name="Main")]
     console.call("POST", "/projects", projectId=project, name=project, teamId=teams[0]["$id"])
     key = console.call("POST", "/project/keys", {"X-Appwrite-Project": project, "X-Appwrite-Mode": "admin"},
-                       keyId="test", name="test", scopes=[*SCOPES, "health.read"])
+                       keyId="unique()", name="test", scopes=[*SCOPES, "health.read"])
     return Client(console.url, {"X-Appwrite-Project": project, "X-Appwrite-Key": key["secret"]})
 
 

@@ -18,6 +18,7 @@ a = { loadbalancer = { count = 1, address = ["10.9.0.1"], public = ["198.51.100.
 )";
 const std::string kHosts = R"([fra]
 a = { loadbalancer = { count = 1, address = ["10.1.0.2"] }, services = { count = 1, address = ["10.1.0.3"] } }
+b = { loadbalancer = { count = 1, address = ["10.1.1.2"] }, services = { count = 1, address = ["10.1.1.3"] } }
 )";
 const std::string kHostPort = "on = \"loadbalancer\"\nports = [{ published = 443, target = 8443, mode = \"host\" }]\n";
 const std::string kPort = "ports = [\"443:8443\"]\n";
@@ -80,7 +81,7 @@ TEST_CASE("lint compares the addresses that Traefik trusts with those that send 
 }
 
 TEST_CASE("the report makes no promise if the proxy refuses every connection") {
-  CHECK(has(on_spec("report", kKey + kHosts + traefik(kPort, "")).out, "PROXY"));
+  CHECK(has(on_spec("report", kKey + kHosts + traefik(kPort, "")).out, "only if you make proxy accept the PROXY"));
   CHECK_FALSE(has(on_spec("report", kKey + kHosts + traefik(kPort, "trustedips=192.0.2.1")).out, "PROXY"));
 }
 

@@ -310,6 +310,8 @@ TEST_CASE("the printed stack of every example on its own layout: all findings ap
        {"warning replica-not-replaced api", "warning stack-unplaceable db", "warning volume-left-behind db"}},
       // two levels of spread, and no engine version
       {"onprem.toml", {"warning application-lost-with-domain render", "warning spread-nested-on-old-engine api"}},
+      // another stack of the spec creates the network, with the right MTU
+      {"appwrite/cluster.toml", {"warning network-mtu-too-large "}},
       // the only load balancer is in the hub
       {"hub.toml", {"warning application-lost-with-domain loadbalancer"}},
       // the database is pinned to one node
