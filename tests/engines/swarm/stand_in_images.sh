@@ -48,8 +48,10 @@ make_stand_ins() {
 #!/bin/sh
 case "${0##*/} $*" in
   'stand-in sh '*) exec "$@" ;;
-  'php -- '*) exit 0 ;;                                # A query needs a database.
-  'realtime ') tail -f /dev/null | nc redis 6379 & ;;  # Like Appwrite, it does not connect again.
+  'php -- '*) exit 0 ;;  # A query needs a database.
+  'realtime ')           # Like Appwrite, it waits for Redis and then never reconnects.
+    until printf 'PING\r\nQUIT\r\n' | nc redis 6379 | grep -q PONG; do sleep 1; done
+    tail -f /dev/null | nc redis 6379 & ;;
 esac
 echo "${0##*/}" >/www/index.html
 env >/www/v1/health/version
