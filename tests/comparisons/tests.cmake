@@ -23,6 +23,7 @@ foreach(name several_stacks named_stacks environments repositories second_plan o
   add_script_test(${name} PROGRAM git COMMAND comparisons/advice/${name}.py ${SWARMPLAN})
 endforeach()
 add_random_test(agreement 40 1000 comparisons/advice/agreement.py)
+add_script_test(request_path COMMAND comparisons/advice/request_path.py ${SWARMPLAN})
 add_random_test(worse_files 120 1000 comparisons/advice/worse_files.py)
 add_random_test(random_moves 200 2000 comparisons/advice/random_moves.py)
 add_random_test(random_advice 200 2000 comparisons/advice/random_advice.py)

@@ -67,7 +67,7 @@ Part unread_part(const std::string& stack) {
 }
 
 /// An edge only forwards requests to the load balancers of its home regions, so it is not an entry by itself.
-Part entry_part(const model::Cluster& cluster, Application& application) {
+Part entry_part(const model::Cluster& cluster, const BalancerReach& reach, Application& application) {
   const model::Topology& topology = cluster.topology;
   Part part = new_part("entry", PartKind::entry);
   std::vector<HostIndex> hosts;
@@ -77,6 +77,7 @@ Part entry_part(const model::Cluster& cluster, Application& application) {
     if (!host.pool || topology.places[host.place].edge) continue;
     const model::Pool& pool = topology.pools[*host.pool];
     if (pool.role != model::Role::loadbalancer || pool.availability == model::Availability::drain) continue;
+    if (!reach.counts(*host.pool, host.node)) continue;
     may_grow = may_grow || !host.machine;
     if (host.machine) hosts.push_back(index);
   }

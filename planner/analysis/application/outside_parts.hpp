@@ -5,6 +5,7 @@
 // `cluster` is the parsed input (nodes, services and settings). `application` is built from it, and lists the parts and
 // the hosts on which they may run.
 #include "planner/analysis/application/application.hpp"
+#include "planner/analysis/application/balancer_reach.hpp"
 #include "planner/base/model/cluster.hpp"
 
 namespace planner::application {
@@ -35,6 +36,6 @@ Part swarm_part(const model::Cluster& cluster, const Application& application);
 
 /// Returns the part for the entry, where requests come in: the load balancer nodes and the endpoints, which are managed
 /// load balancers outside the Swarm. It adds a host to `application` for each endpoint.
-Part entry_part(const model::Cluster& cluster, Application& application);
+Part entry_part(const model::Cluster& cluster, const BalancerReach& reach, Application& application);
 
 }  // namespace planner::application

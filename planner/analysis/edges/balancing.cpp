@@ -20,7 +20,7 @@ bool runs_on_role(const model::Service& service, model::Role role) {
 /// A port in host mode is open only where the service runs.
 bool reaches_balancers(const model::Cluster& cluster, const model::Service& service, const model::PortMapping& port) {
   if (is_decentralized(cluster)) return runs_on_role(service, model::Role::service);
-  return port.mode != "host" || runs_on_role(service, model::Role::loadbalancer);
+  return port.mode != "host" || cluster.network.own_balancer || runs_on_role(service, model::Role::loadbalancer);
 }
 
 /// Returns the pools whose machines appear in the HAProxy configurations.

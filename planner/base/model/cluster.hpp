@@ -102,6 +102,7 @@ struct Network {
   std::string ssh_user = {};   // as whom the scripts log in; empty: as ssh is configured
   std::vector<std::string> ssh_keys = {};  // public; with them there is a user
   std::map<int, text::SourceRange> proxy_protocol = {};  // published ports on which HAProxy sends the client's address
+  bool own_balancer = false;  // the owner's proxy runs on the load balancers, outside the Swarm
 };
 
 /// Where one service may keep data, instead of where all others may.

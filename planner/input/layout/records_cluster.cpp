@@ -220,6 +220,10 @@ const Field kNetworkFields[] = {
         "UDP port on which the nodes reach each other through WireGuard tunnels, from `public` to `public` address. "
         "`address` is then a node's address inside the tunnels. Without it, swarmplan plans no tunnels.",
         {.min = 1, .max = 65535}),
+    field<&NetworkSpec::own_balancer>(
+        "own_balancer", Shape::boolean,
+        "You run a proxy on the load balancers, outside the Swarm, that forwards requests to the services.",
+        {.fallback = "false"}),
     field<&NetworkSpec::proxy_protocol>(
         "proxy_protocol", Shape::integer_or_integers,
         "Published TCP ports on which the generated HAProxy sends the client's address with the PROXY protocol. The "

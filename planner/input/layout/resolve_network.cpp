@@ -59,6 +59,7 @@ void resolve_network(Resolver& resolver) {
   if (spec && spec->mtu) network.mtu = static_cast<int>(spec->mtu->value);
   if (spec && spec->wireguard_port) network.wireguard_port = static_cast<int>(spec->wireguard_port->value);
   if (spec) {
+    network.own_balancer = spec->own_balancer && spec->own_balancer->value;
     network.ssh_from = values_of(spec->ssh_from);
     for (const Located<std::int64_t>& port : spec->proxy_protocol)
       network.proxy_protocol.emplace(static_cast<int>(port.value), port.where);

@@ -127,6 +127,7 @@ struct NetworkSpec {
   Texts address_pool;
   Integer mask, data_path_port, mtu, wireguard_port;
   Integers proxy_protocol;
+  Flag own_balancer;
   Texts ssh_from, ssh_keys;
   Text ssh_user;
   Number dispatcher_heartbeat, heartbeat_rtts;  // seconds; a count

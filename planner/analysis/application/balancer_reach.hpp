@@ -1,0 +1,30 @@
+#pragma once
+// Follows a request from a load balancer of a Swarm to a task. It arrives through a port of the routing mesh, which is
+// open on every node, or through a port in host mode, which is open only where a task runs.
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "planner/base/model/cluster.hpp"
+#include "planner/input/stackfile/eligible_nodes.hpp"
+#include "planner/input/stackfile/stack.hpp"
+
+namespace planner::application {
+
+inline constexpr const char* kUnansweredRule = "loadbalancer-unanswered";
+
+struct BalancerReach {
+  /// Only these load balancers can answer; a node may be listed twice. Without a value, all of them count.
+  std::optional<std::vector<stackfile::NodeRange>> answering;
+  /// Each service that clients ask for has one, unless a load balancer certainly answers.
+  std::vector<model::Hazard> hazards;
+
+  /// Returns true if the node counts, or without `node` the machines of an autoscaled pool.
+  bool counts(model::PoolIndex pool, std::optional<model::NodeIndex> node) const;
+};
+
+/// The load balancers of edges and of decentralized plans run HAProxy, and with `own_balancer` the owner's proxy. All
+/// of those count. `cluster.roles` must be known.
+BalancerReach find_balancer_reach(const model::Cluster& cluster, const stackfile::Stack& stack);
+
+}  // namespace planner::application

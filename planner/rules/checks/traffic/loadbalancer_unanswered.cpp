@@ -1,0 +1,45 @@
+// Reports load balancers of a Swarm on which no port of the application is open.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "planner/analysis/application/balancer_reach.hpp"
+#include "planner/rules/rule.hpp"
+
+namespace planner::rules::loadbalancer_unanswered {
+namespace {
+
+std::vector<text::Finding> check(const Facts& facts) {
+  std::vector<text::Finding> findings;
+  for (const model::Hazard& hazard : application::find_balancer_reach(facts.cluster, facts.stack).hazards) {
+    const bool is_condition = hazard.kind == text::Bearing::Kind::condition;
+    const auto service = std::ranges::find(facts.cluster.services, hazard.service, &model::Service::declared_name);
+    findings.push_back(
+        {.severity = is_condition                                  ? text::Severity::info
+                     : hazard.kind == text::Bearing::Kind::certain ? text::Severity::error
+                                                                   : text::Severity::warning,
+         .message = {fmt::format("the load balancers do not lead to {}: {}", hazard.service, hazard.why),
+                     is_condition ? "a request to them is refused, unless you forward it"
+                                  : "DNS sends the clients to addresses where nothing listens"},
+         .where = service->where,
+         .place = hazard.service,
+         .help = hazard.fix});
+  }
+  return findings;
+}
+
+}  // namespace
+
+extern const RulePage page;  // loadbalancer_unanswered.md
+
+extern const Rule rule{
+    .name = "loadbalancer-unanswered",
+    .severity = text::Severity::error,
+    .harm = model::Harm::reach,
+    .judged = true,
+    .on_all_stacks = true,
+    .page = page,
+    .check = check,
+};
+
+}  // namespace planner::rules::loadbalancer_unanswered
