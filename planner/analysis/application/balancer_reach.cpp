@@ -116,7 +116,8 @@ std::vector<model::Hazard> hazards_of(const model::Cluster& cluster, const std::
 
 bool BalancerReach::counts(model::PoolIndex pool, std::optional<model::NodeIndex> node) const {
   if (!answering) return true;
-  const auto [first, end] = std::ranges::equal_range(*answering, pool, {}, &stackfile::NodeRange::pool);
+  const auto first = std::ranges::lower_bound(*answering, pool, {}, &stackfile::NodeRange::pool);
+  const auto end = std::ranges::upper_bound(*answering, pool, {}, &stackfile::NodeRange::pool);
   return std::any_of(first, end, [&](const stackfile::NodeRange& run) {
     return !node || (*node >= run.first && node->value() < run.first.value() + run.count);
   });
