@@ -34,7 +34,9 @@ add_script_test(etcd_on_engines PART engines ALONE COMMAND engines/swarm/etcd_on
 
 # Stacks are deployed. The system's engine also gets the rows in which the engines differ.
 add_test_on_both_engines(stack_on_engine PART engines COMMAND engines/swarm/stack_on_engine ${SWARMPLAN} ${TOP}/examples)
-add_test_on_both_engines(appwrite_on_engine PART engines COMMAND engines/swarm/appwrite_on_engine ${SWARMPLAN} ${TOP}/examples/appwrite)
+# The example has a job, which the client 20.10 cannot deploy.
+add_script_test(appwrite_on_engine PART engines
+  COMMAND engines/swarm/appwrite_on_engine ${SWARMPLAN} ${TOP}/examples/appwrite ${NEWER_ENGINE})
 add_script_test(appwrite_on_hosts PART engines
   COMMAND engines/swarm/appwrite_on_hosts ${SWARMPLAN} ${TOP}/examples/appwrite ${NEWER_ENGINE})
 add_test_on_both_engines(deploy_on_engine PART deploy MINUTES 5 COMMAND engines/swarm/deploy_on_engine)
