@@ -313,6 +313,9 @@ Advice what_it_needs(const ProposalContext& context) {
     return {.action =
                 fmt::format("pin the tasks of {} to nodes in different places, because each keeps its own data", name),
             .alternative = "if they are a cluster, declare it with the label swarmplan.quorum"};
+  if (context.part.members.silent > 0)
+    return {fmt::format("run the proxy on every load balancer, because its port in host mode is not open on {} of them",
+                        context.part.members.silent)};
   if (context.cause == Cause::partition)
     return {fmt::format("add links between the managers and the places of {}", name)};
   if (context.service && !nodes.empty() && std::ranges::all_of(nodes, is_manager))

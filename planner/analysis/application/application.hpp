@@ -195,6 +195,8 @@ struct PartMembers {
   /// Counts the members of a quorum that its settings name and the input lacks. They count in `up`, but their place
   /// is unknown. If the quorum needs one of them after a loss, its state is not known.
   int unseen = 0;
+  /// This many load balancers are no members of the entry, because no port of the application is open on them.
+  int silent = 0;
   /// The groups say where the members that are up may be. Each Group::count is included in `up`. The `unseen` members
   /// are in no group.
   std::vector<Group> groups;

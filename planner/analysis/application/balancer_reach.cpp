@@ -86,9 +86,9 @@ Listeners listeners_of(const model::Topology& topology, stackfile::EligibleNodes
 
 std::string fix_for(const model::Cluster& cluster, const model::Service& service) {
   return fmt::format(
-      "run {} on the load balancers with {}, or remove `mode: host` to use the routing mesh.{}", service.declared_name(),
+      "run {} on the load balancers with {}, or remove `mode: host` to use the routing mesh{}", service.declared_name(),
       cluster.plans(service) ? "`on = \"loadbalancer\"`" : "the constraint `node.labels.role == loadbalancer`",
-      cluster.live ? "" : " If your own proxy runs on them, set `own_balancer = true` under [network]");
+      cluster.live ? "" : ". If your own proxy runs on the load balancers, set `own_balancer = true` under [network]");
 }
 
 std::vector<model::Hazard> hazards_of(const model::Cluster& cluster, const std::vector<OpenPort>& ports,
@@ -102,7 +102,9 @@ std::vector<model::Hazard> hazards_of(const model::Cluster& cluster, const std::
                        .service = name,
                        .harm = model::Harm::reach,
                        .kind = certainty,
-                       .condition = {kUnansweredRule, "you forward requests from the load balancers to {}", {name}},
+                       .condition = {kUnansweredRule,
+                                     "you forward requests to {} from the load balancers, which may not run it",
+                                     {name}},
                        .why = listeners.by_luck.empty()
                                   ? "its port in host mode is open only on its own nodes, and none is a load balancer"
                                   : "its port in host mode is open only on its own nodes, and Swarm may prefer "

@@ -26,15 +26,14 @@ namespace {
 
 class PartFinder {
  public:
-  PartFinder(const model::Cluster& cluster, const stackfile::Stack& stack, Placed placed, HazardsByService hazards,
-             Application& application)
+  PartFinder(const model::Cluster& cluster, const stackfile::Stack& stack, Placed placed, Application& application)
       : cluster_(cluster),
         stack_(stack),
         application_(application),
         tasks_(cluster, stack, placed == Placed::as_seen, application),
         places_(stack),
         servers_(cluster.topology),
-        hazards_(std::move(hazards)) {
+        hazards_(hazards_by_service(cluster)) {
     for (std::size_t i = 0; i < stack.services.size(); ++i) deployed_[stack.services[i].declared_name()].push_back(i);
     for (std::size_t i = 0; i < cluster.roles.size(); ++i)
       if (cluster.roles[i].sealed != model::Sealed::no)
@@ -401,9 +400,8 @@ Application find_parts(const model::Cluster& cluster, const stackfile::Stack& st
   add_machines(cluster.topology, application);
   if (cluster.control == model::Control::centralized) application.parts.push_back(swarm_part(cluster, application));
   if (!cluster.has_layout()) application.parts.front().required = false;  // The managers are only assumed.
-  BalancerReach reach = find_balancer_reach(cluster, stack);
-  application.parts.push_back(entry_part(cluster, reach, application));
-  PartFinder finder(cluster, stack, placed, hazards_by_service(cluster, std::move(reach.hazards)), application);
+  application.parts.push_back(entry_part(cluster, find_balancer_reach(cluster, stack), application));
+  PartFinder finder(cluster, stack, placed, application);
   for (std::size_t quorum = 0; quorum < cluster.quorums.size(); ++quorum) finder.add_quorum(quorum);
   if (cluster.control == model::Control::decentralized)
     application.parts.push_back(hosts_part(cluster.topology, application));

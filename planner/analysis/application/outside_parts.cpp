@@ -77,7 +77,10 @@ Part entry_part(const model::Cluster& cluster, const BalancerReach& reach, Appli
     if (!host.pool || topology.places[host.place].edge) continue;
     const model::Pool& pool = topology.pools[*host.pool];
     if (pool.role != model::Role::loadbalancer || pool.availability == model::Availability::drain) continue;
-    if (!reach.counts(*host.pool, host.node)) continue;
+    if (!reach.counts(*host.pool, host.node)) {
+      ++part.members.silent;
+      continue;
+    }
     may_grow = may_grow || !host.machine;
     if (host.machine) hosts.push_back(index);
   }

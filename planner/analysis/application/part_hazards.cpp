@@ -46,16 +46,15 @@ std::set<std::string_view> used_through_proxy(const model::Cluster& cluster) {
 
 }  // namespace
 
-HazardsByService hazards_by_service(const model::Cluster& cluster, std::vector<model::Hazard> hazards) {
-  hazards.insert(hazards.begin(), cluster.hazards.begin(), cluster.hazards.end());
-  if (hazards.empty()) return {};
+HazardsByService hazards_by_service(const model::Cluster& cluster) {
+  if (cluster.hazards.empty()) return {};
   const std::set<std::string_view> inside = used_inside(cluster);
   const std::set<std::string_view> routed = used_through_proxy(cluster);
   std::set<std::string_view> disposable;
   for (const model::Service& service : cluster.services)
     if (stackfile::stated_reach(service) == stackfile::DataReach::none) disposable.insert(service.declared_name());
   HazardsByService all;
-  for (model::Hazard& hazard : hazards) {
+  for (model::Hazard hazard : cluster.hazards) {
     const bool decides = hazard.kind != text::Bearing::Kind::condition;
     if (decides && hazard.harm == model::Harm::comeback && disposable.contains(hazard.service)) continue;
     const bool breaks_public_route = hazard.rule.starts_with("proxy-") && routed.contains(hazard.service);

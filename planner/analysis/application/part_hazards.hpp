@@ -19,8 +19,7 @@ using HazardsByService = std::map<std::string, std::vector<model::Hazard>>;
 /// `comeback` hazard other than a condition is dropped if the user has labelled the service's data as disposable. If a
 /// service has clients inside the Swarm, a `reach` hazard becomes the condition "no client outside the Swarm has to
 /// reach it", unless it breaks a proxy route that is in use.
-/// `hazards` has those that the evaluator has found itself, in addition to Cluster::hazards.
-HazardsByService hazards_by_service(const model::Cluster& cluster, std::vector<model::Hazard> hazards);
+HazardsByService hazards_by_service(const model::Cluster& cluster);
 
 /// Returns the most severe hazard, which decides the state of the service. `certain` outranks `doubt`; within one kind,
 /// `start` and `reach` outrank `comeback`. Returns null if all are only conditions.

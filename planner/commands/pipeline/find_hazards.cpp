@@ -7,6 +7,7 @@
 #include <set>
 #include <utility>
 
+#include "planner/analysis/application/balancer_reach.hpp"
 #include "planner/base/model/derived_cluster.hpp"
 #include "planner/base/model/service_origin.hpp"
 #include "planner/input/stackfile/named_files.hpp"
@@ -152,6 +153,7 @@ void find_hazards(model::Cluster& cluster, stackfile::Stack& stack, const std::v
       std::ranges::move(findings_of_kind(cluster, stack, as_written), std::back_inserter(findings));
   cluster.hazards = hazards_in_files(cluster, stack, singles);
   std::ranges::move(rules::hazards_of(findings, stack.services), std::back_inserter(cluster.hazards));
+  std::ranges::move(application::find_balancer_reach(cluster, stack).hazards, std::back_inserter(cluster.hazards));
 
   for (const SingleStack& single : singles)
     if (!single.source->error) add_unset_variables(single.file.root, single.source->prefix, cluster);

@@ -45,9 +45,16 @@ def eligible(case, lost):
     return [node for node in case.nodes if node.role in case.on and node.zone != lost and case.zone in (None, node.zone)]
 
 
+def is_spread(tasks, nodes):
+    """Swarm gives a zone a second task only if no zone without one has a free node."""
+    counts = collections.Counter(node.zone for node in tasks)
+    return all(counts[node.zone] + 1 >= max(counts.values()) for node in nodes if node not in tasks)
+
+
 def placements(case, lost=None):
     nodes = eligible(case, lost)
-    return list(itertools.combinations(nodes, min(case.replicas or len(nodes), len(nodes))))
+    chosen = itertools.combinations(nodes, min(case.replicas or len(nodes), len(nodes)))
+    return [tasks for tasks in chosen if is_spread(tasks, nodes)]
 
 
 def arrives(case, tasks, lost=None):

@@ -18,7 +18,7 @@ std::vector<text::Finding> check(const Facts& facts) {
         {.severity = is_condition                                  ? text::Severity::info
                      : hazard.kind == text::Bearing::Kind::certain ? text::Severity::error
                                                                    : text::Severity::warning,
-         .message = {fmt::format("the load balancers do not lead to {}: {}", hazard.service, hazard.why),
+         .message = {fmt::format("the load balancers do not lead to {}, because {}", hazard.service, hazard.why),
                      is_condition ? "a request to them is refused, unless you forward it"
                                   : "DNS sends the clients to addresses where nothing listens"},
          .where = service->where,
