@@ -45,18 +45,13 @@ ExitCode command(const PrintArguments& arguments, Streams& streams) {
     print(streams, printed.content);
   else
     print(streams, printed.content, Look::source);
-  if (!printed.relabel.empty()) {
-    streams.out.flush();
+  streams.out.flush();
+  if (!printed.relabel.empty())
     tell(streams, "note: {}.\nRun labels.sh before you deploy; swarmplan labels {} prints it.\n", printed.relabel,
          arguments.spec);
-  }
-  if (printed.needs_script) {
-    streams.out.flush();
-    tell(streams,
-         "note: docker stack deploy does not read your env files. Run swarmplan plan, and then its deploy.sh.\n");
-  }
+  for (const std::string& line : printed.variables_note)
+    tell(streams, "{}{}\n", &line == &printed.variables_note.front() ? "note: " : "", line);
   if (!printed.errors.empty()) {
-    streams.out.flush();
     report_invalid(printed.errors, read, streams);
     tell(streams, "The stack was printed, but fix {} before you deploy it.\n",
          printed.errors.size() == 1 ? "this error" : "these errors");

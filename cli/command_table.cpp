@@ -364,7 +364,7 @@ void add_stack(Options& options, Arguments& arguments) {
 void add_labels(Options& options, Arguments& arguments) {
   PrintArguments& print = std::get<PrintArguments>(arguments);
   add_spec(options, print.spec);
-  options.push_back(choice("--format", print.format, kFormat, {"sh", "json"}));
+  options.push_back(choice("--format", print.format, kFormat, {"sh", "commands", "json"}));
   add_root(options, print.root);
 }
 
@@ -626,8 +626,9 @@ constexpr Example kExplain[] = {{"explain quorum-lost-with-domain", "one rule", 
 constexpr Example kStack[] = {{"stack cluster.toml", "the stack file on standard output", 24},
                               {"stack cluster.toml --explain", "the changes to the compose files", 0},
                               {"stack --from-live shop >shop.yml", "recover the file of a running stack", 0}};
-constexpr Example kLabels[] = {{"labels cluster.toml --format json", "the labels of every node", 10},
-                               {"labels cluster.toml", "the script", 0}};
+constexpr Example kLabels[] = {{"labels cluster.toml --format commands", "a docker command for each node", 5},
+                               {"labels cluster.toml --format json", "the labels of every node", 10},
+                               {"labels cluster.toml", "the script, which also guards pinned data", 0}};
 constexpr Example kMachines[] = {{"machines cluster.toml", "the machines to provision", 12},
                                  {"machines cluster.toml --format tfvars", "the same for OpenTofu or Terraform", 0},
                                  {"machines cluster.toml --format cloud-init", "user data that installs Docker", 0}};
@@ -699,7 +700,7 @@ constexpr std::array<CommandEntry, 23> kCommands{{
     {kParts, "stack", "Print the stack file for docker stack deploy", start_stack, add_stack, kStack},
     {kParts, "machines", "Print the machines to create, and their user data", start_machines, add_machines, kMachines},
     {kParts, "bootstrap", "Print the script that creates the Swarm", start_bootstrap, add_bootstrap, kBootstrap},
-    {kParts, "labels", "Print the script that labels the nodes", start_labels, add_labels, kLabels},
+    {kParts, "labels", "Print a script or commands that label the nodes", start_labels, add_labels, kLabels},
     {kParts, "diagram", "Draw the layout and the services, also after a failure", start<DiagramArguments>, add_diagram,
      kDiagram},
     {kParts, "fmt", "Print a spec in canonical TOML", start<FmtArguments>, add_fmt, kFmt},

@@ -114,6 +114,7 @@ endforeach()
 # The program is installed and called as users and their CI do it.
 add_script_test(install_on_apt COMMAND comparisons/release/install_on_apt)
 add_script_test(plan_anywhere COMMAND comparisons/cli/plan_anywhere ${CMAKE_BINARY_DIR})
+add_script_test(plain_docker PROGRAM git COMMAND comparisons/cli/plain_docker.py ${SWARMPLAN})
 add_script_test(completion_in_shells COMMAND comparisons/cli/completion_in_shells.py ${SWARMPLAN})
 add_script_test(pull_requests PROGRAM git COMMAND comparisons/release/pull_requests.py ${SWARMPLAN})
 add_script_test(action_on_runner PROGRAM curl COMMAND comparisons/release/action_on_runner.py ${SWARMPLAN})

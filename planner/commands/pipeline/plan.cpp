@@ -109,11 +109,15 @@ void add_stack_files(const report::Report& report, const model::FileLookup& read
         {std::string(deployment::kRecordFile), scripts::emit_record_json(report.facts.cluster, record)});
 }
 
-/// The folder may have the user's own files too, so each script is named.
+/// The folder may have the user's own files too, so each file is named.
 model::Artifact git_attributes(const std::vector<model::Artifact>& artifacts) {
-  std::string text = "# Printed by swarmplan. A script with CRLF line ends does not run.\n";
-  for (const model::Artifact& artifact : artifacts)
-    if (artifact.executable) text += fmt::format("/{} text eol=lf\n", artifact.path);
+  std::string text =
+      "# Printed by swarmplan. A script with CRLF line ends does not run.\n"
+      "# GitHub and GitLab collapse generated files in a diff, so a review shows the stack and report.txt.\n";
+  for (const model::Artifact& file : artifacts)
+    if (file.executable || file.path.ends_with(".html") || file.path.ends_with(".json"))
+      text += fmt::format("/{}{} linguist-generated gitlab-generated\n", file.path,
+                          file.executable ? " text eol=lf" : "");
   return {std::string(kGitAttributes), std::move(text)};
 }
 
@@ -254,8 +258,8 @@ Printed print(std::string_view text, std::string_view file, std::string_view nam
   Printed printed{true, emitter.emit(*assessed.report), {}, std::move(assessed.report->findings)};
   if (emitter.name == "stack-yaml") {
     printed.relabel = relabel_words(assessed.report->facts);
-    printed.needs_script = deployment::needs_deploy_script(assessed.report->facts,
-                                                           deployment::written_stack(assessed.report->facts).variables);
+    printed.variables_note =
+        deployment::variables_note(assessed.report->facts, deployment::written_stack(assessed.report->facts).variables);
     printed.errors = errors_of_plan(text, file, inputs);
   }
   return printed;

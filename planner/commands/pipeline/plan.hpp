@@ -52,7 +52,7 @@ struct Printed {
   std::vector<text::Finding> findings;  // of a report; other artifacts are printed without running the rules
   std::string relabel = {};             // of a stack file; as in Planned
   std::vector<text::Finding> errors = {};  // of a stack file: the errors that `plan` reports for the same spec
-  bool needs_script = false;               // of a stack file: only deploy.sh gives its variables their values
+  std::vector<std::string> variables_note = {};  // of a stack file: lines on the variables that plain Docker lacks
 };
 
 /// `within`: the largest cut sets to list. `columns`: the width of a text report.

@@ -6,7 +6,7 @@
 # Runs on the operator's machine, not on a node. Needs bash 4.4 or later; `maintain.sh --help` explains the options.
 # Printed by swarmplan maintain. Every remote command goes through ssh, or the program that SWARMPLAN_ON names.
 #
-# To review it, read the plan, which ends at usage(), and then start at "The run", near the end. Lines with "# ----"
+# To review it, read the plan, which comes first, and then start at "The run", near the end. Lines with "# ----"
 # divide the rest.
 #
 # Docker templates are in single quotes on purpose:
@@ -14,7 +14,7 @@
 set -euo pipefail
 shopt -s extglob
 export LC_ALL=C
-## [usage] follows the data.
+## [usage] follows the plan.
 
 usage() {
   cat <<'END'
@@ -41,7 +41,7 @@ Set SWARMPLAN_ON=PROGRAM to run remote commands as `PROGRAM HOST COMMAND...` ins
 Exit code: 0 done, 1 stopped or incomplete, 2 wrong arguments.
 END
 }
-## [batches] follows maintain_progress.sh.
+## [main] follows maintain_progress.sh.
 
 # ---- The options and the data of this script
 
@@ -456,7 +456,6 @@ run_batches() {
   done
   for index in "${followers[@]}" "${leader[@]}" "${workers[@]}"; do run_batch "$index"; done
 }
-## [find_stack] is for stack files, which do not show the name of their stack.
 
 # stack_has STACK SERVICE...
 stack_has() {
@@ -466,7 +465,7 @@ stack_has() {
   done
 }
 
-# find_stack SERVICE...: sets `stack` to the one stack that has them all.
+# find_stack SERVICE...: sets `stack` to the one stack that has them all. Stack files do not show that name.
 find_stack() {
   local name found=()
   for name in "${!wanted[@]}"; do
@@ -477,7 +476,6 @@ find_stack() {
     die "${#found[@]} stacks have all services of the stack files, and one must: print this script from a snapshot"
   stack=${found[0]}
 }
-## [main]
 
 # ---- The run
 

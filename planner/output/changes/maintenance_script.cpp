@@ -86,12 +86,10 @@ Shell emit_maintenance_script(const PlannedMaintenance& maintained) {
   script += embedded::maintain_sh::head + steps_function(maintained);
   script += warnings_function(maintenance_story(maintained, text::kPageWidth, true));
   script += nodes_function(maintained_machines(layout.cluster)) + services_function(maintained, written);
+  end_plan(script, layout.cluster.network, layout.cluster.swarm_id);
   script += embedded::maintain_sh::usage;
-  append_watch_functions(script, "maintain.sh", layout.cluster.network, layout.cluster.swarm_id);
-  script += embedded::maintain_progress_sh::functions;
-  script += embedded::maintain_sh::batches;
-  if (!written.empty()) script += embedded::maintain_sh::find_stack;
-  return script + embedded::maintain_sh::main;
+  append_watch_functions(script, "maintain.sh");
+  return script + embedded::maintain_progress_sh::functions + embedded::maintain_sh::main;
 }
 
 }  // namespace planner::changes

@@ -8,7 +8,7 @@
 # Printed by swarmplan migrate. Every remote command goes through ssh, or the program that SWARMPLAN_ON names. A join
 # token goes through its standard input and is never printed.
 #
-# To review it, read the plan, which ends at usage(), and then start at "The run", near the end. Lines with "# ----"
+# To review it, read the plan, which comes first, and then start at "The run", near the end. Lines with "# ----"
 # divide the rest.
 #
 # Label values and Docker templates are in single quotes on purpose:
@@ -17,7 +17,7 @@ set -euo pipefail
 set +x # tracing would print the join token
 shopt -s extglob
 export LC_ALL=C
-## [usage] follows the data.
+## [usage] follows the plan.
 
 usage() {
   cat <<'END'

@@ -112,10 +112,11 @@ Shell emit_migration_script(const PlannedMigration& migrated) {
   script += embedded::migrate_sh::head + script_steps(plan);
   script += warnings_function(migration_story(migrated, text::kPageWidth, true));
   script += nodes_function(machines_of(migrated) + stages_of(plan));
-  script +=
-      "approved_services() {\n  :\n" + services_of(migrated) + risks_of(plan) + "}\n" + embedded::migrate_sh::usage;
+  script += "approved_services() {\n  :\n" + services_of(migrated) + risks_of(plan) + "}\n";
   const std::string& swarm_id = (migrated.to.cluster.swarm_id.empty() ? migrated.from : migrated.to).cluster.swarm_id;
-  append_watch_functions(script, "migrate.sh", migrated.to.cluster.network, swarm_id);
+  end_plan(script, migrated.to.cluster.network, swarm_id);
+  script += embedded::migrate_sh::usage;
+  append_watch_functions(script, "migrate.sh");
   return script + embedded::migrate_sh::steps + embedded::migrate_sh::main;
 }
 

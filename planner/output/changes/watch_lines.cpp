@@ -39,10 +39,12 @@ Shell member_word(const migration::Side& layout, const failure::ApprovedMember& 
 
 }  // namespace
 
-void append_watch_functions(Shell& script, std::string_view name, const model::Network& network,
-                            const std::string& swarm_id) {
-  scripts::append_remote_functions(script, name, network);
-  script += scripts::swarm_id_functions(swarm_id);
+void end_plan(Shell& script, const model::Network& network, const std::string& swarm_id) {
+  script += scripts::ssh_settings(network) + Shell("swarm_id={}\n", swarm_id) + scripts::kEndOfPlan;
+}
+
+void append_watch_functions(Shell& script, std::string_view name) {
+  script += scripts::remote_functions(name) + scripts::swarm_id_functions();
   script += embedded::watch_swarm_sh::functions;
   script += embedded::compare_swarm_sh::functions;
   script += embedded::approve_step_sh::functions;

@@ -14,12 +14,13 @@
 
 namespace planner::changes {
 
+/// Appends the last lines of a script's plan. Of `network`, which in a migration is that of the target, only the ssh
+/// user and whether there are WireGuard tunnels are read. Unless `swarm_id` is empty, the script refuses other Swarms.
+void end_plan(Shell& script, const model::Network& network, const std::string& swarm_id);
+
 /// Appends the fixed shell functions that reach the machines over ssh, read the Swarm, check a step and move tasks. The
-/// script calls itself `name` in its messages. `network` has the settings of the network between the machines (in a
-/// migration, those of the target). Only the ssh user, and whether there are WireGuard tunnels, are read. Unless
-/// `swarm_id` is empty, the script refuses any other Swarm.
-void append_watch_functions(Shell& script, std::string_view name, const model::Network& network,
-                            const std::string& swarm_id);
+/// script calls itself `name` in its messages.
+void append_watch_functions(Shell& script, std::string_view name);
 
 /// Returns the shell function `warnings`, which prints `story` as plain text. A Story is a document of titled sections;
 /// pass the one with the warnings about the planned steps.

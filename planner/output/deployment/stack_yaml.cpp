@@ -34,7 +34,7 @@ std::vector<std::string> head(const rules::Facts& facts, const DeployVariables& 
   const bool is_listed = source != nullptr && !source->of_cluster;
   const std::string file = is_listed ? planned_file_of(*source) : "stack.yml";
   if (needs_deploy_script(facts, variables)) {
-    lines.emplace_back("Run labels.sh, and then deploy.sh of swarmplan plan, which gives the variables their values.");
+    lines.emplace_back("Run labels.sh, and then deploy.sh.");
   } else if (reads_files(facts.stack)) {
     lines.push_back(
         fmt::format("Run labels.sh, then, in the folder of the spec, to which paths in this file are relative:"));
@@ -44,6 +44,7 @@ std::vector<std::string> head(const rules::Facts& facts, const DeployVariables& 
     lines.push_back(fmt::format("On a manager, once labels.sh has run: docker stack deploy{} -c {} {}",
                                 login_option(facts.stack), file, facts.stack.name));
   }
+  for (std::string& line : variables_note(facts, variables)) lines.push_back(std::move(line));
   if (!facts.cluster.compose.empty())
     lines.push_back(fmt::format("Taken from {}: {}; swarmplan stack {}{} --explain lists each.",
                                 fmt::join(names_of(facts.cluster.compose), ", "),
@@ -54,10 +55,6 @@ std::vector<std::string> head(const rules::Facts& facts, const DeployVariables& 
   lines.emplace_back("watches each new task for 30s and rolls back if one fails.");
   if (names_external(facts.stack))
     lines.emplace_back("The secrets and configs named at the end must exist before it is deployed.");
-  if (const std::vector<std::string> names(variables.required.begin(), variables.required.end());
-      !names.empty() && !needs_deploy_script(facts, variables))
-    lines.push_back(fmt::format("Set these variables before the deploy, because they have no default: {}.",
-                                text::join(names, ", ")));
   return lines;
 }
 

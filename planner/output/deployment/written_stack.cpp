@@ -1,8 +1,10 @@
 #include "planner/output/deployment/written_stack.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 
 #include "planner/base/docker/read_value.hpp"
@@ -91,13 +93,15 @@ struct ForDocker {
 
 void add_variables_of(const yaml::YamlValue& value, DeployVariables& variables) {
   for (const docker::VariableUse& use : docker::variables_of(value.text).found) variables.read.emplace(use.name);
-  for (std::string& name : docker::variables_without_default(value.text)) variables.required.insert(std::move(name));
+  for (const std::string& name : docker::variables_without_default(value.text))
+    variables.empty.insert(*variables.required.insert(name).first);
   for (const yaml::YamlValue& item : value.items) add_variables_of(item, variables);
   for (const yaml::YamlField& entry : value.entries) {
     if (!entry.key.starts_with("x-")) add_variables_of(entry.value, variables);
     if (entry.key != "environment") continue;
     for (const model::Pair& pair : stackfile::read_pairs(&entry.value))
-      if (!pair.value.is_given() && !pair.name.has_variable()) variables.read.insert(*pair.name);
+      if (!pair.value.is_given() && !pair.name.has_variable())
+        variables.empty.insert(*variables.read.insert(*pair.name).first);
   }
 }
 
@@ -140,6 +144,21 @@ bool needs_deploy_script(const rules::Facts& facts, const DeployVariables& varia
   const bool reads_env_files = !input.env_files.empty() && !variables.read.empty();
   return std::ranges::any_of(variables.read, is_generated) ||
          (input.open && (reads_env_files || !input.fixed.env_files.empty()));
+}
+
+std::vector<std::string> variables_note(const rules::Facts& facts, const DeployVariables& variables) {
+  const bool needs_script = needs_deploy_script(facts, variables);
+  if (!needs_script && variables.empty.empty()) return {};
+  model::VariableNames defaults;
+  std::ranges::set_difference(variables.read, variables.empty, std::inserter(defaults, defaults.end()));
+  std::vector<std::string> lines{"docker stack deploy takes variables only from your shell, and reads no env file."};
+  if (!variables.empty.empty())
+    lines.push_back(fmt::format("If not exported, these would be empty: {}.", fmt::join(variables.empty, ", ")));
+  if (needs_script && !defaults.empty())
+    lines.push_back(fmt::format("If not exported, these would take their defaults: {}.", fmt::join(defaults, ", ")));
+  lines.emplace_back(needs_script ? "Deploy with deploy.sh, which gives them their values. swarmplan plan writes it."
+                                  : "Export those that need a value, also if you use deploy.sh of swarmplan plan.");
+  return lines;
 }
 
 WrittenStack written_stack(const rules::Facts& facts) {

@@ -4,6 +4,7 @@
 #include <set>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "planner/base/model/stack_variables.hpp"
 #include "planner/rules/facts.hpp"
@@ -16,6 +17,8 @@ struct DeployVariables {
   model::VariableNames read = {};
   /// These have no default.
   model::VariableNames required = {};
+  /// These are empty unless they are set: `required`, generated names, and names without a value under `environment`.
+  model::VariableNames empty = {};
   /// Maps a generated name to a text that Docker would misread, such as ${A:-${B}}.
   model::Variables computed = {};
   /// These stand only under `environment`, where Swarm takes {{ for the start of a template.
@@ -40,7 +43,11 @@ WrittenStack written_stack(const rules::Facts& facts);
 /// Returns true if `docker stack deploy` alone would lack values that the stack was judged with.
 bool needs_deploy_script(const rules::Facts& facts, const DeployVariables& variables);
 
-/// Returns `read` and `required` for the tree of any stack file.
+/// Returns lines that say which variables `docker stack deploy` alone would lack, and what to do; none if it lacks
+/// none.
+std::vector<std::string> variables_note(const rules::Facts& facts, const DeployVariables& variables);
+
+/// Returns `read`, `required` and `empty` for the tree of any stack file.
 DeployVariables variables_in_stack(const yaml::YamlValue& root);
 
 }  // namespace planner::deployment

@@ -109,16 +109,18 @@ Markdown machines_step(const report::Report& report) {
   const Markdown login = network.ssh_keys.empty()
                              ? Markdown("Add your SSH key at your provider, or as `ssh_keys` under `[network]`.")
                              : Markdown("It adds the user {} with your keys.", markdown_code(network.ssh_user));
+  const Markdown ports = facts.cluster.control == model::Control::centralized
+                             ? " Between the nodes, and only there, open 2377/tcp, 7946/tcp, 7946/udp and 4789/udp."
+                             : Markdown();
   return Markdown(
       "1. {}\n\n"
       "   - To list them, run {} in the folder of the spec. For OpenTofu or Terraform, use {}.\n"
-      "   - Each needs its planned host name, and Docker Engine. "
-      "Between the nodes, and only there, open 2377/tcp, 7946/tcp, 7946/udp and 4789/udp.\n"
+      "   - Each needs its planned host name, and Docker Engine.{}\n"
       "   - On a new Debian or Ubuntu machine, use {} as the user data to install Docker Engine. {}\n{}"
       "   - Add `--trust-new-hosts` to the first script that you run. If the machines have no public addresses, add "
       "`--jump HOST` to every script.\n\n",
       exist ? Markdown("Check the machines, and create those that do not exist yet:") : Markdown("Create the machines:"),
-      command_on_spec(facts, "machines"), machines_file(report, "machines.auto.tfvars.json", " --format tfvars"),
+      command_on_spec(facts, "machines"), machines_file(report, "machines.auto.tfvars.json", " --format tfvars"), ports,
       machines_file(report, "cloud-init.yaml", " --format cloud-init"), login,
       other_release_note(facts.cluster.topology) + resources_note(facts.cluster.topology));
 }

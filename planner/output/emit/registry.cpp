@@ -50,6 +50,8 @@ const auto kEmitters = std::to_array<Emitter>({
      Needs::layout, true, scripts::emit_services_script, scripts::missing_services_script},
     {"labels-sh", "labels.sh", "labels every node with its place and role", For::centralized, Needs::layout, true,
      scripts::emit_labels_script},
+    {"labels-commands", "", "the same as plain commands", For::centralized, Needs::layout, false,
+     scripts::emit_labels_commands},
     {"labels-json", "", "the same labels as data", For::centralized, Needs::layout, false, scripts::emit_labels_json},
     {"bootstrap-sh", "bootstrap.sh", "forms the Swarm: init, join, label, activate", For::centralized, Needs::layout,
      true, scripts::emit_bootstrap_script},

@@ -26,6 +26,7 @@
 # shellcheck disable=SC1003,SC2016
 set -euo pipefail
 export LC_ALL=C
+## [usage] follows the plan.
 
 usage() {
   cat <<'END'
@@ -62,7 +63,7 @@ host_of() { printf '%s' "${way_of[$1]}"; }
 # Docker on the machine NAME; on a manager of the Swarm.
 docker_on() { on "$(host_of "$1")" docker "${@:2}"; }
 swarm() { docker_on "$control" "$@"; }
-## [main] follows label_nodes.sh and the data: `plan`, `machines_of_plan` and the settings of the network.
+## [main] follows label_nodes.sh.
 
 # Filled by `machines_of_plan`, in the order in which the machines join.
 machines=()

@@ -20,28 +20,16 @@ namespace {
 
 /// Appends the machines, grouped by role and availability: "  machines_are worker active a=10.0.0.1 b= …".
 void append_machines(Shell& script, const model::Topology& topology, model::Role role) {
-  constexpr std::size_t kWidth = 110;
-  std::size_t line_start = 0;
-  std::optional<model::Availability> run;
+  std::vector<std::pair<model::Availability, std::vector<std::string>>> runs;
   for (const model::Pool& pool : topology.pools) {
-    if (!pool.in_swarm || pool.role != role) continue;
-    for (const model::NodeIndex index : model::nodes_of(pool)) {
-      const model::Node& node = topology.nodes[index];
-      if (run != pool.availability) {
-        if (run) script += "\n";
-        run = pool.availability;
-        line_start = script.size();
-        script +=
-            Shell("  machines_are {} {}", role == model::Role::manager ? "manager" : "worker", model::name_of(*run));
-      } else if (script.size() - line_start > kWidth) {
-        line_start = script.size();
-        script += " \\\n   ";
-      }
-      script += " ";
-      script += Shell::of(node.id + "=" + node.address);
-    }
+    if (!pool.in_swarm || pool.role != role || pool.node_count == 0) continue;
+    if (runs.empty() || runs.back().first != pool.availability) runs.push_back({pool.availability, {}});
+    for (const model::NodeIndex node : model::nodes_of(pool))
+      runs.back().second.push_back(topology.nodes[node].id + "=" + topology.nodes[node].address);
   }
-  if (run) script += "\n";
+  const std::string_view joins_as = role == model::Role::manager ? "manager" : "worker";
+  for (const auto& [availability, machines] : runs)
+    append_machine_lines(script, Shell("machines_are {} {}", joins_as, model::name_of(availability)), machines);
 }
 
 /// Docker ignores the mask without a pool, so if either is set, both are passed.
@@ -136,12 +124,10 @@ Shell emit_bootstrap_script(const report::Report& report) {
                     "nodes have addresses in 10.0.0.0/8 and in every other private range, so no address pool for the "
                     "Swarm's own networks is free: set address_pool under [network] to a range that no machine uses");
   script += embedded::bootstrap_sh::head;
-  append_remote_functions(script, "bootstrap.sh", cluster);
-  script += embedded::bootstrap_sh::docker;
-  script += label_functions(cluster);
+  script += ssh_settings(cluster);
   append_plan(script, cluster);
-  script += embedded::bootstrap_sh::main;
-  return script;
+  return std::move(script) + kEndOfPlan + embedded::bootstrap_sh::usage + remote_functions("bootstrap.sh") +
+         embedded::bootstrap_sh::docker + label_functions() + embedded::bootstrap_sh::main;
 }
 
 }  // namespace planner::scripts

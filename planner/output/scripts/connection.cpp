@@ -16,8 +16,6 @@ Shell connection_functions() {
   return functions;
 }
 
-Shell swarm_id_functions(const std::string& swarm_id) {
-  return Shell("\nswarm_id={}\n", swarm_id) + embedded::swarm_id_sh::functions;
-}
+Shell swarm_id_functions() { return embedded::swarm_id_sh::functions; }
 
 }  // namespace planner::scripts

@@ -1,7 +1,6 @@
 // Prints the shell functions with which a script reaches a Swarm, and makes sure that it is the right one.
 #pragma once
 
-#include <string>
 #include <string_view>
 
 #include "planner/output/languages/languages.hpp"
@@ -15,7 +14,7 @@ std::string_view ssh_wrapper();
 /// Returns the functions that print messages and that share the connections of ssh.
 Shell connection_functions();
 
-/// Returns the functions that compare the Swarm with `swarm_id`, which may be empty.
-Shell swarm_id_functions(const std::string& swarm_id);
+/// Returns the functions that compare the Swarm with the variable `swarm_id` of the plan, which may be empty.
+Shell swarm_id_functions();
 
 }  // namespace planner::scripts

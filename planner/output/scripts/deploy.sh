@@ -12,6 +12,7 @@
 set -euo pipefail
 exec 3< <(env -0) # The variables of your shell are taken before the script sets any of its own.
 self=deploy.sh
+## [usage] follows the plan.
 
 usage() {
   cat <<'END'

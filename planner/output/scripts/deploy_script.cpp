@@ -162,7 +162,7 @@ Shell plan_of_deploy(const rules::Facts& facts, const deployment::DeployRecord& 
   plan += Shell("  with_login={}\n", deployment::login_option(facts.stack).empty() ? "" : "yes");
   return plan + "}\n\n" + function_of_stacks("describe_stack", record, stack_lines) +
          function_of_stacks("read_service_files", record, service_env_lines) +
-         function_of_stacks("compare_sources", record, source_lines);
+         function_of_stacks("compare_sources", record, source_lines) + Shell("swarm_id={}\n", facts.cluster.swarm_id);
 }
 
 }  // namespace
@@ -171,9 +171,8 @@ Shell emit_deploy_script(const report::Report& report, const deployment::DeployR
   Shell script =
       "#!/usr/bin/env bash\n# Deploys the stacks of the Swarm " + shell_comment(report.facts.cluster.name) + ".\n";
   script += embedded::deploy_sh::head;
-  script += plan_of_deploy(report.facts, record);
-  script += connection_functions();
-  script += swarm_id_functions(report.facts.cluster.swarm_id);
+  script += plan_of_deploy(report.facts, record) + kEndOfPlan + embedded::deploy_sh::usage;
+  script += connection_functions() + swarm_id_functions();
   script += embedded::deploy_words_sh::functions;
   script += embedded::deploy_variables_sh::functions;
   script += embedded::deploy_env_files_sh::functions;

@@ -6,6 +6,7 @@
 #include "planner/output/languages/languages.hpp"
 #include "planner/output/report/moves/drift_formats.hpp"
 #include "planner/output/scripts/connection.hpp"
+#include "planner/output/scripts/machine_lines.hpp"
 #include "planner/output/scripts/script_files.hpp"
 
 namespace planner::scripts {
@@ -60,7 +61,8 @@ Shell mend_plan(const drift::Drift& drift) {
 Shell emit_drift_script(const drift::Drift& drift, const report::Compared& compared) {
   return Shell("#!/usr/bin/env bash\n# Mends the Swarm {}: it differs from its spec in {} points.\n",
                shell_comment(compared.cluster), drift.differences.size()) +
-         embedded::mend_sh::head + connection_functions() + swarm_id_functions(compared.swarm_id) + mend_plan(drift) + embedded::mend_sh::main;
+         embedded::mend_sh::head + Shell("\nswarm_id={}\n", compared.swarm_id) + mend_plan(drift) + kEndOfPlan +
+         embedded::mend_sh::usage + connection_functions() + swarm_id_functions() + embedded::mend_sh::main;
 }
 
 }  // namespace planner::scripts

@@ -19,6 +19,7 @@
 # shellcheck disable=SC1003,SC2016
 set -euo pipefail
 export LC_ALL=C
+## [usage] follows the plan.
 
 usage() {
   cat <<'END'
@@ -43,7 +44,7 @@ The rules allow ssh on the port that this script connects to, or on port 22 if t
 Exit code: 0 done, 1 the rules were not loaded on some machine, 2 invalid arguments.
 END
 }
-## [machines] follows remote.sh.
+## [main] follows remote.sh.
 
 # A connection that was open before the rules changed proves nothing: no connection is shared.
 ssh() { command ssh -o ControlPath=none "$@"; }
@@ -62,7 +63,6 @@ machines_are() {
     address_of[${machine%=*}]=${machine##*=}
   done
 }
-## [table] follows the functions `machines_of_plan` and `rules_of`.
 
 # print_rules KIND: all rules of such a machine, for nft -f.
 print_rules() {
@@ -70,7 +70,9 @@ print_rules() {
 table inet swarmplan
 delete table inet swarmplan
 table inet swarmplan {
-## [main] follows the sets of addresses, and the chain against forged addresses.
+END
+  address_sets
+  cat <<'END'
   chain allowed {
     ct state vmap { established : accept, related : accept, invalid : drop }
     iif lo accept

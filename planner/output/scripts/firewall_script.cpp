@@ -151,33 +151,23 @@ void append_rules(Shell& script, const report::Report& report, const std::vector
     script += "END\n      ;;\n";
   }
   script += "    *) return 1 ;;\n  esac\n}\n";
-  script += embedded::firewall_sh::table;
+  script += "\naddress_sets() {\n  cat <<'END'\n";
   for (const AddressSet& set : sets) {
     append_set(script, set.name, 4, set.addresses.v4);
     append_set(script, set.name, 6, set.addresses.v6);
   }
   append_forgeries(script, cluster, sets);
+  script += "END\n}\n";
 }
 
 void append_machines_of(Shell& script, const model::Cluster& cluster, const Kind& kind) {
-  constexpr std::size_t kWidth = 110;
-  std::size_t line_start = script.size();
-  bool first = true;
+  std::vector<std::string> machines;
   for (const model::Pool& pool : cluster.topology.pools) {
     if (pool.role != kind.role || pool.in_swarm != kind.in_swarm) continue;
-    for (const model::NodeIndex index : model::nodes_of(pool)) {
-      const model::Node& node = cluster.topology.nodes[index];
-      if (first) script += Shell("  machines_are {}", name_of(kind, cluster.control));
-      first = false;
-      if (script.size() - line_start > kWidth) {
-        line_start = script.size();
-        script += " \\\n   ";
-      }
-      script += " ";
-      script += Shell::of(node.id + "=" + node.address);
-    }
+    for (const model::NodeIndex node : model::nodes_of(pool))
+      machines.push_back(cluster.topology.nodes[node].id + "=" + cluster.topology.nodes[node].address);
   }
-  if (!first) script += "\n";
+  append_machine_lines(script, Shell("machines_are {}", name_of(kind, cluster.control)), machines);
 }
 
 }  // namespace
@@ -187,14 +177,13 @@ Shell emit_firewall_script(const report::Report& report) {
   const std::vector<Kind> kinds = kinds_of(cluster.topology);
   Shell script = "#!/usr/bin/env bash\n# The firewall of " + shell_comment(cluster.name) + ".\n";
   script += embedded::firewall_sh::head;
-  append_remote_functions(script, "firewall.sh", cluster);
-  script += embedded::firewall_sh::machines;
+  script += ssh_settings(cluster);
   script += "\nmachines_of_plan() {\n";
   for (const Kind& kind : kinds) append_machines_of(script, cluster, kind);
   script += "}\n";
   append_rules(script, report, kinds);
-  script += embedded::firewall_sh::main;
-  return script;
+  return std::move(script) + kEndOfPlan + embedded::firewall_sh::usage + remote_functions("firewall.sh") +
+         embedded::firewall_sh::main;
 }
 
 }  // namespace planner::scripts

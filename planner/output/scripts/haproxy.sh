@@ -10,6 +10,7 @@
 # shellcheck disable=SC2016,SC2086,SC2317
 set -feuo pipefail
 export LC_ALL=C
+## [usage] follows the plan.
 
 usage() {
   cat <<'END'
@@ -31,7 +32,7 @@ It may be run again at any time: a load balancer that has its configuration is l
 Exit code: 0 done, 1 a load balancer was not reached or rejected its configuration, 2 invalid arguments.
 END
 }
-## [configuration] follows remote.sh.
+## [main] follows remote.sh.
 
 # Filled by `plan`. Lists are separated by blanks, a machine is NAME=ADDRESS, and every word is quoted for HAProxy.
 ports=() load_balancers=() edge_addresses=()
@@ -171,7 +172,6 @@ END
   done
   [[ ! $asks_dns ]] || printf '\nresolvers system\n  parse-resolv-conf\n'
 }
-## [main] follows the function `plan`.
 
 # Runs on a load balancer, in its POSIX shell, with the configuration as standard input. $1: look or apply; $2: this text.
 install=$(

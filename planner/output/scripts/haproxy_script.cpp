@@ -117,11 +117,10 @@ Shell emit_haproxy_script(const report::Report& report) {
   const model::Cluster& cluster = report.facts.cluster;
   Shell script = "#!/usr/bin/env bash\n# Load balancers of " + shell_comment(cluster.name) + ".\n";
   script += embedded::haproxy_sh::head;
-  append_remote_functions(script, "haproxy.sh", cluster);
-  script += embedded::haproxy_sh::configuration;
+  script += ssh_settings(cluster);
   append_haproxy_plan(script, cluster);
-  script += embedded::haproxy_sh::main;
-  return script;
+  return std::move(script) + kEndOfPlan + embedded::haproxy_sh::usage + remote_functions("haproxy.sh") +
+         embedded::haproxy_sh::main;
 }
 
 }  // namespace planner::scripts

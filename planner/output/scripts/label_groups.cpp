@@ -8,11 +8,10 @@
 #include "planner/output/languages/languages.hpp"
 #include "planner/output/scripts/connection.hpp"
 #include "planner/output/scripts/data_guard.hpp"
+#include "planner/output/scripts/machine_lines.hpp"
 
 namespace planner::scripts {
 namespace {
-
-const model::Pool& pool_at(const model::Topology& topology, model::PoolIndex index) { return topology.pools[index]; }
 
 /// Labels contain no NUL, so equal keys mean equal sets.
 std::string key_of(const model::Labels& labels) {
@@ -28,36 +27,20 @@ std::string key_of(const model::Labels& labels) {
 
 void append_labels(Shell& script, const model::Labels& labels) {
   script += "  labelled";
-  for (const auto& [name, value] : labels) {
-    script += " ";
-    script += Shell::of(name + "=" + value);
-  }
+  for (const auto& [name, value] : labels) script += Shell(" {}", name + "=" + value);
   script += "\n";
 }
 
 void append_names(Shell& script, const model::Topology& topology, const LabelGroup& group) {
-  constexpr std::size_t kWidth = 110;
-  std::size_t line_start = 0;
-  for (const model::PoolIndex index : group.pools) {
-    const model::Pool& pool = pool_at(topology, index);
-    for (const model::NodeIndex node : model::nodes_of(pool)) {
-      if (line_start == 0) {
-        line_start = script.size();
-        script += "  nodes";
-      } else if (script.size() - line_start > kWidth) {
-        script += " \\\n   ";
-        line_start = script.size();
-      }
-      script += " ";
-      script += Shell::of(topology.nodes[node].id);
-    }
-  }
-  if (line_start != 0) script += "\n";
+  std::vector<std::string> names;
+  for (const model::PoolIndex pool : group.pools)
+    for (const model::NodeIndex node : model::nodes_of(topology.pools[pool])) names.push_back(topology.nodes[node].id);
+  append_machine_lines(script, "nodes", names);
 }
 
 void append_pools(Shell& script, const model::Topology& topology, const LabelGroup& group) {
   for (const model::PoolIndex index : group.pools) {
-    const model::Pool& pool = pool_at(topology, index);
+    const model::Pool& pool = topology.pools[index];
     if (!pool.scaling) continue;
     script +=
         Shell("  pool {} {} {}\n", fmt::format("{} {}s", topology.places[pool.place].id, model::name_of(pool.role)),
@@ -72,7 +55,7 @@ std::vector<LabelGroup> group_by_labels(const model::Topology& topology) {
   std::unordered_map<std::string, std::size_t> known;
   const std::vector<std::string> levels = model::level_labels(topology);
   for (const model::PoolIndex index : topology.pools.indices()) {
-    const model::Pool& pool = pool_at(topology, index);
+    const model::Pool& pool = topology.pools[index];
     if (!pool.in_swarm || (pool.node_count == 0 && !pool.scaling)) continue;
     model::Labels labels = model::labels_of_pool(topology, index, levels);
     const auto [at, is_new] = known.try_emplace(key_of(labels), groups.size());
@@ -82,8 +65,8 @@ std::vector<LabelGroup> group_by_labels(const model::Topology& topology) {
   return groups;
 }
 
-Shell label_functions(const model::Cluster& cluster) {
-  Shell functions = swarm_id_functions(cluster.swarm_id) + data_guard_functions();
+Shell label_functions() {
+  Shell functions = swarm_id_functions() + data_guard_functions();
   functions += embedded::guard_pins_sh::functions;
   functions += embedded::label_nodes_sh::functions;
   return functions;
@@ -91,6 +74,7 @@ Shell label_functions(const model::Cluster& cluster) {
 
 void append_label_plan(Shell& script, const model::Cluster& cluster) {
   const model::Topology& topology = cluster.topology;
+  script += Shell("\nswarm_id={}\n", cluster.swarm_id);
   script += "\n# The plan: each set of labels, followed by the nodes and pools that have it.\nplan() {\n";
   script += data_guard_plan(cluster);
   for (const LabelGroup& group : group_by_labels(topology)) {

@@ -18,9 +18,9 @@ struct LabelGroup {
 std::vector<LabelGroup> group_by_labels(const model::Topology& topology);
 
 /// Returns the shell functions that label the nodes.
-Shell label_functions(const model::Cluster& cluster);
+Shell label_functions();
 
-/// Appends the shell function `plan`, which calls the label functions with every set of labels and its nodes.
+/// Appends `swarm_id`, and the function `plan`, which calls the label functions with every set of labels and its nodes.
 void append_label_plan(Shell& script, const model::Cluster& cluster);
 
 }  // namespace planner::scripts

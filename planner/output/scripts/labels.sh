@@ -10,6 +10,7 @@
 # shellcheck disable=SC1003,SC2016
 set -euo pipefail
 export LC_ALL=C
+## [usage] follows the plan.
 
 usage() {
   cat <<'END'
@@ -34,7 +35,7 @@ END
 
 self=labels.sh
 swarm() { docker "$@"; }
-## [main] follows label_nodes.sh and the function `plan`.
+## [main] follows label_nodes.sh.
 
 main() {
   dry_run=''

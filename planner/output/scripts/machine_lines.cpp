@@ -24,23 +24,24 @@ void append_machine_lines(Shell& script, const Shell& command, const std::vector
   script += "\n";
 }
 
-void append_remote_functions(Shell& script, std::string_view name, const model::Network& network) {
-  script += Shell("\nself={}\n", name);
-  script += connection_functions();
-  script += embedded::remote_sh::functions;
-  script += embedded::find_ways_sh::functions;
-  script += Shell("\nssh_user={} tunnels={}\n", network.ssh_user, network.wireguard_port ? "yes" : "");
+Shell remote_functions(std::string_view name) {
+  return Shell("\nself={}\n", name) + connection_functions() + embedded::remote_sh::functions +
+         embedded::find_ways_sh::functions;
 }
 
-void append_remote_functions(Shell& script, std::string_view name, const model::Cluster& cluster) {
-  append_remote_functions(script, name, cluster.network);
+Shell ssh_settings(const model::Network& network, const std::vector<std::string>& publics) {
+  return Shell("\nssh_user={} tunnels={}\npublics=({})\n", network.ssh_user, network.wireguard_port ? "yes" : "",
+               Shell::join(publics, "\n  "));
+}
+
+Shell ssh_settings(const model::Cluster& cluster) {
   std::vector<std::string> publics;
   for (const model::Node& node : cluster.topology.nodes)
     if (!node.public_address.empty())
       publics.push_back(node.id + "=" + node.public_address);
     else if (cluster.network.wireguard_port && !node.address.empty())  // the operator is outside of the tunnels
       publics.push_back(node.id + "=" + node.id);
-  append_machine_lines(script, "publics_are", publics);
+  return ssh_settings(cluster.network, publics);
 }
 
 }  // namespace planner::scripts

@@ -9,16 +9,21 @@
 
 namespace planner::scripts {
 
+/// Every script has a head, its plan, this line, and then only fixed text.
+inline constexpr char kEndOfPlan[] =
+    "\n# ==== The plan ends here. The rest of this script is the same in every plan of this swarmplan release. ====\n";
+
 /// Appends "  COMMAND MACHINE …" with each machine as one word of the shell, in lines of about 110 characters. Appends
 /// nothing without machines.
 void append_machine_lines(Shell& script, const Shell& command, const std::vector<std::string>& machines);
 
-/// Appends `say`, `complain`, `die`, `on HOST COMMAND ARGUMENT...` and the functions of find_ways.sh, and refuses an
+/// Returns `say`, `complain`, `die`, `on HOST COMMAND ARGUMENT...` and the functions of find_ways.sh, which refuse an
 /// old bash. `name`: of the script, for its messages. `on` runs the program named in SWARMPLAN_ON, else ssh without any
 /// prompt.
-void append_remote_functions(Shell& script, std::string_view name, const model::Network& network);
+Shell remote_functions(std::string_view name);
 
-/// The same, and the public addresses of the nodes.
-void append_remote_functions(Shell& script, std::string_view name, const model::Cluster& cluster);
+/// Returns the lines of the plan that those functions read. `publics` has the public addresses, as NAME=ADDRESS.
+Shell ssh_settings(const model::Network& network, const std::vector<std::string>& publics = {});
+Shell ssh_settings(const model::Cluster& cluster);
 
 }  // namespace planner::scripts

@@ -11,6 +11,7 @@
 # shellcheck disable=SC2016
 set -euo pipefail
 export LC_ALL=C
+## [usage] follows the plan.
 
 usage() {
   cat <<'END'
@@ -127,7 +128,7 @@ remove_lost() {
 service() { change service update --detach=false "${@:2}" "$1"; }
 node() { change node update "${@:2}" "$1"; }
 remove() { change node rm "$1"; }
-## [main] follows the function `plan`.
+## [main] follows swarm_id.sh.
 
 main() {
   local argument

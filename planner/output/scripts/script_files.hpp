@@ -14,6 +14,8 @@ namespace planner::scripts {
 
 /// Returns labels.sh, which sets the planned node labels in a running Swarm.
 Shell emit_labels_script(const report::Report& report);
+/// Returns a `docker node update` command for each node, which any POSIX shell can run.
+Shell emit_labels_commands(const report::Report& report);
 /// Returns the same node labels as JSON.
 JsonText emit_labels_json(const report::Report& report);
 /// Returns bootstrap.sh, which creates the Swarm and joins the machines to it.

@@ -10,6 +10,7 @@
 # shellcheck disable=SC2016,SC2209
 set -euo pipefail
 export LC_ALL=C
+## [usage] follows the plan.
 
 usage() {
   cat <<'END'
@@ -34,7 +35,7 @@ It may be run again at any time: Docker replaces only containers whose configura
 Exit code: 0 done, 1 a host was not reached or failed, 2 invalid arguments.
 END
 }
-## [hosts] follows remote.sh.
+## [main] follows remote.sh.
 
 hosts=() sources=() copies=() staged=''
 declare -A address_of=() file_of=()
@@ -54,7 +55,6 @@ hosts_with() {
 # copy_to SOURCE COPY: a path from the folder of this script, and its path on the hosts.
 # shellcheck disable=SC2317  # not every plan calls it
 copy_to() { sources+=("$1") copies+=("$2"); }
-## [main] follows the data: `folder` and the function `plan`.
 
 # Run on a host, in its POSIX shell. $1: the folder, $2: compose.yml or edge.yml, $3: profiles; standard input: the files,
 # or $2. The folder is private; the files keep their modes, because containers read them as other users.

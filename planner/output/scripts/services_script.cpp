@@ -34,8 +34,7 @@ Shell emit_services_script(const report::Report& report) {
   const model::Topology& topology = cluster.topology;
   Shell script = "#!/usr/bin/env bash\n# Services of " + shell_comment(cluster.name) + ".\n";
   script += embedded::services_sh::head;
-  append_remote_functions(script, "services.sh", cluster);
-  script += embedded::services_sh::hosts;
+  script += ssh_settings(cluster);
   script += "\nfolder=" + Shell::of(cluster.name) + "\nplan() {\n";
   for (const model::Pool& pool : topology.pools) {
     const std::string_view file = file_for(cluster, pool);
@@ -48,8 +47,8 @@ Shell emit_services_script(const report::Report& report) {
   for (const auto& [source, copy] : cluster.compose_source.copied)
     script += Shell("  copy_to {} {}\n", text::path_from(report.facts.spec_from_plan + "/", source), copy);
   script += "}\n";
-  script += embedded::services_sh::main;
-  return script;
+  return std::move(script) + kEndOfPlan + embedded::services_sh::usage + remote_functions("services.sh") +
+         embedded::services_sh::main;
 }
 
 }  // namespace planner::scripts

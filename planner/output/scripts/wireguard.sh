@@ -13,6 +13,7 @@
 # shellcheck disable=SC2016
 set -euo pipefail
 export LC_ALL=C
+## [usage] follows the plan.
 
 usage() {
   cat <<'END'
@@ -29,7 +30,7 @@ The public keys are kept in wireguard.keys, next to this script. Private keys ne
 Exit code: 0 done, 1 refused, failed or unreachable, 2 invalid arguments.
 END
 }
-## [main] follows remote.sh and the data: the function `plan`, `port`, `mtu` and `relays`.
+## [main] follows remote.sh.
 
 nodes=()
 # shellcheck disable=SC2034  # find_ways reads `outside`: the plan has no address outside the tunnels but the public one

@@ -51,10 +51,9 @@ Shell emit_wireguard_script(const report::Report& report) {
   Shell script =
       "#!/usr/bin/env bash\n# Joins the nodes of " + shell_comment(cluster.name) + " by WireGuard tunnels.\n";
   script += embedded::wireguard_sh::head;
-  append_remote_functions(script, "wireguard.sh", cluster.network);
-  script += plan_of(cluster);
-  script += embedded::wireguard_sh::main;
-  return script;
+  script += ssh_settings(cluster.network) + plan_of(cluster);
+  return std::move(script) + kEndOfPlan + embedded::wireguard_sh::usage + remote_functions("wireguard.sh") +
+         embedded::wireguard_sh::main;
 }
 
 }  // namespace planner::scripts

@@ -34,6 +34,7 @@ add_script_test(etcd_on_engines PART engines ALONE COMMAND engines/swarm/etcd_on
 
 # Stacks are deployed. The system's engine also gets the rows in which the engines differ.
 add_test_on_both_engines(stack_on_engine PART engines COMMAND engines/swarm/stack_on_engine ${SWARMPLAN} ${TOP}/examples)
+add_test_on_both_engines(plain_commands_on_engines PART engines COMMAND engines/swarm/plain_commands_on_engines ${SWARMPLAN})
 add_test_on_both_engines(appwrite_on_engine PART engines COMMAND engines/swarm/appwrite_on_engine ${SWARMPLAN} ${TOP}/examples/appwrite)
 add_script_test(appwrite_on_hosts PART engines
   COMMAND engines/swarm/appwrite_on_hosts ${SWARMPLAN} ${TOP}/examples/appwrite ${NEWER_ENGINE})

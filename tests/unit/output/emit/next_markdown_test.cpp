@@ -166,8 +166,7 @@ TEST_CASE("variables without a default are requested before the deploy, each onc
   report.facts.cluster.services.front().placeholder = false;
   CHECK(
       contains(emit::emit_next_markdown(report), "First export `TAG`, because `stack.yml` has no default for it."));
-  CHECK(contains(deployment::emit_stack_yaml(report),
-                 "# Set these variables before the deploy, because they have no default: TAG.\n"));
+  CHECK(contains(deployment::emit_stack_yaml(report), "# If not exported, these would be empty: TAG.\n"));
   report.facts.cluster.dot_env = {".env", {"TAG"}};
   const std::string text = emit::emit_next_markdown(report);
   CHECK(contains(text, "First export `TAG`. Compose takes it from `.env`"));

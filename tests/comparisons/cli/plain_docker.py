@@ -1,0 +1,130 @@
+#!/usr/bin/env python3
+"""plain_docker.py SWARMPLAN: checks what users get who deploy without the scripts, or who review a plan."""
+import json
+import os
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+SWARMPLAN = os.path.abspath(sys.argv[1])
+TOP = Path(__file__).resolve().parents[3]
+END_OF_PLAN = "\n# ==== The plan ends here."
+THREE = "[fra.a]\nmanagers = 3\nworkers = 2\n"
+
+
+def run(*words, **options):
+    return subprocess.run(words, capture_output=True, text=True, check=True, **options)
+
+
+def swarmplan(*words):
+    return run(SWARMPLAN, *words)
+
+
+class InFolder(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        os.chdir(folder.name)
+
+
+class LabelCommands(InFolder):
+    def calls_of(self, commands):
+        """Pipes the commands into sh, and returns the arguments that docker gets."""
+        Path("docker").write_text('#!/bin/sh\nprintf "%s\\0" "$@"; printf "\\1"\n')
+        os.chmod("docker", 0o755)
+        ran = run("/bin/sh", input=commands, env={"PATH": os.getcwd()})
+        self.assertEqual((ran.stderr, sorted(os.listdir())), ("", ["cluster.toml", "docker"]))
+        return [call.split("\0")[:-1] for call in ran.stdout.split("\1")[:-1]]
+
+    def test_each_node_gets_its_labels_whatever_they_hold(self):
+        for value in ["ssd", "$(docker x) $HOME", "a | docker * [x] \\", "a\ndocker x"]:
+            labels = f"labels = {{ disk = {json.dumps(value)} }}"
+            Path("cluster.toml").write_text(
+                f"{THREE}{labels}\n[fra.b]\n{labels}\nworkers = {{ min = 1, max = 9, match = '10.1.0.0/24' }}\n")
+            commands = swarmplan("labels", "--format", "commands").stdout
+            nodes = json.loads(swarmplan("labels", "--format", "json").stdout)["nodes"]
+            self.assertEqual([node["labels"]["disk"] for node in nodes], [value] * 5)
+            self.assertCountEqual(self.calls_of(commands), [
+                ["node", "update", *(word for pair in node["labels"].items() for word in ("--label-add", "=".join(pair))),
+                 node["hostname"]] for node in nodes])
+            self.assertRegex(commands, r"# .*fra\.b, so their host names are not known.*\n#   docker .*zone=fra\.b NODE\n")
+            self.assertIn("# Unlike labels.sh, they do not guard pinned data", commands)
+
+
+class Variables(InFolder):
+    def note_of(self, environment, settings=""):
+        """Returns what `stack` says, which the head of the file must say too."""
+        Path("compose.yml").write_text(json.dumps({"services": {"web": {"image": "a:1", "environment": environment}}}))
+        Path("prod.env").write_text("A=1\nB=2\nC=3\n")
+        Path("cluster.toml").write_text(f"{THREE}[stack]\ncompose = 'compose.yml'\n{settings}")
+        printed = swarmplan("stack", "cluster.toml")
+        for line in printed.stderr.removeprefix("note: ").splitlines():
+            self.assertIn(f"\n# {line}\n", printed.stdout.partition("\nservices:")[0])
+        return printed.stderr
+
+    def test_those_of_an_env_file(self):
+        note = self.note_of(["X=${A}", "Y=${B:-9}", "C"], "env_file = 'prod.env'\nvariables = 'deploy'\n")
+        self.assertIn("would be empty: A, C.", note)
+        self.assertIn("would take their defaults: B.", note)
+        self.assertIn("Deploy with deploy.sh", note)
+
+    def test_one_that_only_the_script_computes(self):
+        self.assertRegex(self.note_of(["X=${A:-${B}}"], "variables = 'deploy'\n"), r"would be empty: SWARMPLAN_1_A\.")
+
+    def test_those_without_a_value(self):
+        self.assertRegex(self.note_of(["X=${A}", "Y=${B:-9}"]), r"would be empty: A\.\nExport .* deploy\.sh")
+
+    def test_no_note_if_plain_docker_lacks_nothing(self):
+        self.assertEqual(self.note_of(["X=$$A", "Y=${B:-9}"]), "")
+        self.assertEqual(self.note_of(["X=${A}"], "env_file = 'prod.env'\n"), "")
+
+
+class Plans(InFolder):
+    def test_git_knows_the_generated_files(self):
+        Path("cluster.toml").write_text(THREE)
+        os.mkdir("plan")
+        for name in ("deploy.sh", "mine.json"):
+            Path("plan", name).write_text("mine\n")
+        swarmplan("plan")
+        run("git", "init")
+        for attribute in ("linguist-generated", "gitlab-generated"):
+            lines = run("git", "check-attr", attribute, *os.listdir("plan"), cwd="plan").stdout.splitlines()
+            self.assertCountEqual([line.split(":")[0] for line in lines if line.endswith(": set")],
+                                  ["bootstrap.sh", "labels.sh", "report.html", "report.json", "deploy.json",
+                                   "machines.auto.tfvars.json"])
+
+    def test_only_a_swarm_needs_its_ports(self):
+        for spec, has_swarm in [(THREE, True), ("[fra.a]\nloadbalancers = 1\nservices = 2\n", False)]:
+            Path("cluster.toml").write_text(spec)
+            swarmplan("plan")
+            self.assertEqual("2377" in Path("plan/NEXT.md").read_text(), has_swarm)
+
+    def test_every_script_is_the_same_after_its_plan(self):
+        scripts = {}
+        for number, spec in enumerate(["examples/edge/network.toml", "tests/engines/network/whole_plan.toml",
+                                       "examples/appwrite/decentralized/cluster.toml", "examples/three-zones.toml"]):
+            swarmplan("plan", str(TOP / spec), "-o", str(number))
+            for script in Path(str(number)).glob("*.sh"):
+                scripts.setdefault(script.name, []).append(script.read_text())
+        Path("stack.yml").write_text("services: {web: {image: 'a:1', deploy: {replicas: 2}}}\n")
+        dump = str(sorted((TOP / "tests/data/golden/live").glob("*.json"))[0])
+        for head, stacks in [("", []), (f"cluster.swarm_id = '{'a' * 25}'\nnetwork.ssh_user = 'ops'\n", ["stack.yml"])]:
+            Path("old.toml").write_text(head + THREE)
+            Path("new.toml").write_text(head + THREE.replace("2", "3"))
+            for words in (["maintain", "old.toml", *stacks], ["migrate", "old.toml", "new.toml"],
+                          ["drift", "old.toml", dump]):
+                printed = subprocess.run([SWARMPLAN, *words, "--format", "sh"], capture_output=True, text=True)
+                scripts.setdefault(words[0], []).append(printed.stdout)
+        self.assertEqual(len(scripts), 10)
+        for name, texts in scripts.items():
+            with self.subTest(name):
+                self.assertEqual({text.count(END_OF_PLAN) for text in texts}, {1})
+                plans, rests = zip(*(text.split(END_OF_PLAN) for text in texts))
+                self.assertGreater(len(set(plans)), 1)
+                self.assertEqual(len(set(rests)), 1)
+                self.assertIn("\nusage() {\n", rests[0])
+
+
+unittest.main(argv=sys.argv[:1])
