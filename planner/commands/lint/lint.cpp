@@ -321,12 +321,11 @@ std::vector<std::string>& files_of_stack(std::vector<StackFiles>& stacks, const 
 }
 
 Linted lint(const text::Sources& sources, const LintInput& input, const model::InputFiles& inputs) {
-  const pipeline::Ask ask{.chance = false,
-                          .within = {},
+  using pipeline::FileRules;
+  const pipeline::Ask ask{.depth = pipeline::Depth::fixes,
+                          .file_rules = input.practice ? FileRules::with_practice : FileRules::usual,
                           .today = input.today,
-                          .with_stack_files = has_stack_files(sources, input),
-                          .practice = input.practice,
-                          .verdict = false};
+                          .with_stack_files = has_stack_files(sources, input)};
   Reader reader{.inputs = inputs, .ask = ask, .layouts = StackJudge(sources, input, inputs, ask)};
   const JoinedDump joined = join_dumps(sources, input.order);
   std::vector<std::string> stack_names = reader.read_named(sources, input, joined);

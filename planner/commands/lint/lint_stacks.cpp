@@ -119,7 +119,7 @@ rules::Checked StackJudge::check_one(const LooseFile& file, const std::vector<co
   if (const auto base = std::ranges::find_if(file.beside, is_base); base != file.beside.end())
     deployed.files.insert(deployed.files.begin(), base->file);
   pipeline::Ask on_swarm = ask_;
-  on_swarm.files = false;
+  on_swarm.file_rules = pipeline::FileRules::none;
   pipeline::Assessed assessed = assess({deployed}, inputs, on_swarm);
   if (!assessed.report || !assessed.compose.empty()) return pipeline::check_written_file(in, ask_);
 

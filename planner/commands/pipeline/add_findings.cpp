@@ -62,19 +62,16 @@ void apply_comments_at_services(const rules::Facts& facts, const FindingPosition
   });
 }
 
-/// The layout has been checked by itself, so these are the findings that the stacks add. They stand in the stack files.
-std::vector<text::Finding> findings_on_given_stacks(const rules::Facts& facts, std::vector<rules::Allowed>& allowed) {
-  std::vector<text::Finding> findings = run_on_shown_nodes(facts);
-  const FindingPositions positions(facts);
-  apply_comments(facts, findings, allowed);
-  apply_comments_at_services(facts, positions, findings, allowed);
+/// The layout has been checked by itself, so this keeps the findings that the stacks add, and moves them to their
+/// files.
+void keep_to_stack_files(const rules::Facts& facts, const FindingPositions& positions,
+                         std::vector<text::Finding>& findings) {
   for (text::Finding& finding : findings) positions.move_to_first_service(finding);
   std::erase_if(findings, [](const text::Finding& finding) {
     return finding.where.file <= 0 && rules::group_of(*rules::find_rule(finding.rule)).name != "goals";
   });
   for (text::Finding& finding : findings)
     if (finding.where.file > 0) finding.file = facts.cluster.compose[at(finding.where.file - 1)].name;
-  return findings;
 }
 
 /// An error that names the cause of a refusal takes its place.
@@ -91,19 +88,6 @@ void explain_refusals(std::vector<text::Finding>& findings, std::vector<text::Fi
   }
 }
 
-std::vector<text::Finding> findings_on_layout(const rules::Facts& facts, std::vector<text::Finding> on_conversion,
-                                              std::vector<rules::Allowed>& allowed) {
-  std::vector<text::Finding> findings = rules::run_rules({.facts = &facts});
-  if (facts.cluster.lists_stacks()) leave_to_single_stacks(facts.cluster, findings);
-  std::ranges::move(on_conversion, std::back_inserter(findings));
-  const FindingPositions positions(facts);
-  apply_comments(facts, findings, allowed);
-  for (text::Finding& finding : findings) positions.move_from_key_of_files(finding);
-  apply_comments(facts, findings, allowed);
-  apply_comments_at_services(facts, positions, findings, allowed);
-  return findings;
-}
-
 }  // namespace
 
 std::vector<text::Finding> findings_on_conversion(const std::vector<SingleStack>& stacks) {
@@ -117,13 +101,22 @@ std::vector<text::Finding> findings_on_conversion(const std::vector<SingleStack>
 }
 
 void add_findings(const rules::Facts& facts, std::vector<text::Finding> on_conversion, StackFindings& found) {
-  const bool given = facts.cluster.has_given_stacks();
-  std::vector<text::Finding> findings = given ? findings_on_given_stacks(facts, found.allowed)
-                                              : findings_on_layout(facts, std::move(on_conversion), found.allowed);
+  const bool is_layout_checked = facts.cluster.has_given_stacks();
+  std::vector<text::Finding> findings =
+      is_layout_checked ? run_on_shown_nodes(facts) : rules::run_rules({.facts = &facts});
+  if (facts.cluster.lists_stacks()) leave_to_single_stacks(facts.cluster, findings);
+  std::ranges::move(on_conversion, std::back_inserter(findings));
+  const FindingPositions positions(facts);
+  apply_comments(facts, findings, found.allowed);
+  for (text::Finding& finding : findings) positions.move_from_key_of_files(finding);
+  apply_comments(facts, findings, found.allowed);
+  apply_comments_at_services(facts, positions, findings, found.allowed);
+  if (is_layout_checked) keep_to_stack_files(facts, positions, findings);
   rules::sort_findings(findings);
   std::ranges::move(found.kept, std::back_inserter(findings));
-  if (given) rules::sort_findings(findings);
-  if (!given && found.refused.empty())
+  if (is_layout_checked)
+    rules::sort_findings(findings);
+  else if (found.refused.empty())
     std::ranges::move(unused_comments(facts, found.allowed), std::back_inserter(findings));
   if (facts.dump) drop_guesses(findings, *facts.dump);
   rules::keep_in_place(facts.swarm_now, findings);

@@ -18,7 +18,7 @@ std::vector<text::Finding> check_layout(std::string_view text, std::string_view 
                                         const Ask& ask, std::optional<CheckedLayout>& checked) {
   inputs.stacks.clear();
   inputs.only_stack.clear();
-  const Ask alone{.chance = false, .within = {}, .today = ask.today, .with_stack_files = true};
+  const Ask alone{.depth = Depth::fixes, .today = ask.today, .with_stack_files = true};
   Assessed layout = assess_with_findings(open_layout(text, file, inputs), file, inputs, alone);
   if (!layout.report) return std::move(layout.errors);
   checked = checked_layout(layout);

@@ -224,13 +224,13 @@ void judge_quorum(rules::Facts& facts, const Ask& ask) {
       damaged ? links::analyse_quorum(all_up(cluster), ask.within) : links::analyse_quorum(cluster, ask.within);
   if (!facts.quorum) return;
   if (damaged) facts.now = quorum::count_quorum(cluster, ask.within);
-  if (ask.figures) {
+  if (ask.depth >= Depth::findings) {
     const std::vector<model::NodeIndex> managers = model::managers_of(cluster.topology);
     const links::SiteMap map = links::map_sites(cluster, managers);
     facts.one_away = quorum::find_one_away(cluster, damaged ? *facts.now : *facts.quorum);
     facts.partitions = links::name_partitions(cluster, map, ask.within);
     facts.latency = links::judge_latency(cluster, map, managers);
-    if (ask.chance || cluster.goals.downtime) facts.loss = chance::judge_loss(cluster, map, managers);
+    if (ask.depth >= Depth::report || cluster.goals.downtime) facts.loss = chance::judge_loss(cluster, map, managers);
   }
   facts.limits = failure::judge_limits(cluster.goals, *facts.quorum, facts.latency, facts.loss);
 }
@@ -259,19 +259,11 @@ void judge_fitting(rules::Facts& facts) {
   facts.workers = application::find_workers(facts.cluster.topology, facts.application, facts.verdict);
 }
 
-namespace {
-
-void find_advice(rules::Facts& facts, const Ask& ask) {
+void advise_on_all_quorums(rules::Facts& facts) {
   const model::Cluster& cluster = facts.cluster;
-  const bool all = ask.all_advice;
-  if (ask.fixes) facts.fixes = advice::find_fixes(facts.judged(), assume_nodes, ask.scope);
-  rules::keep_fixes_in_place(facts);
-  facts.unless_shared = advice::find_shared_folders(facts.judged());
   if (!cluster.has_layout()) return;
-  if (cluster.control == model::Control::centralized &&
-      (all || (facts.quorum && distribution::needs_advice(cluster, *facts.quorum, facts.limits))))
+  if (cluster.control == model::Control::centralized && !facts.advice.managers)
     facts.advice.managers = distribution::advise_on_managers(cluster, distribution::nodes_in_use(facts.application));
-  if (!all) return;
   const stackfile::SwarmNodes nodes = stackfile::swarm_nodes(cluster.topology);
   for (std::size_t i = 0; i < facts.application.parts.size(); ++i) {
     const application::Part& part = facts.application.parts[i];
@@ -282,11 +274,24 @@ void find_advice(rules::Facts& facts, const Ask& ask) {
   }
 }
 
+namespace {
+
+void find_advice(rules::Facts& facts, const Ask& ask) {
+  const model::Cluster& cluster = facts.cluster;
+  if (ask.depth >= Depth::fixes) facts.fixes = advice::find_fixes(facts.judged(), assume_nodes, ask.scope);
+  rules::keep_fixes_in_place(facts);
+  facts.unless_shared = advice::find_shared_folders(facts.judged());
+  if (cluster.control == model::Control::centralized && facts.quorum &&
+      distribution::needs_advice(cluster, *facts.quorum, facts.limits))
+    facts.advice.managers = distribution::advise_on_managers(cluster, distribution::nodes_in_use(facts.application));
+}
+
 void judge_availability(rules::Facts& facts, const Ask& ask) {
   const model::Cluster& cluster = facts.cluster;
-  if (!availability::has_failure_rates(cluster) || (!ask.chance && !cluster.goals.availability)) return;
+  if (!availability::has_failure_rates(cluster) || (ask.depth < Depth::report && !cluster.goals.availability)) return;
   facts.availability = availability::find_availability(cluster, facts.application);
-  if (ask.chance) facts.after_fixes = advice::availability_after(facts.judged(), facts.fixes, facts.advice.managers);
+  if (ask.depth >= Depth::report)
+    facts.after_fixes = advice::availability_after(facts.judged(), facts.fixes, facts.advice.managers);
 }
 
 /// Whoever reviews the stack file may not read the report.
@@ -326,8 +331,9 @@ void judge_further(report::Report& report, const Ask& ask) {
   rules::Facts& facts = report.facts;
   find_advice(facts, ask);
   judge_availability(facts, ask);
-  if (ask.chance) facts.lost_data = application::find_lost_data(facts.cluster, facts.application, facts.verdict);
-  if (ask.services && facts.quorum && facts.compose_errors.empty() && !facts.cluster.has_given_stacks())
+  if (ask.depth < Depth::report) return;
+  facts.lost_data = application::find_lost_data(facts.cluster, facts.application, facts.verdict);
+  if (ask.depth == Depth::details && facts.quorum && facts.compose_errors.empty() && !facts.cluster.has_given_stacks())
     report.services = judge_service_losses(facts);
 }
 
@@ -352,15 +358,16 @@ Assessed assess(Opened opened, std::string_view file, const model::InputFiles& i
   facts.swarm_now = std::move(opened.swarm_now);
   facts.compose_errors = std::move(opened.compose);
   facts.shared_option = inputs.places.shared;
-  if (ask.findings && ask.fixes) facts.stack_texts = texts_of_stacks(facts.cluster);
+  if (ask.depth >= Depth::fixes) facts.stack_texts = texts_of_stacks(facts.cluster);
 
-  if (ask.quorum) judge_quorum(facts, ask);  // facts only
-  if (ask.findings) judge_network(facts);
-  if (ask.stack) facts.stack = stackfile::make_stack(facts.cluster);
-  if (ask.stack) note_empty_restarts(facts);
-  std::vector<SingleStack> singles = ask.stack ? single_stacks(facts.cluster, inputs) : std::vector<SingleStack>();
-  const bool judges =
-      ask.findings && (ask.verdict || facts.cluster.has_layout() || capacity::may_fit_nowhere(facts.stack.services));
+  const bool makes_stack = ask.depth >= Depth::stack, runs_rules = ask.depth >= Depth::findings;
+  if (runs_rules) judge_quorum(facts, ask);
+  if (runs_rules) judge_network(facts);
+  if (makes_stack) facts.stack = stackfile::make_stack(facts.cluster);
+  if (makes_stack) note_empty_restarts(facts);
+  std::vector<SingleStack> singles = makes_stack ? single_stacks(facts.cluster, inputs) : std::vector<SingleStack>();
+  const bool judges = ask.depth >= Depth::verdict ||
+                      (runs_rules && (facts.cluster.has_layout() || capacity::may_fit_nowhere(facts.stack.services)));
   if (judges) find_hazards(facts.cluster, facts.stack, singles);
   if (judges) judge_fitting(facts);
   if (!facts.cluster.has_layout()) facts.quorum.reset();  // its managers are made up
@@ -368,9 +375,9 @@ Assessed assess(Opened opened, std::string_view file, const model::InputFiles& i
   // The single stacks are large, so they are checked and released before the search for fixes.
   std::vector<text::Finding> on_conversion = findings_on_conversion(singles);
   StackFindings found{.refused = facts.compose_errors};
-  if (ask.stack && ask.files) found = check_stacks(facts, std::move(singles), inputs, ask);
+  if (makes_stack && ask.file_rules != FileRules::none) found = check_stacks(facts, std::move(singles), inputs, ask);
   if (judges) judge_further(report, ask);
-  if (ask.findings) add_findings(facts, std::move(on_conversion), found);
+  if (runs_rules) add_findings(facts, std::move(on_conversion), found);
   for (std::vector<text::Finding>* findings : {&found.kept, &found.refused, &facts.compose_errors}) {
     keep_to_one_stack(facts, *findings);
     if (facts.cluster.stacks.size() > 1) rules::drop_copies(*findings);

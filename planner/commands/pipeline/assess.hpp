@@ -26,24 +26,28 @@
 
 namespace planner::pipeline {
 
-/// The stages that a command needs. The facts of other stages stay empty.
+/// Says how far a command needs the stages. Each depth includes those before it, and the facts of the rest stay empty.
+enum class Depth {
+  layout,    // the nodes and the services
+  stack,     // the stack, and what deploy refuses in it
+  findings,  // the quorum, the network, all rules, and as much of the verdict and the probabilities as rules read
+  fixes,     // the search for the fixes of weak parts, which their findings then name
+  verdict,   // the verdict, also on stack files without a layout
+  report,    // all probabilities, and lost data
+  details,   // what the worst losses do to each service
+};
+
+/// Says which rules on files run.
+enum class FileRules { none, usual, with_practice };
+
 struct Ask {
-  bool quorum = true;         // majority, cut sets, goals
-  bool figures = true;        // links and latency
-  bool chance = true;         // probabilities and lost data; false: only what a goal needs
-  bool stack = true;          // the stack, and what deploy refuses in it
-  bool findings = true;       // rules, edges, and whether all tasks fit; needs all of the above
-  bool services = false;      // what the worst losses do to the services, for who prints it
-  std::optional<int> within;  // largest cut sets to list; nullopt: any size
-  std::string today = {};     // "2026-12-31", for comments with a last day; empty: none is over
-  bool all_advice = false;    // the best layout of every quorum, also of those that need no fix
-  bool fixes = true;          // the search for the fixes of weak parts; without it their findings lack the fix
-  advice::Scope scope = advice::Scope::some;  // of that search
-  bool with_stack_files = false;            // as in rules::Facts
-  bool practice = false;                    // give advice on stacks that are deployed as written, too
-  bool verdict = true;                      // false: the application is judged only as far as findings depend on it
-  bool files = true;                        // false: the caller runs the rules on files itself
-  const model::Cluster* layout = nullptr;   // for InputFiles::stacks: layout_for_files of the layout by itself
+  Depth depth = Depth::report;
+  std::optional<int> within = {};             // largest cut sets to list; nullopt: any size
+  advice::Scope scope = advice::Scope::some;  // of the search for fixes
+  FileRules file_rules = FileRules::usual;    // none: the caller runs them itself
+  std::string today = {};                     // "2026-12-31", for comments with a last day; empty: none is over
+  bool with_stack_files = false;              // for rules::Facts
+  const model::Cluster* layout = nullptr;     // for InputFiles::stacks: layout_for_files of the layout by itself
 };
 
 struct Opened {
@@ -71,7 +75,7 @@ Opened open_services(model::Cluster cluster, std::string_view file, const model:
 /// Returns why the stack files of a plan cannot be written: the errors of `compose`, and env files that are absent.
 std::vector<text::Finding> errors_for_deploy(const model::Cluster& cluster, std::vector<text::Finding> compose);
 
-/// Stage 3.
+/// Stage 3. Below Depth::findings, it leaves out links and latency.
 void judge_quorum(rules::Facts& facts, const Ask& ask = {});
 
 /// Stage 4.
@@ -79,6 +83,9 @@ void judge_network(rules::Facts& facts);
 
 /// Stage 6. Requires the quorum and the stack.
 void judge_fitting(rules::Facts& facts);
+
+/// Adds the best places for the managers and for the members of each quorum, also where nothing needs a fix.
+void advise_on_all_quorums(rules::Facts& facts);
 
 struct Assessed {
   std::optional<report::Report> report;  // nullopt if the spec is invalid

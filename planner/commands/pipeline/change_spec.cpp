@@ -139,7 +139,7 @@ class SpecChange {
   }
 
   Assessed judged(std::string_view spec) const {
-    const Ask ask{.chance = false, .within = {}, .fixes = false};
+    const Ask ask{.depth = Depth::findings};
     model::InputFiles inputs = facts_.dump ? model::InputFiles() : inputs_;
     if (!edited_bases_.empty())
       inputs.read = [this](const std::string& path) {

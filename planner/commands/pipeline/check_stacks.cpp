@@ -11,7 +11,6 @@
 #include "planner/base/text/path.hpp"
 #include "planner/commands/pipeline/merge_stacks.hpp"
 #include "planner/commands/pipeline/side_by_side.hpp"
-#include "planner/rules/services/traefik_services.hpp"
 
 namespace planner::pipeline {
 namespace {
@@ -53,7 +52,7 @@ rules::Checked run_on_written_file(const rules::FileAndLayout& in, const Ask& as
   const rules::Inputs inputs{.files = {&in, 1}, .today = ask.today};
   move_all(rules::run_rules(inputs), findings);
   rules::Checked checked = rules::apply_allowances(std::move(findings), in.stack, ask.today);
-  if (!ask.practice) return checked;
+  if (ask.file_rules != FileRules::with_practice) return checked;
   // Advice follows the other findings at the same position.
   rules::Checked advice =
       rules::apply_allowances(rules::run_rules(inputs, rules::is_practice), in.stack, ask.today, rules::is_practice);
@@ -62,37 +61,35 @@ rules::Checked run_on_written_file(const rules::FileAndLayout& in, const Ask& as
   return checked;
 }
 
-StackFindings check_written_stack(const rules::Facts& facts, const SingleStack& stack, const rules::FileAndLayout& in,
-                                  const Ask& ask) {
+/// The user's files have their own positions and comments.
+rules::Checked check_written_stack(const rules::Facts& facts, const SingleStack& stack, const rules::FileAndLayout& in,
+                                   const Ask& ask) {
+  if (ask.depth < Depth::findings) return {};
   rules::Checked checked = check_written_file(in, ask);
   move_all(stack.findings, checked.findings);
   name_origins(checked.findings, model::files_of(facts.cluster, *stack.source));
-  StackFindings found{.allowed = std::move(checked.allowed)};
-  for (text::Finding& finding : checked.findings) {
-    const bool explains_failure = stack.source->error && finding.severity == text::Severity::error;
-    (explains_failure ? found.refused : found.kept).push_back(std::move(finding));
-  }
-  return found;
+  return checked;
 }
 
-/// `files` has the stack's compose files, as StackSource::files does.
-StackFindings check_planned_stack(const rules::Facts& facts, std::span<const std::size_t> files,
-                                  rules::FileAndLayout in, const Ask& ask) {
+/// A file of the plan has the positions and comments of its sources.
+rules::Checked check_planned_stack(const rules::Facts& facts, const SingleStack& stack, rules::FileAndLayout in,
+                                   const Ask& ask) {
   const model::Cluster& cluster = facts.cluster;
   const model::ComposeSource& source = cluster.compose_source;
   capacity::StackOnLayout on_nodes;
-  if (cluster.live || ask.findings) {  // What Docker refuses does not depend on the nodes.
+  const bool runs_all = ask.depth >= Depth::findings;
+  if (cluster.live || runs_all) {  // What Docker refuses does not depend on the nodes.
     on_nodes.rooms = capacity::rooms_of(cluster.topology, in.stack.services);
     in.judged = &on_nodes;
   }
-  const rules::RuleFilter filter = cluster.live   ? holds_after_deploy
-                                   : ask.findings ? rules::needs_only_files
-                                                  : finds_refused;
+  const rules::RuleFilter filter = cluster.live ? holds_after_deploy
+                                   : runs_all   ? rules::needs_only_files
+                                                : finds_refused;
   std::vector<text::Finding> findings = rules::run_rules({.files = {&in, 1}}, filter);
   for (text::Finding& finding : findings)
     if (finding.file == in.stack.file)
       finding.file = finding.where.file <= 0 ? facts.file : source.files[at(finding.where.file)];
-  for (const std::size_t file : files) {
+  for (const std::size_t file : stack.source->files) {
     const stackfile::StackFile comments{.file = source.files[file + 1], .allowances = source.allowances[file + 1]};
     const rules::FileAndLayout alone{comments, nullptr, in.layout, {&comments, 1}};
     move_all(rules::run_rules({.files = {&alone, 1}}, filter), findings);
@@ -101,31 +98,28 @@ StackFindings check_planned_stack(const rules::Facts& facts, std::span<const std
   std::ranges::stable_sort(findings, {},
                            [](const text::Finding& each) { return std::tie(each.file, each.where, each.rule); });
   keep_one_part(findings);
-
-  StackFindings found;
-  apply_comments(facts, findings, found.allowed);
-  for (text::Finding& finding : findings) {
-    const bool is_refused =
-        finding.severity == text::Severity::error && rules::find_rule(finding.rule)->refused && !finding.among_stacks;
-    (is_refused ? found.refused : found.kept).push_back(std::move(finding));
-  }
-  return found;
+  rules::Checked checked{std::move(findings), {}};
+  apply_comments(facts, checked.findings, checked.allowed);
+  return checked;
 }
 
-/// Where no name changes, the tree of all services is the stack that is deployed.
-StackFindings check_whole_tree(rules::Facts& facts, const model::InputFiles& inputs, const Ask& ask) {
+/// Returns true if the finding says why the user's files cannot be read, or why Docker would refuse a file of the plan.
+bool is_refusal(const text::Finding& finding, const model::StackSource& source) {
+  if (finding.severity != text::Severity::error) return false;
+  return source.as_written ? source.error.has_value()
+                           : rules::find_rule(finding.rule)->refused && !finding.among_stacks;
+}
+
+/// Where no name changes, the tree of all services is the one stack that is deployed. This describes it in `source`.
+std::vector<SingleStack> borrow_whole_tree(rules::Facts& facts, const model::FileSize& size_of,
+                                           model::StackSource& source) {
   const model::Cluster& cluster = facts.cluster;
-  if (cluster.control != model::Control::centralized ||
-      std::ranges::all_of(cluster.services, &model::Service::placeholder))
-    return {};
-  stackfile::StackFile file = take_planned_file(facts, inputs.size);
-  const std::vector<const model::Service*> traefiks = rules::traefiks_in({&file, 1});
-  const std::span<const std::size_t> files =
-      cluster.stacks.empty() ? std::span<const std::size_t>() : cluster.stacks.front().files;
-  StackFindings found =
-      check_planned_stack(facts, files, {file, nullptr, cluster, {&file, 1}, is_swarm_judged(facts), &traefiks}, ask);
-  facts.stack.tree = std::move(file.root);
-  return found;
+  std::vector<SingleStack> stacks;
+  if (!cluster.stacks.empty()) source.files = cluster.stacks.front().files;
+  if (cluster.control == model::Control::centralized &&
+      !std::ranges::all_of(cluster.services, &model::Service::placeholder))
+    stacks.push_back({&source, take_planned_file(facts, size_of), {}, true});
+  return stacks;
 }
 
 /// Returns the declared quorums, with the services of `stack` under their keys.
@@ -159,35 +153,30 @@ model::Cluster nodes_for_files(const rules::Facts& facts) {
   return layout;
 }
 
-StackFindings check_single_stacks(const rules::Facts& facts, std::vector<SingleStack>& stacks, const Ask& ask) {
-  model::Cluster layout = ask.layout != nullptr ? *ask.layout : nodes_for_files(facts);
-  layout.running_beside = facts.cluster.running_beside;
-  SideBySide side_by_side = side_by_side_of(facts, stacks);
-  StackFindings all;
-  for (std::size_t i = 0; i < stacks.size(); ++i) {
-    const SingleStack& stack = stacks[i];
-    const model::StackSource& source = *stack.source;
-    if (source.as_written && !ask.findings) continue;
-    if (ask.layout == nullptr || !source.prefix.empty()) layout.quorums = quorums_seen_by(source, facts.cluster);
-    StackFindings one;
-    side_by_side.with(i, stacks[i].file, [&](const stackfile::StackFile& file, const Neighbours& neighbours) {
-      const rules::FileAndLayout in{.stack = file,
-                                    .layout = layout,
-                                    .files = neighbours.files,
-                                    .swarm_judged = is_swarm_judged(facts) && !source.error,
-                                    .traefiks = &neighbours.traefiks,
-                                    .one_swarm = !source.guessed,
-                                    .stack_name = source.guessed ? std::string_view() : source.prefix};
-      one = source.as_written ? check_written_stack(facts, stack, in, ask)
-                              : check_planned_stack(facts, source.files, in, ask);
-    });
-    use_names_in_swarm(stack, one.kept);
-    for (rules::Allowed& each : one.allowed) use_names_in_swarm(stack, {&each.finding, 1});
-    move_all(std::move(one.kept), all.kept);
-    move_all(std::move(one.refused), all.refused);
-    move_all(std::move(one.allowed), all.allowed);
+/// Returns what the rules on the file of `stack` know of the cluster. `nodes` keeps a copy for all stacks.
+const model::Cluster& layout_seen_by(const SingleStack& stack, const rules::Facts& facts, const Ask& ask,
+                                     std::optional<model::Cluster>& nodes) {
+  if (stack.is_whole_tree) return facts.cluster;
+  if (!nodes) {
+    nodes = ask.layout != nullptr ? *ask.layout : nodes_for_files(facts);
+    nodes->running_beside = facts.cluster.running_beside;
   }
-  return all;
+  if (ask.layout == nullptr || !stack.source->prefix.empty())
+    nodes->quorums = quorums_seen_by(*stack.source, facts.cluster);
+  return *nodes;
+}
+
+void check_stack(const rules::Facts& facts, const SingleStack& stack, const rules::FileAndLayout& in, const Ask& ask,
+                 StackFindings& found) {
+  rules::Checked checked = stack.source->as_written ? check_written_stack(facts, stack, in, ask)
+                                                    : check_planned_stack(facts, stack, in, ask);
+  for (text::Finding& finding : checked.findings) {
+    const bool refused = is_refusal(finding, *stack.source);
+    if (!refused) use_names_in_swarm(stack, {&finding, 1});
+    (refused ? found.refused : found.kept).push_back(std::move(finding));
+  }
+  for (rules::Allowed& each : checked.allowed) use_names_in_swarm(stack, {&each.finding, 1});
+  move_all(std::move(checked.allowed), found.allowed);
 }
 
 }  // namespace
@@ -232,7 +221,24 @@ rules::Checked check_written_file(rules::FileAndLayout in, const Ask& ask) {
 
 StackFindings check_stacks(rules::Facts& facts, std::vector<SingleStack> stacks, const model::InputFiles& inputs,
                            const Ask& ask) {
-  StackFindings found = stacks.empty() ? check_whole_tree(facts, inputs, ask) : check_single_stacks(facts, stacks, ask);
+  model::StackSource of_tree;
+  if (stacks.empty()) stacks = borrow_whole_tree(facts, inputs.size, of_tree);
+  SideBySide side_by_side = side_by_side_of(facts, stacks);
+  std::optional<model::Cluster> nodes;
+  StackFindings found;
+  for (std::size_t i = 0; i < stacks.size(); ++i)
+    side_by_side.with(i, stacks[i].file, [&](const stackfile::StackFile& file, const Neighbours& neighbours) {
+      const model::StackSource& source = *stacks[i].source;
+      const rules::FileAndLayout in{.stack = file,
+                                    .layout = layout_seen_by(stacks[i], facts, ask, nodes),
+                                    .files = neighbours.files,
+                                    .swarm_judged = is_swarm_judged(facts) && !source.error,
+                                    .traefiks = &neighbours.traefiks,
+                                    .one_swarm = !source.guessed,
+                                    .stack_name = source.guessed ? std::string_view() : source.prefix};
+      check_stack(facts, stacks[i], in, ask, found);
+    });
+  if (!stacks.empty() && stacks.front().is_whole_tree) facts.stack.tree = std::move(stacks.front().file.root);
   // A rule explains a mistake better than the reader does, so the reader's error is added only where no rule has one.
   std::set<std::string> explained;
   for (const text::Finding& finding : found.refused) explained.insert(text::path_from("", finding.file));

@@ -33,7 +33,7 @@ model::Cluster layout_for_files(const rules::Facts& facts);
 rules::Checked check_written_file(rules::FileAndLayout in, const Ask& ask);
 
 /// Checks all stacks of `facts`, which are `stacks` if there are any. It borrows `facts.stack.tree`, which is too large
-/// to copy. Without Ask::findings it looks only for StackFindings::refused.
+/// to copy. Below Depth::findings, it looks only for StackFindings::refused.
 StackFindings check_stacks(rules::Facts& facts, std::vector<SingleStack> stacks, const model::InputFiles& inputs,
                            const Ask& ask);
 

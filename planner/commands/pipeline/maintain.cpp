@@ -19,7 +19,7 @@ namespace planner::pipeline {
 namespace {
 
 std::vector<text::Finding> findings_of(Opened opened, std::string_view file, const model::InputFiles& inputs) {
-  Assessed assessed = assess(std::move(opened), file, inputs, {.chance = false, .within = 1});
+  Assessed assessed = assess(std::move(opened), file, inputs, {.depth = Depth::fixes, .within = 1});
   std::vector<text::Finding> findings = std::move(assessed.compose);
   std::ranges::copy(assessed.report->findings, std::back_inserter(findings));
   return findings;

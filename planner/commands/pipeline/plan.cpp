@@ -32,15 +32,14 @@ bool fits(const emit::Emitter& emitter, model::Control control) {
          (emitter.control == emit::For::centralized) == (control == model::Control::centralized);
 }
 
-Ask ask_for(emit::Needs needs, std::optional<int> within) {
-  const bool all = needs == emit::Needs::verdict || needs == emit::Needs::everything;
-  return {.quorum = all || needs == emit::Needs::quorum,
-          .figures = all,
-          .chance = all,
-          .stack = all || needs == emit::Needs::stack,
-          .findings = all,
-          .services = needs == emit::Needs::everything,
-          .within = within};
+Depth depth_for(emit::Needs needs) {
+  switch (needs) {
+    case emit::Needs::layout: return Depth::layout;
+    case emit::Needs::stack: return Depth::stack;
+    case emit::Needs::verdict: return Depth::report;
+    case emit::Needs::everything: break;
+  }
+  return Depth::details;
 }
 
 /// Returns why this layout has no such artifact; empty if it has one.
@@ -67,14 +66,14 @@ std::string relabel_words(const rules::Facts& facts) {
 
 std::vector<text::Finding> errors_of_plan(std::string_view text, std::string_view file,
                                           const model::InputFiles& inputs) {
-  const auto find = [&](bool fixes) {
-    Assessed assessed = assess(text, file, inputs, {.chance = false, .within = {}, .fixes = fixes});
+  const auto find = [&](Depth depth) {
+    Assessed assessed = assess(text, file, inputs, {.depth = depth});
     std::vector<text::Finding> found = assessed.report ? std::move(assessed.report->findings) : assessed.errors;
     std::erase_if(found, [](const text::Finding& each) { return each.severity != text::Severity::error; });
     return found;
   };
   // The search for fixes takes the most time, and most plans need none.
-  return find(false).empty() ? std::vector<text::Finding>() : find(true);
+  return find(Depth::findings).empty() ? std::vector<text::Finding>() : find(Depth::fixes);
 }
 
 constexpr std::string_view kGitAttributes = ".gitattributes";
@@ -188,7 +187,7 @@ Planned plan(std::string_view text, std::string_view file, const model::InputFil
     return {false, {}, {std::move(*refused)}, {}};
   // The files of a plan name the spec and its compose files as they are called in the spec's folder.
   const std::string folder(file.substr(0, file.rfind('/') + 1));
-  const Ask ask{.services = true, .within = {}};
+  const Ask ask{.depth = Depth::details};
   const model::InputFiles beside_spec = from_folder(folder, inputs);
   Assessed assessed = assess(text, file.substr(folder.size()), beside_spec, ask);
   const auto errors = [&] {
@@ -242,7 +241,7 @@ Printed print(std::string_view text, std::string_view file, std::string_view nam
       return {true, std::move(steps), {}, std::move(opened.errors)};
   if (command == "report" && !opened.cluster && !opened.dump)
     if (std::optional<Printed> outage = print_services_alone(text, file, name, columns)) return std::move(*outage);
-  const Ask ask = ask_for(emitter.needs, within);
+  const Ask ask{.depth = depth_for(emitter.needs), .within = within};
   Assessed assessed = command == "report" ? assess_input(std::move(opened), text, file, inputs, ask)
                                           : assess(std::move(opened), file, inputs, ask);
   if (!assessed.report) return {false, {}, {}, std::move(assessed.errors)};

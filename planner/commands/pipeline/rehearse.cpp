@@ -270,7 +270,7 @@ PlannedRehearsal plan_application_rehearsal(std::string_view text, std::string_v
     facts.cluster = std::move(*booted);
     planned.plan.notes = notes_on(whole, facts.cluster);
     if (opened.dump) note_nodes_down(*opened.dump, planned.plan.notes);
-    judge_quorum(facts, {.figures = false, .chance = false, .within = {}});
+    judge_quorum(facts, {.depth = Depth::stack});
     facts.stack = stackfile::make_stack(facts.cluster);
     planned.smaller = drills::smaller_layouts(whole);
     add_engines(planned, report, question);
@@ -314,7 +314,7 @@ PlannedRehearsal plan_rehearsal(std::string_view text, std::string_view file, co
   leave_out(facts.cluster, plan.notes);
   if (facts.cluster.lists_stacks()) deploy_as_one_stack(facts.cluster, plan.notes);
   if (question.machine) take_machine(facts.cluster.topology, *question.machine);
-  judge_quorum(facts, {.figures = false, .chance = false, .within = {}});
+  judge_quorum(facts, {.depth = Depth::stack});
   facts.stack = stackfile::make_stack(facts.cluster);
   plan.drills = drills_of(facts, question, planned.errors);
   planned.errors = model::visible(std::move(planned.errors));

@@ -16,6 +16,8 @@ struct SingleStack {
   /// These findings are on the env files of a stack that is deployed as written. For another stack, they are those of
   /// the rules for which is_about_conversion holds.
   std::vector<text::Finding> findings;
+  /// The file is Facts::stack itself, so its rules may see the whole cluster.
+  bool is_whole_tree = false;
 };
 
 /// Returns the stacks whose files are deployed as written, and the other stacks of [stacks]. It leaves out those that

@@ -130,9 +130,10 @@ Suggested suggest(std::string_view text, std::string_view file, const model::Inp
                   const SuggestRequest& request) {
   Opened opened = open_layout(text, file, inputs);
   const bool prints_fixes = opened.cluster && (opened.cluster->has_given_stacks() || !opened.cluster->quorums.empty());
-  const Ask ask{.chance = false, .within = {}, .all_advice = true, .fixes = prints_fixes};
+  const Ask ask{.depth = prints_fixes ? Depth::verdict : Depth::findings};
   Assessed assessed = assess(std::move(opened), file, inputs, ask);
   if (!assessed.report) return {std::move(assessed.errors)};
+  advise_on_all_quorums(assessed.report->facts);
   const rules::Facts& facts = assessed.report->facts;
   if (const std::string why = facts.dump ? live::why_repair_first(*facts.dump) : ""; !why.empty())
     return refuse_suggestion(file, "no layout can be suggested before this Swarm is repaired", why);

@@ -30,7 +30,7 @@ model::InputFiles Project::files() const {
 pipeline::Assessed evaluate(const Project& project) {
   const model::InputFiles files = project.files();
   pipeline::Opened opened = pipeline::open_layout(project.layout_text, project.layout_name, files);
-  const pipeline::Ask ask{.within = {}, .scope = advice::Scope::all};
+  const pipeline::Ask ask{.scope = advice::Scope::all};
   return pipeline::assess_input(std::move(opened), project.layout_text, project.layout_name, files, ask);
 }
 

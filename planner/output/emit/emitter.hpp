@@ -13,7 +13,7 @@ namespace planner::emit {
 enum class For { centralized, decentralized, both };
 
 /// The analysis that an emitter needs. `verdict` is everything but the runs of the scheduler.
-enum class Needs { layout, stack, quorum, verdict, everything };
+enum class Needs { layout, stack, verdict, everything };
 
 struct Emitter {
   std::string_view name;     // unique: "report-text"

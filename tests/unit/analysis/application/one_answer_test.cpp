@@ -42,7 +42,7 @@ struct Drawn : BusyApplication {
       : BusyApplication(draw_busy_application(static_cast<std::uint64_t>(seed))),
         files{{"stack.yml", stack}},
         inputs(input_files_of(files)),
-        assessed(pipeline::assess(spec, "cluster.toml", inputs, {.chance = false, .within = 1})) {}
+        assessed(pipeline::assess(spec, "cluster.toml", inputs, {.depth = pipeline::Depth::verdict, .within = 1})) {}
 
   bool is_valid() const { return assessed.report && assessed.compose.empty(); }
   Names losses() const {

@@ -26,7 +26,7 @@ void for_random_applications(const Check& check) {
     const BusyApplication drawn = draw_busy_application(static_cast<std::uint64_t>(seed));
     INFO(drawn.spec, drawn.stack);
     const std::vector<text::SourceFile> files{{"stack.yml", drawn.stack}};
-    const pipeline::Ask ask{.chance = false, .within = 1, .fixes = false};
+    const pipeline::Ask ask{.depth = pipeline::Depth::findings, .within = 1};
     const pipeline::Assessed assessed = pipeline::assess(drawn.spec, "cluster.toml", input_files_of(files), ask);
     if (assessed.report) check(assessed.report->facts.application, assessed.report->facts.cluster.topology);
   }

@@ -34,8 +34,7 @@ constexpr const char* kDecentralized = "[fra.a]\nloadbalancers = 1\nservices = 2
 }  // namespace
 
 TEST_CASE("a stage runs only on request") {
-  const pipeline::Ask layout{
-      .quorum = false, .figures = false, .chance = false, .stack = false, .findings = false, .within = {}};
+  const pipeline::Ask layout{.depth = pipeline::Depth::layout};
   const pipeline::Assessed bare = pipeline::assess(kFigures, "a.toml", {}, layout);
   REQUIRE(bare.report);
   CHECK_FALSE(bare.report->facts.quorum);
@@ -43,7 +42,7 @@ TEST_CASE("a stage runs only on request") {
   CHECK(bare.report->findings.empty());
   CHECK(bare.report->facts.cluster.services.size() == 1);
 
-  const pipeline::Assessed certain = pipeline::assess(kFigures, "a.toml", {}, {.chance = false, .within = {}});
+  const pipeline::Assessed certain = pipeline::assess(kFigures, "a.toml", {}, {.depth = pipeline::Depth::verdict});
   CHECK(certain.report->facts.latency.latency);
   CHECK(certain.report->facts.partitions);
   CHECK_FALSE(certain.report->facts.loss);
@@ -52,7 +51,7 @@ TEST_CASE("a stage runs only on request") {
 
 TEST_CASE("a downtime goal needs the loss probability, whatever the command requests") {
   const std::string spec = "[goals]\ndowntime = \"1m\"\n" + std::string(kFigures);
-  const pipeline::Assessed linted = pipeline::assess(spec, "a.toml", {}, {.chance = false, .within = {}});
+  const pipeline::Assessed linted = pipeline::assess(spec, "a.toml", {}, {.depth = pipeline::Depth::verdict});
   REQUIRE(linted.report);
   REQUIRE(linted.report->facts.limits.downtime);
   CHECK_FALSE(linted.report->facts.limits.downtime->met);
@@ -61,7 +60,7 @@ TEST_CASE("a downtime goal needs the loss probability, whatever the command requ
 TEST_CASE("an artifact printed alone equals the one from a full run") {
   int printed = 0;
   for (const char* spec : {kFigures, kDecentralized}) {
-    const pipeline::Assessed all = pipeline::assess(spec, "a.toml", {}, {.services = true, .within = {}});
+    const pipeline::Assessed all = pipeline::assess(spec, "a.toml", {}, {.depth = pipeline::Depth::details});
     REQUIRE(all.report);
     for (const emit::Emitter& emitter : emit::all_emitters()) {
       CAPTURE(emitter.name);
