@@ -2,9 +2,10 @@
 # use, and no others. A module can only use one that was declared before it, so every arrow points the same way.
 # check_includes.cmake fails the build where a file breaks this.
 #
-#   module(FOLDER [USES MODULE…] [HOT FILE…] [HOTTEST FILE…] [SOURCES FILE…])
+#   module(FOLDER [ALONE] [USES MODULE…] [HOT FILE…] [HOTTEST FILE…] [SOURCES FILE…])
 #
 # A MODULE is named without its first two folders: `yaml` for planner/base/yaml, `report/json` for planner/output/report/json.
+# ALONE makes the module a unit of its own, for one that is often edited and quick to compile.
 # HOT names the files where the benchmarks spend their time. Presets that optimise little, such as that for the sanitizers,
 # compile them with SWARMPLAN_OPTIMISE (CMakePresets.json).
 # HOTTEST names those where small inputs spend their time too. The preset quick optimises only these.
@@ -13,7 +14,7 @@
 include(${CMAKE_CURRENT_LIST_DIR}/units.cmake)
 
 macro(module folder)
-  cmake_parse_arguments(MODULE "" "" "USES;HOT;HOTTEST;SOURCES" ${ARGN})
+  cmake_parse_arguments(MODULE "ALONE" "" "USES;HOT;HOTTEST;SOURCES" ${ARGN})
   string(REGEX REPLACE "^(planner/[a-z]+|planner|cli)/" "" name ${folder})
   set(VISIBLE_${name} ${folder})
   foreach(used ${MODULE_USES})
@@ -37,7 +38,11 @@ macro(module folder)
     list(REMOVE_ITEM files ${MODULE_HOT})
     list(APPEND HOT_FILES ${MODULE_HOT})
   endif()
-  list(APPEND MODULE_FILES ${files} ${MODULE_SOURCES})
+  if(MODULE_ALONE)
+    add_unit(${library} ${files} ${MODULE_SOURCES})
+  else()
+    list(APPEND MODULE_FILES ${files} ${MODULE_SOURCES})
+  endif()
   embed(${library} ${folder})
 endmacro()
 
