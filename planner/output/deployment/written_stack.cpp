@@ -149,13 +149,17 @@ bool needs_deploy_script(const rules::Facts& facts, const DeployVariables& varia
 std::vector<std::string> variables_note(const rules::Facts& facts, const DeployVariables& variables) {
   const bool needs_script = needs_deploy_script(facts, variables);
   if (!needs_script && variables.empty.empty()) return {};
-  model::VariableNames defaults;
-  std::ranges::set_difference(variables.read, variables.empty, std::inserter(defaults, defaults.end()));
+  std::vector<std::string> empty, bare, defaults;
+  for (const std::string& name : variables.empty)
+    (variables.required.contains(name) || is_generated(name) ? empty : bare).push_back(name);
+  if (needs_script) std::ranges::set_difference(variables.read, variables.empty, std::back_inserter(defaults));
   std::vector<std::string> lines{"docker stack deploy takes variables only from your shell, and reads no env file."};
-  if (!variables.empty.empty())
-    lines.push_back(fmt::format("If not exported, these would be empty: {}.", fmt::join(variables.empty, ", ")));
-  if (needs_script && !defaults.empty())
-    lines.push_back(fmt::format("If not exported, these would take their defaults: {}.", fmt::join(defaults, ", ")));
+  const auto add = [&](std::string_view outcome, const std::vector<std::string>& names) {
+    if (!names.empty()) lines.push_back(fmt::format("If not exported, these {}: {}.", outcome, fmt::join(names, ", ")));
+  };
+  add("would be empty", empty);
+  add("names under environment would get no value", bare);
+  add("would take their defaults", defaults);
   lines.emplace_back(needs_script ? "Deploy with deploy.sh, which gives them their values. swarmplan plan writes it."
                                   : "Export those that need a value, also if you use deploy.sh of swarmplan plan.");
   return lines;

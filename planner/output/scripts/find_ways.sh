@@ -1,17 +1,18 @@
 ## Finds the route to each machine from the ssh options and the --hosts file. This file is inserted after remote.sh.
 # shellcheck shell=bash
-# shellcheck disable=SC2016,SC2034,SC2154  # awk's program is in single quotes; the plan sets some variables
+# shellcheck disable=SC2016,SC2034,SC2154  # awk's program is in single quotes; the plan sets ssh_user and tunnels
 ## [functions]
 
 hosts_files=() own_arguments=() hosts_networks=() wrong=() jump='' private='' has_json=''
 declare -A public_of=() way_of=() listed_address=() listed_public=() listed_listen=()
 
 # publics_are NAME=ADDRESS...
+# shellcheck disable=SC2317  # only a plan with public addresses calls it
 publics_are() {
   local machine
   for machine; do public_of[${machine%=*}]=${machine##*=}; done
 }
-publics_are "${publics[@]}"
+publics_of_plan
 
 ways_usage() {
   cat <<'END'

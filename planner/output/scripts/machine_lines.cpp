@@ -30,8 +30,11 @@ Shell remote_functions(std::string_view name) {
 }
 
 Shell ssh_settings(const model::Network& network, const std::vector<std::string>& publics) {
-  return Shell("\nssh_user={} tunnels={}\npublics=({})\n", network.ssh_user, network.wireguard_port ? "yes" : "",
-               Shell::join(publics, "\n  "));
+  Shell lines("\nssh_user={} tunnels={}\n", network.ssh_user, network.wireguard_port ? "yes" : "");
+  if (publics.empty()) return lines + "publics_of_plan() { :; }\n";
+  lines += "publics_of_plan() {\n";
+  append_machine_lines(lines, "publics_are", publics);
+  return lines + "}\n";
 }
 
 Shell ssh_settings(const model::Cluster& cluster) {

@@ -47,9 +47,9 @@ class LabelCommands(InFolder):
             nodes = json.loads(swarmplan("labels", "--format", "json").stdout)["nodes"]
             self.assertEqual([node["labels"]["disk"] for node in nodes], [value] * 5)
             self.assertCountEqual(self.calls_of(commands), [
-                ["node", "update", *(word for pair in node["labels"].items() for word in ("--label-add", "=".join(pair))),
+                ["node", "update", *(word for kv in node["labels"].items() for word in ("--label-add", "=".join(kv))),
                  node["hostname"]] for node in nodes])
-            self.assertRegex(commands, r"# .*fra\.b, so their host names are not known.*\n#   docker .*zone=fra\.b NODE\n")
+            self.assertRegex(commands, r"# .*fra\.b, .* host names are not known.*\n#   docker .*zone=fra\.b NODE\n")
             self.assertIn("# Unlike labels.sh, they do not guard pinned data", commands)
 
 
@@ -66,7 +66,8 @@ class Variables(InFolder):
 
     def test_those_of_an_env_file(self):
         note = self.note_of(["X=${A}", "Y=${B:-9}", "C"], "env_file = 'prod.env'\nvariables = 'deploy'\n")
-        self.assertIn("would be empty: A, C.", note)
+        self.assertIn("would be empty: A.", note)
+        self.assertIn("would get no value: C.", note)
         self.assertIn("would take their defaults: B.", note)
         self.assertIn("Deploy with deploy.sh", note)
 
