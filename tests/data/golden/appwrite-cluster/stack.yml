@@ -1,11 +1,14 @@
 # Printed by swarmplan from cluster.toml: change the spec and print it again.
 # Run labels.sh, then, in the folder of the spec, to which paths in this file are relative:
 #   docker stack deploy -c - appwrite < stack.yml, with the path of this file
+# docker stack deploy takes variables only from your shell, and reads no env file.
+# If not exported, these would be empty: ZONE, _APP_DB_PASS, _APP_EMAIL_CERTIFICATES, _APP_EXECUTOR_SECRET, _APP_OPENSSL_KEY_V1, _APP_STORAGE_S3_ACCESS_KEY, _APP_STORAGE_S3_SECRET.
+# If not exported, these names under environment would get no value: PGSSLMODE, _APP_ASSISTANT_OPENAI_API_KEY, _APP_CONSOLE_WHITELIST_EMAILS, _APP_SMTP_HOST, _APP_SMTP_PASSWORD, _APP_SMTP_PORT, _APP_SMTP_SECURE, _APP_SMTP_USERNAME, _APP_SYSTEM_EMAIL_ADDRESS.
+# Export those that need a value, also if you use deploy.sh of swarmplan plan.
 # Taken from docker-compose.yml, swarm.yml: 52 rewritten, 6 left out, 6 added; swarmplan stack cluster.toml --explain lists each.
 # By default an update replaces one task at a time, 10s apart, and stops the old task first. Swarm
 # watches each new task for 30s and rolls back if one fails.
 # The secrets and configs named at the end must exist before it is deployed.
-# Set these variables before the deploy, because they have no default: ZONE, _APP_DB_PASS, _APP_EMAIL_CERTIFICATES, _APP_EXECUTOR_SECRET, _APP_OPENSSL_KEY_V1, _APP_STORAGE_S3_ACCESS_KEY, _APP_STORAGE_S3_SECRET.
 version: "3.8"
 services:
   traefik:
@@ -119,7 +122,7 @@ services:
       mode: replicated
       replicas: 6
       labels:
-        swarmplan.uses: "database,storage,redis_redis,openruntimes-executor"
+        swarmplan.uses: "database,storage,redis_redis-member1,redis_redis-member2,redis_redis-member3,openruntimes-executor"
       placement:
         constraints:
           - "node.labels.role == worker"

@@ -2,11 +2,13 @@
 # Note: After the loss of a node, Swarm may start db without the data. swarmplan report says how to prevent that.
 # Run labels.sh, then, in the folder of the spec, to which paths in this file are relative:
 #   docker stack deploy -c - shop < stack.yml, with the path of this file
+# docker stack deploy takes variables only from your shell, and reads no env file.
+# If not exported, these would be empty: API_VERSION, DB_PASSWORD.
+# Export those that need a value, also if you use deploy.sh of swarmplan plan.
 # Taken from docker-compose.yml, docker-compose.prod.yml: 11 rewritten, 6 left out, 9 added; swarmplan stack shop.toml --explain lists each.
 # By default an update replaces one task at a time, 10s apart, and stops the old task first. Swarm
 # watches each new task for 30s and rolls back if one fails.
 # The secrets and configs named at the end must exist before it is deployed.
-# Set these variables before the deploy, because they have no default: API_VERSION, DB_PASSWORD.
 version: "3.8"
 services:
   proxy:

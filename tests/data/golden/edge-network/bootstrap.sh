@@ -25,6 +25,101 @@
 set -euo pipefail
 export LC_ALL=C
 
+ssh_user='' tunnels=yes
+publics_of_plan() {
+  publics_are fra-1=198.51.100.1 fra-2=198.51.100.2 fra-3=198.51.100.3 fra-4=198.51.100.4 fra-5=198.51.100.5 nyc-1=198.51.100.6 \
+    nyc-2=198.51.100.7 nyc-3=198.51.100.8 nyc-4=198.51.100.9 nyc-5=198.51.100.10 sfo-1=198.51.100.11 sfo-2=198.51.100.12 \
+    sfo-3=198.51.100.13 sfo-4=198.51.100.14 sfo-5=198.51.100.15 tor-1=198.51.100.16 tor-2=198.51.100.17 tor-3=198.51.100.18 \
+    tor-4=198.51.100.19 sgp-1=198.51.100.20 sgp-2=198.51.100.21 sgp-3=198.51.100.22 sgp-4=198.51.100.23 sgp-5=198.51.100.24 \
+    syd-1=198.51.100.25 syd-2=198.51.100.26 syd-3=198.51.100.27 syd-4=198.51.100.28 syd-5=198.51.100.29 lon-1=198.51.100.30 \
+    lon-2=198.51.100.31 ams-1=198.51.100.32 ams-2=198.51.100.33 gru-1=198.51.100.34 gru-2=198.51.100.35 blr-1=198.51.100.36 \
+    blr-2=198.51.100.37 nrt-1=198.51.100.38 nrt-2=198.51.100.39
+}
+
+swarm_id=''
+
+# The plan: each set of labels, followed by the nodes and pools that have it.
+plan() {
+  shared_paths=()
+  whole_swarm=()
+  labelled group=eu region=eu.fra role=manager zone=eu.fra.a
+  nodes fra-1
+  labelled group=eu region=eu.fra role=loadbalancer zone=eu.fra.a
+  nodes fra-2
+  labelled data=accounts group=eu region=eu.fra role=worker zone=eu.fra.a
+  nodes fra-3
+  labelled group=eu region=eu.fra role=loadbalancer zone=eu.fra.b
+  nodes fra-4
+  labelled group=eu region=eu.fra role=worker zone=eu.fra.b
+  nodes fra-5
+  labelled group=us region=us.nyc role=manager zone=us.nyc.a
+  nodes nyc-1
+  labelled group=us region=us.nyc role=loadbalancer zone=us.nyc.a
+  nodes nyc-2
+  labelled group=us region=us.nyc role=worker zone=us.nyc.a
+  nodes nyc-3
+  labelled group=us region=us.nyc role=loadbalancer zone=us.nyc.b
+  nodes nyc-4
+  labelled group=us region=us.nyc role=worker zone=us.nyc.b
+  nodes nyc-5
+  labelled group=us region=us.sfo role=manager zone=us.sfo.a
+  nodes sfo-1
+  labelled group=us region=us.sfo role=loadbalancer zone=us.sfo.a
+  nodes sfo-2
+  labelled group=us region=us.sfo role=worker zone=us.sfo.a
+  nodes sfo-3
+  labelled group=us region=us.sfo role=loadbalancer zone=us.sfo.b
+  nodes sfo-4
+  labelled group=us region=us.sfo role=worker zone=us.sfo.b
+  nodes sfo-5
+  labelled group=ca region=ca.tor role=loadbalancer zone=ca.tor.a
+  nodes tor-1
+  labelled group=ca region=ca.tor role=worker zone=ca.tor.a
+  nodes tor-2
+  labelled group=ca region=ca.tor role=loadbalancer zone=ca.tor.b
+  nodes tor-3
+  labelled group=ca region=ca.tor role=worker zone=ca.tor.b
+  nodes tor-4
+  labelled group=ap region=ap.sgp role=manager zone=ap.sgp.a
+  nodes sgp-1
+  labelled group=ap region=ap.sgp role=loadbalancer zone=ap.sgp.a
+  nodes sgp-2
+  labelled group=ap region=ap.sgp role=worker zone=ap.sgp.a
+  nodes sgp-3
+  labelled group=ap region=ap.sgp role=loadbalancer zone=ap.sgp.b
+  nodes sgp-4
+  labelled group=ap region=ap.sgp role=worker zone=ap.sgp.b
+  nodes sgp-5
+  labelled group=ap region=ap.syd role=manager zone=ap.syd.a
+  nodes syd-1
+  labelled group=ap region=ap.syd role=loadbalancer zone=ap.syd.a
+  nodes syd-2
+  labelled group=ap region=ap.syd role=worker zone=ap.syd.a
+  nodes syd-3
+  labelled group=ap region=ap.syd role=loadbalancer zone=ap.syd.b
+  nodes syd-4
+  labelled group=ap region=ap.syd role=worker zone=ap.syd.b
+  nodes syd-5
+}
+
+# The machines, in the order in which they join.
+machines_of_plan() {
+  machines_are manager drain fra-1=10.99.1.1 nyc-1=10.99.2.1 sfo-1=10.99.3.1 sgp-1=10.99.5.1 syd-1=10.99.6.1
+  machines_are worker active fra-2=10.99.1.2 fra-4=10.99.1.4 nyc-2=10.99.2.2 nyc-4=10.99.2.4 sfo-2=10.99.3.2 sfo-4=10.99.3.4 \
+    tor-1=10.99.4.1 tor-3=10.99.4.3 sgp-2=10.99.5.2 sgp-4=10.99.5.4 syd-2=10.99.6.2 syd-4=10.99.6.4
+  machines_are worker active fra-3=10.99.1.3 fra-5=10.99.1.5 nyc-3=10.99.2.3 nyc-5=10.99.2.5 sfo-3=10.99.3.3 sfo-5=10.99.3.5 \
+    tor-2=10.99.4.2 tor-4=10.99.4.4 sgp-3=10.99.5.3 sgp-5=10.99.5.5 syd-3=10.99.6.3 syd-5=10.99.6.5
+}
+
+# Given at init, never changed later.
+address_pools=(172.16.0.0/12)
+spare_pools=(10.0.0.0/8 172.16.0.0/12 192.168.0.0/16 100.64.0.0/10)
+init_options=(--default-addr-pool 172.16.0.0/12 --dispatcher-heartbeat 10000ms)
+network='[172.16.0.0/12] /24 4789'
+ingress_mtu=1420
+
+# ==== The plan ends here. The rest of this script is the same in every plan of this swarmplan release. ====
+
 usage() {
   cat <<'END'
 usage: bootstrap.sh [--dry-run] [--hosts FILE]
@@ -140,6 +235,7 @@ publics_are() {
   local machine
   for machine; do public_of[${machine%=*}]=${machine##*=}; done
 }
+publics_of_plan
 
 ways_usage() {
   cat <<'END'
@@ -566,15 +662,6 @@ refuse_wrong() {
   ((${#wrong[@]} == 0)) || exit 2
 }
 
-ssh_user='' tunnels=yes
-  publics_are fra-1=198.51.100.1 fra-2=198.51.100.2 fra-3=198.51.100.3 fra-4=198.51.100.4 fra-5=198.51.100.5 nyc-1=198.51.100.6 \
-    nyc-2=198.51.100.7 nyc-3=198.51.100.8 nyc-4=198.51.100.9 nyc-5=198.51.100.10 sfo-1=198.51.100.11 sfo-2=198.51.100.12 \
-    sfo-3=198.51.100.13 sfo-4=198.51.100.14 sfo-5=198.51.100.15 tor-1=198.51.100.16 tor-2=198.51.100.17 tor-3=198.51.100.18 \
-    tor-4=198.51.100.19 sgp-1=198.51.100.20 sgp-2=198.51.100.21 sgp-3=198.51.100.22 sgp-4=198.51.100.23 sgp-5=198.51.100.24 \
-    syd-1=198.51.100.25 syd-2=198.51.100.26 syd-3=198.51.100.27 syd-4=198.51.100.28 syd-5=198.51.100.29 lon-1=198.51.100.30 \
-    lon-2=198.51.100.31 ams-1=198.51.100.32 ams-2=198.51.100.33 gru-1=198.51.100.34 gru-2=198.51.100.35 blr-1=198.51.100.36 \
-    blr-2=198.51.100.37 nrt-1=198.51.100.38 nrt-2=198.51.100.39
-
 if [[ $- == *x* ]]; then
   set +x
   complain 'tracing (set -x) is now turned off, because it would print the join tokens'
@@ -586,8 +673,6 @@ host_of() { printf '%s' "${way_of[$1]}"; }
 # Docker on the machine NAME; on a manager of the Swarm.
 docker_on() { on "$(host_of "$1")" docker "${@:2}"; }
 swarm() { docker_on "$control" "$@"; }
-
-swarm_id=''
 
 # Sets `reached_manager` to the host name of the manager that answers, and `reached_id` to the ID of its Swarm.
 ask_for_swarm_id() {
@@ -1242,86 +1327,6 @@ label_all() {
     say "nothing to do: all ${#targets[@]} nodes have their labels already"
   fi
 }
-
-# The plan: each set of labels, followed by the nodes and pools that have it.
-plan() {
-  shared_paths=()
-  whole_swarm=()
-  labelled group=eu region=eu.fra role=manager zone=eu.fra.a
-  nodes fra-1
-  labelled group=eu region=eu.fra role=loadbalancer zone=eu.fra.a
-  nodes fra-2
-  labelled data=accounts group=eu region=eu.fra role=worker zone=eu.fra.a
-  nodes fra-3
-  labelled group=eu region=eu.fra role=loadbalancer zone=eu.fra.b
-  nodes fra-4
-  labelled group=eu region=eu.fra role=worker zone=eu.fra.b
-  nodes fra-5
-  labelled group=us region=us.nyc role=manager zone=us.nyc.a
-  nodes nyc-1
-  labelled group=us region=us.nyc role=loadbalancer zone=us.nyc.a
-  nodes nyc-2
-  labelled group=us region=us.nyc role=worker zone=us.nyc.a
-  nodes nyc-3
-  labelled group=us region=us.nyc role=loadbalancer zone=us.nyc.b
-  nodes nyc-4
-  labelled group=us region=us.nyc role=worker zone=us.nyc.b
-  nodes nyc-5
-  labelled group=us region=us.sfo role=manager zone=us.sfo.a
-  nodes sfo-1
-  labelled group=us region=us.sfo role=loadbalancer zone=us.sfo.a
-  nodes sfo-2
-  labelled group=us region=us.sfo role=worker zone=us.sfo.a
-  nodes sfo-3
-  labelled group=us region=us.sfo role=loadbalancer zone=us.sfo.b
-  nodes sfo-4
-  labelled group=us region=us.sfo role=worker zone=us.sfo.b
-  nodes sfo-5
-  labelled group=ca region=ca.tor role=loadbalancer zone=ca.tor.a
-  nodes tor-1
-  labelled group=ca region=ca.tor role=worker zone=ca.tor.a
-  nodes tor-2
-  labelled group=ca region=ca.tor role=loadbalancer zone=ca.tor.b
-  nodes tor-3
-  labelled group=ca region=ca.tor role=worker zone=ca.tor.b
-  nodes tor-4
-  labelled group=ap region=ap.sgp role=manager zone=ap.sgp.a
-  nodes sgp-1
-  labelled group=ap region=ap.sgp role=loadbalancer zone=ap.sgp.a
-  nodes sgp-2
-  labelled group=ap region=ap.sgp role=worker zone=ap.sgp.a
-  nodes sgp-3
-  labelled group=ap region=ap.sgp role=loadbalancer zone=ap.sgp.b
-  nodes sgp-4
-  labelled group=ap region=ap.sgp role=worker zone=ap.sgp.b
-  nodes sgp-5
-  labelled group=ap region=ap.syd role=manager zone=ap.syd.a
-  nodes syd-1
-  labelled group=ap region=ap.syd role=loadbalancer zone=ap.syd.a
-  nodes syd-2
-  labelled group=ap region=ap.syd role=worker zone=ap.syd.a
-  nodes syd-3
-  labelled group=ap region=ap.syd role=loadbalancer zone=ap.syd.b
-  nodes syd-4
-  labelled group=ap region=ap.syd role=worker zone=ap.syd.b
-  nodes syd-5
-}
-
-# The machines, in the order in which they join.
-machines_of_plan() {
-  machines_are manager drain fra-1=10.99.1.1 nyc-1=10.99.2.1 sfo-1=10.99.3.1 sgp-1=10.99.5.1 syd-1=10.99.6.1
-  machines_are worker active fra-2=10.99.1.2 fra-4=10.99.1.4 nyc-2=10.99.2.2 nyc-4=10.99.2.4 sfo-2=10.99.3.2 sfo-4=10.99.3.4 \
-    tor-1=10.99.4.1 tor-3=10.99.4.3 sgp-2=10.99.5.2 sgp-4=10.99.5.4 syd-2=10.99.6.2 syd-4=10.99.6.4
-  machines_are worker active fra-3=10.99.1.3 fra-5=10.99.1.5 nyc-3=10.99.2.3 nyc-5=10.99.2.5 sfo-3=10.99.3.3 sfo-5=10.99.3.5 \
-    tor-2=10.99.4.2 tor-4=10.99.4.4 sgp-3=10.99.5.3 sgp-5=10.99.5.5 syd-3=10.99.6.3 syd-5=10.99.6.5
-}
-
-# Given at init, never changed later.
-address_pools=(172.16.0.0/12)
-spare_pools=(10.0.0.0/8 172.16.0.0/12 192.168.0.0/16 100.64.0.0/10)
-init_options=(--default-addr-pool 172.16.0.0/12 --dispatcher-heartbeat 10000ms)
-network='[172.16.0.0/12] /24 4789'
-ingress_mtu=1420
 
 # Filled by `machines_of_plan`, in the order in which the machines join.
 machines=()

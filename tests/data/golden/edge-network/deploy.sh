@@ -11,41 +11,6 @@ set -euo pipefail
 exec 3< <(env -0) # The variables of your shell are taken before the script sets any of its own.
 self=deploy.sh
 
-usage() {
-  cat <<'END'
-usage: deploy.sh [OPTION...] [STACK...]
-
-Lists what changes, and checks that nothing is missing and no data would be lost.
-Then deploys the changes of all stacks, or of those that you name, and waits.
-
-  --check                   only list and check (alias: --dry-run)
-  --wait                    only wait; use it after you deploy by hand
-  --strict                  fail if the last line names anything as not confirmed
-                            or not deployed, unless an option permits it
-  --timeout SECONDS         fail after SECONDS without progress (default: 300)
-  --prune                   remove services that are no longer in the stack
-  --with-registry-auth      send your registry credentials to the nodes
-  --resolve-image WHEN      resolve tags: always (default), changed or never
-  --allow stale             deploy the plan even if its inputs have changed
-  --allow swarm             deploy even if this seems to be the wrong Swarm
-  --allow data:SERVICE      let this service start without its data
-  --allow unpinned:SERVICE  deploy this service without pinning it to a node
-  --allow down:SERVICE      deploy even if no node can run this service now
-  --allow new:STACK         create this stack even if a similar one is running
-  --allow network:NAME      use this existing network even if it is not
-                            encrypted or internal as the stack file requires
-
-Variables come from your shell, or else from the env files of the plan.
-A stack generated from a Compose file keeps the values that were set when you
-ran swarmplan plan, unless the spec has variables = "deploy". If such a value
-has changed, the script stops, or reports it in its last line.
-Local data is safe only if its service is pinned to one node.
-
-Exit code: 0 if every service runs what was deployed, 1 if the script refused or
-a service failed, was rolled back or runs something else, 2 for invalid arguments.
-END
-}
-
 plan() {
   stacks=(network) # in the order of their deploys
   spec_from_here=..
@@ -99,6 +64,44 @@ read_service_files() { :; }
 
 compare_sources() { :; }
 
+swarm_id=''
+
+# ==== The plan ends here. The rest of this script is the same in every plan of this swarmplan release. ====
+
+usage() {
+  cat <<'END'
+usage: deploy.sh [OPTION...] [STACK...]
+
+Lists what changes, and checks that nothing is missing and no data would be lost.
+Then deploys the changes of all stacks, or of those that you name, and waits.
+
+  --check                   only list and check (alias: --dry-run)
+  --wait                    only wait; use it after you deploy by hand
+  --strict                  fail if the last line names anything as not confirmed
+                            or not deployed, unless an option permits it
+  --timeout SECONDS         fail after SECONDS without progress (default: 300)
+  --prune                   remove services that are no longer in the stack
+  --with-registry-auth      send your registry credentials to the nodes
+  --resolve-image WHEN      resolve tags: always (default), changed or never
+  --allow stale             deploy the plan even if its inputs have changed
+  --allow swarm             deploy even if this seems to be the wrong Swarm
+  --allow data:SERVICE      let this service start without its data
+  --allow unpinned:SERVICE  deploy this service without pinning it to a node
+  --allow down:SERVICE      deploy even if no node can run this service now
+  --allow new:STACK         create this stack even if a similar one is running
+  --allow network:NAME      use this existing network even if it is not
+                            encrypted or internal as the stack file requires
+
+Variables come from your shell, or else from the env files of the plan.
+A stack generated from a Compose file keeps the values that were set when you
+ran swarmplan plan, unless the spec has variables = "deploy". If such a value
+has changed, the script stops, or reports it in its last line.
+Local data is safe only if its service is pinned to one node.
+
+Exit code: 0 if every service runs what was deployed, 1 if the script refused or
+a service failed, was rolled back or runs something else, 2 for invalid arguments.
+END
+}
 say() { printf '%s\n' "$*"; }
 complain() { printf '%s: %s\n' "$self" "$*" >&2; }
 die() {
@@ -168,8 +171,6 @@ share_connections() {
 close_connections() {
   if [[ $ssh_folder ]]; then sh "$ssh_folder/ssh" --close || true; fi
 }
-
-swarm_id=''
 
 # Sets `reached_manager` to the host name of the manager that answers, and `reached_id` to the ID of its Swarm.
 ask_for_swarm_id() {

@@ -12,6 +12,147 @@
 set -euo pipefail
 export LC_ALL=C
 
+ssh_user='' tunnels=yes
+publics_of_plan() {
+  publics_are fra-1=198.51.100.1 fra-2=198.51.100.2 fra-3=198.51.100.3 fra-4=198.51.100.4 fra-5=198.51.100.5 nyc-1=198.51.100.6 \
+    nyc-2=198.51.100.7 nyc-3=198.51.100.8 nyc-4=198.51.100.9 nyc-5=198.51.100.10 sfo-1=198.51.100.11 sfo-2=198.51.100.12 \
+    sfo-3=198.51.100.13 sfo-4=198.51.100.14 sfo-5=198.51.100.15 tor-1=198.51.100.16 tor-2=198.51.100.17 tor-3=198.51.100.18 \
+    tor-4=198.51.100.19 sgp-1=198.51.100.20 sgp-2=198.51.100.21 sgp-3=198.51.100.22 sgp-4=198.51.100.23 sgp-5=198.51.100.24 \
+    syd-1=198.51.100.25 syd-2=198.51.100.26 syd-3=198.51.100.27 syd-4=198.51.100.28 syd-5=198.51.100.29 lon-1=198.51.100.30 \
+    lon-2=198.51.100.31 ams-1=198.51.100.32 ams-2=198.51.100.33 gru-1=198.51.100.34 gru-2=198.51.100.35 blr-1=198.51.100.36 \
+    blr-2=198.51.100.37 nrt-1=198.51.100.38 nrt-2=198.51.100.39
+}
+
+machines_of_plan() {
+  machines_are manager fra-1=10.99.1.1 nyc-1=10.99.2.1 sfo-1=10.99.3.1 sgp-1=10.99.5.1 syd-1=10.99.6.1
+  machines_are loadbalancer fra-2=10.99.1.2 fra-4=10.99.1.4 nyc-2=10.99.2.2 nyc-4=10.99.2.4 sfo-2=10.99.3.2 sfo-4=10.99.3.4 \
+    tor-1=10.99.4.1 tor-3=10.99.4.3 sgp-2=10.99.5.2 sgp-4=10.99.5.4 syd-2=10.99.6.2 syd-4=10.99.6.4
+  machines_are worker fra-3=10.99.1.3 fra-5=10.99.1.5 nyc-3=10.99.2.3 nyc-5=10.99.2.5 sfo-3=10.99.3.3 sfo-5=10.99.3.5 \
+    tor-2=10.99.4.2 tor-4=10.99.4.4 sgp-3=10.99.5.3 sgp-5=10.99.5.5 syd-3=10.99.6.3 syd-5=10.99.6.5
+  machines_are edge-loadbalancer lon-1=10.99.11.1 ams-1=10.99.12.1 gru-1=10.99.13.1 blr-1=10.99.14.1 nrt-1=10.99.15.1
+  machines_are edge-service lon-2=10.99.11.2 ams-2=10.99.12.2 gru-2=10.99.13.2 blr-2=10.99.14.2 nrt-2=10.99.15.2
+}
+
+# rules_of KIND: who may connect to such a machine.
+rules_of() {
+  case $1 in
+    manager)
+      cat <<'END'
+    tcp dport $ssh_port accept comment "ssh"
+    # https://docs.docker.com/engine/swarm/swarm-tutorial/#open-protocols-and-ports-between-the-hosts
+    ip saddr @swarm4 tcp dport { 2377 } accept comment "joins, orders to nodes, and the Raft log"
+    # https://docs.docker.com/engine/swarm/swarm-tutorial/#open-protocols-and-ports-between-the-hosts
+    ip saddr @swarm4 tcp dport { 7946 } accept comment "gossip about networks"
+    # https://docs.docker.com/engine/swarm/swarm-tutorial/#open-protocols-and-ports-between-the-hosts
+    ip saddr @swarm4 udp dport { 7946 } accept comment "gossip about networks"
+    # https://docs.docker.com/engine/swarm/swarm-tutorial/#open-protocols-and-ports-between-the-hosts
+    ip saddr @swarm4 udp dport { 4789 } accept comment "overlay networks"
+    # https://docs.docker.com/engine/network/drivers/overlay/#encrypt-traffic-on-an-overlay-network
+    ip saddr @swarm4 meta l4proto 50 accept comment "encrypted overlay networks"
+    # https://www.wireguard.com/protocol/
+    ip saddr @tunnel_ends4 udp dport { 51820 } accept comment "WireGuard"
+    ip saddr @loadbalancers4 tcp dport { 80, 8080 } accept comment "published ports: forwarded requests and health checks"
+    iifname { "docker0", "docker_gwbridge" } tcp dport != { $ssh_port, 2375-2377, 7946 } accept comment "containers, to their own machine"
+    iifname { "docker0", "docker_gwbridge" } udp dport != { 7946, 4789 } accept comment "containers, to their own machine"
+END
+      ;;
+    loadbalancer)
+      cat <<'END'
+    tcp dport $ssh_port accept comment "ssh"
+    # https://docs.docker.com/engine/swarm/swarm-tutorial/#open-protocols-and-ports-between-the-hosts
+    ip saddr @swarm4 tcp dport { 2377 } accept comment "joins, orders to nodes, and the Raft log"
+    # https://docs.docker.com/engine/swarm/swarm-tutorial/#open-protocols-and-ports-between-the-hosts
+    ip saddr @swarm4 tcp dport { 7946 } accept comment "gossip about networks"
+    # https://docs.docker.com/engine/swarm/swarm-tutorial/#open-protocols-and-ports-between-the-hosts
+    ip saddr @swarm4 udp dport { 7946 } accept comment "gossip about networks"
+    # https://docs.docker.com/engine/swarm/swarm-tutorial/#open-protocols-and-ports-between-the-hosts
+    ip saddr @swarm4 udp dport { 4789 } accept comment "overlay networks"
+    # https://docs.docker.com/engine/network/drivers/overlay/#encrypt-traffic-on-an-overlay-network
+    ip saddr @swarm4 meta l4proto 50 accept comment "encrypted overlay networks"
+    # https://www.wireguard.com/protocol/
+    ip saddr @tunnel_ends4 udp dport { 51820 } accept comment "WireGuard"
+    tcp dport { 80, 8080 } accept comment "published ports, for clients"
+    iifname { "docker0", "docker_gwbridge" } tcp dport != { $ssh_port, 2375-2377, 7946 } accept comment "containers, to their own machine"
+    iifname { "docker0", "docker_gwbridge" } udp dport != { 7946, 4789 } accept comment "containers, to their own machine"
+END
+      ;;
+    worker)
+      cat <<'END'
+    tcp dport $ssh_port accept comment "ssh"
+    # https://docs.docker.com/engine/swarm/swarm-tutorial/#open-protocols-and-ports-between-the-hosts
+    ip saddr @swarm4 tcp dport { 2377 } accept comment "joins, orders to nodes, and the Raft log"
+    # https://docs.docker.com/engine/swarm/swarm-tutorial/#open-protocols-and-ports-between-the-hosts
+    ip saddr @swarm4 tcp dport { 7946 } accept comment "gossip about networks"
+    # https://docs.docker.com/engine/swarm/swarm-tutorial/#open-protocols-and-ports-between-the-hosts
+    ip saddr @swarm4 udp dport { 7946 } accept comment "gossip about networks"
+    # https://docs.docker.com/engine/swarm/swarm-tutorial/#open-protocols-and-ports-between-the-hosts
+    ip saddr @swarm4 udp dport { 4789 } accept comment "overlay networks"
+    # https://docs.docker.com/engine/network/drivers/overlay/#encrypt-traffic-on-an-overlay-network
+    ip saddr @swarm4 meta l4proto 50 accept comment "encrypted overlay networks"
+    # https://www.wireguard.com/protocol/
+    ip saddr @tunnel_ends4 udp dport { 51820 } accept comment "WireGuard"
+    ip saddr @loadbalancers4 tcp dport { 80, 8080 } accept comment "published ports: forwarded requests and health checks"
+    iifname { "docker0", "docker_gwbridge" } tcp dport != { $ssh_port, 2375-2377, 7946 } accept comment "containers, to their own machine"
+    iifname { "docker0", "docker_gwbridge" } udp dport != { 7946, 4789 } accept comment "containers, to their own machine"
+END
+      ;;
+    edge-loadbalancer)
+      cat <<'END'
+    tcp dport $ssh_port accept comment "ssh"
+    # https://www.wireguard.com/protocol/
+    ip saddr @tunnel_ends4 udp dport { 51820 } accept comment "WireGuard"
+    tcp dport { 80, 8080 } accept comment "published ports, for clients"
+    iifname { "docker0", "docker_gwbridge" } tcp dport != { $ssh_port, 2375-2377, 7946 } accept comment "containers, to their own machine"
+    iifname { "docker0", "docker_gwbridge" } udp dport != { 7946, 4789 } accept comment "containers, to their own machine"
+END
+      ;;
+    edge-service)
+      cat <<'END'
+    tcp dport $ssh_port accept comment "ssh"
+    # https://www.wireguard.com/protocol/
+    ip saddr @tunnel_ends4 udp dport { 51820 } accept comment "WireGuard"
+    ip saddr @loadbalancers4 tcp dport { 80, 8080 } accept comment "published ports: forwarded requests and health checks"
+    iifname { "docker0", "docker_gwbridge" } tcp dport != { $ssh_port, 2375-2377, 7946 } accept comment "containers, to their own machine"
+    iifname { "docker0", "docker_gwbridge" } udp dport != { 7946, 4789 } accept comment "containers, to their own machine"
+END
+      ;;
+    *) return 1 ;;
+  esac
+}
+
+address_sets() {
+  cat <<'END'
+  set swarm4 {
+    type ipv4_addr; flags interval; auto-merge
+    elements = { 10.99.1.1, 10.99.1.2, 10.99.1.3, 10.99.1.4, 10.99.1.5, 10.99.2.1, 10.99.2.2, 10.99.2.3, 10.99.2.4,
+      10.99.2.5, 10.99.3.1, 10.99.3.2, 10.99.3.3, 10.99.3.4, 10.99.3.5, 10.99.4.1, 10.99.4.2, 10.99.4.3, 10.99.4.4,
+      10.99.5.1, 10.99.5.2, 10.99.5.3, 10.99.5.4, 10.99.5.5, 10.99.6.1, 10.99.6.2, 10.99.6.3, 10.99.6.4, 10.99.6.5 }
+  }
+  set loadbalancers4 {
+    type ipv4_addr; flags interval; auto-merge
+    elements = { 10.99.1.2, 198.51.100.2, 10.99.1.4, 198.51.100.4, 10.99.2.2, 198.51.100.7, 10.99.2.4, 198.51.100.9,
+      10.99.3.2, 198.51.100.12, 10.99.3.4, 198.51.100.14, 10.99.4.1, 198.51.100.16, 10.99.4.3, 198.51.100.18, 10.99.5.2,
+      198.51.100.21, 10.99.5.4, 198.51.100.23, 10.99.6.2, 198.51.100.26, 10.99.6.4, 198.51.100.28, 10.99.11.1, 198.51.100.30,
+      10.99.12.1, 198.51.100.32, 10.99.13.1, 198.51.100.34, 10.99.14.1, 198.51.100.36, 10.99.15.1, 198.51.100.38 }
+  }
+  set tunnel_ends4 {
+    type ipv4_addr; flags interval; auto-merge
+    elements = { 198.51.100.1, 198.51.100.2, 198.51.100.3, 198.51.100.4, 198.51.100.5, 198.51.100.6, 198.51.100.7,
+      198.51.100.8, 198.51.100.9, 198.51.100.10, 198.51.100.11, 198.51.100.12, 198.51.100.13, 198.51.100.14, 198.51.100.15,
+      198.51.100.16, 198.51.100.17, 198.51.100.18, 198.51.100.19, 198.51.100.20, 198.51.100.21, 198.51.100.22, 198.51.100.23,
+      198.51.100.24, 198.51.100.25, 198.51.100.26, 198.51.100.27, 198.51.100.28, 198.51.100.29, 198.51.100.30, 198.51.100.31,
+      198.51.100.32, 198.51.100.33, 198.51.100.34, 198.51.100.35, 198.51.100.36, 198.51.100.37, 198.51.100.38, 198.51.100.39 }
+  }
+  # Addresses inside the tunnels, from outside.
+  chain forged {
+    type filter hook prerouting priority raw; policy accept
+    iif != lo ip saddr @swarm4 fib saddr . iif oif 0 drop
+  }
+END
+}
+
+# ==== The plan ends here. The rest of this script is the same in every plan of this swarmplan release. ====
+
 usage() {
   cat <<'END'
 usage: firewall.sh [--dry-run] [--wait SECONDS] [NAME...]
@@ -128,6 +269,7 @@ publics_are() {
   local machine
   for machine; do public_of[${machine%=*}]=${machine##*=}; done
 }
+publics_of_plan
 
 ways_usage() {
   cat <<'END'
@@ -554,15 +696,6 @@ refuse_wrong() {
   ((${#wrong[@]} == 0)) || exit 2
 }
 
-ssh_user='' tunnels=yes
-  publics_are fra-1=198.51.100.1 fra-2=198.51.100.2 fra-3=198.51.100.3 fra-4=198.51.100.4 fra-5=198.51.100.5 nyc-1=198.51.100.6 \
-    nyc-2=198.51.100.7 nyc-3=198.51.100.8 nyc-4=198.51.100.9 nyc-5=198.51.100.10 sfo-1=198.51.100.11 sfo-2=198.51.100.12 \
-    sfo-3=198.51.100.13 sfo-4=198.51.100.14 sfo-5=198.51.100.15 tor-1=198.51.100.16 tor-2=198.51.100.17 tor-3=198.51.100.18 \
-    tor-4=198.51.100.19 sgp-1=198.51.100.20 sgp-2=198.51.100.21 sgp-3=198.51.100.22 sgp-4=198.51.100.23 sgp-5=198.51.100.24 \
-    syd-1=198.51.100.25 syd-2=198.51.100.26 syd-3=198.51.100.27 syd-4=198.51.100.28 syd-5=198.51.100.29 lon-1=198.51.100.30 \
-    lon-2=198.51.100.31 ams-1=198.51.100.32 ams-2=198.51.100.33 gru-1=198.51.100.34 gru-2=198.51.100.35 blr-1=198.51.100.36 \
-    blr-2=198.51.100.37 nrt-1=198.51.100.38 nrt-2=198.51.100.39
-
 # A connection that was open before the rules changed proves nothing: no connection is shared.
 ssh() { command ssh -o ControlPath=none "$@"; }
 
@@ -581,135 +714,15 @@ machines_are() {
   done
 }
 
-machines_of_plan() {
-  machines_are manager fra-1=10.99.1.1 nyc-1=10.99.2.1 sfo-1=10.99.3.1 sgp-1=10.99.5.1 syd-1=10.99.6.1
-  machines_are loadbalancer fra-2=10.99.1.2 fra-4=10.99.1.4 nyc-2=10.99.2.2 nyc-4=10.99.2.4 sfo-2=10.99.3.2 sfo-4=10.99.3.4 \
-    tor-1=10.99.4.1 tor-3=10.99.4.3 sgp-2=10.99.5.2 sgp-4=10.99.5.4 syd-2=10.99.6.2 syd-4=10.99.6.4
-  machines_are worker fra-3=10.99.1.3 fra-5=10.99.1.5 nyc-3=10.99.2.3 nyc-5=10.99.2.5 sfo-3=10.99.3.3 sfo-5=10.99.3.5 \
-    tor-2=10.99.4.2 tor-4=10.99.4.4 sgp-3=10.99.5.3 sgp-5=10.99.5.5 syd-3=10.99.6.3 syd-5=10.99.6.5
-  machines_are edge-loadbalancer lon-1=10.99.11.1 ams-1=10.99.12.1 gru-1=10.99.13.1 blr-1=10.99.14.1 nrt-1=10.99.15.1
-  machines_are edge-service lon-2=10.99.11.2 ams-2=10.99.12.2 gru-2=10.99.13.2 blr-2=10.99.14.2 nrt-2=10.99.15.2
-}
-
-# rules_of KIND: who may connect to such a machine.
-rules_of() {
-  case $1 in
-    manager)
-      cat <<'END'
-    tcp dport $ssh_port accept comment "ssh"
-    # https://docs.docker.com/engine/swarm/swarm-tutorial/#open-protocols-and-ports-between-the-hosts
-    ip saddr @swarm4 tcp dport { 2377 } accept comment "joins, orders to nodes, and the Raft log"
-    # https://docs.docker.com/engine/swarm/swarm-tutorial/#open-protocols-and-ports-between-the-hosts
-    ip saddr @swarm4 tcp dport { 7946 } accept comment "gossip about networks"
-    # https://docs.docker.com/engine/swarm/swarm-tutorial/#open-protocols-and-ports-between-the-hosts
-    ip saddr @swarm4 udp dport { 7946 } accept comment "gossip about networks"
-    # https://docs.docker.com/engine/swarm/swarm-tutorial/#open-protocols-and-ports-between-the-hosts
-    ip saddr @swarm4 udp dport { 4789 } accept comment "overlay networks"
-    # https://docs.docker.com/engine/network/drivers/overlay/#encrypt-traffic-on-an-overlay-network
-    ip saddr @swarm4 meta l4proto 50 accept comment "encrypted overlay networks"
-    # https://www.wireguard.com/protocol/
-    ip saddr @tunnel_ends4 udp dport { 51820 } accept comment "WireGuard"
-    ip saddr @loadbalancers4 tcp dport { 80, 8080 } accept comment "published ports: forwarded requests and health checks"
-    iifname { "docker0", "docker_gwbridge" } tcp dport != { $ssh_port, 2375-2377, 7946 } accept comment "containers, to their own machine"
-    iifname { "docker0", "docker_gwbridge" } udp dport != { 7946, 4789 } accept comment "containers, to their own machine"
-END
-      ;;
-    loadbalancer)
-      cat <<'END'
-    tcp dport $ssh_port accept comment "ssh"
-    # https://docs.docker.com/engine/swarm/swarm-tutorial/#open-protocols-and-ports-between-the-hosts
-    ip saddr @swarm4 tcp dport { 2377 } accept comment "joins, orders to nodes, and the Raft log"
-    # https://docs.docker.com/engine/swarm/swarm-tutorial/#open-protocols-and-ports-between-the-hosts
-    ip saddr @swarm4 tcp dport { 7946 } accept comment "gossip about networks"
-    # https://docs.docker.com/engine/swarm/swarm-tutorial/#open-protocols-and-ports-between-the-hosts
-    ip saddr @swarm4 udp dport { 7946 } accept comment "gossip about networks"
-    # https://docs.docker.com/engine/swarm/swarm-tutorial/#open-protocols-and-ports-between-the-hosts
-    ip saddr @swarm4 udp dport { 4789 } accept comment "overlay networks"
-    # https://docs.docker.com/engine/network/drivers/overlay/#encrypt-traffic-on-an-overlay-network
-    ip saddr @swarm4 meta l4proto 50 accept comment "encrypted overlay networks"
-    # https://www.wireguard.com/protocol/
-    ip saddr @tunnel_ends4 udp dport { 51820 } accept comment "WireGuard"
-    tcp dport { 80, 8080 } accept comment "published ports, for clients"
-    iifname { "docker0", "docker_gwbridge" } tcp dport != { $ssh_port, 2375-2377, 7946 } accept comment "containers, to their own machine"
-    iifname { "docker0", "docker_gwbridge" } udp dport != { 7946, 4789 } accept comment "containers, to their own machine"
-END
-      ;;
-    worker)
-      cat <<'END'
-    tcp dport $ssh_port accept comment "ssh"
-    # https://docs.docker.com/engine/swarm/swarm-tutorial/#open-protocols-and-ports-between-the-hosts
-    ip saddr @swarm4 tcp dport { 2377 } accept comment "joins, orders to nodes, and the Raft log"
-    # https://docs.docker.com/engine/swarm/swarm-tutorial/#open-protocols-and-ports-between-the-hosts
-    ip saddr @swarm4 tcp dport { 7946 } accept comment "gossip about networks"
-    # https://docs.docker.com/engine/swarm/swarm-tutorial/#open-protocols-and-ports-between-the-hosts
-    ip saddr @swarm4 udp dport { 7946 } accept comment "gossip about networks"
-    # https://docs.docker.com/engine/swarm/swarm-tutorial/#open-protocols-and-ports-between-the-hosts
-    ip saddr @swarm4 udp dport { 4789 } accept comment "overlay networks"
-    # https://docs.docker.com/engine/network/drivers/overlay/#encrypt-traffic-on-an-overlay-network
-    ip saddr @swarm4 meta l4proto 50 accept comment "encrypted overlay networks"
-    # https://www.wireguard.com/protocol/
-    ip saddr @tunnel_ends4 udp dport { 51820 } accept comment "WireGuard"
-    ip saddr @loadbalancers4 tcp dport { 80, 8080 } accept comment "published ports: forwarded requests and health checks"
-    iifname { "docker0", "docker_gwbridge" } tcp dport != { $ssh_port, 2375-2377, 7946 } accept comment "containers, to their own machine"
-    iifname { "docker0", "docker_gwbridge" } udp dport != { 7946, 4789 } accept comment "containers, to their own machine"
-END
-      ;;
-    edge-loadbalancer)
-      cat <<'END'
-    tcp dport $ssh_port accept comment "ssh"
-    # https://www.wireguard.com/protocol/
-    ip saddr @tunnel_ends4 udp dport { 51820 } accept comment "WireGuard"
-    tcp dport { 80, 8080 } accept comment "published ports, for clients"
-    iifname { "docker0", "docker_gwbridge" } tcp dport != { $ssh_port, 2375-2377, 7946 } accept comment "containers, to their own machine"
-    iifname { "docker0", "docker_gwbridge" } udp dport != { 7946, 4789 } accept comment "containers, to their own machine"
-END
-      ;;
-    edge-service)
-      cat <<'END'
-    tcp dport $ssh_port accept comment "ssh"
-    # https://www.wireguard.com/protocol/
-    ip saddr @tunnel_ends4 udp dport { 51820 } accept comment "WireGuard"
-    ip saddr @loadbalancers4 tcp dport { 80, 8080 } accept comment "published ports: forwarded requests and health checks"
-    iifname { "docker0", "docker_gwbridge" } tcp dport != { $ssh_port, 2375-2377, 7946 } accept comment "containers, to their own machine"
-    iifname { "docker0", "docker_gwbridge" } udp dport != { 7946, 4789 } accept comment "containers, to their own machine"
-END
-      ;;
-    *) return 1 ;;
-  esac
-}
-
 # print_rules KIND: all rules of such a machine, for nft -f.
 print_rules() {
   cat <<'END'
 table inet swarmplan
 delete table inet swarmplan
 table inet swarmplan {
-  set swarm4 {
-    type ipv4_addr; flags interval; auto-merge
-    elements = { 10.99.1.1, 10.99.1.2, 10.99.1.3, 10.99.1.4, 10.99.1.5, 10.99.2.1, 10.99.2.2, 10.99.2.3, 10.99.2.4,
-      10.99.2.5, 10.99.3.1, 10.99.3.2, 10.99.3.3, 10.99.3.4, 10.99.3.5, 10.99.4.1, 10.99.4.2, 10.99.4.3, 10.99.4.4,
-      10.99.5.1, 10.99.5.2, 10.99.5.3, 10.99.5.4, 10.99.5.5, 10.99.6.1, 10.99.6.2, 10.99.6.3, 10.99.6.4, 10.99.6.5 }
-  }
-  set loadbalancers4 {
-    type ipv4_addr; flags interval; auto-merge
-    elements = { 10.99.1.2, 198.51.100.2, 10.99.1.4, 198.51.100.4, 10.99.2.2, 198.51.100.7, 10.99.2.4, 198.51.100.9,
-      10.99.3.2, 198.51.100.12, 10.99.3.4, 198.51.100.14, 10.99.4.1, 198.51.100.16, 10.99.4.3, 198.51.100.18, 10.99.5.2,
-      198.51.100.21, 10.99.5.4, 198.51.100.23, 10.99.6.2, 198.51.100.26, 10.99.6.4, 198.51.100.28, 10.99.11.1, 198.51.100.30,
-      10.99.12.1, 198.51.100.32, 10.99.13.1, 198.51.100.34, 10.99.14.1, 198.51.100.36, 10.99.15.1, 198.51.100.38 }
-  }
-  set tunnel_ends4 {
-    type ipv4_addr; flags interval; auto-merge
-    elements = { 198.51.100.1, 198.51.100.2, 198.51.100.3, 198.51.100.4, 198.51.100.5, 198.51.100.6, 198.51.100.7,
-      198.51.100.8, 198.51.100.9, 198.51.100.10, 198.51.100.11, 198.51.100.12, 198.51.100.13, 198.51.100.14, 198.51.100.15,
-      198.51.100.16, 198.51.100.17, 198.51.100.18, 198.51.100.19, 198.51.100.20, 198.51.100.21, 198.51.100.22, 198.51.100.23,
-      198.51.100.24, 198.51.100.25, 198.51.100.26, 198.51.100.27, 198.51.100.28, 198.51.100.29, 198.51.100.30, 198.51.100.31,
-      198.51.100.32, 198.51.100.33, 198.51.100.34, 198.51.100.35, 198.51.100.36, 198.51.100.37, 198.51.100.38, 198.51.100.39 }
-  }
-  # Addresses inside the tunnels, from outside.
-  chain forged {
-    type filter hook prerouting priority raw; policy accept
-    iif != lo ip saddr @swarm4 fib saddr . iif oif 0 drop
-  }
+END
+  address_sets
+  cat <<'END'
   chain allowed {
     ct state vmap { established : accept, related : accept, invalid : drop }
     iif lo accept

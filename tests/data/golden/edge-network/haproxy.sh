@@ -9,6 +9,52 @@
 set -feuo pipefail
 export LC_ALL=C
 
+ssh_user='' tunnels=yes
+publics_of_plan() {
+  publics_are fra-1=198.51.100.1 fra-2=198.51.100.2 fra-3=198.51.100.3 fra-4=198.51.100.4 fra-5=198.51.100.5 nyc-1=198.51.100.6 \
+    nyc-2=198.51.100.7 nyc-3=198.51.100.8 nyc-4=198.51.100.9 nyc-5=198.51.100.10 sfo-1=198.51.100.11 sfo-2=198.51.100.12 \
+    sfo-3=198.51.100.13 sfo-4=198.51.100.14 sfo-5=198.51.100.15 tor-1=198.51.100.16 tor-2=198.51.100.17 tor-3=198.51.100.18 \
+    tor-4=198.51.100.19 sgp-1=198.51.100.20 sgp-2=198.51.100.21 sgp-3=198.51.100.22 sgp-4=198.51.100.23 sgp-5=198.51.100.24 \
+    syd-1=198.51.100.25 syd-2=198.51.100.26 syd-3=198.51.100.27 syd-4=198.51.100.28 syd-5=198.51.100.29 lon-1=198.51.100.30 \
+    lon-2=198.51.100.31 ams-1=198.51.100.32 ams-2=198.51.100.33 gru-1=198.51.100.34 gru-2=198.51.100.35 blr-1=198.51.100.36 \
+    blr-2=198.51.100.37 nrt-1=198.51.100.38 nrt-2=198.51.100.39
+}
+
+plan() {
+  publish 80 http edge
+  publish 8080 tcp
+  region eu.fra
+  entries_are fra-2=10.99.1.2 fra-4=10.99.1.4
+  region us.nyc
+  entries_are nyc-2=10.99.2.2 nyc-4=10.99.2.4
+  region us.sfo
+  entries_are sfo-2=10.99.3.2 sfo-4=10.99.3.4
+  region ap.sgp
+  entries_are sgp-2=10.99.5.2 sgp-4=10.99.5.4
+  edge_region edge.lon eu.fra us.nyc
+  zone edge.lon.a
+  load_balancers_are lon-1=10.99.11.1
+  service_hosts lon-2=10.99.11.2
+  edge_region edge.ams eu.fra us.nyc
+  zone edge.ams.a
+  load_balancers_are ams-1=10.99.12.1
+  service_hosts ams-2=10.99.12.2
+  edge_region edge.gru us.nyc us.sfo
+  zone edge.gru.a
+  load_balancers_are gru-1=10.99.13.1
+  service_hosts gru-2=10.99.13.2
+  edge_region edge.blr ap.sgp eu.fra
+  zone edge.blr.a
+  load_balancers_are blr-1=10.99.14.1
+  service_hosts blr-2=10.99.14.2
+  edge_region edge.nrt ap.sgp us.sfo
+  zone edge.nrt.a
+  load_balancers_are nrt-1=10.99.15.1
+  service_hosts nrt-2=10.99.15.2
+}
+
+# ==== The plan ends here. The rest of this script is the same in every plan of this swarmplan release. ====
+
 usage() {
   cat <<'END'
 usage: haproxy.sh [--dry-run] [--print HOST]
@@ -122,6 +168,7 @@ publics_are() {
   local machine
   for machine; do public_of[${machine%=*}]=${machine##*=}; done
 }
+publics_of_plan
 
 ways_usage() {
   cat <<'END'
@@ -548,15 +595,6 @@ refuse_wrong() {
   ((${#wrong[@]} == 0)) || exit 2
 }
 
-ssh_user='' tunnels=yes
-  publics_are fra-1=198.51.100.1 fra-2=198.51.100.2 fra-3=198.51.100.3 fra-4=198.51.100.4 fra-5=198.51.100.5 nyc-1=198.51.100.6 \
-    nyc-2=198.51.100.7 nyc-3=198.51.100.8 nyc-4=198.51.100.9 nyc-5=198.51.100.10 sfo-1=198.51.100.11 sfo-2=198.51.100.12 \
-    sfo-3=198.51.100.13 sfo-4=198.51.100.14 sfo-5=198.51.100.15 tor-1=198.51.100.16 tor-2=198.51.100.17 tor-3=198.51.100.18 \
-    tor-4=198.51.100.19 sgp-1=198.51.100.20 sgp-2=198.51.100.21 sgp-3=198.51.100.22 sgp-4=198.51.100.23 sgp-5=198.51.100.24 \
-    syd-1=198.51.100.25 syd-2=198.51.100.26 syd-3=198.51.100.27 syd-4=198.51.100.28 syd-5=198.51.100.29 lon-1=198.51.100.30 \
-    lon-2=198.51.100.31 ams-1=198.51.100.32 ams-2=198.51.100.33 gru-1=198.51.100.34 gru-2=198.51.100.35 blr-1=198.51.100.36 \
-    blr-2=198.51.100.37 nrt-1=198.51.100.38 nrt-2=198.51.100.39
-
 # Filled by `plan`. Lists are separated by blanks, a machine is NAME=ADDRESS, and every word is quoted for HAProxy.
 ports=() load_balancers=() edge_addresses=()
 declare -A mode=() at_edge=() edge=() next=() zones=() region_of=() zone_of=() address_of=()
@@ -694,39 +732,6 @@ END
     printf '  bind :%s\n  bind :::%s v6only\n%s  default_backend %s\n%s' "$port" "$port" "$rules" "$first" "$backends"
   done
   [[ ! $asks_dns ]] || printf '\nresolvers system\n  parse-resolv-conf\n'
-}
-
-plan() {
-  publish 80 http edge
-  publish 8080 tcp
-  region eu.fra
-  entries_are fra-2=10.99.1.2 fra-4=10.99.1.4
-  region us.nyc
-  entries_are nyc-2=10.99.2.2 nyc-4=10.99.2.4
-  region us.sfo
-  entries_are sfo-2=10.99.3.2 sfo-4=10.99.3.4
-  region ap.sgp
-  entries_are sgp-2=10.99.5.2 sgp-4=10.99.5.4
-  edge_region edge.lon eu.fra us.nyc
-  zone edge.lon.a
-  load_balancers_are lon-1=10.99.11.1
-  service_hosts lon-2=10.99.11.2
-  edge_region edge.ams eu.fra us.nyc
-  zone edge.ams.a
-  load_balancers_are ams-1=10.99.12.1
-  service_hosts ams-2=10.99.12.2
-  edge_region edge.gru us.nyc us.sfo
-  zone edge.gru.a
-  load_balancers_are gru-1=10.99.13.1
-  service_hosts gru-2=10.99.13.2
-  edge_region edge.blr ap.sgp eu.fra
-  zone edge.blr.a
-  load_balancers_are blr-1=10.99.14.1
-  service_hosts blr-2=10.99.14.2
-  edge_region edge.nrt ap.sgp us.sfo
-  zone edge.nrt.a
-  load_balancers_are nrt-1=10.99.15.1
-  service_hosts nrt-2=10.99.15.2
 }
 
 # Runs on a load balancer, in its POSIX shell, with the configuration as standard input. $1: look or apply; $2: this text.

@@ -9,6 +9,74 @@
 set -euo pipefail
 export LC_ALL=C
 
+swarm_id=''
+
+# The plan: each set of labels, followed by the nodes and pools that have it.
+plan() {
+  shared_paths=()
+  whole_swarm=()
+  labelled group=eu region=eu.fra role=manager zone=eu.fra.a
+  nodes fra-1
+  labelled group=eu region=eu.fra role=loadbalancer zone=eu.fra.a
+  nodes fra-2
+  labelled data=accounts group=eu region=eu.fra role=worker zone=eu.fra.a
+  nodes fra-3
+  labelled group=eu region=eu.fra role=loadbalancer zone=eu.fra.b
+  nodes fra-4
+  labelled group=eu region=eu.fra role=worker zone=eu.fra.b
+  nodes fra-5
+  labelled group=us region=us.nyc role=manager zone=us.nyc.a
+  nodes nyc-1
+  labelled group=us region=us.nyc role=loadbalancer zone=us.nyc.a
+  nodes nyc-2
+  labelled group=us region=us.nyc role=worker zone=us.nyc.a
+  nodes nyc-3
+  labelled group=us region=us.nyc role=loadbalancer zone=us.nyc.b
+  nodes nyc-4
+  labelled group=us region=us.nyc role=worker zone=us.nyc.b
+  nodes nyc-5
+  labelled group=us region=us.sfo role=manager zone=us.sfo.a
+  nodes sfo-1
+  labelled group=us region=us.sfo role=loadbalancer zone=us.sfo.a
+  nodes sfo-2
+  labelled group=us region=us.sfo role=worker zone=us.sfo.a
+  nodes sfo-3
+  labelled group=us region=us.sfo role=loadbalancer zone=us.sfo.b
+  nodes sfo-4
+  labelled group=us region=us.sfo role=worker zone=us.sfo.b
+  nodes sfo-5
+  labelled group=ca region=ca.tor role=loadbalancer zone=ca.tor.a
+  nodes tor-1
+  labelled group=ca region=ca.tor role=worker zone=ca.tor.a
+  nodes tor-2
+  labelled group=ca region=ca.tor role=loadbalancer zone=ca.tor.b
+  nodes tor-3
+  labelled group=ca region=ca.tor role=worker zone=ca.tor.b
+  nodes tor-4
+  labelled group=ap region=ap.sgp role=manager zone=ap.sgp.a
+  nodes sgp-1
+  labelled group=ap region=ap.sgp role=loadbalancer zone=ap.sgp.a
+  nodes sgp-2
+  labelled group=ap region=ap.sgp role=worker zone=ap.sgp.a
+  nodes sgp-3
+  labelled group=ap region=ap.sgp role=loadbalancer zone=ap.sgp.b
+  nodes sgp-4
+  labelled group=ap region=ap.sgp role=worker zone=ap.sgp.b
+  nodes sgp-5
+  labelled group=ap region=ap.syd role=manager zone=ap.syd.a
+  nodes syd-1
+  labelled group=ap region=ap.syd role=loadbalancer zone=ap.syd.a
+  nodes syd-2
+  labelled group=ap region=ap.syd role=worker zone=ap.syd.a
+  nodes syd-3
+  labelled group=ap region=ap.syd role=loadbalancer zone=ap.syd.b
+  nodes syd-4
+  labelled group=ap region=ap.syd role=worker zone=ap.syd.b
+  nodes syd-5
+}
+
+# ==== The plan ends here. The rest of this script is the same in every plan of this swarmplan release. ====
+
 usage() {
   cat <<'END'
 usage: labels.sh [--dry-run] [--allow WHAT]...
@@ -101,8 +169,6 @@ share_connections() {
 close_connections() {
   if [[ $ssh_folder ]]; then sh "$ssh_folder/ssh" --close || true; fi
 }
-
-swarm_id=''
 
 # Sets `reached_manager` to the host name of the manager that answers, and `reached_id` to the ID of its Swarm.
 ask_for_swarm_id() {
@@ -756,70 +822,6 @@ label_all() {
   else
     say "nothing to do: all ${#targets[@]} nodes have their labels already"
   fi
-}
-
-# The plan: each set of labels, followed by the nodes and pools that have it.
-plan() {
-  shared_paths=()
-  whole_swarm=()
-  labelled group=eu region=eu.fra role=manager zone=eu.fra.a
-  nodes fra-1
-  labelled group=eu region=eu.fra role=loadbalancer zone=eu.fra.a
-  nodes fra-2
-  labelled data=accounts group=eu region=eu.fra role=worker zone=eu.fra.a
-  nodes fra-3
-  labelled group=eu region=eu.fra role=loadbalancer zone=eu.fra.b
-  nodes fra-4
-  labelled group=eu region=eu.fra role=worker zone=eu.fra.b
-  nodes fra-5
-  labelled group=us region=us.nyc role=manager zone=us.nyc.a
-  nodes nyc-1
-  labelled group=us region=us.nyc role=loadbalancer zone=us.nyc.a
-  nodes nyc-2
-  labelled group=us region=us.nyc role=worker zone=us.nyc.a
-  nodes nyc-3
-  labelled group=us region=us.nyc role=loadbalancer zone=us.nyc.b
-  nodes nyc-4
-  labelled group=us region=us.nyc role=worker zone=us.nyc.b
-  nodes nyc-5
-  labelled group=us region=us.sfo role=manager zone=us.sfo.a
-  nodes sfo-1
-  labelled group=us region=us.sfo role=loadbalancer zone=us.sfo.a
-  nodes sfo-2
-  labelled group=us region=us.sfo role=worker zone=us.sfo.a
-  nodes sfo-3
-  labelled group=us region=us.sfo role=loadbalancer zone=us.sfo.b
-  nodes sfo-4
-  labelled group=us region=us.sfo role=worker zone=us.sfo.b
-  nodes sfo-5
-  labelled group=ca region=ca.tor role=loadbalancer zone=ca.tor.a
-  nodes tor-1
-  labelled group=ca region=ca.tor role=worker zone=ca.tor.a
-  nodes tor-2
-  labelled group=ca region=ca.tor role=loadbalancer zone=ca.tor.b
-  nodes tor-3
-  labelled group=ca region=ca.tor role=worker zone=ca.tor.b
-  nodes tor-4
-  labelled group=ap region=ap.sgp role=manager zone=ap.sgp.a
-  nodes sgp-1
-  labelled group=ap region=ap.sgp role=loadbalancer zone=ap.sgp.a
-  nodes sgp-2
-  labelled group=ap region=ap.sgp role=worker zone=ap.sgp.a
-  nodes sgp-3
-  labelled group=ap region=ap.sgp role=loadbalancer zone=ap.sgp.b
-  nodes sgp-4
-  labelled group=ap region=ap.sgp role=worker zone=ap.sgp.b
-  nodes sgp-5
-  labelled group=ap region=ap.syd role=manager zone=ap.syd.a
-  nodes syd-1
-  labelled group=ap region=ap.syd role=loadbalancer zone=ap.syd.a
-  nodes syd-2
-  labelled group=ap region=ap.syd role=worker zone=ap.syd.a
-  nodes syd-3
-  labelled group=ap region=ap.syd role=loadbalancer zone=ap.syd.b
-  nodes syd-4
-  labelled group=ap region=ap.syd role=worker zone=ap.syd.b
-  nodes syd-5
 }
 
 main() {

@@ -9,6 +9,28 @@
 set -euo pipefail
 export LC_ALL=C
 
+ssh_user='' tunnels=yes
+publics_of_plan() {
+  publics_are fra-1=198.51.100.1 fra-2=198.51.100.2 fra-3=198.51.100.3 fra-4=198.51.100.4 fra-5=198.51.100.5 nyc-1=198.51.100.6 \
+    nyc-2=198.51.100.7 nyc-3=198.51.100.8 nyc-4=198.51.100.9 nyc-5=198.51.100.10 sfo-1=198.51.100.11 sfo-2=198.51.100.12 \
+    sfo-3=198.51.100.13 sfo-4=198.51.100.14 sfo-5=198.51.100.15 tor-1=198.51.100.16 tor-2=198.51.100.17 tor-3=198.51.100.18 \
+    tor-4=198.51.100.19 sgp-1=198.51.100.20 sgp-2=198.51.100.21 sgp-3=198.51.100.22 sgp-4=198.51.100.23 sgp-5=198.51.100.24 \
+    syd-1=198.51.100.25 syd-2=198.51.100.26 syd-3=198.51.100.27 syd-4=198.51.100.28 syd-5=198.51.100.29 lon-1=198.51.100.30 \
+    lon-2=198.51.100.31 ams-1=198.51.100.32 ams-2=198.51.100.33 gru-1=198.51.100.34 gru-2=198.51.100.35 blr-1=198.51.100.36 \
+    blr-2=198.51.100.37 nrt-1=198.51.100.38 nrt-2=198.51.100.39
+}
+
+folder=network
+plan() {
+  hosts_with edge.yml lon-2=10.99.11.2
+  hosts_with edge.yml ams-2=10.99.12.2
+  hosts_with edge.yml gru-2=10.99.13.2
+  hosts_with edge.yml blr-2=10.99.14.2
+  hosts_with edge.yml nrt-2=10.99.15.2
+}
+
+# ==== The plan ends here. The rest of this script is the same in every plan of this swarmplan release. ====
+
 usage() {
   cat <<'END'
 usage: services.sh [--dry-run] [--profile NAME] [HOST...]
@@ -125,6 +147,7 @@ publics_are() {
   local machine
   for machine; do public_of[${machine%=*}]=${machine##*=}; done
 }
+publics_of_plan
 
 ways_usage() {
   cat <<'END'
@@ -551,15 +574,6 @@ refuse_wrong() {
   ((${#wrong[@]} == 0)) || exit 2
 }
 
-ssh_user='' tunnels=yes
-  publics_are fra-1=198.51.100.1 fra-2=198.51.100.2 fra-3=198.51.100.3 fra-4=198.51.100.4 fra-5=198.51.100.5 nyc-1=198.51.100.6 \
-    nyc-2=198.51.100.7 nyc-3=198.51.100.8 nyc-4=198.51.100.9 nyc-5=198.51.100.10 sfo-1=198.51.100.11 sfo-2=198.51.100.12 \
-    sfo-3=198.51.100.13 sfo-4=198.51.100.14 sfo-5=198.51.100.15 tor-1=198.51.100.16 tor-2=198.51.100.17 tor-3=198.51.100.18 \
-    tor-4=198.51.100.19 sgp-1=198.51.100.20 sgp-2=198.51.100.21 sgp-3=198.51.100.22 sgp-4=198.51.100.23 sgp-5=198.51.100.24 \
-    syd-1=198.51.100.25 syd-2=198.51.100.26 syd-3=198.51.100.27 syd-4=198.51.100.28 syd-5=198.51.100.29 lon-1=198.51.100.30 \
-    lon-2=198.51.100.31 ams-1=198.51.100.32 ams-2=198.51.100.33 gru-1=198.51.100.34 gru-2=198.51.100.35 blr-1=198.51.100.36 \
-    blr-2=198.51.100.37 nrt-1=198.51.100.38 nrt-2=198.51.100.39
-
 hosts=() sources=() copies=() staged=''
 declare -A address_of=() file_of=()
 
@@ -578,15 +592,6 @@ hosts_with() {
 # copy_to SOURCE COPY: a path from the folder of this script, and its path on the hosts.
 # shellcheck disable=SC2317  # not every plan calls it
 copy_to() { sources+=("$1") copies+=("$2"); }
-
-folder=network
-plan() {
-  hosts_with edge.yml lon-2=10.99.11.2
-  hosts_with edge.yml ams-2=10.99.12.2
-  hosts_with edge.yml gru-2=10.99.13.2
-  hosts_with edge.yml blr-2=10.99.14.2
-  hosts_with edge.yml nrt-2=10.99.15.2
-}
 
 # Run on a host, in its POSIX shell. $1: the folder, $2: compose.yml or edge.yml, $3: profiles; standard input: the files,
 # or $2. The folder is private; the files keep their modes, because containers read them as other users.

@@ -12,6 +12,104 @@
 set -euo pipefail
 export LC_ALL=C
 
+ssh_user='' tunnels=yes
+publics_of_plan() { :; }
+
+plan() {
+  node fra-1 eu.fra 10.99.1.1 198.51.100.1
+  node fra-2 eu.fra 10.99.1.2 198.51.100.2
+  node fra-3 eu.fra 10.99.1.3 198.51.100.3
+  node fra-4 eu.fra 10.99.1.4 198.51.100.4
+  node fra-5 eu.fra 10.99.1.5 198.51.100.5
+  node nyc-1 us.nyc 10.99.2.1 198.51.100.6
+  node nyc-2 us.nyc 10.99.2.2 198.51.100.7
+  node nyc-3 us.nyc 10.99.2.3 198.51.100.8
+  node nyc-4 us.nyc 10.99.2.4 198.51.100.9
+  node nyc-5 us.nyc 10.99.2.5 198.51.100.10
+  node sfo-1 us.sfo 10.99.3.1 198.51.100.11
+  node sfo-2 us.sfo 10.99.3.2 198.51.100.12
+  node sfo-3 us.sfo 10.99.3.3 198.51.100.13
+  node sfo-4 us.sfo 10.99.3.4 198.51.100.14
+  node sfo-5 us.sfo 10.99.3.5 198.51.100.15
+  node tor-1 ca.tor 10.99.4.1 198.51.100.16
+  node tor-2 ca.tor 10.99.4.2 198.51.100.17
+  node tor-3 ca.tor 10.99.4.3 198.51.100.18
+  node tor-4 ca.tor 10.99.4.4 198.51.100.19
+  node sgp-1 ap.sgp 10.99.5.1 198.51.100.20
+  node sgp-2 ap.sgp 10.99.5.2 198.51.100.21
+  node sgp-3 ap.sgp 10.99.5.3 198.51.100.22
+  node sgp-4 ap.sgp 10.99.5.4 198.51.100.23
+  node sgp-5 ap.sgp 10.99.5.5 198.51.100.24
+  node syd-1 ap.syd 10.99.6.1 198.51.100.25
+  node syd-2 ap.syd 10.99.6.2 198.51.100.26
+  node syd-3 ap.syd 10.99.6.3 198.51.100.27
+  node syd-4 ap.syd 10.99.6.4 198.51.100.28
+  node syd-5 ap.syd 10.99.6.5 198.51.100.29
+  node lon-1 edge.lon 10.99.11.1 198.51.100.30
+  node lon-2 edge.lon 10.99.11.2 198.51.100.31
+  node ams-1 edge.ams 10.99.12.1 198.51.100.32
+  node ams-2 edge.ams 10.99.12.2 198.51.100.33
+  node gru-1 edge.gru 10.99.13.1 198.51.100.34
+  node gru-2 edge.gru 10.99.13.2 198.51.100.35
+  node blr-1 edge.blr 10.99.14.1 198.51.100.36
+  node blr-2 edge.blr 10.99.14.2 198.51.100.37
+  node nrt-1 edge.nrt 10.99.15.1 198.51.100.38
+  node nrt-2 edge.nrt 10.99.15.2 198.51.100.39
+  way eu.fra us.nyc us.nyc edge.gru
+  way eu.fra us.sfo us.sfo
+  way eu.fra ca.tor ca.tor
+  way eu.fra ap.sgp ap.sgp edge.nrt
+  way eu.fra ap.syd ap.syd
+  way eu.fra edge.lon edge.lon
+  way eu.fra edge.ams edge.ams
+  way eu.fra edge.blr edge.blr
+  way us.nyc eu.fra eu.fra edge.blr
+  way us.nyc us.sfo us.sfo edge.nrt
+  way us.nyc ca.tor ca.tor
+  way us.nyc ap.sgp ap.sgp
+  way us.nyc ap.syd ap.syd
+  way us.nyc edge.lon edge.lon
+  way us.nyc edge.ams edge.ams
+  way us.nyc edge.gru edge.gru
+  way us.sfo eu.fra eu.fra edge.ams edge.blr
+  way us.sfo us.nyc us.nyc edge.lon
+  way us.sfo ca.tor ca.tor
+  way us.sfo ap.sgp ap.sgp
+  way us.sfo ap.syd ap.syd
+  way us.sfo edge.gru edge.gru
+  way us.sfo edge.nrt edge.nrt
+  way ca.tor eu.fra eu.fra edge.blr
+  way ca.tor us.nyc us.nyc edge.lon edge.ams edge.gru
+  way ca.tor us.sfo us.sfo edge.nrt
+  way ca.tor ap.sgp ap.sgp
+  way ca.tor ap.syd ap.syd
+  way ap.sgp eu.fra eu.fra edge.lon edge.ams
+  way ap.sgp us.nyc us.nyc edge.gru
+  way ap.sgp us.sfo us.sfo
+  way ap.sgp ca.tor ca.tor
+  way ap.sgp ap.syd ap.syd
+  way ap.sgp edge.blr edge.blr
+  way ap.sgp edge.nrt edge.nrt
+  way ap.syd eu.fra eu.fra edge.lon edge.ams
+  way ap.syd us.nyc us.nyc
+  way ap.syd us.sfo us.sfo edge.gru
+  way ap.syd ca.tor ca.tor
+  way ap.syd ap.sgp ap.sgp edge.blr edge.nrt
+  way edge.lon eu.fra eu.fra ap.sgp ap.syd
+  way edge.lon us.nyc us.nyc us.sfo ca.tor
+  way edge.ams eu.fra eu.fra us.sfo ap.sgp ap.syd
+  way edge.ams us.nyc us.nyc ca.tor
+  way edge.gru us.nyc eu.fra us.nyc ca.tor ap.sgp
+  way edge.gru us.sfo us.sfo ap.syd
+  way edge.blr eu.fra eu.fra us.nyc us.sfo ca.tor
+  way edge.blr ap.sgp ap.sgp ap.syd
+  way edge.nrt us.sfo us.nyc us.sfo ca.tor
+  way edge.nrt ap.sgp eu.fra ap.sgp ap.syd
+}
+port=51820 mtu=1420 relays=1
+
+# ==== The plan ends here. The rest of this script is the same in every plan of this swarmplan release. ====
+
 usage() {
   cat <<'END'
 usage: wireguard.sh [--dry-run | --print NODE] [--accept-new-keys]
@@ -120,6 +218,7 @@ publics_are() {
   local machine
   for machine; do public_of[${machine%=*}]=${machine##*=}; done
 }
+publics_of_plan
 
 ways_usage() {
   cat <<'END'
@@ -545,101 +644,6 @@ refuse_wrong() {
   for line in "${wrong[@]}"; do complain "$line"; done
   ((${#wrong[@]} == 0)) || exit 2
 }
-
-ssh_user='' tunnels=yes
-
-plan() {
-  node fra-1 eu.fra 10.99.1.1 198.51.100.1
-  node fra-2 eu.fra 10.99.1.2 198.51.100.2
-  node fra-3 eu.fra 10.99.1.3 198.51.100.3
-  node fra-4 eu.fra 10.99.1.4 198.51.100.4
-  node fra-5 eu.fra 10.99.1.5 198.51.100.5
-  node nyc-1 us.nyc 10.99.2.1 198.51.100.6
-  node nyc-2 us.nyc 10.99.2.2 198.51.100.7
-  node nyc-3 us.nyc 10.99.2.3 198.51.100.8
-  node nyc-4 us.nyc 10.99.2.4 198.51.100.9
-  node nyc-5 us.nyc 10.99.2.5 198.51.100.10
-  node sfo-1 us.sfo 10.99.3.1 198.51.100.11
-  node sfo-2 us.sfo 10.99.3.2 198.51.100.12
-  node sfo-3 us.sfo 10.99.3.3 198.51.100.13
-  node sfo-4 us.sfo 10.99.3.4 198.51.100.14
-  node sfo-5 us.sfo 10.99.3.5 198.51.100.15
-  node tor-1 ca.tor 10.99.4.1 198.51.100.16
-  node tor-2 ca.tor 10.99.4.2 198.51.100.17
-  node tor-3 ca.tor 10.99.4.3 198.51.100.18
-  node tor-4 ca.tor 10.99.4.4 198.51.100.19
-  node sgp-1 ap.sgp 10.99.5.1 198.51.100.20
-  node sgp-2 ap.sgp 10.99.5.2 198.51.100.21
-  node sgp-3 ap.sgp 10.99.5.3 198.51.100.22
-  node sgp-4 ap.sgp 10.99.5.4 198.51.100.23
-  node sgp-5 ap.sgp 10.99.5.5 198.51.100.24
-  node syd-1 ap.syd 10.99.6.1 198.51.100.25
-  node syd-2 ap.syd 10.99.6.2 198.51.100.26
-  node syd-3 ap.syd 10.99.6.3 198.51.100.27
-  node syd-4 ap.syd 10.99.6.4 198.51.100.28
-  node syd-5 ap.syd 10.99.6.5 198.51.100.29
-  node lon-1 edge.lon 10.99.11.1 198.51.100.30
-  node lon-2 edge.lon 10.99.11.2 198.51.100.31
-  node ams-1 edge.ams 10.99.12.1 198.51.100.32
-  node ams-2 edge.ams 10.99.12.2 198.51.100.33
-  node gru-1 edge.gru 10.99.13.1 198.51.100.34
-  node gru-2 edge.gru 10.99.13.2 198.51.100.35
-  node blr-1 edge.blr 10.99.14.1 198.51.100.36
-  node blr-2 edge.blr 10.99.14.2 198.51.100.37
-  node nrt-1 edge.nrt 10.99.15.1 198.51.100.38
-  node nrt-2 edge.nrt 10.99.15.2 198.51.100.39
-  way eu.fra us.nyc us.nyc edge.gru
-  way eu.fra us.sfo us.sfo
-  way eu.fra ca.tor ca.tor
-  way eu.fra ap.sgp ap.sgp edge.nrt
-  way eu.fra ap.syd ap.syd
-  way eu.fra edge.lon edge.lon
-  way eu.fra edge.ams edge.ams
-  way eu.fra edge.blr edge.blr
-  way us.nyc eu.fra eu.fra edge.blr
-  way us.nyc us.sfo us.sfo edge.nrt
-  way us.nyc ca.tor ca.tor
-  way us.nyc ap.sgp ap.sgp
-  way us.nyc ap.syd ap.syd
-  way us.nyc edge.lon edge.lon
-  way us.nyc edge.ams edge.ams
-  way us.nyc edge.gru edge.gru
-  way us.sfo eu.fra eu.fra edge.ams edge.blr
-  way us.sfo us.nyc us.nyc edge.lon
-  way us.sfo ca.tor ca.tor
-  way us.sfo ap.sgp ap.sgp
-  way us.sfo ap.syd ap.syd
-  way us.sfo edge.gru edge.gru
-  way us.sfo edge.nrt edge.nrt
-  way ca.tor eu.fra eu.fra edge.blr
-  way ca.tor us.nyc us.nyc edge.lon edge.ams edge.gru
-  way ca.tor us.sfo us.sfo edge.nrt
-  way ca.tor ap.sgp ap.sgp
-  way ca.tor ap.syd ap.syd
-  way ap.sgp eu.fra eu.fra edge.lon edge.ams
-  way ap.sgp us.nyc us.nyc edge.gru
-  way ap.sgp us.sfo us.sfo
-  way ap.sgp ca.tor ca.tor
-  way ap.sgp ap.syd ap.syd
-  way ap.sgp edge.blr edge.blr
-  way ap.sgp edge.nrt edge.nrt
-  way ap.syd eu.fra eu.fra edge.lon edge.ams
-  way ap.syd us.nyc us.nyc
-  way ap.syd us.sfo us.sfo edge.gru
-  way ap.syd ca.tor ca.tor
-  way ap.syd ap.sgp ap.sgp edge.blr edge.nrt
-  way edge.lon eu.fra eu.fra ap.sgp ap.syd
-  way edge.lon us.nyc us.nyc us.sfo ca.tor
-  way edge.ams eu.fra eu.fra us.sfo ap.sgp ap.syd
-  way edge.ams us.nyc us.nyc ca.tor
-  way edge.gru us.nyc eu.fra us.nyc ca.tor ap.sgp
-  way edge.gru us.sfo us.sfo ap.syd
-  way edge.blr eu.fra eu.fra us.nyc us.sfo ca.tor
-  way edge.blr ap.sgp ap.sgp ap.syd
-  way edge.nrt us.sfo us.nyc us.sfo ca.tor
-  way edge.nrt ap.sgp eu.fra ap.sgp ap.syd
-}
-port=51820 mtu=1420 relays=1
 
 nodes=()
 # shellcheck disable=SC2034  # find_ways reads `outside`: the plan has no address outside the tunnels but the public one

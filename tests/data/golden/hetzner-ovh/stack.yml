@@ -1,8 +1,10 @@
 # Printed by swarmplan from hetzner-ovh.toml: change the spec and print it again.
 # On a manager, once labels.sh has run: docker stack deploy -c stack.yml meet
+# docker stack deploy takes variables only from your shell, and reads no env file.
+# If not exported, these would be empty: APP_IMAGE.
+# Export those that need a value, also if you use deploy.sh of swarmplan plan.
 # By default an update replaces one task at a time, 10s apart, and stops the old task first. Swarm
 # watches each new task for 30s and rolls back if one fails.
-# Set these variables before the deploy, because they have no default: APP_IMAGE.
 version: "3.8"
 services:
   # A stand-in: the spec has no [services].

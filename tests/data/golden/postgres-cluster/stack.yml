@@ -1,10 +1,12 @@
 # Printed by swarmplan from cluster.toml: change the spec and print it again.
 # Run labels.sh, then, in the folder of the spec, to which paths in this file are relative:
 #   docker stack deploy -c - shop < stack.yml, with the path of this file
+# docker stack deploy takes variables only from your shell, and reads no env file.
+# If not exported, these would be empty: POSTGRES_PASSWORD.
+# Export those that need a value, also if you use deploy.sh of swarmplan plan.
 # Taken from stack.yml, ../recipes/postgres/stack.yml: 2 rewritten, 8 left out, 3 added; swarmplan stack cluster.toml --explain lists each.
 # By default an update replaces one task at a time, 10s apart, and stops the old task first. Swarm
 # watches each new task for 30s and rolls back if one fails.
-# Set these variables before the deploy, because they have no default: POSTGRES_PASSWORD.
 version: "3.8"
 services:
   proxy:

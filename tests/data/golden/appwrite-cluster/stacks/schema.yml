@@ -1,10 +1,13 @@
 # Printed by swarmplan from cluster.toml: change the spec and print it again.
 # Run labels.sh, then, in the folder of the spec, to which paths in this file are relative:
 #   docker stack deploy -c - schema < stacks/schema.yml, with the path of this file
+# docker stack deploy takes variables only from your shell, and reads no env file.
+# If not exported, these would be empty: _APP_DB_PASS, _APP_OPENSSL_KEY_V1, _APP_STORAGE_S3_ACCESS_KEY, _APP_STORAGE_S3_SECRET.
+# If not exported, these names under environment would get no value: PGSSLMODE.
+# Export those that need a value, also if you use deploy.sh of swarmplan plan.
 # Taken from schema.yml: 1 rewritten, 0 left out, 2 added; swarmplan stack cluster.toml --stack schema --explain lists each.
 # By default an update replaces one task at a time, 10s apart, and stops the old task first. Swarm
 # watches each new task for 30s and rolls back if one fails.
-# Set these variables before the deploy, because they have no default: _APP_DB_PASS, _APP_OPENSSL_KEY_V1, _APP_STORAGE_S3_ACCESS_KEY, _APP_STORAGE_S3_SECRET.
 version: "3.8"
 services:
   create-schema:

@@ -1,5 +1,9 @@
 # Printed by swarmplan from production.toml: change the spec and print it again.
-# Run labels.sh, and then deploy.sh of swarmplan plan, which gives the variables their values.
+# Run labels.sh, and then deploy.sh.
+# docker stack deploy takes variables only from your shell, and reads no env file.
+# If not exported, these would be empty: DOMAIN.
+# If not exported, these would take their defaults: SITE_IMAGE.
+# Deploy with deploy.sh, which gives them their values. swarmplan plan writes it.
 # Taken from site/compose.yml: 1 rewritten, 0 left out, 4 added; swarmplan stack production.toml --stack site --explain lists each.
 # By default an update replaces one task at a time, 10s apart, and stops the old task first. Swarm
 # watches each new task for 30s and rolls back if one fails.
