@@ -1,6 +1,6 @@
 ## Finds the route to each machine from the ssh options and the --hosts file. This file is inserted after remote.sh.
 # shellcheck shell=bash
-# shellcheck disable=SC2016,SC2034,SC2154  # awk's program is in single quotes; the data sets ssh_user and tunnels
+# shellcheck disable=SC2016,SC2034,SC2154  # awk's program is in single quotes; the plan sets ssh_user and tunnels
 ## [functions]
 
 hosts_files=() own_arguments=() hosts_networks=() wrong=() jump='' private='' has_json=''
@@ -12,6 +12,7 @@ publics_are() {
   local machine
   for machine; do public_of[${machine%=*}]=${machine##*=}; done
 }
+publics_of_plan
 
 ways_usage() {
   cat <<'END'

@@ -38,6 +38,7 @@ add_script_test(request_path_on_engines PART engines COMMAND engines/swarm/reque
 # The example has a job, which the client 20.10 cannot deploy.
 add_script_test(appwrite_on_engine PART engines
   COMMAND engines/swarm/appwrite_on_engine ${SWARMPLAN} ${TOP}/examples/appwrite ${NEWER_ENGINE})
+add_test_on_both_engines(plain_commands_on_engines PART engines COMMAND engines/swarm/plain_commands_on_engines ${SWARMPLAN})
 add_script_test(appwrite_on_hosts PART engines
   COMMAND engines/swarm/appwrite_on_hosts ${SWARMPLAN} ${TOP}/examples/appwrite ${NEWER_ENGINE})
 add_test_on_both_engines(deploy_on_engine PART deploy MINUTES 5 COMMAND engines/swarm/deploy_on_engine)
