@@ -1,6 +1,8 @@
 #pragma once
 // A service, whether it comes from a spec, a compose file, a stack file or a running Swarm.
 #include <cstdint>
+#include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
@@ -102,6 +104,13 @@ struct UpdatePolicy {
   text::SourceRange where{};
 };
 
+/// The keys of Compose in a table [services.NAME] of the spec.
+struct ComposeKeys {
+  yaml::YamlValue tree{};  // It has the form of a service in a compose file, and positions in the spec.
+  /// Maps a key of the spec's own, such as "replicas", to the keys that stand for it, such as "deploy" and "replicas".
+  std::map<std::string, std::vector<std::string>> written{};
+};
+
 struct Service {
   std::string name{};
   text::SourceRange where{};
@@ -149,6 +158,7 @@ struct Service {
   bool runs_once = false;                   // in a Stack: its role is that of a job, whatever its mode
   bool placeholder = false;                 // ours, because the spec has no services; never linted
   std::optional<std::vector<Text>> uses{};  // as written, with positions; it wins over the label swarmplan.uses
+  std::shared_ptr<const ComposeKeys> compose_keys{};  // The other members have them only after compose::read_compose.
 
   // Of a running Swarm that is known only in part.
   bool listed = false;             // only a table of its tasks has it: all but name, image and replicas is unknown
@@ -163,6 +173,7 @@ struct Service {
   bool per_place = false;  // others answer for it: the tasks of a lost place need not be replaced
 
   bool is_global() const { return mode->starts_with("global"); }
+  bool has_compose_keys() const { return compose_keys != nullptr; }
   bool is_job() const { return mode->ends_with("-job"); }
   /// The number of replicas that the analysis uses: 1 if it is not known.
   int count() const;

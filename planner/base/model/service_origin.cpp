@@ -6,7 +6,7 @@ namespace planner::model {
 
 ServiceOrigin origin_of(const Cluster& cluster, const Service& service) {
   const yaml::YamlField* field = cluster.compose_source.tree.service(service.name);
-  return {field == nullptr ? 0 : field->where.file, service.key()};
+  return {field == nullptr ? 0 : std::max(field->where.file, 0), service.key()};
 }
 
 std::string implied_stack(const Cluster& cluster) {

@@ -64,6 +64,7 @@ struct StackSource {
   std::vector<std::size_t> files = {};  // The indices refer to Cluster::compose.
   std::vector<ComposeFile> env_files = {};
   std::vector<ComposeFile> as_configs = {};  // The bind mounts of these paths become configs.
+  std::vector<std::string> bases = {};       // The spec extends these files, whose paths begin at its folder.
   /// These are the tables of [stacks.NAME.services]. Reading the stack takes them away.
   std::vector<Service> declared = {};
 

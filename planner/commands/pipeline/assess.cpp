@@ -38,13 +38,14 @@
 namespace planner::pipeline {
 namespace {
 
-/// Returns true if the services that only the spec describes may take values from env files.
-bool needs_variables(const model::Cluster& cluster) {
+/// Returns true if the services of the spec have keys of Compose, or may take values from env files.
+bool needs_conversion(const model::Cluster& cluster) {
   const auto looks_like_variable = [](const model::Pair& each) {
     return !each.value.is_given() || each.value->find("${") != std::string::npos;
   };
   return !cluster.stacks.empty() && std::ranges::any_of(cluster.services, [&](const model::Service& service) {
-    return cluster.stacks.front().variables_at_deploy || std::ranges::any_of(service.env, looks_like_variable);
+    return service.has_compose_keys() || cluster.stacks.front().variables_at_deploy ||
+           std::ranges::any_of(service.env, looks_like_variable);
   });
 }
 
@@ -53,7 +54,7 @@ std::vector<text::Finding> load_services(model::Cluster& cluster, std::string_vi
                                          const model::InputFiles& inputs) {
   cluster.shared.insert(cluster.shared.end(), inputs.places.shared.begin(), inputs.places.shared.end());
   std::vector<text::Finding> errors;
-  if (!cluster.compose.empty() || cluster.lists_stacks() || needs_variables(cluster))
+  if (!cluster.compose.empty() || cluster.lists_stacks() || needs_conversion(cluster))
     errors = compose::read_compose(cluster, file, inputs);
   else if (cluster.services.empty())
     cluster.services = stackfile::placeholder_services(cluster.topology);

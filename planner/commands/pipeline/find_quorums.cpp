@@ -47,7 +47,7 @@ TaskCounts count_member_tasks(const model::Cluster& cluster) {
 /// A service of a compose file has the position of the key that names the file; its quorum belongs to its own line.
 void move_to_compose_file(model::DataQuorum& quorum, const model::ComposeSource& source) {
   const yaml::YamlField* service = source.tree.service(quorum.services.front());
-  if (service == nullptr) return;
+  if (service == nullptr || service->where.file <= 0) return;
   quorum.where = service->where;
   quorum.file = source.files[static_cast<std::size_t>(service->where.file)];
 }

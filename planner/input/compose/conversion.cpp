@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "planner/base/docker/template.hpp"
+#include "planner/base/text/index.hpp"
 #include "planner/input/compose/steps.hpp"
 
 namespace planner::compose {
@@ -14,6 +15,16 @@ namespace {
 constexpr std::size_t kMostTold = 10'000;  // a file of a megabyte can hold no end of them
 
 }  // namespace
+
+std::string Conversion::file_of(const text::SourceRange& where) const {
+  if (where.file < 0 && !bases.empty()) return text::path_from(spec_folder, bases[at(-where.file - 1)]);
+  return source.files[at(std::max(where.file, 0))];
+}
+
+std::string Conversion::from_spec(const text::SourceRange& where, std::string_view path) const {
+  if (where.file < 0 && !bases.empty()) return text::path_from(folder_of(bases[at(-where.file - 1)]), path);
+  return text::path_from(where.file > 0 ? project_folder : "", path);
+}
 
 bool Conversion::has_room(text::SourceRange where, std::size_t more) {
   if (is_full()) return false;

@@ -42,6 +42,7 @@ struct Conversion {
   bool as_written = false;        // the files mean what docker stack deploy makes of them, and not what Compose does
   bool others_stay_open = false;  // as in model::StackInput
   std::string key_of_files{};     // "stack.compose"
+  std::vector<std::string> bases{};            // as in model::StackSource
   std::vector<std::string> texts{};            // of the files of the stack that were read so far
   std::vector<model::Condition> conditions{};  // for model::Cluster
   model::ComposeSource source{};  // names and comments of the files
@@ -101,9 +102,9 @@ struct Conversion {
   /// where deploy accepts no variable. Keeps a value with a variable that has no default, or one that is not
   /// of the `form`: deploy takes such a file only if the variable is set.
   void use_default(yaml::YamlValue& value, const std::string& path, docker::Form form = docker::Form::any);
-  const std::string& file_of(const text::SourceRange& where) const {
-    return source.files[static_cast<std::size_t>(std::max(where.file, 0))];
-  }
+  std::string file_of(const text::SourceRange& where) const;
+  /// Returns a path that is written at `where`, relative to the spec's folder.
+  std::string from_spec(const text::SourceRange& where, std::string_view path) const;
   /// The message starts with `path`: "services.api.build: …".
   void error(const yaml::YamlValue& at, std::string_view path, std::string_view message, std::string help = {});
   void too_large(const yaml::YamlValue& at, std::string_view path, std::string_view message, std::string help);

@@ -230,13 +230,14 @@ void convert(Conversion& conversion, yaml::YamlValue root, const model::Cluster&
              const model::StackSource& stack, model::StackContent& content) {
   yaml::YamlValue& services = yaml::mapping_in(root, "services");
   const bool may_have_only_objects = stack.as_written && (!stack.prefix.empty() || cluster.stacks.size() > 1);
-  if (services.entries.empty() && !may_have_only_objects)
+  if (services.entries.empty() && !may_have_only_objects && !stack.files.empty())
     return conversion.error(
         root, "services", "it has no services",
         conversion.as_written ? "add services" : "add services, or remove the file from [stack] compose");
   std::erase_if(services.entries, [](const yaml::YamlField& service) { return !service.value.is_mapping(); });
-  check_names(conversion, services, cluster, stack);
-  if (!stack.given) check_moved_services(conversion, cluster, stack);
+  if (!stack.files.empty()) check_names(conversion, services, cluster, stack);
+  if (!stack.files.empty() && !stack.given) check_moved_services(conversion, cluster, stack);
+  if (!add_compose_keys(conversion, services, cluster)) return;
   if (!conversion.as_written) choose_by_profile(conversion, services, cluster);
   check_images(conversion, services, cluster);
   if (!conversion.as_written) {
@@ -244,7 +245,7 @@ void convert(Conversion& conversion, yaml::YamlValue root, const model::Cluster&
     fill_bare_names(conversion, root);
   }
   if (conversion.is_full()) return;
-  if (!conversion.as_written) content.dot_env = find_dot_env(conversion);
+  if (!conversion.as_written && !stack.files.empty()) content.dot_env = find_dot_env(conversion);
   if (conversion.mode == VariableMode::planned) {
     content.env_passwords = std::move(conversion.env_passwords);
     content.has_env_values = conversion.has_env_values;
@@ -282,7 +283,8 @@ void check_defined(Conversion& conversion, const yaml::YamlValue& root) {
   };
   const auto check = [&](std::string_view section, const std::string& name, const yaml::YamlValue& at,
                          const std::string& service) {
-    if (!name.empty() && name.find('$') == std::string::npos && !defined(section, name))
+    // The spec declares nothing: the stack defines what its services name.
+    if (at.where.file > 0 && !name.empty() && name.find('$') == std::string::npos && !defined(section, name))
       conversion.error(at, fmt::format("services.{}.{}", service, section),
                        fmt::format("{} is not defined: {} refuses the file", name, conversion.reader()),
                        fmt::format("add it to {} at the top level", section));
@@ -290,7 +292,8 @@ void check_defined(Conversion& conversion, const yaml::YamlValue& root) {
   for (const yaml::YamlField& service : services->value.entries) {
     if (const yaml::YamlField* networks = service.value.find("networks"))
       for (const yaml::YamlField& network : networks->value.entries)
-        if (network.key != "default") check("networks", network.key, networks->value, service.key);
+        if (network.key != "default" && network.where.file > 0)
+          check("networks", network.key, networks->value, service.key);
     for (const std::string_view section : {"volumes", "secrets", "configs"})
       if (const yaml::YamlField* list = service.value.find(section))
         for (const yaml::YamlValue& item : list->value.items) {
@@ -305,8 +308,10 @@ void check_defined(Conversion& conversion, const yaml::YamlValue& root) {
 model::StackContent convert_stack(Conversion& conversion, const model::Cluster& cluster,
                                   const model::StackSource& stack) {
   model::StackContent content;
-  if (stack.files.empty())
+  if (stack.files.empty() && std::ranges::none_of(cluster.services, &model::Service::has_compose_keys))
     content.services = cluster.services;
+  else if (stack.files.empty())
+    convert(conversion, yaml::new_mapping({.where = stack.where}), cluster, stack, content);
   else if (std::optional<yaml::YamlValue> root =
                stack.as_written ? read_as_written(conversion, cluster, stack) : read_files(conversion, cluster, stack))
     convert(conversion, std::move(*root), cluster, stack, content);

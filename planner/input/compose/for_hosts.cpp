@@ -92,7 +92,9 @@ void add_spec_for_hosts(Conversion& conversion, yaml::YamlValue& root, const mod
   for (const model::Service& service : cluster.services) {
     yaml::YamlValue& keys = yaml::add(services, service.name, stackfile::container_tree(service));
     if (model::is_blank(service.image)) yaml::take(keys, "image");
-    if (!service.restart && root.get("services")->find(service.name) != nullptr) yaml::take(keys, "restart");
+    const yaml::YamlField* written = root.get("services")->find(service.name);
+    const bool has_policy = service.compose_keys && service.compose_keys->written.contains("restart");
+    if (!service.restart && written != nullptr && (written->where.file > 0 || has_policy)) yaml::take(keys, "restart");
   }
   lengthen(conversion, over);
   merge_compose(root, std::move(over));

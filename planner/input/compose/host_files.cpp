@@ -33,10 +33,10 @@ std::string path_on_host(std::string_view path) {
 }
 
 /// Rewrites a relative path for the hosts, and returns it relative to the spec. Returns nothing for any other path.
-std::string move_path(const Conversion& conversion, std::string& written) {
+std::string move_path(const Conversion& conversion, const text::SourceRange& where, std::string& written) {
   if (written.empty() || written.starts_with('/') || written.starts_with('~') || docker::holds_variable(written))
     return {};
-  std::string path = text::path_from(conversion.project_folder, docker::literal_of(written));
+  std::string path = conversion.from_spec(where, docker::literal_of(written));
   if (path.size() > 1 && path.ends_with('/')) path.pop_back();
   written = docker::escape_dollars("./" + path_on_host(path));
   return path;
@@ -49,11 +49,11 @@ PathInUse move_mount(const Conversion& conversion, yaml::YamlValue& mount) {
     const bool writable = read_only == nullptr || docker::docker_boolean(read_only->text) != true;
     yaml::YamlValue* source = yaml::value_in(mount, "source");
     if (type == nullptr || type->text != "bind" || source == nullptr) return {};
-    return {move_path(conversion, source->text), "", writable};
+    return {move_path(conversion, mount.where, source->text), "", writable};
   }
   std::vector<std::string> parts = docker::split_template(mount.text, ':');
   if (parts.size() < 2 || !parts[0].starts_with('.')) return {};
-  PathInUse use{move_path(conversion, parts[0]), "",
+  PathInUse use{move_path(conversion, mount.where, parts[0]), "",
                 parts.size() < 3 || std::ranges::count(docker::split_options(parts[2]), "ro") == 0};
   mount.text = fmt::to_string(fmt::join(parts, ":"));
   return use;
@@ -73,7 +73,8 @@ std::map<std::string, std::string> move_objects(Conversion& conversion, yaml::Ya
           external != nullptr && docker::docker_boolean(external->text) != false)
         conversion.error(*external, name, "only a Swarm has external ones, and a decentralized plan has no Swarm",
                          "write file: with its path; services.sh copies it to every host");
-      if (yaml::YamlValue* file = yaml::value_in(object.value, "file")) paths[name] = move_path(conversion, file->text);
+      if (yaml::YamlValue* file = yaml::value_in(object.value, "file"))
+        paths[name] = move_path(conversion, file->where, file->text);
     }
   return paths;
 }

@@ -39,7 +39,7 @@ void settle_path(Conversion& conversion, yaml::YamlValue& map, const std::string
   if (source == nullptr || source->text.empty() || type == nullptr || type->value.text != "bind") return;
   if (source->text.starts_with('/') || source->text.starts_with('$')) return;
   if (!source->text.starts_with('~')) {
-    const std::string from_spec = text::path_from(conversion.project_folder, source->text);
+    const std::string from_spec = conversion.from_spec(map.where, source->text);
     source->text = from_spec == "." ? "./" : "./" + from_spec;
   }
   conversion.rewritten(

@@ -91,6 +91,7 @@ class StackReader {
             .on_hosts = cluster_.control == model::Control::decentralized,
             .as_written = stack.as_written,
             .key_of_files = key_of_files(stack),
+            .bases = stack.bases,
             .source = std::move(cluster_.compose_source),
             .ports = ports_,
             .bytes = bytes_};

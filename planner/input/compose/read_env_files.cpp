@@ -256,7 +256,7 @@ void EnvFiles::add(const yaml::YamlValue& file) {
   if (!format.empty() && format != "raw")
     return conversion_.error(file, path_, fmt::format("Compose has no format {}", format),
                              "remove format, or write raw to take every line literally");
-  const std::string from_spec = text::path_from(conversion_.project_folder, docker::literal_of(name));
+  const std::string from_spec = conversion_.from_spec(file.where, docker::literal_of(name));
   const std::string shown = text::path_from(conversion_.spec_folder, from_spec);
   const model::FileReading reading = conversion_.read_env(shown);
   const bool required = docker::docker_boolean(text_of("required")) != false;

@@ -134,6 +134,19 @@ void drop_tags(yaml::YamlValue& value) {
   for (yaml::YamlField& entry : value.entries) drop_tags(entry.value);
 }
 
+/// Returns false if the result is too large.
+bool to_long_form(Conversion& conversion, yaml::YamlValue& root) {
+  drop_version(conversion, root);
+  drop_extensions(conversion, root);
+  if (!conversion.has_room(root.where, yaml::size_of(root))) return false;
+  if (conversion.as_written) drop_tags(root);
+  interpolate(conversion, root);
+  lengthen(conversion, root);
+  if (conversion.is_full()) return false;
+  settle_types(conversion, root);
+  return true;
+}
+
 }  // namespace
 
 std::optional<yaml::YamlValue> read_long_form(Conversion& conversion, const model::Cluster& cluster, std::size_t file) {
@@ -141,15 +154,25 @@ std::optional<yaml::YamlValue> read_long_form(Conversion& conversion, const mode
   std::optional<yaml::YamlValue> root =
       read_file(conversion, cluster.compose[file], static_cast<int>(file + 1), conversion.source.files.front());
   if (!root || !is_usable(conversion, *root, conversion.source.files[file + 1])) return std::nullopt;
-  drop_version(conversion, *root);
-  drop_extensions(conversion, *root);
-  if (!conversion.has_room(root->where, yaml::size_of(*root))) return std::nullopt;
-  if (conversion.as_written) drop_tags(*root);
-  interpolate(conversion, *root);
-  lengthen(conversion, *root);
-  if (conversion.is_full()) return std::nullopt;
-  settle_types(conversion, *root);
-  return root;
+  return to_long_form(conversion, *root) ? std::move(root) : std::nullopt;
+}
+
+bool add_compose_keys(Conversion& conversion, yaml::YamlValue& services, const model::Cluster& cluster) {
+  if (std::ranges::none_of(cluster.services, &model::Service::has_compose_keys)) return true;
+  yaml::YamlValue root = yaml::new_mapping();
+  yaml::YamlValue& of_spec = yaml::mapping_in(root, "services");
+  // Compose's `links` and `container_name` add aliases on the networks of any service, so the tree needs them all.
+  for (const model::Service& service : cluster.services) {
+    if (!service.compose_keys && services.find(service.name) != nullptr) continue;
+    const yaml::YamlValue position{.where = service.where};
+    yaml::YamlValue keys = service.compose_keys ? service.compose_keys->tree : yaml::new_mapping(position);
+    for (const model::Attachment& network : service.networks)
+      add_to_list(keys, "networks", yaml::new_text(*network.name, {.where = network.name.where}));
+    of_spec.entries.push_back({service.name, service.where, std::move(keys)});
+  }
+  if (!is_within_limits(conversion, root) || !to_long_form(conversion, root)) return false;
+  merge_compose(services, std::move(of_spec));
+  return conversion.errors.empty();
 }
 
 }  // namespace planner::compose

@@ -16,6 +16,10 @@ namespace planner::compose {
 /// Reads one of cluster.compose and runs the steps for each file. Returns nullopt after reporting an error.
 std::optional<yaml::YamlValue> read_long_form(Conversion& conversion, const model::Cluster& cluster, std::size_t file);
 
+/// Runs the same steps on the keys of Compose in the spec, and merges them into `services` like an override file.
+/// Returns false after an error.
+bool add_compose_keys(Conversion& conversion, yaml::YamlValue& services, const model::Cluster& cluster);
+
 /// For each file: remove x-… keys, replace or convert variables, convert short forms to long ones, and values to the
 /// types that deploy accepts.
 void drop_extensions(Conversion& conversion, yaml::YamlValue& root);

@@ -2,6 +2,7 @@
 // environment and labels are merged by name, and lists are appended.
 #include <algorithm>
 #include <tuple>
+#include <utility>
 
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/input/compose/steps.hpp"
@@ -80,6 +81,18 @@ void take_connections(model::Service& to, const model::Service& spec) {
   append_all(to.configs, spec.configs);
 }
 
+/// The spec's table replaces that of the files. A key such as `cpus` beside it in the spec stays.
+void take_resources(std::optional<model::Resources>& to, const std::optional<model::Resources>& spec) {
+  if (!spec) return;
+  const model::Resources old = std::exchange(to, spec).value_or(model::Resources());
+  const auto keep = [](auto& value, const auto& other) {
+    if (other.is_given() && other.where.file <= 0) value = other;
+  };
+  keep(to->cpus, old.cpus);
+  keep(to->memory, old.memory);
+  keep(to->pids, old.pids);
+}
+
 }  // namespace
 
 bool only_sets_start_period(const model::Healthcheck& check) {
@@ -92,8 +105,9 @@ model::Service with_spec(model::Service compose, const model::Service& spec) {
   take_process(compose, spec);
   take_connections(compose, spec);
   compose.uses = spec.uses;
-  if (spec.limit) compose.limit = spec.limit;
-  if (spec.reserve) compose.reserve = spec.reserve;
+  compose.compose_keys = spec.compose_keys;
+  take_resources(compose.limit, spec.limit);
+  take_resources(compose.reserve, spec.reserve);
   if (spec.restart) compose.restart = spec.restart;
   if (spec.update) compose.update = spec.update;
   if (spec.rollback) compose.rollback = spec.rollback;

@@ -7,7 +7,7 @@
 
 #include "planner/input/guesses/other_words.hpp"
 #include "planner/input/guesses/rewrites.hpp"
-#include "planner/input/layout/compose_key_advice.hpp"
+#include "planner/input/layout/compose_settings.hpp"
 #include "planner/input/layout/place_names.hpp"
 #include "planner/input/layout/records.hpp"
 #include "planner/input/layout/units.hpp"
@@ -54,9 +54,9 @@ std::optional<Value> labels_meant(const Value& value) {
   return labels;
 }
 
-/// `restart = "always"` and `healthcheck = "curl …"` stand for the first key of their tables.
+/// `healthcheck = "curl …"` stands for the first key of its table.
 std::optional<Value> table_meant(const layout::Field& field, const Value& value) {
-  if (value.is_table() || !is_among(field.name, "restart healthcheck")) return std::nullopt;
+  if (value.is_table() || field.name != "healthcheck") return std::nullopt;
   Value table;
   table.put(field.extra.record->fields.front().name, value);
   return table;
@@ -94,6 +94,10 @@ std::optional<Value> value_meant(const layout::Field& field, const Value& value,
 std::string_view kind_words(const Value& value) {
   if (value.kind == Value::Kind::plain) return value.number() ? "a number" : "true or false";
   return value.is_text() ? "a string" : value.is_list() ? "an array" : "a table";
+}
+
+bool is_of_compose(const layout::Record& record, const Value& entry) {
+  return &record == &layout::kServiceRecord && layout::direct_compose_key(entry.key) != nullptr;
 }
 
 /// `told` says that the value is part of a mistake that has been noted, so that its lines are shown already.
@@ -139,7 +143,7 @@ void FieldWalk::rename(const layout::Record& record, Value& table, const std::st
   for (std::size_t i = 0; i < table.items.size(); ++i) {
     Value& entry = table.items[i];
     if (std::ranges::count(record.fields, entry.key, &layout::Field::name) > 0 ||
-        (&record == &layout::kPlaceRecord && holds_nodes(entry)))
+        (&record == &layout::kPlaceRecord && holds_nodes(entry)) || is_of_compose(record, entry))
       continue;
     const layout::Field* field = field_meant(record, entry.key);
     if (const std::string_view why = why_not_needed(record, entry.key); field == nullptr && !why.empty()) {
@@ -152,9 +156,7 @@ void FieldWalk::rename(const layout::Record& record, Value& table, const std::st
     if (!told && entry.marks.empty())
       entry.marks.insert(
           draft.note("key " + entry.key, "unknown-key", entry,
-                     &record == &layout::kServiceRecord
-                         ? layout::unknown_service_key(entry.key, path)
-                         : fmt::format("unknown key {} in {}; did you mean {}?", entry.key, path, field->name),
+                     fmt::format("unknown key {} in {}; did you mean {}?", entry.key, path, field->name),
                      fmt::format("use `{}`", field->name)));
     if (field->shape == Shape::size) entry = size_meant(std::move(entry), most_gibibytes(path));
     entry.key = field->name;
@@ -185,6 +187,7 @@ void FieldWalk::walk_record(const layout::Record& record, Value& table, const st
   if (record.rest == nullptr) rename(record, table, path, told);
   make_generic(record, table, path, told);
   for (Value& entry : table.items) {
+    if (is_of_compose(record, entry) && !told && entry.marks.empty() && !draft.has_error(entry)) continue;
     const auto field = std::ranges::find(record.fields, entry.key, &layout::Field::name);
     if (field != record.fields.end())
       walk_field(*field, entry, path, told);

@@ -121,12 +121,18 @@ std::pair<std::string_view, std::string> split_role(std::string_view key) {
 
 bool move_machine_key(Draft& draft, Value& place, const Value& entry, const std::string& path) {
   auto [role, key] = split_role(entry.key);
-  if (is_among(entry.key, "gpu_workers gpu_nodes") && entry.count()) {
+  // Among the counts of roles, `gpu = 1` counts machines too.
+  const Value* workers = place.find("workers");
+  const bool counts_machines = is_among(entry.key, "gpu_workers gpu_nodes") ||
+                               (is_among(entry.key, "gpu gpus") && workers != nullptr && !workers->is_table());
+  if (counts_machines && entry.count() > 0) {
     Value pool;
     pool.put("count", entry);
     pool.put("gpu", count_value(1));
-    place.list("workers").items.push_back(
-        marked(pool, entry, draft.unknown("pool of GPUs", entry, path, "write a second pool of workers")));
+    const Mark mark = draft.unknown("pool of GPUs", entry, path,
+                                    "write a second pool of workers for the machines with a GPU. If every worker has "
+                                    "one, give its keys to the first pool instead");
+    place.list("workers").items.push_back(marked(pool, entry, mark));
     return true;
   }
   const std::string_view meant = machine_key_meant(key);

@@ -1,4 +1,4 @@
-// Rewrites the keys of services that have another structure in Compose or Kubernetes, and the database outside.
+// Rewrites the keys of services that have another structure in Kubernetes or other tools, and the database outside.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -7,16 +7,10 @@
 
 #include "planner/base/text/shell_word.hpp"
 #include "planner/input/guesses/rewrites.hpp"
-#include "planner/input/layout/compose_key_advice.hpp"
+#include "planner/input/layout/compose_settings.hpp"
 
 namespace planner::guesses {
 namespace {
-
-bool asks_for_manager(std::string constraint) {
-  std::erase(constraint, ' ');
-  return constraint == "node.role==manager" || constraint == "node.role!=worker" ||
-         role_meant(constraint) == "managers";
-}
 
 /// Returns true if a table outside the services has that key.
 bool has_key(const Value& table, std::string_view key) {
@@ -31,7 +25,6 @@ class ServiceRewriter {
   ServiceRewriter(Draft& draft, Value& service, Value& sections)
       : draft_(draft), service_(service), sections_(sections), path_(path_to("services", service.key)) {}
 
-  void flatten(std::string_view name);
   void rewrite_scale();
   void rewrite_resources();
   void rewrite_placement();
@@ -46,10 +39,8 @@ class ServiceRewriter {
     const std::string target = first.substr(first.rfind(':') + 1);
     return target.substr(0, target.find('/'));
   }
-  /// A key that came out of `deploy` belongs to that mistake.
   Mark mistake(const Value& old, std::string_view kind, std::string fix) {
-    if (!old.marks.empty()) return *old.marks.begin();
-    return draft_.note(kind, "unknown-key", old, layout::unknown_service_key(old.key, path_), std::move(fix));
+    return old.marks.empty() ? draft_.unknown(kind, old, path_, std::move(fix)) : *old.marks.begin();
   }
   void add_constraint(const Value& old, const std::string& key, const std::string& value) {
     service_.list("where").items.push_back(
@@ -69,11 +60,6 @@ class ServiceRewriter {
             marked(text_value(fmt::format("node.labels.{} != {}", level, id)), *old, mark));
     }
   }
-  /// A spec with workers drains its managers.
-  void run_on_managers(const Value& old, Mark mark) {
-    service_.add("on", marked(text_value("manager"), old, mark));
-    sections_.table("defaults").table("managers").put("availability", marked(text_value("active"), old, mark));
-  }
 
   Draft& draft_;
   Value& service_;
@@ -81,43 +67,24 @@ class ServiceRewriter {
   std::string path_;
 };
 
-void ServiceRewriter::flatten(std::string_view name) {
-  if (const Value* found = service_.find(name); found == nullptr || !found->is_table()) return;
-  const Value old = *service_.take(name);
-  const Mark mark =
-      mistake(old, name, name == "placement" ? "use `where`" : "write its settings directly in the service");
-  for (const Value& entry : old.items) service_.add(entry.key, marked(entry, entry, mark));
-}
-
 void ServiceRewriter::rewrite_scale() {
-  for (const std::string_view key : {"mode", "replicas"}) {
-    const Value* found = service_.find(key);
-    const bool global = found != nullptr && is_among(found->text, "global all daemonset");
-    if (found == nullptr || (!global && found->text != "replicated")) continue;
-    const Value old = *service_.take(key);
-    const std::string fix = global ? "use `global`, which runs a task on each worker; `on` names other roles"
-                                   : "remove it: that is the default";
-    const Mark mark = key == "mode"
-                          ? mistake(old, "mode " + old.text, fix)
-                          : draft_.wrong_form("global", old, path_, "expected a whole number, found a string", fix);
-    if (global) service_.put("global", marked(plain_value("true"), old, mark));
+  if (const Value* found = service_.find("replicas"); found && is_among(found->text, "global all daemonset")) {
+    const Value old = *service_.take("replicas");
+    const Mark mark = draft_.wrong_form("global", old, path_, "expected a whole number, found a string",
+                                        "use `global`, which runs a task on each worker; `on` names other roles");
+    service_.put("global", marked(plain_value("true"), old, mark));
   }
   if (const std::optional<Value> old = service_.take("max_per_zone one_per_zone anti_affinity spread_zones"))
     mistake(*old, "spread", "remove it: replicas are spread evenly over the zones by default");
 }
 
 void ServiceRewriter::rewrite_resources() {
-  if (const Value* found = service_.find("resources"); found != nullptr && found->is_table()) {
-    const Value old = *service_.take("resources");
-    const Mark mark = mistake(old, "resources", "use `reserve` and `limit`");
-    for (const Value& entry : old.items) service_.add(entry.key, marked(entry, entry, mark));
-  }
-  for (const auto& [name, table] : {std::pair("mem_limit memory_limit", "limit"), {"mem_reservation", "reserve"}})
-    if (const std::optional<Value> old = service_.take(name))
-      service_.table(table).put("memory", marked(*old, *old, mistake(*old, name, fmt::format("use `{}`", table))));
+  if (const std::optional<Value> old = service_.take("memory_limit"))
+    service_.table("limit").put("memory", marked(*old, *old, mistake(*old, "memory_limit", "use `limit`")));
   for (std::size_t i = 0; i < service_.items.size(); ++i) {
     const std::string_view key = machine_key_meant(service_.items[i].key);
-    if (key != "cpus" && key != "memory" && key != "gpu") continue;
+    if ((key != "cpus" && key != "memory" && key != "gpu") || layout::direct_compose_key(service_.items[i].key))
+      continue;
     const Value old = service_.take_at(i--);
     const Mark mark = key == "gpu" ? mistake(old, "GPU of a service", "reserve it as a generic resource")
                                    : mistake(old, "size of a service",
@@ -129,16 +96,6 @@ void ServiceRewriter::rewrite_resources() {
 }
 
 void ServiceRewriter::rewrite_placement() {
-  if (const std::optional<Value> old = service_.take("constraints constraint placement"))
-    for (const Value& each : list_value(*old).items) {
-      const Value& blamed = each.marks.empty() ? *old : each;
-      if (asks_for_manager(each.text))
-        run_on_managers(*old, mistake(blamed, "on managers", "use `on`, and let the managers take tasks"));
-      else if (role_meant(each.text) == "workers")
-        mistake(blamed, "on workers", "remove it: services run on the workers by default");
-      else
-        service_.list("where").items.push_back(marked(each, *old, mistake(blamed, "constraint", "use `where`")));
-    }
   if (const Value* found = service_.find(kPoolKeys); found != nullptr && found->is_text()) {
     const Value old = *service_.take(kPoolKeys);
     if (old.text == "gpu" && !has_key(draft_.root, "pool"))
@@ -159,11 +116,6 @@ void ServiceRewriter::rewrite_placement() {
     }
   keep_to_places("region");
   keep_to_places("zone");
-  if (std::optional<Value> old = service_.take("preferences"))
-    for (Value& each : old->items)
-      if (const Value* label = each.find("spread"))
-        service_.list("spread").items.push_back(marked(text_value(label->text.substr(label->text.rfind('.') + 1)), *old,
-                                                       mistake(*old, "preferences", "use `spread`")));
 }
 
 void ServiceRewriter::rewrite_port_and_check() {
@@ -256,8 +208,6 @@ void rewrite_services(Draft& draft) {
     for (Value& service : services->items) {
       if (!service.is_table()) continue;
       ServiceRewriter rewriter(draft, service, sections);
-      rewriter.flatten("deploy");
-      rewriter.flatten("placement");
       rewriter.rewrite_scale();
       rewriter.rewrite_resources();
       rewriter.rewrite_placement();

@@ -20,7 +20,7 @@ void rewrite_places(Draft& draft);
 /// Moves the keys of the top level and of [cluster] to their sections, and rewrites goals, round trips and DNS.
 void rewrite_settings(Draft& draft);
 
-/// Rewrites services that are written as in Compose or Kubernetes.
+/// Rewrites services that are written as in Kubernetes or other tools.
 void rewrite_services(Draft& draft);
 
 /// Gives each remaining key the name, and each value the type, that the spec declares.

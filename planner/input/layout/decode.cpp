@@ -9,7 +9,7 @@
 #include "planner/base/text/size_limits.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/base/toml_text/typed_number.hpp"
-#include "planner/input/layout/compose_key_advice.hpp"
+#include "planner/input/layout/compose_settings.hpp"
 #include "planner/input/layout/records.hpp"
 
 namespace planner::layout {
@@ -33,6 +33,16 @@ const Field* find_field(const Record& record, std::string_view name) {
   for (const Field& field : record.fields)
     if (field.name == name) return &field;
   return record.rest;
+}
+
+/// The keys of Compose are too many to list, so only one that is near is named.
+void report_unknown_service_key(Decoder& decoder, const Item& item, const Path& path) {
+  std::vector<std::string_view> known = names_of(kServiceRecord), all = known;
+  for (const docker::KeyBranch* key : direct_compose_keys()) all.push_back(key->name);
+  if (const std::string_view near = text::nearest(item.key, all); !near.empty() && !find_field(kServiceRecord, near))
+    known.push_back(near);
+  known.emplace_back("and the keys of Compose");
+  report_unknown_key(decoder, item, path.text(), known);
 }
 
 bool has_shorthand(const Field& field, const toml::node& node) {
@@ -222,14 +232,16 @@ void report_unquoted(Decoder& decoder, const Item& item, const Path& path) {
 void decode_record(Decoder& decoder, const Record& record, const toml::table& table, void* object, const Path& path,
                    text::SourceRange where) {
   std::vector<std::string_view> seen;
-  for (const Item& item : items_of(table)) {
+  std::vector<Item> items = items_of(table);
+  if (&record == &kServiceRecord) take_compose_keys(decoder, items, *static_cast<ServiceSpec*>(object), path);
+  for (const Item& item : items) {
     const Field* field = find_field(record, item.key);
     if (!field) {
       // The table may only hold numbers: the user forgot the quotes around an id with a dot.
       if (record.names_a_reference && item.value->is_table())
         report_unquoted(decoder, item, path);
-      else if (std::string fix = record.for_compose_key ? record.for_compose_key(item.key) : ""; !fix.empty())
-        decoder.error("unknown-key", item.where, unknown_service_key(item.key, path.text()), std::move(fix));
+      else if (&record == &kServiceRecord)
+        report_unknown_service_key(decoder, item, path);
       else
         report_unknown_key(decoder, item, path.text(), names_of(record));
       decoder.damaged.insert(where);

@@ -83,6 +83,9 @@ struct Field {
   void (*store)(void* object, Decoded&& value) = nullptr;
   /// Returns the structure that a table of this field fills; for lists and maps, appends an element.
   void* (*open)(void* object, std::string_view key, text::SourceRange where) = nullptr;
+
+  /// Returns true if the value is a plain number in `extra.unit`. A size or a duration is written with its own unit.
+  bool has_implied_unit() const { return !extra.unit.empty() && shape != Shape::size && shape != Shape::duration; }
 };
 
 /// A table: its fields, and a field for all other keys, if any.
@@ -94,8 +97,6 @@ struct Record {
   /// Fills the structure from a shorthand. Returns the mistake, or an empty string.
   std::string (*shorthand)(void* object, const Decoded& value) = nullptr;
   bool names_a_reference = false;  // its key is an id; a table in it is then an id without quotes
-  /// Returns what to do about an unknown key that Compose has, or an empty string for any other.
-  std::string (*for_compose_key)(std::string_view key) = nullptr;
 };
 
 namespace field_detail {

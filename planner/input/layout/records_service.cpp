@@ -5,7 +5,6 @@
 #include <string>
 
 #include "planner/base/docker/template.hpp"
-#include "planner/input/layout/compose_key_advice.hpp"
 #include "planner/input/layout/field.hpp"
 #include "planner/input/layout/place_names.hpp"
 #include "planner/input/layout/records.hpp"
@@ -48,10 +47,8 @@ std::string port_from(void* object, const Decoded& value) {
   const model::Value<int> target = port_or_variable(parts.back(), value.where);
   const model::Value<int> published = port_or_variable(parts.front(), value.where);
   if (parts.size() > 2 || !target.is_given() || !published.is_given())
-    return fmt::format(
-        "\"{}\" is not PORT, PUBLISHED:PORT or PUBLISHED:PORT/udp with ports of 1 to 65535 "
-        "(a Swarm publishes on every address of a node, and no ranges here)",
-        value.text.empty() ? number : value.text);
+    return fmt::format("\"{}\" is not PORT, PUBLISHED:PORT or PUBLISHED:PORT/udp with ports of 1 to 65535",
+                       value.text.empty() ? number : value.text);
   port.target = target;
   if (parts.size() == 2) port.published = published;
   return {};
@@ -71,8 +68,6 @@ std::string mount_from(void* object, const Decoded& value) {
   mount.target = {target, value.where};
   if (parts.size() == 2) {
     const bool is_path = parts[0][0] == '/' || parts[0][0] == '.' || parts[0][0] == '~';
-    if (is_path && parts[0][0] != '/')
-      return fmt::format("\"{}\": a host path must start with /, each node looks it up by itself", value.text);
     mount.type = {is_path ? "bind" : "volume", value.where};
     mount.source = {parts[0], value.where};
   }
@@ -284,9 +279,11 @@ const Field kServiceFields[] = {
 
 }  // namespace
 
-const Record kServiceRecord{.name = "service",
-                            .doc = "Set at most one of replicas, per_zone and global.",
-                            .fields = kServiceFields,
-                            .for_compose_key = advice_on_compose_key};
+const Record kServiceRecord{
+    "service",
+    "Set at most one of replicas, per_zone and global. A service also takes every key and form of Compose, such as "
+    "`environment`, `user` or `restart = \"always\"`. The keys of `deploy`, and of its `placement` and `resources`, may "
+    "stand directly in the service. Two keys for one setting are an error.",
+    kServiceFields};
 
 }  // namespace planner::layout

@@ -14,11 +14,13 @@ bool known_level(Resolver& resolver, const Located<std::string>& level, std::str
   if (std::find(levels.begin(), levels.end(), level.value) != levels.end()) return true;
   const std::vector<std::string_view> names(levels.begin(), levels.end());
   const std::string_view near = text::nearest(level.value, names);
+  const char* hint = level.value == "rack" ? ". Racks stand under `racks` in a zone, as in [dc1.hall-a.racks.r1]"
+                     : what == "availability" ? "; for a file server, write shared_storage"
+                                              : "";
   resolver.decoder.error("unknown-reference", level.where,
                          fmt::format("{}: this layout has no level {}{}", what, level.value,
                                      near.empty() ? "" : fmt::format("; did you mean {}?", near)),
-                         fmt::format("levels of this layout: {}{}", fmt::join(levels, ", "),
-                                     what == "availability" ? "; for a file server, write shared_storage" : ""));
+                         fmt::format("levels of this layout: {}{}", fmt::join(levels, ", "), hint));
   return false;
 }
 

@@ -7,7 +7,9 @@
 
 #include "planner/base/docker/constraint.hpp"
 #include "planner/base/docker/names.hpp"
+#include "planner/base/docker/template.hpp"
 #include "planner/base/text/ascii.hpp"
+#include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/input/layout/place_names.hpp"
 #include "planner/input/layout/resolve.hpp"
 
@@ -154,6 +156,24 @@ void resolve_uses(const Resolver& resolver, const TextList& uses, model::Service
   set_label(service, model::kUsesLabel, fmt::to_string(fmt::join(names, ",")), uses.where);
 }
 
+void make_dollars_text(yaml::YamlValue& value) {
+  value.text = docker::escape_dollars(value.text);
+  for (yaml::YamlValue& item : value.items) make_dollars_text(item);
+  for (yaml::YamlField& entry : value.entries) make_dollars_text(entry.value);
+}
+
+/// Without a Swarm, `labels` are those of the container, in each of their forms.
+model::ComposeKeys resolve_compose_keys(const Resolver& resolver, model::ComposeKeys keys, bool has_variables) {
+  if (!has_variables) make_dollars_text(keys.tree);
+  const auto labels = keys.written.find("labels");
+  if (resolver.cluster.control == model::Control::decentralized && labels != keys.written.end() &&
+      labels->second.size() == 1) {
+    yaml::set(keys.tree, "labels", *yaml::take(*yaml::value_in(keys.tree, "deploy"), "labels"));
+    if (yaml::is_empty(*keys.tree.get("deploy"))) yaml::take(keys.tree, "deploy");
+  }
+  return keys;
+}
+
 model::Service make_service(Resolver& resolver, const ServiceSpec& spec, const model::StackSource& stack) {
   model::Service service = spec.service;
   service.name = spec.key;
@@ -161,7 +181,12 @@ model::Service make_service(Resolver& resolver, const ServiceSpec& spec, const m
   if (!service.image && stack.files.empty() && !resolver.decoder.damaged.contains(spec.where))
     resolver.decoder.error("missing-key", spec.where, fmt::format("services.{}: image is missing", spec.key));
   check_name(resolver, spec, stack.name);
-  resolve_scale(resolver, spec, !stack.files.empty(), service);
+  if (spec.compose)
+    service.compose_keys = std::make_shared<const model::ComposeKeys>(
+        resolve_compose_keys(resolver, *spec.compose, stack.variables_at_deploy));
+  const bool has_scale =
+      spec.compose && (spec.compose->written.contains("replicas") || spec.compose->written.contains("global"));
+  resolve_scale(resolver, spec, !stack.files.empty() || has_scale, service);
   resolve_roles(resolver, spec, service);
   check_constraints(resolver, spec);
   resolve_spread(resolver, spec, service);

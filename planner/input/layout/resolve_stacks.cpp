@@ -33,6 +33,7 @@ model::StackSource& add_stack(Resolver& resolver, model::StackSource stack, cons
       resolver.decoder.count_copy(file.where, sizeof(model::ComposeFile) + file.value.size());
       stack.env_files.push_back({path_in(resolver.spec, file), file.where});
     }
+  stack.bases = resolver.spec.bases;
   stack.variables_at_deploy = resolver.spec.stack && resolver.spec.stack->has_variables_at_deploy();
   return cluster.stacks.emplace_back(std::move(stack));
 }

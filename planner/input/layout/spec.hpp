@@ -104,6 +104,7 @@ struct ServiceSpec {
   Flag global, strict_zone, edge, optional;
   std::optional<TextList> spread, uses;
   Text data;
+  std::optional<model::ComposeKeys> compose;
 };
 
 struct StackSpec {

@@ -127,7 +127,7 @@ std::vector<AddedSetting> added_settings(const model::Cluster& cluster, const st
 
 Terminal emit_stack_changes(const report::Report& report) {
   const model::Cluster& cluster = report.facts.cluster;
-  if (cluster.compose.empty())
+  if (cluster.compose.empty() && cluster.changes.empty())
     return terminal_lines(
         with_notes("The spec defines all services and names no compose file.\n" + additions(cluster, report.facts.stack),
                    report.facts.stack));

@@ -147,7 +147,9 @@ WrittenStack written_stack(const rules::Facts& facts) {
   if (!input.open || !input.variables) {
     WrittenStack written{facts.stack.tree, variables_in_stack(facts.stack.tree)};
     std::erase_if(written.variables.required, is_generated);
-    if (!facts.cluster.compose.empty()) written.variables.may_be_empty = entries_that_may_be_empty(written.tree);
+    if (!facts.cluster.compose.empty() ||
+        std::ranges::any_of(facts.cluster.services, &model::Service::has_compose_keys))
+      written.variables.may_be_empty = entries_that_may_be_empty(written.tree);
     return written;
   }
   yaml::YamlValue tree = stack_with_variables(facts).tree;

@@ -51,8 +51,12 @@ class ServiceKeys {
   void spread_over(const std::string& label) {
     yaml::YamlValue preferences = yaml::new_sequence();
     yaml::add(preferences.items.emplace_back(yaml::new_mapping()), "spread", yaml::new_text("node.labels." + label));
-    set(origin_.file, {"spread"}, toml_list({label}), {"placement", "preferences"}, std::move(preferences));
-    note(origin_.file, {"spread ", "", " over the label " + label});
+    const bool has_preferences = service_.compose_keys && service_.compose_keys->written.contains("spread");
+    const int file = has_preferences ? 0 : origin_.file;
+    set(file, {"spread"},
+        has_preferences ? fmt::format(R"([{{ spread = "node.labels.{}" }}])", label) : toml_list({label}),
+        {"placement", "preferences"}, std::move(preferences));
+    note(file, {"spread ", "", " over the label " + label});
   }
 
   void limit_to_one_per_node() {

@@ -32,7 +32,10 @@ std::vector<std::string> WrittenInput::keys_in_spec(const model::Service& servic
   if (const model::StackSource* stack = model::find_stack(cluster, service.stack);
       stack != nullptr && stack->is_listed() && !stack->of_cluster)
     path.insert(path.begin(), {"stacks", stack->name});
-  path.insert(path.end(), keys.begin(), keys.end());
+  // A second key for a setting is an error, so an edit goes to the key of Compose that the spec has for it.
+  const bool has_other = !keys.empty() && service.compose_keys && service.compose_keys->written.contains(keys.front());
+  if (has_other) std::ranges::copy(service.compose_keys->written.at(keys.front()), std::back_inserter(path));
+  path.insert(path.end(), keys.begin() + (has_other ? 1 : 0), keys.end());
   return path;
 }
 

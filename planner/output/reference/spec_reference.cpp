@@ -69,7 +69,7 @@ void row(std::string& page, const layout::Field& field) {
   std::string doc(field.doc);
   if (field.extra.grammar != nullptr && field.extra.grammar != &layout::kNotEmpty)
     doc += fmt::format(" Must be {}.", field.extra.grammar->words);
-  if (!field.extra.unit.empty()) doc += fmt::format(" In {}.", field.extra.unit);
+  if (field.has_implied_unit()) doc += fmt::format(" In {}.", field.extra.unit);
   const std::string_view fallback = field.extra.required ? "**required**" : field.extra.fallback;
   page += fmt::format("| `{}` | {} | {} | {} |\n", field.name, escape(type_of(field)), escape(fallback), escape(doc));
 }

@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "planner/input/layout/compose_settings.hpp"
 #include "planner/input/layout/place_names.hpp"
 #include "planner/input/layout/records.hpp"
 #include "planner/output/languages/json_text.hpp"
@@ -95,7 +96,7 @@ Json shape_of(const layout::Field& field) {
 
 std::string description(const layout::Field& field) {
   std::string text(field.doc);
-  if (!field.extra.unit.empty()) text += " In " + std::string(field.extra.unit) + ".";
+  if (field.has_implied_unit()) text += " In " + std::string(field.extra.unit) + ".";
   if (!field.extra.fallback.empty()) text += " Default: " + std::string(field.extra.fallback) + ".";
   return text;
 }
@@ -131,6 +132,39 @@ void define(const layout::Record& record, std::set<const layout::Record*>& seen,
   if (record.rest) follow(*record.rest);
 }
 
+/// The conversion turns scalars into one another, and checks the keys that Swarm lacks by itself.
+Json compose_form(const docker::KeyBranch& branch) {
+  const docker::Shapes shapes = branch.key->value.shapes;
+  if (shapes == docker::kAny || branch.key->treatment != docker::Treatment::taken) return Json::object();
+  Json json{{"type", Json::array()}};
+  if ((shapes & ~(docker::kList | docker::kMap | docker::kNull)) != 0) json["type"] = {"string", "number", "boolean"};
+  if ((shapes & docker::kList) != 0) json["type"].push_back("array");
+  if ((shapes & docker::kMap) != 0 || branch.key->path.ends_with(".env_file.[]")) json["type"].push_back("object");
+  for (const docker::KeyBranch& below : branch.below) {
+    if (below.name == "[]")
+      json["items"] = compose_form(below);
+    else if (below.name == "*")
+      json["additionalProperties"] = compose_form(below);
+    else if (!below.name.ends_with('*'))
+      json["properties"][std::string(below.name)] = compose_form(below);
+  }
+  if (json.contains("properties")) json.emplace("additionalProperties", false);
+  return json;
+}
+
+void add_compose_keys(Json& service) {
+  for (const docker::KeyBranch* key : layout::direct_compose_keys()) {
+    Json& known = service["properties"][std::string(key->name)];
+    Json form = key->name == "restart" ? Json{{"type", "string"}} : compose_form(*key);
+    if (known.is_null()) {
+      known = std::move(form);
+      known["description"] = "As " + std::string(key->key->path) + " in a Compose file.";
+      continue;
+    }
+    known = Json{{"description", known["description"]}, {"anyOf", Json::array({known, std::move(form)})}};
+  }
+}
+
 /// Allows places inside places, but not inside racks.
 void open_places(Json& definitions) {
   Json rack = definitions["place"];
@@ -154,6 +188,7 @@ std::string emit_spec_schema() {
   define(layout::kSpecRecord, seen, definitions);
   define(layout::kPlaceRecord, seen, definitions);
   open_places(definitions);
+  add_compose_keys(definitions["service"]);
   Json root{{"$schema", "http://json-schema.org/draft-07/schema#"},
             {"title", "swarmplan spec"},
             {"description",

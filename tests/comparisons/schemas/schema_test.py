@@ -31,6 +31,7 @@ BROKEN = {
     "node without a role": "[fra.a]\nnodes = [{ hostname = 'a' }]\n",
     "bad place name": "[fra.'a b']\nworkers = 1\n",
     "image that is no text": "[services.web]\nimage = 3\n",  # without one it comes from a compose file
+    "unknown key of Compose": "[services.web]\nimage = 'web:1'\nlogging = { drivr = 'local' }\n",
     "size without a unit": "[fra.a]\nworkers = { count = 1, memory = '512' }\n",
     "bad duration": "[goals]\ndowntime = '1 hour'\n",
     "p over one": "[availability]\nzone = { p = 2 }\n",
@@ -50,6 +51,8 @@ MISSPELT = {
 # These look like the mistakes above, and are none.
 UNUSUAL = [
     "[service.web]\nmanagers = 1\n",
+    GOOD + "[services.web]\nimage = 'web:1'\nrestart = 'always'\nenvironment = { A = 1 }\nmode = 'global'\n"
+    "labels = ['a=b']\nlogging = { driver = 'local' }\nhealthcheck = { disable = true }\n",
     "[goal.node.a]\nmanagers = 1\n",
     "[fra]\nworker = { managers = 1 }\nrack = { racks = { r1 = { workers = 1 } } }\n",
     "[goals]\nsurvive = { zones = 1 }\n[domains.zones]\none = ['fra.a']\n" + GOOD,

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "planner/base/docker/passwords.hpp"
+#include "planner/base/docker/read_value.hpp"
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/rules/facts.hpp"
@@ -31,6 +32,14 @@ std::string first_variable_in(const model::Text& text) {
   const docker::VariableUse use = variables_in(text).front();
   const std::string name = text::shortened(use.name);
   return use.braced ? "${" + name + "}" : "$" + name;
+}
+
+std::vector<model::Text> texts_in(const yaml::YamlValue& value) {
+  std::vector<model::Text> texts{docker::read_text(value.text, value.where)};
+  for (const yaml::YamlValue& item : value.items) std::ranges::move(texts_in(item), std::back_inserter(texts));
+  for (const yaml::YamlField& entry : value.entries)
+    std::ranges::move(texts_in(entry.value), std::back_inserter(texts));
+  return texts;
 }
 
 bool is_password(const model::Pair& pair, const docker::VariableUse& use) {
@@ -70,6 +79,9 @@ std::vector<text::Finding> check(const Facts& facts) {
     for (const model::Mount& mount : service.volumes) hint("volumes", mount.source);
     for (const model::FileGrant& secret : service.secrets) hint("secrets", secret.source);
     for (const model::FileGrant& config : service.configs) hint("configs", config.source);
+    for (const yaml::YamlField& other : service.other_keys.entries)
+      for (const model::Text& text : texts_in(other.value)) hint(other.key, text);
+    const bool has_environment = service.compose_keys && service.compose_keys->written.contains("env");
     for (const model::Pair& pair : service.env) {
       const std::vector<docker::VariableUse> uses = variables_in(pair.value);
       const auto is_meant = [&](const docker::VariableUse& use) {
@@ -77,7 +89,7 @@ std::vector<text::Finding> check(const Facts& facts) {
       };
       if (uses.empty()) continue;
       add(std::ranges::any_of(uses, is_meant) ? text::Severity::warning : text::Severity::info,
-          "env." + text::shortened(*pair.name), pair.value);
+          (has_environment ? "environment." : "env.") + text::shortened(*pair.name), pair.value);
       if (std::ranges::any_of(uses, [&](const docker::VariableUse& use) { return is_password(pair, use); }))
         findings.back().help +=
             ". A database that was created with this text keeps it as its password, so change it there first";

@@ -72,7 +72,9 @@ TEST_CASE("the lines for a guessed setting have the author's values, and are val
       {"[services.web]\nimage = 'web:1'\nmemory = 128\nlimit = { memory = '2g' }\n",
        "reserve = { memory = \"128MiB\" }\n"},
       {"[services.web]\nimage = 'web:1'\nmemory = '1g'\nlimit = { memory = '2g' }\n", "limit = { memory = \"2g\" }\n"},
-      {"[services.web]\nimage = 'web:1'\nconstraints = ['node.role == manager']\n", "on = \"manager\"\n"},
+      {"[services.web]\nimage = 'web:1'\nconstraint = 'node.id == a'\n", "where = \"node.id == a\"\n"},
+      {"[ams]\na = { workers = 2, gpu = 1 }\n",
+       "workers = [2, { count = 1, generic = { gpu = 1 }, labels = { gpu = \"true\" } }]"},
       {"[services.web]\nimage = 'web:1'\nport = 81\nhealthcheck = '/up?a&b'\n", "curl -f 'http://localhost:81/up?a&b'"},
       {"[services.web]\nimage = 'web:1'\nport = 80\n", "ports = [\"80:80\"]\n"}};
   for (const auto& each : cases) {
@@ -95,6 +97,20 @@ TEST_CASE("one kind of mistake gets one finding, however often it is made") {
   for (const char* zone : {"a", "b", "c"})
     guess += std::string("[fra.") + zone + "]\nmanagers = [{ name = 'm" + zone + "' }]\n";
   CHECK(guesses::read_spec_with_advice(guess, "cluster.toml").findings.size() == 1);
+}
+
+TEST_CASE("keys and forms of Compose are no mistakes beside another one") {
+  const std::string service =
+      "[services.web]\nimage = 'web:1'\nenvironment = ['A=1']\nrestart = 'always'\nlabels = ['a=b']\ncpus = 1\n"
+      "ports = [{ target = 80, published = '80' }]\ndeploy = { mode = 'global' }\n";
+  CHECK(guesses::read_spec_with_advice("name = 'shop'\n" + std::string(kZones) + service, "").findings.size() == 1);
+}
+
+TEST_CASE("a goal for racks in a layout without them shows how to write them") {
+  const std::string spec = "[goals]\nsurvive = { rack = 1 }\n";
+  CHECK(guesses::read_spec_with_advice(spec + std::string(kZones), "").findings.at(0).help.ends_with(
+      "[dc1.hall-a.racks.r1]"));
+  CHECK(layout::read_cluster(spec + "[dc1.hall-a.racks.r1]\nmanagers = 1\n", "").cluster);
 }
 
 TEST_CASE("a valid spec is read as it is, and a service without replicas has one") {
