@@ -38,14 +38,20 @@
 namespace planner::pipeline {
 namespace {
 
-/// Returns true if the services of the spec have keys of Compose, or may take values from env files.
-bool needs_conversion(const model::Cluster& cluster) {
+bool has_compose_keys(const model::Cluster& cluster) {
+  const auto any = [](const std::vector<model::Service>& services) {
+    return std::ranges::any_of(services, &model::Service::has_compose_keys);
+  };
+  return any(cluster.services) || std::ranges::any_of(cluster.stacks, any, &model::StackSource::declared);
+}
+
+/// Returns true if the services that only the spec describes may take values from env files.
+bool needs_variables(const model::Cluster& cluster) {
   const auto looks_like_variable = [](const model::Pair& each) {
     return !each.value.is_given() || each.value->find("${") != std::string::npos;
   };
   return !cluster.stacks.empty() && std::ranges::any_of(cluster.services, [&](const model::Service& service) {
-    return service.has_compose_keys() || cluster.stacks.front().variables_at_deploy ||
-           std::ranges::any_of(service.env, looks_like_variable);
+    return cluster.stacks.front().variables_at_deploy || std::ranges::any_of(service.env, looks_like_variable);
   });
 }
 
@@ -54,7 +60,7 @@ std::vector<text::Finding> load_services(model::Cluster& cluster, std::string_vi
                                          const model::InputFiles& inputs) {
   cluster.shared.insert(cluster.shared.end(), inputs.places.shared.begin(), inputs.places.shared.end());
   std::vector<text::Finding> errors;
-  if (!cluster.compose.empty() || cluster.lists_stacks() || needs_conversion(cluster))
+  if (!cluster.compose.empty() || cluster.lists_stacks() || has_compose_keys(cluster) || needs_variables(cluster))
     errors = compose::read_compose(cluster, file, inputs);
   else if (cluster.services.empty())
     cluster.services = stackfile::placeholder_services(cluster.topology);
@@ -182,11 +188,17 @@ std::vector<text::Finding> errors_for_deploy(const model::Cluster& cluster, std:
 }
 
 Opened open_services(model::Cluster cluster, std::string_view file, const model::InputFiles& inputs) {
+  const bool reads_spec_as_compose = has_compose_keys(cluster);
   Opened opened{std::move(cluster), {}, {}};
   opened.compose = load_services(*opened.cluster, file, inputs);
   if (const auto large = std::ranges::find(opened.compose, "too-large", &text::Finding::rule);
       large != opened.compose.end())
     return {std::nullopt, {*large}, {}};
+  const auto is_in_spec = [](const text::Finding& each) {
+    return each.rule == "invalid-compose" && each.where.file <= 0;
+  };
+  if (reads_spec_as_compose && std::ranges::any_of(opened.compose, is_in_spec))
+    return invalid_spec(*opened.cluster, std::move(opened.compose));
   if (std::optional<text::Finding> refused = refuse_large_cluster(*opened.cluster, file))
     return {std::nullopt, {std::move(*refused)}, {}};
   stackfile::add_spread_labels(*opened.cluster);

@@ -154,10 +154,9 @@ void FieldWalk::rename(const layout::Record& record, Value& table, const std::st
     const auto same = std::ranges::find(table.items, field->name, &Value::key);
     if (same != table.items.end() && !(same->is_table() && entry.is_table())) continue;
     if (!told && entry.marks.empty())
-      entry.marks.insert(
-          draft.note("key " + entry.key, "unknown-key", entry,
-                     fmt::format("unknown key {} in {}; did you mean {}?", entry.key, path, field->name),
-                     fmt::format("use `{}`", field->name)));
+      entry.marks.insert(draft.note("key " + entry.key, "unknown-key", entry,
+                                    fmt::format("unknown key {} in {}; did you mean {}?", entry.key, path, field->name),
+                                    fmt::format("use `{}`", field->name)));
     if (field->shape == Shape::size) entry = size_meant(std::move(entry), most_gibibytes(path));
     entry.key = field->name;
     if (same == table.items.end()) continue;

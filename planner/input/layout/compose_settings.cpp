@@ -51,7 +51,8 @@ bool has_keys_of_compose(const toml::node& node, const docker::KeyBranch* branch
   const docker::Shapes shapes = branch->key->value.shapes;
   if (shapes == docker::kAny) return true;
   if (const toml::array* array = node.as_array())
-    return std::ranges::all_of(*array, [&](const toml::node& each) { return has_keys_of_compose(each, branch->items()); });
+    return std::ranges::all_of(*array,
+                               [&](const toml::node& each) { return has_keys_of_compose(each, branch->items()); });
   const toml::table* table = node.as_table();
   if (table == nullptr) return (shapes & ~(docker::kList | docker::kMap | docker::kNull)) != 0;
   return (shapes & docker::kMap) != 0 && std::ranges::all_of(items_of(*table), [&](const Item& each) {
@@ -68,7 +69,8 @@ bool has_relative_source(const model::Mount& mount) {
 bool is_form_of_compose(Decoder& decoder, const Field& field, const Item& item, const docker::KeyBranch& branch) {
   if (const toml::value<std::string>* string = item.value->as_string(); string && field.name != "restart") {
     const std::string& written = string->get();
-    if (written.find('$') == std::string::npos && (field.name != "replicas" || !std::ranges::all_of(written, text::is_digit)))
+    if (written.find('$') == std::string::npos &&
+        (field.name != "replicas" || !std::ranges::all_of(written, text::is_digit)))
       return false;
   }
   if (item.value->is_number() || item.value->is_boolean() || !has_keys_of_compose(*item.value, &branch)) return false;

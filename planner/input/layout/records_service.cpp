@@ -282,8 +282,8 @@ const Field kServiceFields[] = {
 const Record kServiceRecord{
     "service",
     "Set at most one of replicas, per_zone and global. A service also takes every key and form of Compose, such as "
-    "`environment`, `user` or `restart = \"always\"`. The keys of `deploy`, and of its `placement` and `resources`, may "
-    "stand directly in the service. Two keys for one setting are an error.",
+    "`environment`, `user` or `restart = \"always\"`. The keys of `deploy`, and of its `placement` and `resources`, "
+    "may stand directly in the service. Two keys for one setting are an error.",
     kServiceFields};
 
 }  // namespace planner::layout

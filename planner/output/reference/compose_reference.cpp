@@ -28,8 +28,8 @@ worked example.
   service with `profiles` runs only if the spec names it; rule `service-left-out` reports addresses that still name it. A service
   that only the spec names needs an `image` in the spec.
 - `[services.NAME]` takes precedence over the file. `env` and `labels` are merged by name; other lists are appended.
-  A `healthcheck` replaces that of the file, unless it has only `start_period`. [Keys and forms of Compose](specs.md#compose-keys-in-a-service)
-  in that table merge as in an override file.
+  A `healthcheck` replaces that of the file, unless it has only `start_period`.
+  [Keys and forms of Compose](specs.md#compose-keys-in-a-service) in that table merge as in an override file.
 - `env_file` in the spec gives values to `${NAME}`. With `variables = "deploy"`, deploy.sh fills them in, and otherwise the plan does.
   Both read every form that Compose reads, also `${NAME:+word}` and variables inside a default, which deploy cannot read.
 - If a number that the plan depends on (replicas, reservations, `max_replicas_per_node`) is a variable, its default is judged;

@@ -16,8 +16,7 @@ bool gives_sizes(const model::Topology& topology) {
 }
 
 bool gives_services(const model::Cluster& cluster) {
-  return !cluster.compose.empty() || cluster.services_unread ||
-         !std::ranges::all_of(cluster.services, &model::Service::placeholder);
+  return !cluster.compose.empty() || !std::ranges::all_of(cluster.services, &model::Service::placeholder);
 }
 
 }  // namespace

@@ -135,10 +135,10 @@ TEST_CASE("each key of Compose gives the same stack in the spec and in a compose
         const bool restarts = name.starts_with("restart");
         const Planned own = plan(layout + kWeb + line + (restarts ? "" : "restart = 'no'\n") +
                                  "[services.db]\nimage = 'db:1'\nrestart = 'no'\n");
-        const Planned file =
-            plan(layout + "[stack]\ncompose = 'compose.yml'\n",
-                 {{"compose.yml", "services:\n  web: {image: 'web:1', " + in_compose(*key, value) +
-                                      (restarts ? "" : ", restart: 'no'") + "}\n  db: {image: 'db:1', restart: 'no'}\n"}});
+        const Planned file = plan(
+            layout + "[stack]\ncompose = 'compose.yml'\n",
+            {{"compose.yml", "services:\n  web: {image: 'web:1', " + in_compose(*key, value) +
+                                 (restarts ? "" : ", restart: 'no'") + "}\n  db: {image: 'db:1', restart: 'no'}\n"}});
         INFO(layout, line);
         CHECK(own.at("name") == file.at("name"));
         CHECK(in_order(own.tree) == in_order(file.tree));
@@ -155,7 +155,8 @@ TEST_CASE("the spec's own forms keep their meaning beside keys of Compose") {
                           "labels = { a = 'b' }\nenv = { A = '$1' }\nglobal = true\nlimit = { memory = '1g' }\n";
   Planned mixed = plan(kSwarm + own + "user = '1000'\n");
   CHECK(mixed.at("services.web.user") == "1000");
-  std::erase_if(mixed.tree.entries[1].value.entries[0].value.entries, [](const auto& each) { return each.key == "user"; });
+  std::erase_if(mixed.tree.entries[1].value.entries[0].value.entries,
+                [](const auto& each) { return each.key == "user"; });
   CHECK(in_order(mixed.tree) == in_order(plan(kSwarm + own).tree));
   CHECK(plan(kHosts + own + "user = '1000'\n").at("services.web.restart") == "unless-stopped");
   const Planned limited = plan(kSwarm + own + "cpus = 2\n");
@@ -197,6 +198,7 @@ TEST_CASE("a dollar sign follows `variables`") {
   const std::string service = kWeb + "user = '${UID:-1}'\n";
   CHECK(plan(kSwarm + service).at("services.web.user") == "$${UID:-1}");
   CHECK(only(judge_spec(kSwarm + service), "variable-in-spec").size() == 1);
+  CHECK(plan(kSwarm + kWeb + "replicas = '${N}'\n").errors.at(0).help.starts_with("to use variables here"));
   const Planned open = plan(kSwarm + "[stack]\nvariables = 'deploy'\n" + service + "replicas = '${N:-2}'\n");
   CHECK(open.at("services.web.user") == "${UID:-1}");
   CHECK(open.at("services.web.deploy.replicas") == "${N:-2}");
@@ -204,7 +206,8 @@ TEST_CASE("a dollar sign follows `variables`") {
 
 TEST_CASE("over a compose file, the keys merge as in an override file, and paths begin at their own file") {
   const std::vector<text::SourceFile> files{
-      {"app/compose.yml", "services: {web: {image: 'web:1', environment: {A: a, B: b}, volumes: ['./a:/a', './b:/b']}}"},
+      {"app/compose.yml",
+       "services: {web: {image: 'web:1', environment: {A: a, B: b}, volumes: ['./a:/a', './b:/b']}}"},
       {"base/base.toml", "[services.web]\nenv_file = 'own.env'\nvolumes = ['./c:/b']\n"},
       {"base/own.env", "C=c\n"}};
   const std::string spec = kSwarm + "[stack]\ncompose = 'app/compose.yml'\n[services.web]\nenvironment = ['B=new']\n";
@@ -218,6 +221,7 @@ TEST_CASE("over a compose file, the keys merge as in an override file, and paths
 TEST_CASE("an error of the Compose reader stands at its line of the spec") {
   const std::string wrong = "image = 'web:1'\nlogging = { drivr = 'local' }\n";
   for (const std::string header : {"[services.web]\n", "[stacks.app.services.web]\n"}) {
+    CHECK_FALSE(pipeline::assess(kSwarm + header + wrong, "shop.toml", {}).report);
     const Planned planned = plan(kSwarm + header + wrong);
     REQUIRE(planned.errors.size() == 1);
     CHECK(planned.errors[0].file == "shop.toml");
@@ -226,6 +230,8 @@ TEST_CASE("an error of the Compose reader stands at its line of the spec") {
   }
   CHECK(plan("extends = 'base.toml'\n" + kSwarm, {{"base.toml", "[services.web]\n" + wrong}}).errors.at(0).file ==
         "base.toml");
+  const text::Finding port = plan(kSwarm + kWeb + "ports = ['80:x']\n").errors.at(0);
+  CHECK((port.where.line == 6 && port.where.column == 10));
   CHECK(plan(kSwarm + kWeb + "enviroment = {}\n").at("").ends_with("did you mean environment?"));
 }
 

@@ -108,8 +108,9 @@ TEST_CASE("keys and forms of Compose are no mistakes beside another one") {
 
 TEST_CASE("a goal for racks in a layout without them shows how to write them") {
   const std::string spec = "[goals]\nsurvive = { rack = 1 }\n";
-  CHECK(guesses::read_spec_with_advice(spec + std::string(kZones), "").findings.at(0).help.ends_with(
-      "[dc1.hall-a.racks.r1]"));
+  CHECK(guesses::read_spec_with_advice(spec + std::string(kZones), "")
+            .findings.at(0)
+            .help.ends_with("[dc1.hall-a.racks.r1]"));
   CHECK(layout::read_cluster(spec + "[dc1.hall-a.racks.r1]\nmanagers = 1\n", "").cluster);
 }
 

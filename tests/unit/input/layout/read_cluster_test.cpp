@@ -270,7 +270,7 @@ TEST_CASE("errors in references, domains, goals, links, network, edges") {
             "duplicate-name",
             {6, 11},
             {"differ only in case"}},
-           {zone + "[services.web]\nimage = 'x'\nreplicas = 1\nports = ['80:x']\n", "invalid-value", {6, 10}, {"80:x"}},
+           {zone + "[services.web]\nimage = 'x'\nreplicas = 1\nports = '80:80'\n", "wrong-type", {6, 9}, {"array"}},
            {zone + "[cluster]\nnam = 'x'\n", "unknown-key", {4, 1}, {"nam in cluster", "name"}},
            {zone + "[cluster]\ntopology = 'central'\n", "invalid-value", {4, 12}, {"centralized"}},
        })
