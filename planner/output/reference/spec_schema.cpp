@@ -155,12 +155,14 @@ Json compose_form(const docker::KeyBranch& branch) {
 void add_compose_keys(Json& service) {
   for (const docker::KeyBranch* key : layout::direct_compose_keys()) {
     Json& known = service["properties"][std::string(key->name)];
-    Json form = key->name == "restart" ? Json{{"type", "string"}} : compose_form(*key);
+    Json form = compose_form(*key);
     if (known.is_null()) {
       known = std::move(form);
       known["description"] = "As " + std::string(key->key->path) + " in a Compose file.";
       continue;
     }
+    // A number, true or false is never passed on for a key that the spec has too.
+    if (form.empty() || form["type"].back() == "boolean") form = Json{{"type", "string"}};
     known = Json{{"description", known["description"]}, {"anyOf", Json::array({known, std::move(form)})}};
   }
 }

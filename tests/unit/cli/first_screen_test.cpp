@@ -97,7 +97,7 @@ TEST_CASE("each spec of the page on specs passes lint, and gives the output that
     check_shown(block_of(rest, "text"));
     ++outputs;
   }
-  CHECK(specs == 7);
+  CHECK(specs == 8);
   CHECK(outputs == 5);
 }
 
