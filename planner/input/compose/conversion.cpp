@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "planner/base/docker/template.hpp"
+#include "planner/base/text/index.hpp"
 #include "planner/input/compose/steps.hpp"
 
 namespace planner::compose {
@@ -14,6 +15,16 @@ namespace {
 constexpr std::size_t kMostTold = 10'000;  // a file of a megabyte can hold no end of them
 
 }  // namespace
+
+std::string Conversion::file_of(const text::SourceRange& where) const {
+  if (where.file < 0 && !bases.empty()) return text::path_from(spec_folder, bases[at(-where.file - 1)]);
+  return source.files[at(std::max(where.file, 0))];
+}
+
+std::string Conversion::from_spec(const text::SourceRange& where, std::string_view path) const {
+  if (where.file < 0 && !bases.empty()) return text::path_from(folder_of(bases[at(-where.file - 1)]), path);
+  return text::path_from(where.file > 0 ? project_folder : "", path);
+}
 
 bool Conversion::has_room(text::SourceRange where, std::size_t more) {
   if (is_full()) return false;
@@ -77,6 +88,8 @@ void Conversion::too_large(const yaml::YamlValue& at, std::string_view path, std
 }
 
 void Conversion::error(const yaml::YamlValue& at, std::string_view path, std::string_view message, std::string help) {
+  if (help.empty() && at.where.file <= 0 && at.text.starts_with("$$") && mode == VariableMode::planned && !on_hosts)
+    help = "to use variables here, write variables = \"deploy\" under [stack]";
   if (errors.size() < kMostTold && has_room(at.where, path.size() + message.size()))
     errors.push_back(
         {.rule = "invalid-compose",
