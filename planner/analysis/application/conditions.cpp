@@ -7,6 +7,7 @@
 #include <tuple>
 
 #include "planner/base/text/wording.hpp"
+#include "planner/input/stackfile/read_service.hpp"
 
 namespace planner::application {
 namespace {
@@ -47,6 +48,35 @@ model::Condition condition_on(const model::AskedLabels& asked, bool has_layout) 
                             labels, has_layout && !asked.pins ? ", and the loss spares one of them" : ""),
       .subject = asked.labels,
       .amount = static_cast<double>(asked.nodes)};
+}
+
+/// Services of other stacks can join a network that is external or has a name.
+bool has_open_network(const model::ComposeObjects& objects) {
+  return std::ranges::any_of(objects.networks, [](const yaml::YamlField& field) {
+    const stackfile::StackObject network = stackfile::read_object(field);
+    return network.external || network.name.is_given();
+  });
+}
+
+/// A stack may lose its only port in the conversion, or have it in a Compose file that the spec does not name.
+std::vector<model::Condition> conditions_of_closed_stacks(const model::Cluster& cluster) {
+  if (cluster.control != model::Control::centralized) return {};
+  std::set<std::string_view> reached;
+  for (std::size_t i = 0; i < cluster.roles.size(); ++i)
+    if (cluster.roles[i].published || cluster.roles[i].routed) reached.insert(cluster.services[i].stack);
+  std::vector<model::Condition> conditions;
+  for (const model::StackSource& stack : cluster.stacks) {
+    if (stack.as_written || stack.files.empty() || stack.error || reached.contains(stack.prefix) ||
+        has_open_network(stack.content ? stack.content->objects : cluster.objects))
+      continue;
+    conditions.push_back({.kind = model::kClosedCondition,
+                          .clause = "no client has to reach {}, where no service has a published port, a route, a "
+                                    "tunnel or an external network",
+                          .things = {stack.prefix.empty() ? "the stack" : "the stack " + stack.prefix},
+                          .subject = {stack.prefix},
+                          .stack = stack.prefix});
+  }
+  return conditions;
 }
 
 }  // namespace
@@ -112,6 +142,7 @@ std::vector<OnlyIf> conditions_of(const model::Cluster& cluster, const Applicati
                          cluster.has_given_stacks() ? " (--stack NAME=FILE adds another stack)" : ""),
              cluster.undefined_stores});
   for (const model::Condition& condition : cluster.conditions) add("", condition);
+  for (const model::Condition& condition : conditions_of_closed_stacks(cluster)) add("", condition);
   std::ranges::stable_sort(all, {}, [](const OnlyIf& each) { return std::tie(each.part, each.condition.clause); });
   if (risk) add("", condition_of(cluster, *risk));
   return all;

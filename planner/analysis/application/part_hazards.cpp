@@ -108,6 +108,11 @@ void add_local_image(const model::Service& service, Part& part) {
          "you build or load {} on every node, because no registry has an image of that name",
          {text::shortened(*service.image)},
          {part.id}});
+  else if (service.built && service.image->find_first_of("/$") != std::string::npos)  // need-not-kept has the others.
+    part.basis.conditions.push_back({model::kBuiltCondition,
+                                     "a registry has {}, which Compose builds but a deploy does not",
+                                     {text::shortened(*service.image)},
+                                     {part.id}});
 }
 
 void add_attempts_in_window(const model::Service& service, Part& part) {

@@ -155,4 +155,23 @@ std::optional<std::vector<std::string>> split_words(std::string_view text) {
   return words;
 }
 
+std::vector<std::size_t> word_starts(std::string_view text) {
+  std::vector<std::size_t> starts;
+  bool in_word = false;
+  char quote = '\0';
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    const char c = text[i];
+    const bool is_gap = quote == '\0' && (c == ' ' || c == '\t' || c == '\r' || c == '\n');
+    if (!is_gap && !in_word) starts.push_back(i);
+    in_word = !is_gap;
+    if (c == '\\' && quote != '\'')
+      ++i;
+    else if (c == quote)
+      quote = '\0';
+    else if (quote == '\0' && (c == '"' || c == '\''))
+      quote = c;
+  }
+  return starts;
+}
+
 }  // namespace planner::docker

@@ -54,4 +54,7 @@ std::optional<ShortVolume> parse_volume(std::string_view text);
 /// close or nothing follows the last backslash. Source: github.com/google/shlex
 std::optional<std::vector<std::string>> split_words(std::string_view text);
 
+/// Returns the position of each word of such a command, also of those that begin with #.
+std::vector<std::size_t> word_starts(std::string_view text);
+
 }  // namespace planner::docker

@@ -44,6 +44,9 @@ inline constexpr const char* kVariablesCondition = "required-variables";
 /// These require that a folder without a mount holds no data, and that a global service without a node is not needed.
 inline constexpr const char* kFolderCondition = "folder-without-data";
 inline constexpr const char* kWaitingCondition = "global-without-node";
+/// These require that an image that Compose builds is in a registry, and that a stack needs no way in from outside.
+inline constexpr const char* kBuiltCondition = "built-image";
+inline constexpr const char* kClosedCondition = "no-way-in";
 
 struct Hazard {
   /// This lint rule found the hazard. The name is empty if the analysis found it without a rule.

@@ -121,6 +121,7 @@ struct Service {
   std::vector<FileGrant> secrets{}, configs{};
   std::vector<std::string> depends_on{};  // services that `depends_on` and `links` name; Swarm ignores both
   std::vector<Text> awaited{};            // those of them that Compose lets finish first
+  bool built = false;                     // Compose builds its image, which a deploy does not
   /// The keys of a stack file that have no field here, such as `user` and `logging`: a mapping, or null. A key that has
   /// a field is never in it. The services of a StackFile leave it null, because the file has their keys.
   yaml::YamlValue other_keys{};

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <map>
 #include <set>
 
 #include "planner/base/model/derived_cluster.hpp"
@@ -30,8 +31,11 @@ void move_all(std::vector<T> from, std::vector<T>& to) {
 }
 
 /// All parts of a service have the same mistakes at the same place: keeps those of the first part. `findings` are
-/// sorted by file, position and rule.
-void keep_one_part(std::vector<text::Finding>& findings) {
+/// sorted by file, position and rule. Different services have the same place if they share a YAML anchor.
+void keep_one_part(std::vector<text::Finding>& findings, const std::map<std::string, std::string>& part_of) {
+  const auto service_of = [&](const text::Finding& each) -> const std::string& {
+    return part_of.contains(each.place) ? part_of.at(each.place) : each.place;
+  };
   std::vector<text::Finding> kept;
   std::size_t first = 0;  // of those at the same place
   for (text::Finding& finding : findings) {
@@ -39,10 +43,11 @@ void keep_one_part(std::vector<text::Finding>& findings) {
       return other.rule == finding.rule && other.file == finding.file && other.where == finding.where;
     };
     if (first == kept.size() || !is_here(kept[first])) first = kept.size();
-    const bool other_part = first < kept.size() && kept[first].place != finding.place;
-    const bool known = std::any_of(kept.begin() + static_cast<std::ptrdiff_t>(first), kept.end(),
-                                   [&](const text::Finding& other) { return other.message == finding.message; });
-    if (!other_part && !known) kept.push_back(std::move(finding));
+    const auto repeats = [&](const text::Finding& other) {
+      return service_of(other) == service_of(finding) &&
+             (other.place != finding.place || other.message == finding.message);
+    };
+    if (std::ranges::none_of(std::span(kept).subspan(first), repeats)) kept.push_back(std::move(finding));
   }
   findings = std::move(kept);
 }
@@ -100,7 +105,12 @@ StackFindings check_planned_stack(const rules::Facts& facts, std::span<const std
   std::ranges::stable_sort(findings, std::ranges::greater{}, &text::Finding::severity);
   std::ranges::stable_sort(findings, {},
                            [](const text::Finding& each) { return std::tie(each.file, each.where, each.rule); });
-  keep_one_part(findings);
+  std::map<std::string, std::string> part_of;  // The findings call a service by its key in its stack.
+  for (const model::Service& service : facts.stack.services)
+    if (!service.part_of.empty())
+      part_of.emplace(service.name.substr(service.stack.empty() ? 0 : service.stack.size() + 1),
+                      service.part_of.substr(service.stack.empty() ? 0 : service.stack.size() + 1));
+  keep_one_part(findings, part_of);
 
   StackFindings found;
   apply_comments(facts, findings, found.allowed);

@@ -87,7 +87,8 @@ StepsAnswer migrate(const NamedText& from, const NamedText& to, const StepsWante
               .message = why + ": nodes are matched by host name, so the steps would reach the wrong machine",
               .file = std::string(to.name),
               .help = "give each machine that stays the same name and address in both layouts, and each new machine "
-                      "a name and an address of its own"}}};
+                      "a name and an address of its own. A node cannot change its address in a Swarm: migrate to a "
+                      "layout without it, so that it leaves, and then to one in which it joins with the new address"}}};
   const changes::PlannedMigration migrated{before, after, migration::plan_migration(before, after), wanted.command};
   return {{},
           wanted.format == "json" ? changes::emit_migration_json(migrated).text()

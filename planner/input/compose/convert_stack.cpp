@@ -252,9 +252,11 @@ void convert(Conversion& conversion, yaml::YamlValue root, const model::Cluster&
   if (conversion.on_hosts) return convert_for_hosts(conversion, std::move(root), cluster, stack, content);
   std::map<std::string, std::vector<std::string>> depends_on;  // the next steps remove these keys
   std::map<std::string, std::vector<model::Text>> awaited;
+  std::map<std::string, bool> built;
   for (const yaml::YamlField& service : services.entries) {
     depends_on.emplace(service.key, stackfile::read_depends_on(service.value));
     awaited.emplace(service.key, stackfile::read_awaited(service.value));
+    built.emplace(service.key, !conversion.as_written && service.value.find("build") != nullptr);
   }
   rewrite_services(conversion, root);
   if (!conversion.as_written) expect_secrets_of_variables(conversion, root);
@@ -268,6 +270,7 @@ void convert(Conversion& conversion, yaml::YamlValue root, const model::Cluster&
   for (model::Service& service : content.services) {
     service.depends_on = std::move(depends_on[service.name]);
     service.awaited = std::move(awaited[service.name]);
+    service.built = built[service.name];
   }
 }
 

@@ -11,8 +11,10 @@
 #include "planner/base/docker/compose_keys.hpp"
 #include "planner/base/docker/docker_values.hpp"
 #include "planner/base/docker/read_value.hpp"
+#include "planner/base/docker/short_syntax.hpp"
 #include "planner/base/docker/task_template.hpp"
 #include "planner/base/docker/template.hpp"
+#include "planner/base/text/checksums.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/input/compose/steps.hpp"
 
@@ -23,6 +25,7 @@ struct Rewriter {
   Conversion& conversion;
   yaml::YamlValue& service;
   std::string path;
+  std::vector<yaml::YamlField>& new_volumes;
 
   std::optional<yaml::YamlValue> take_scalar(std::string_view key);
   std::optional<yaml::YamlValue> take_settled(std::string_view key, docker::Form form = docker::Form::any);
@@ -37,6 +40,8 @@ struct Rewriter {
   void rewrite_scale();
   void rewrite_platform();
   void rewrite_entrypoint();
+  void keep_hashes(std::string_view key);
+  void mount_for_programs(const yaml::YamlValue& item, const std::string& target, const std::string& options);
   void rewrite_tmpfs();
   void rewrite_shared_memory();
   void copy_proxy_labels();
@@ -183,6 +188,51 @@ void Rewriter::rewrite_entrypoint() {
   *value = std::move(list);
 }
 
+/// Compose keeps a word that begins with #, but deploy takes it for the start of a comment.
+void Rewriter::keep_hashes(std::string_view key) {
+  yaml::YamlValue* line = yaml::value_in(service, key);
+  if (line == nullptr || !line->is_scalar()) return;
+  std::vector<std::size_t> starts = docker::word_starts(line->text);
+  starts.push_back(line->text.size());
+  std::string kept = line->text.substr(0, starts.front());
+  for (std::size_t i = 0; i + 1 < starts.size(); ++i) {
+    const std::string word = line->text.substr(starts[i], starts[i + 1] - starts[i]);
+    const std::optional<docker::Template> parts = docker::parse_template(word, docker::WordEnd::matching_brace);
+    if (word.starts_with('#'))
+      kept += '\\';
+    else if (parts && docker::evaluate(*parts, conversion.values()).text.starts_with('#'))
+      kept += "\"\"";
+    kept += word;
+  }
+  if (kept == line->text || !docker::split_words(kept)) return;  // Compose refuses a quote that does not close.
+  line->text = std::move(kept);
+  conversion.rewritten(*line, fmt::format("{}.{}", path, key),
+                       "a word that begins with # is escaped: docker stack deploy would cut the command there");
+}
+
+/// Swarm mounts every tmpfs with noexec, but a local volume of the type tmpfs takes any option. Its name gives each
+/// task its own. Volumes stay on their nodes, so only tasks that overlap in an update get a new name each time.
+void Rewriter::mount_for_programs(const yaml::YamlValue& item, const std::string& target, const std::string& options) {
+  const yaml::YamlValue* order = &service;
+  for (const char* key : {"deploy", "update_config", "order"}) order = order == nullptr ? nullptr : order->get(key);
+  const char* task = order == nullptr || order->text == "stop-first" ? "{{.Task.Slot}}" : "{{.Task.ID}}";
+  const std::string key = "tmpfs-" + text::hash_of(path + target + options).substr(0, 8);
+  yaml::YamlValue volume = yaml::new_mapping(item), mount = yaml::new_mapping(item);
+  yaml::set(volume, "name", yaml::new_text(fmt::format("{{{{.Service.Name}}}}-{}-{}", key, task), item));
+  yaml::YamlValue& driver = yaml::mapping_in(volume, "driver_opts");
+  for (const char* name : {"type", "device"}) yaml::set(driver, name, yaml::new_text("tmpfs", item));
+  yaml::set(driver, "o", yaml::new_text("nosuid,nodev," + options, item));
+  new_volumes.push_back({key, item.where, std::move(volume)});
+
+  yaml::set(mount, "type", yaml::new_text("volume", item));
+  yaml::set(mount, "source", yaml::new_text(key, item));
+  yaml::set(mount, "target", yaml::new_text(target, item));
+  yaml::set(yaml::mapping_in(mount, "volume"), "nocopy", yaml::new_plain("true", item));
+  add_to_list(service, "volumes", std::move(mount));
+  conversion.rewritten(item, path + ".tmpfs",
+                       fmt::format("becomes the volume {} in memory, because a tmpfs of Swarm runs no programs", key));
+}
+
 void Rewriter::rewrite_tmpfs() {
   const std::optional<yaml::YamlValue> value = yaml::take(service, "tmpfs");
   if (!value) return;
@@ -193,11 +243,15 @@ void Rewriter::rewrite_tmpfs() {
                           fmt::format("\"{}\" is not an absolute path: engines refuse the mount", item.text));
       continue;
     }
+    yaml::YamlValue options = yaml::new_text(parts.size() > 1 ? parts[1] : "", item);
+    conversion.use_default(options, path + ".tmpfs");
+    if (std::ranges::count(docker::split_options(options.text), "exec") > 0) {
+      mount_for_programs(item, parts[0], options.text);
+      continue;
+    }
     yaml::YamlValue mount = yaml::new_mapping(item);
     yaml::set(mount, "type", yaml::new_text("tmpfs", item));
     yaml::set(mount, "target", yaml::new_text(parts[0], item));
-    yaml::YamlValue options = yaml::new_text(parts.size() > 1 ? parts[1] : "", item);
-    conversion.use_default(options, path + ".tmpfs");
     std::string lost;
     for (const std::string& option : docker::split_options(options.text)) {
       const std::optional<std::int64_t> size =
@@ -304,6 +358,8 @@ void Rewriter::rewrite_compose_keys() {
   move_to_resources("mem_reservation", "reservations", "memory");
   rewrite_platform();
   rewrite_entrypoint();
+  keep_hashes("entrypoint");
+  keep_hashes("command");
   rewrite_tmpfs();
   rewrite_shared_memory();
   copy_proxy_labels();
@@ -315,13 +371,15 @@ void Rewriter::rewrite_compose_keys() {
 void rewrite_services(Conversion& conversion, yaml::YamlValue& root) {
   yaml::YamlValue* services = yaml::value_in(root, "services");
   if (services == nullptr) return;
+  std::vector<yaml::YamlField> new_volumes;
   for (yaml::YamlField& entry : services->entries) {
     if (!entry.value.is_mapping()) continue;
-    Rewriter rewriter{conversion, entry.value, "services." + entry.key};
+    Rewriter rewriter{conversion, entry.value, "services." + entry.key, new_volumes};
     rewriter.rewrite_restart();
     if (!conversion.as_written) rewriter.rewrite_compose_keys();
     rewriter.check_mounts();
   }
+  for (yaml::YamlField& volume : new_volumes) yaml::mapping_in(root, "volumes").entries.push_back(std::move(volume));
   if (!conversion.as_written) rewrite_connections(conversion, root);
 }
 

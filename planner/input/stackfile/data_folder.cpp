@@ -14,6 +14,7 @@
 #include <optional>
 #include <vector>
 
+#include "planner/base/catalogue/official_images.hpp"
 #include "planner/base/catalogue/plain_image.hpp"
 #include "planner/base/catalogue/served_product.hpp"
 #include "planner/base/catalogue/service_product.hpp"
@@ -64,9 +65,10 @@ std::optional<int> major_of(const Product& product, const model::Service& servic
   return leading_number(tag);
 }
 
-/// Each deploy resolves a tag such as "latest" anew. Only for PostgreSQL's official image is it known what it gives.
-bool is_newest_postgres(const model::Service& service) {
-  return catalogue::image_word(service) == "postgres" && catalogue::image_owner(service).empty() &&
+/// Each deploy resolves a tag such as "latest" anew. An official image then has a current release, but that of another
+/// owner may have been abandoned.
+bool follows_releases(const model::Service& service) {
+  return catalogue::is_official_image(catalogue::image_word(service)) && catalogue::image_owner(service).empty() &&
          !service.image.has_variable() && service.image->find('@') == std::string::npos &&
          catalogue::is_official_tag(catalogue::image_tag(service));
 }
@@ -98,10 +100,10 @@ std::vector<const Layout*> layouts_of_public_image(const Product& product, const
   for (const Layout* layout : layouts_of_owner(product, catalogue::image_owner(service))) {
     const bool of_image = layout->images.empty() || catalogue::has_name(layout->images, catalogue::image_word(service));
     if (!of_image || !is_variant(*layout, service, words) || !is_of_release(*layout, major)) continue;
-    if (layout->rare && layout->until > 0 && !major) continue;
+    const bool is_oldest = layout->since == 0 && layout->until > 0;
+    if (is_oldest && !major && (layout->rare || follows_releases(service))) continue;
     layouts.push_back(layout);
-    const bool has_releases = layout->since > 0 || layout->until > 0;
-    if (!has_releases || is_newest_postgres(service)) break;
+    if (layout->since == 0 && layout->until == 0) break;
   }
   return layouts;
 }

@@ -295,11 +295,7 @@ MountSource DataPlaces::identity_of(const model::Mount& mount) const {
 MountData DataPlaces::of(const model::Service& service, const model::Mount& mount) const {
   if (mount.type == "tmpfs" || mount.type == "npipe" || is_replaced_by_bucket(service, mount)) return {};
   MountData data = source_of(service, mount);
-  const bool has_sockets =
-      (catalogue::lies_under(*mount.target, "/run") || catalogue::lies_under(*mount.target, "/var/run")) &&
-      !is_bind(mount) && service.source_in_stack(mount)->find("sock") != std::string::npos;
-  if (*mount.read_only || has_sockets || catalogue::holds_no_data(data.path, *mount.target))
-    data.reach = DataReach::none;
+  if (*mount.read_only || catalogue::holds_no_data(data.path, *mount.target)) data.reach = DataReach::none;
   data.certificates = data.reach > DataReach::all && holds_only_certificates(service, mount);
   if (data.certificates) data.reach = DataReach::none;
   return data;

@@ -2,10 +2,13 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <map>
+#include <set>
 
 #include "planner/base/docker/env_file.hpp"
 #include "planner/base/docker/read_value.hpp"
+#include "planner/base/docker/variables.hpp"
 #include "planner/base/text/path.hpp"
 #include "planner/base/text/size_limits.hpp"
 #include "planner/base/text/wording.hpp"
@@ -49,12 +52,34 @@ StackEnvFile read(const std::string& path, const model::InputFiles& inputs) {
   return file;
 }
 
+void add_uses(const yaml::YamlValue& value, std::set<std::string, std::less<>>& unseen, StackFile& stack) {
+  for (const docker::VariableUse& use : docker::variables_of(value.text).found) {
+    if (unseen.erase(std::string(use.name)) == 0) continue;
+    if (stack.dot_env.names.empty()) stack.first_of_dot_env = value.where;
+    stack.dot_env.names.emplace_back(use.name);
+  }
+  for (const yaml::YamlValue& item : value.items) add_uses(item, unseen, stack);
+  for (const yaml::YamlField& entry : value.entries) add_uses(entry.value, unseen, stack);
+}
+
+void look_up_dot_env(StackFile& stack, const std::string& path, const model::InputFiles& inputs) {
+  const std::optional<std::uintmax_t> bytes = inputs.size(path).bytes;
+  if (!bytes || *bytes > text::kLargestEnvFile || !inputs.read) return;
+  std::set<std::string, std::less<>> names;
+  for (const docker::EnvLine& line : docker::read_env_file(inputs.read(path).text.value_or("")).lines)
+    if (line.value) names.insert(line.name);
+  stack.dot_env = {path, {}};
+  add_uses(stack.root, names, stack);
+  std::ranges::sort(stack.dot_env.names);
+}
+
 }  // namespace
 
 std::vector<text::Finding> look_up_env_files(StackFile& stack, const model::InputFiles& inputs) {
   if (!inputs.size) return {};
   std::vector<text::Finding> findings;
   const std::string folder = stack.file.substr(0, stack.file.rfind('/') + 1);  // empty: the working directory
+  if (!inputs.variables) look_up_dot_env(stack, text::path_from(folder, ".env"), inputs);
   std::map<std::string, StackEnvFile> known;
   const auto look = [&](const std::string& service, const yaml::YamlValue& named) {
     const model::Text path = docker::read_text(&named);

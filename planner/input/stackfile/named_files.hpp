@@ -9,7 +9,8 @@
 namespace planner::stackfile {
 
 /// Fills StackFile::env_files. Paths are relative to the stack file. Skips paths with a variable or ~, and unreadable
-/// files. Returns the finding too-large for each file that is not read for its size.
+/// files. Returns the finding too-large for each file that is not read for its size. Unless the variables
+/// have values, it also fills StackFile::dot_env.
 std::vector<text::Finding> look_up_env_files(StackFile& stack, const model::InputFiles& inputs);
 
 /// Fills StackObject::bytes. Paths are relative to the stack file. Skips paths with a variable or ~.

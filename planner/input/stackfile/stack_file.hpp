@@ -82,6 +82,8 @@ struct StackFile {
   std::vector<model::Service> services{};    // in the order of the file
   std::vector<StackObject> networks{}, volumes{}, secrets{}, configs{};
   std::vector<StackEnvFile> env_files{};             // those that were searched for
+  model::DotEnv dot_env{};                           // the .env beside the file, if it has values for the stack
+  text::SourceRange first_of_dot_env{};              // where the stack first uses one of them
   int version = 13;                                  // of the format, 3.N
   std::optional<text::SourceRange> version_where{};  // nullopt: not given
   std::vector<text::Finding> refused{};  // YAML that Docker's parser refuses; only message, position and place

@@ -93,6 +93,9 @@ constexpr OldCondition kOldConditions[] = {
     {"*, in *", "cluster-settings"},
 };
 
+/// Release 0.8.0 did not check for these kinds of conditions.
+constexpr std::string_view kKindsOfRevision1[] = {model::kBuiltCondition, model::kClosedCondition};
+
 /// Release 0.7.0 did not check for these kinds of conditions.
 constexpr std::string_view kKindsOfFirstDay[] = {model::kFolderCondition, model::kWaitingCondition,
                                                  "loopback-address",      "only-port-dropped",
@@ -149,6 +152,7 @@ std::vector<std::string> names_in(std::string_view list) {
 }  // namespace
 
 bool was_looked_for(const ReportSummary& report, std::string_view kind) {
+  if (report.checks_revision < 1 && std::ranges::count(kKindsOfRevision1, kind) > 0) return false;
   if (!report.shows_state_before_loss && std::ranges::count(kKindsOfFirstDay, kind) > 0) return false;
   if (!report.shows_workers && std::ranges::count(kLatestKinds, kind) > 0) return false;
   return report.shows_data || std::ranges::count(kLaterKinds, kind) == 0;

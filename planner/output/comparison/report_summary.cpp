@@ -113,6 +113,7 @@ class SummaryReader {
     summary_.shows_data = !stored.is_null();
     summary_.shows_workers = report_.contains("workers");
     summary_.shows_state_before_loss = application_.contains("before_loss");
+    summary_.checks_revision = application_.value("checks_revision", 0);
     summary_.names_stack = !optional_at(stored, "stack").is_null();
     summary_.named_after_file = !optional_at(stored, "stack_named_after_file").is_null();
     for (const Json& each : optional_at(report_, "stacks")) summary_.stacks.insert(each.at("name").get<std::string>());

@@ -140,6 +140,8 @@ struct ReportSummary {
   bool shows_workers = true;
   /// If false, the report is from 0.7.0 or older.
   bool shows_state_before_loss = true;
+  /// The number rises with each release that checks for new kinds of conditions. It is 0 up to 0.8.0.
+  int checks_revision = 0;
   /// The cluster has several domains on each of these levels, which go from small to large: "node", then "zone".
   std::vector<std::string> levels;
   /// The cluster has only one domain on each of these levels, such as "region" if all nodes are in one region.

@@ -6,6 +6,7 @@
 #include <map>
 
 #include "planner/base/docker/read_value.hpp"
+#include "planner/base/docker/short_syntax.hpp"
 #include "planner/base/docker/template.hpp"
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/model/derived_cluster.hpp"
@@ -89,12 +90,19 @@ struct ForDocker {
   }
 };
 
+void add_variables_of_command(const std::string& line, DeployVariables& variables) {
+  const std::vector<std::size_t> starts = docker::word_starts(line);
+  for (const docker::VariableUse& use : docker::variables_of(line).found)
+    if (std::ranges::binary_search(starts, use.at)) variables.in_commands.emplace(use.name);
+}
+
 void add_variables_of(const yaml::YamlValue& value, DeployVariables& variables) {
   for (const docker::VariableUse& use : docker::variables_of(value.text).found) variables.read.emplace(use.name);
   for (std::string& name : docker::variables_without_default(value.text)) variables.required.insert(std::move(name));
   for (const yaml::YamlValue& item : value.items) add_variables_of(item, variables);
   for (const yaml::YamlField& entry : value.entries) {
     if (!entry.key.starts_with("x-")) add_variables_of(entry.value, variables);
+    if (entry.key == "command" || entry.key == "entrypoint") add_variables_of_command(entry.value.text, variables);
     if (entry.key != "environment") continue;
     for (const model::Pair& pair : stackfile::read_pairs(&entry.value))
       if (!pair.value.is_given() && !pair.name.has_variable()) variables.read.insert(*pair.name);

@@ -20,6 +20,8 @@ struct DeployVariables {
   model::Variables computed = {};
   /// These stand only under `environment`, where Swarm takes {{ for the start of a template.
   model::VariableNames escaped = {};
+  /// These begin a word of a command that is one text, where Docker takes # for the start of a comment.
+  model::VariableNames in_commands = {};
   /// Holds names and texts under `environment`. If the text is empty, Docker takes its own variable of that name.
   std::set<std::pair<std::string, std::string>> may_be_empty = {};
 };

@@ -76,6 +76,16 @@ Markdown network_items(const stackfile::Stack& stack) {
   return text;
 }
 
+Markdown image_items(const stackfile::Stack& stack) {
+  MountNeeds::ServicesByThing images;
+  for (const model::Service& service : stack.services)
+    if (service.built) images[*service.image].insert(service.declared_name());
+  if (images.empty()) return "";
+  return items_of(images, "Build the image", "and push it to a registry, or load it on") +
+         "   - A deploy builds nothing. `docker compose build --push` builds and pushes the images that a Compose file "
+         "names. A name without a registry means Docker Hub.\n";
+}
+
 Markdown condition_items(const rules::Facts& facts) {
   if (!report::has_application(facts.cluster)) return "";
   Markdown text;
@@ -87,7 +97,8 @@ Markdown condition_items(const rules::Facts& facts) {
 }  // namespace
 
 Markdown preparation_step(const rules::Facts& facts, int number, bool has_script) {
-  const Markdown items = mount_items(facts.stack, has_script) + network_items(facts.stack) + condition_items(facts);
+  const Markdown items = image_items(facts.stack) + mount_items(facts.stack, has_script) + network_items(facts.stack) +
+                         condition_items(facts);
   if (items.empty()) return "";
   return Markdown("{}. Prepare these by hand:\n\n{}\n", number, items);
 }

@@ -42,6 +42,10 @@ worked example.
   escapes; a quoted value may span lines; `NAME: value` is accepted. `$NAME` outside single quotes is a variable. Its value is one
   given now, one of the service's own `environment`, or one from an earlier line; otherwise it stays until deploy time. (Compose
   looks in the caller's environment first; with `--interpolate` swarmplan does too.) `format: raw` takes lines literally.
+- In a `command` or `entrypoint` that is one text, a word that begins with `#` is escaped, because deploy would cut the command there.
+  If a variable gets such a value only after the plan, deploy.sh stops and asks you to quote it.
+- A `tmpfs` with `exec` becomes a local volume of the type tmpfs, one for each task. With `order: start-first` in the file, each task
+  leaves an empty volume behind. If only the spec sets that order, the old and the new task on a node share the volume.
 - The name of a secret or config with a `file` depends on the content of the file. A secret with `environment` becomes external.
 - `as_configs = ["./nginx.conf", "./initdb"]` beside `compose` turns the bind mounts of these paths into configs, so no node needs the
   files. They are read-only, belong to root, and keep their executable bit. A folder becomes a read-only tmpfs with one config for each file, up

@@ -83,6 +83,7 @@ Shell stack_lines(const RecordedStack& stack) {
   lines += line_of_names("reads_variables", stack.variables.read);
   lines += line_of_names("needs_variables", stack.variables.required);
   lines += line_of_names("escapes_braces", stack.variables.escaped);
+  if (!stack.as_written) lines += line_of_names("begins_words", stack.variables.in_commands);
   for (const auto& [name, text] : stack.variables.computed) lines += Shell("      computes {} {}\n", name, text);
   for (const auto& [name, text] : stack.variables.may_be_empty)
     lines += Shell("      may_be_empty {} {}\n", name, text);

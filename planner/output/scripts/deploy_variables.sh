@@ -10,7 +10,7 @@
 # shell it has used.
 forget_variables() {
   declare -gA from_files=() flaw_of=() via_shell=() wins=() for_docker=() escaped=() is_empty=() shown_as=() unset_names=()
-  required=() scope=''
+  required=() in_commands=() scope=''
 }
 
 is_set() { [[ ${from_shell[$1]+set}${from_files[$1]+set} ]]; }
@@ -96,6 +96,9 @@ escapes_braces() {
   for name; do escaped[$name]=yes; done
 }
 
+# begins_words NAME...: these stand without quotes in a command, where Docker takes # for the start of a comment.
+begins_words() { in_commands+=("$@"); }
+
 # computes NAME TEMPLATE: Docker would misread the template, so the stack has this name in its place.
 computes() {
   expand "$2" || [[ -z $missing || $flaw ]] || lacks_variable "$missing"
@@ -159,9 +162,19 @@ check_flaws() {
   done
 }
 
+check_commands() {
+  local name comment=$'^((\\\\.|\'[^\']*\'|"(\\\\.|[^"\\\\])*"|[^\'"\\\\])*[[:space:]])?#'
+  for name in "${in_commands[@]}"; do
+    [[ ${from_shell[$name]-${from_files[$name]-}} =~ $comment ]] || continue
+    problem "The value of $name has a word that begins with #, so Docker would cut a command of $stack there." \
+      'Put the variable in quotes in that command, or write the command as a list. Then plan again.'
+  done
+}
+
 check_variables() {
   local name
   check_flaws
+  check_commands
   for name in "${required[@]}"; do
     if ! is_set "$name"; then
       lacks_variable "$name"

@@ -371,4 +371,24 @@ class Unchanged(InProject):
         swarmplan("plan", "--check", code=1)
 
 
+class WordsWithHash(InProject):
+    COMMAND = "run --channel #ops --password ${DB_PASSWORD} ${MORE:-} '${DB_PASSWORD}' --quiet"
+
+    def test_the_service_gets_the_words_of_compose(self):
+        for mode in "", AT_DEPLOY:
+            with self.subTest(mode):
+                self.project(mode, "DB_PASSWORD='#a-secret'\n", command=self.COMMAND)
+                swarmplan("plan", "--force")
+                self.assertEqual(self.assert_deploys().command,
+                                 ["run", "--channel", "#ops", "--password", "#a-secret", "#a-secret", "--quiet"])
+
+    def test_a_later_value_does_not_cut_the_command(self):
+        self.project(AT_DEPLOY, command=self.COMMAND)
+        swarmplan("plan")
+        self.assert_refuses("MORE has a word that begins with #", shell={"MORE": "--room #a-secret"})
+        self.assertEqual(self.assert_deploys(shell={"MORE": "a#b 'c #d'"}).command[5:7], ["a#b", "c #d"])
+        write("prod.env", "DB_PASSWORD='#a-secret'\n")
+        self.assert_refuses("DB_PASSWORD has a word that begins with #")
+
+
 main()

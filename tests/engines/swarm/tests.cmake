@@ -4,7 +4,8 @@ set(SWARM ${CMAKE_CURRENT_LIST_DIR})
 # CI runs this one.
 add_script_test(one_drill PART engines COMMAND engines/swarm/one_drill ${SWARMPLAN})
 
-foreach(name fix_on_engines folders_and_names_on_engine live_on_engine local_data_on_engines outage_on_engines)
+foreach(name fix_on_engines folders_and_names_on_engine live_on_engine local_data_on_engines outage_on_engines
+    tmpfs_on_engine)
   add_script_test(${name} PART engines COMMAND engines/swarm/${name} ${SWARMPLAN})
 endforeach()
 foreach(name conversion_on_engine cut_off_on_engines restart_attempts_on_engine snapshot_on_engines trouble_on_engines

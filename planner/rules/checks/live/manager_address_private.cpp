@@ -34,9 +34,9 @@ std::vector<text::Finding> check(const Facts& facts) {
                        "reach every task, and a promotion can stop the Swarm"},
            .where = manager ? manager->node->where : topology.pools[first.pool].where,
            .place = manager ? live::name_of(*manager->node) : first.id,
-           .help = fmt::format("check that every node reaches every other at its address. If not, add routes, use "
-                               "public addresses, or connect the nodes by {}",
-                               facts.dump ? "a VPN" : "WireGuard, with `wireguard` under [network]"),
+           .help = fmt::format("let all nodes advertise addresses of one network, or connect them by {}. To change its "
+                               "address, a node must leave the Swarm and join again with --advertise-addr",
+                               facts.dump ? "a VPN" : "WireGuard, with `wireguard_port` under [network]"),
            .guessed = !manager}};
 }
 

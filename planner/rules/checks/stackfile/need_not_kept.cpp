@@ -118,7 +118,8 @@ std::vector<text::Finding> check(const Facts& facts) {
     const std::size_t end =
         star == std::string_view::npos ? change.path.size() - need.size() - 1 : change.path.rfind(".networks.");
     findings.push_back({.severity = text::Severity::warning,
-                        .message = {fmt::format("{} is left out of the stack{}", change.path,
+                        .message = {fmt::format("{}{} is left out of the stack{}",
+                                                need == "tmpfs" ? "a part of " : "", change.path,
                                                 need == "ports.host_ip" ? "" : ", and the service runs without it"),
                                     change.explanation},
                         .file = change.file,

@@ -17,6 +17,8 @@ text::Finding word(const stackfile::StackFile& stack, const stackfile::StackTrou
     cure = fmt::format("if {} is indented too deep, move it to services.{}", last, trouble.service);
   if (trouble.pattern == "services.*.depends_on")
     cure = "leave it out, and let the service wait for what it needs: Swarm starts all services at once";
+  if (trouble.pattern == "services.*.env_file.[]")
+    cure = "write only the path, as in env_file: [app.env]. The file must exist, and its lines are taken literally";
   if (trouble.path == "version") cure = "version: \"3.8\"; lint then names the keys that this format lacks";
   return {
       .message = {fmt::format("{} has to be {}", trouble.path, trouble.detail), "docker stack deploy refuses the file"},
