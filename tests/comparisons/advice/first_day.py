@@ -26,7 +26,8 @@ class WithStack(InOwnFolder):
         write("compose.yml", yaml.safe_dump({"services": services, "volumes": volumes, **(top or {})}))
         write("cluster.toml", SPEC)
         self.application = json.loads(swarmplan("report", "--format", "json").stdout)["application"]
-        self.conditions = {each["kind"] for each in self.application["only_if"]}
+        # Most of these stacks have no port. converted_stacks.py checks the condition for that.
+        self.conditions = {each["kind"] for each in self.application["only_if"]} - {"no-way-in"}
         self.text = one_line(swarmplan("report").stdout)
         linted = swarmplan("lint", "cluster.toml", "--format", "json", codes=(0, 1))
         self.rules = {each["rule"]: each["severity"] for each in json.loads(linted.stdout)["findings"]}
@@ -198,7 +199,7 @@ class BeforeAnyLoss(WithStack):
         edge = {"networks": {"edge": {"external": True}}}
         self.assertEqual(self.judge(edge, git={**private, "networks": ["edge"]}), "recovers")
         self.assertEqual(self.judge(web={"image": SHOP, "ports": private["ports"]}), "recovers")
-        self.assertIn("only if no client needs the loopback port of web", self.text)
+        self.assertIn("external network, and - no client needs the loopback port of web", self.text)
 
     def test_a_proxy_must_reach_docker(self):
         proxy = {"image": "traefik:v3.6", "ports": ["80:80"], "command": ["--providers.swarm=true"]}
@@ -237,7 +238,7 @@ class BeforeAnyLoss(WithStack):
         earlier["application"]["only_if"] = []
         write("before.json", json.dumps(earlier))
         swarmplan("report", "--against", "before.json", codes=(1,))
-        del earlier["application"]["before_loss"]
+        del earlier["application"]["before_loss"], earlier["application"]["checks_revision"]
         write("before.json", json.dumps(earlier))
         swarmplan("report", "--against", "before.json")
 

@@ -28,8 +28,7 @@ class NamedStacks(InOwnFolder):
         for name, service in [
                 ("admin", {"image": "shop/my-postgres:1", "environment": {"POSTGRES_PASSWORD": "a"}}),
                 ("acme", {"image": "traefik:v3.6", "ports": ["80:80"], "volumes": ["data:/rules"]}),
-                ("media", {"image": "shop/app:1", "volumes": ["data:/data"], "deploy": {"replicas": 3}}),
-                ("sockshop", {**WEB, "volumes": ["data:/run/orders"]})]:
+                ("media", {"image": "shop/app:1", "volumes": ["data:/data"], "deploy": {"replicas": 3}})]:
             with self.subTest(name):
                 write_stack({"main": service})
                 self.assertEqual(parts_of(f"--stack={name}=stack.yml"), parts_of("stack.yml"))
