@@ -141,7 +141,7 @@ bool holds_no_data(std::string_view source, std::string_view target) {
   source = without_last_slash(source);
   target = without_last_slash(target);
   if (holds_logs(target) || (is_runtime_path(target) && has_word_of(target, " sock socket sockets "))) return true;
-  if (source.empty()) return is_runtime_path(target);
+  if (source.empty()) return is_runtime_path(target) && !has_word_of(target, " data db etcd ");
   const bool is_file = is_plain_file(target) &&
                        (last_name(source).find_first_of(".$") != std::string_view::npos || is_plain_file(source));
   return is_system_path(source) || lies_under(source, "/var/log") || is_file || source.ends_with(".sock");

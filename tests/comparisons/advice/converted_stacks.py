@@ -138,7 +138,7 @@ class Findings(InOwnFolder):
 
     def test_a_volume_under_run_holds_no_data(self):
         for target, state in (("/run/haproxy", "recovers"), ("/var/run/php/", "recovers"), ("/running", "may_stop"),
-                              ("/run/media/disk", "may_stop")):
+                              ("/run/media/disk", "may_stop"), ("/run/shop/data", "may_stop")):
             project(AS_WRITTEN, {"volumes": {"state": None}}, web={**WEB, "volumes": [f"state:{target}"]})
             self.assertEqual(application_of("compose.yml")["verdict"]["node"], state, target)
 

@@ -47,7 +47,7 @@ TEST_CASE("clients must follow a host port, unless every node has it") {
 }
 
 TEST_CASE("network storage must outlive the loss") {
-  const GivenStack given("  web: {image: shop/web:1, volumes: ['/mnt/nfs/media:/media']}\n");
+  const GivenStack given("  web: {image: shop/web:1, ports: ['80:80'], volumes: ['/mnt/nfs/media:/media']}\n");
   CHECK(has(GivenStack::words({"report", "cluster.toml"}),
             "only if the storage behind the path /mnt/nfs/media outlives the loss"));
 }

@@ -182,7 +182,8 @@ TEST_CASE("a member that founds a cluster at each start does not return") {
     CHECK(has(GivenStack::words({"maintain", "cluster.toml"}), "CAREFUL: this restarts db1, which does not join"));
   }
   const GivenStack given(galera(joins));
-  CHECK(application()["only_if"].empty());
+  REQUIRE(application()["only_if"].size() == 1);
+  CHECK(application()["only_if"][0]["kind"] == "no-way-in");
   CHECK_FALSE(has(GivenStack::words({"maintain", "cluster.toml"}), "CAREFUL"));
 }
 

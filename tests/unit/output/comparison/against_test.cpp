@@ -189,7 +189,7 @@ TEST_CASE("the conditions of 0.5.0 get their kind, subject and amount when the r
 
 TEST_CASE("a condition of 0.5.0 excuses the same demand, and no stricter one") {
   const auto service = [](const std::string& policy) {
-    return "  web: {image: shop/web:1, deploy: {replicas: 2, restart_policy: {" + policy + "}}}\n";
+    return "  web: {image: shop/web:1, ports: ['80:80'], deploy: {replicas: 2, restart_policy: {" + policy + "}}}\n";
   };
   const auto code_against = [&](const std::string& text) {
     const PullRequest request(service("max_attempts: 3"), service("max_attempts: 3"));
@@ -204,7 +204,7 @@ TEST_CASE("a condition of 0.5.0 excuses the same demand, and no stricter one") {
 }
 
 TEST_CASE("a condition that 0.6.0 did not look for is worse only against a later report") {
-  const std::string service = "  web: {image: 'bitnami/nginx:1.27', deploy: {replicas: 2}}\n";
+  const std::string service = "  web: {image: 'bitnami/nginx:1.27', ports: ['80:80'], deploy: {replicas: 2}}\n";
   const PullRequest request(service, service);
   json report = json::parse(read_file("before.json"));
   REQUIRE(report["application"]["only_if"].size() == 1);

@@ -130,7 +130,8 @@ TEST_CASE("a red report has the conditions only if a row of its table is a promi
   const std::string report = GivenStack::words({"report", "cluster.toml"});
   CHECK(has(report, "LOSING fra.a STOPS THE APPLICATION. No node that is left meets the constraints of web."));
   CHECK(has(report, "fra.a STOPS ok, 2 of 3 4 of 6 fra.b or fra.c recovers ok, 2 of 3 4 of 6"));
-  CHECK(has(report, "In the rows above, the application survives only if every node has /etc/api.conf."));
+  CHECK(has(report, "In the rows above, the application survives only if - no client has to reach the stack"));
+  CHECK(has(report, "external network, and - every node has /etc/api.conf."));
 }
 
 TEST_CASE("a row names only the data that its own loss can take") {
