@@ -406,7 +406,7 @@ choose_stack() {
 # shell it has used.
 forget_variables() {
   declare -gA from_files=() flaw_of=() via_shell=() wins=() for_docker=() escaped=() is_empty=() shown_as=() unset_names=()
-  required=() scope=''
+  required=() in_commands=() scope=''
 }
 
 is_set() { [[ ${from_shell[$1]+set}${from_files[$1]+set} ]]; }
@@ -492,6 +492,9 @@ escapes_braces() {
   for name; do escaped[$name]=yes; done
 }
 
+# begins_words NAME...: these stand without quotes in a command, where Docker takes # for the start of a comment.
+begins_words() { in_commands+=("$@"); }
+
 # computes NAME TEMPLATE: Docker would misread the template, so the stack has this name in its place.
 computes() {
   expand "$2" || [[ -z $missing || $flaw ]] || lacks_variable "$missing"
@@ -555,9 +558,19 @@ check_flaws() {
   done
 }
 
+check_commands() {
+  local name comment=$'^((\\\\.|\'[^\']*\'|"(\\\\.|[^"\\\\])*"|[^\'"\\\\])*[[:space:]])?#'
+  for name in "${in_commands[@]}"; do
+    [[ ${from_shell[$name]-${from_files[$name]-}} =~ $comment ]] || continue
+    problem "The value of $name has a word that begins with #, so Docker would cut a command of $stack there." \
+      'Put the variable in quotes in that command, or write the command as a list. Then plan again.'
+  done
+}
+
 check_variables() {
   local name
   check_flaws
+  check_commands
   for name in "${required[@]}"; do
     if ! is_set "$name"; then
       lacks_variable "$name"
@@ -1280,6 +1293,7 @@ json_value() {
 # holds_no_data PATH TARGET: PATH is empty for a volume.
 holds_no_data() {
   if [[ $2 =~ $no_data_target ]]; then return 0; fi
+  if [[ -z $1 && $2/ == ?(/var)/run/* && $2 != *@(data|db|etcd|media|mnt|mount)* ]]; then return 0; fi
   if [[ $1 =~ $system_path && ! $1 =~ $disk_path ]]; then return 0; fi
   [[ $1 =~ $settings_file && $2 =~ $settings_file ]]
 }
