@@ -31,28 +31,40 @@ bool takes_tasks(const model::Pool& pool) { return pool.in_swarm && pool.availab
 
 bool is_balancer(const model::Pool& pool) { return takes_tasks(pool) && pool.role == model::Role::loadbalancer; }
 
-/// The application does not need its tools, so their ports lead no client to it.
-std::vector<OpenPort> ports_of_application(const model::Cluster& cluster, const stackfile::Stack& stack) {
+/// Says how requests can enter the application. Its tools do not count, because it does not need them.
+struct WaysIn {
+  std::vector<OpenPort> required, all;  // `all` adds the ports of the services that are declared optional.
+  bool without_port = false;            // It has a tunnel, or a proxy on the network of its host.
+};
+
+WaysIn ways_in(const model::Cluster& cluster, const stackfile::Stack& stack) {
   std::map<std::string_view, const model::ServiceRole*> roles;
   for (std::size_t i = 0; i < cluster.roles.size(); ++i)
     roles.emplace(cluster.services[i].declared_name(), &cluster.roles[i]);
-  std::vector<OpenPort> ports;
+  WaysIn ways;
   for (const model::Service& service : stack.services) {
-    const auto role = roles.find(service.declared_name());
-    if (role == roles.end() || role->second->optional != model::Optional::no) continue;
-    for (const model::PortMapping& port : service.ports) ports.push_back({&service, &port, role->second->store});
+    const auto found = roles.find(service.declared_name());
+    if (found == roles.end() || found->second->optional == model::Optional::tool) continue;
+    const model::ServiceRole& role = *found->second;
+    ways.without_port = ways.without_port || (role.published && service.ports.empty());
+    for (const model::PortMapping& port : service.ports) {
+      ways.all.push_back({&service, &port, role.store});
+      if (role.optional == model::Optional::no) ways.required.push_back(ways.all.back());
+    }
   }
-  return ports;
+  return ways;
 }
 
-/// Clients ask for the ports of the web and that of the DNS check. Without these, any port will do, but one of a store
-/// only if there is no other.
+/// Returns true for the ports of the web, and for that of the DNS check.
+bool is_usual(const model::Cluster& cluster, const model::PortMapping& port) {
+  const auto covers = [&](int number) { return *port.published <= number && number <= port.last_published(); };
+  const bool is_checked = port.published && cluster.dns && cluster.dns->check.port && covers(*cluster.dns->check.port);
+  return port.published && port.protocol == "tcp" && (covers(80) || covers(443) || is_checked);
+}
+
+/// Clients ask for the usual ports. Without these, any port will do, but one of a store only if there is no other.
 std::vector<OpenPort> asked_ports(const model::Cluster& cluster, std::vector<OpenPort> ports) {
-  const std::set<int> usual{80, 443, cluster.dns ? cluster.dns->check.port.value_or(443) : 443};
-  const auto is_unusual = [&](const OpenPort& each) {
-    const auto next = each.port->published ? usual.lower_bound(*each.port->published) : usual.end();
-    return !each.port->has_variable() && (next == usual.end() || *next > each.port->last_published());
-  };
+  const auto is_unusual = [&](const OpenPort& each) { return !is_usual(cluster, *each.port); };
   if (!std::ranges::all_of(ports, is_unusual)) std::erase_if(ports, is_unusual);
   if (!std::ranges::all_of(ports, &OpenPort::of_store))
     std::erase_if(ports, [](const OpenPort& each) { return each.of_store; });
@@ -84,11 +96,32 @@ Listeners listeners_of(const model::Topology& topology, stackfile::EligibleNodes
   return found;
 }
 
+/// Returns the usual ports that no load balancer has, although it has others.
+std::vector<OpenPort> closed_ports(const model::Cluster& cluster, stackfile::EligibleNodes& nodes,
+                                   const std::vector<OpenPort>& asked) {
+  std::map<int, std::vector<OpenPort>> by_number;
+  for (const OpenPort& each : asked)
+    if (is_usual(cluster, *each.port)) by_number[*each.port->published].push_back(each);
+  std::vector<OpenPort> closed;
+  for (const auto& [number, ports] : by_number)
+    if (!listeners_of(cluster.topology, nodes, ports).any()) closed.insert(closed.end(), ports.begin(), ports.end());
+  return closed;
+}
+
+/// A proxy on the managers usually reads their Docker socket, so it cannot move.
 std::string fix_for(const model::Cluster& cluster, const model::Service& service) {
-  return fmt::format(
-      "run {} on the load balancers with {}, or remove `mode: host` to use the routing mesh{}", service.declared_name(),
-      cluster.plans(service) ? "`on = \"loadbalancer\"`" : "the constraint `node.labels.role == loadbalancer`",
-      cluster.live ? "" : ". If your own proxy runs on the load balancers, set `own_balancer = true` under [network]");
+  const auto names_managers = [](const model::Text& each) {
+    return each->find("==") != std::string::npos && each->ends_with("manager");
+  };
+  std::string fix = "remove `mode: host` from its ports, to use the routing mesh";
+  if (std::ranges::none_of(service.constraints, names_managers))
+    fix = fmt::format("run {} on every load balancer, with {} and no constraint that excludes them. Or {}",
+                      service.declared_name(),
+                      cluster.plans(service) ? "`on = \"loadbalancer\"`, `global = true`"
+                                             : "`mode: global`, the constraint `node.labels.role == loadbalancer`",
+                      fix);
+  if (cluster.live) return fix;
+  return fix + ". If your own proxy runs on the load balancers, set `own_balancer = true` under [network]";
 }
 
 std::vector<model::Hazard> hazards_of(const model::Cluster& cluster, const std::vector<OpenPort>& ports,
@@ -98,18 +131,17 @@ std::vector<model::Hazard> hazards_of(const model::Cluster& cluster, const std::
   for (const OpenPort& each : ports) {
     const std::string& name = each.service->declared_name();
     if (!seen.insert(name).second) continue;
-    hazards.push_back({.rule = kUnansweredRule,
-                       .service = name,
-                       .harm = model::Harm::reach,
-                       .kind = certainty,
-                       .condition = {kUnansweredRule,
-                                     "you forward requests to {} from the load balancers, which may not run it",
-                                     {name}},
-                       .why = listeners.by_luck.empty()
-                                  ? "its port in host mode is open only on its own nodes, and none is a load balancer"
-                                  : "its port in host mode is open only on its own nodes, and Swarm may prefer "
-                                    "others to the load balancers",
-                       .fix = fix_for(cluster, *each.service)});
+    hazards.push_back(
+        {.rule = kUnansweredRule,
+         .service = name,
+         .harm = model::Harm::reach,
+         .kind = certainty,
+         .condition = {kUnansweredRule, "your own proxy on the load balancers forwards requests to {}", {name}},
+         .why = listeners.by_luck.empty()
+                    ? "its port in host mode is open only on its own nodes, and none is a load balancer"
+                    : "its port in host mode is open only on its own nodes, and Swarm may prefer "
+                      "others to the load balancers",
+         .fix = fix_for(cluster, *each.service)});
   }
   return hazards;
 }
@@ -128,23 +160,30 @@ bool BalancerReach::counts(model::PoolIndex pool, std::optional<model::NodeIndex
 BalancerReach find_balancer_reach(const model::Cluster& cluster, const stackfile::Stack& stack) {
   const model::Topology& topology = cluster.topology;
   if (cluster.network.own_balancer || std::ranges::none_of(topology.pools, is_balancer)) return {};
-  const std::vector<OpenPort> all = ports_of_application(cluster, stack), asked = asked_ports(cluster, all);
+  const WaysIn ways = ways_in(cluster, stack);
+  const std::vector<OpenPort> asked = asked_ports(cluster, ways.required);
   if (asked.empty()) return {};
   stackfile::EligibleNodes nodes(topology);
   Listeners listeners = listeners_of(topology, nodes, asked);
-  if (listeners.in_mesh) return {};
   // A managed load balancer forwards requests to the nodes that its owner chooses.
   const bool has_managed = std::ranges::any_of(
       topology.places, [](const model::Place& place) { return !place.edge && !place.endpoint.empty(); });
+  BalancerReach reach;
   if (listeners.any() || has_managed) {
     std::ranges::sort(listeners.certain, {}, &stackfile::NodeRange::pool);
-    return {.answering = std::move(listeners.certain), .hazards = {}};
+    if (!listeners.in_mesh) reach.answering = listeners.certain;
+    const std::vector<OpenPort> closed = has_managed ? std::vector<OpenPort>() : closed_ports(cluster, nodes, asked);
+    reach.hazards = hazards_of(cluster, closed, listeners_of(topology, nodes, closed), Certainty::condition);
+    return reach;
   }
-  // Without DNS it is not known where clients go, and the application may be meant for another port.
-  const Certainty certainty = !cluster.dns || listeners_of(topology, nodes, all).any() ? Certainty::condition
-                              : listeners.by_luck.empty()                              ? Certainty::certain
-                                                                                       : Certainty::doubt;
-  return {.answering = std::nullopt, .hazards = hazards_of(cluster, asked, listeners, certainty)};
+  // Without DNS it is not known where clients go. They may also have another way in, or none may need a store.
+  const bool may_be_meant =
+      !cluster.dns || ways.without_port || asked.front().of_store || listeners_of(topology, nodes, ways.all).any();
+  const Certainty certainty = may_be_meant                ? Certainty::condition
+                              : listeners.by_luck.empty() ? Certainty::certain
+                                                          : Certainty::doubt;
+  reach.hazards = hazards_of(cluster, asked, listeners, certainty);
+  return reach;
 }
 
 }  // namespace planner::application

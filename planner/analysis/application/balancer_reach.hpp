@@ -16,7 +16,7 @@ inline constexpr const char* kUnansweredRule = "loadbalancer-unanswered";
 struct BalancerReach {
   /// Only these load balancers can answer; a node may be listed twice. Without a value, all of them count.
   std::optional<std::vector<stackfile::NodeRange>> answering;
-  /// Each service that clients ask for has one, unless a load balancer certainly answers.
+  /// Each service has one if clients ask for its port, and no load balancer certainly has that open.
   std::vector<model::Hazard> hazards;
 
   /// Returns true if the node counts, or without `node` the machines of an autoscaled pool.

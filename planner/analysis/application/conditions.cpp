@@ -70,8 +70,8 @@ std::vector<model::Condition> conditions_of_closed_stacks(const model::Cluster& 
         has_open_network(stack.content ? stack.content->objects : cluster.objects))
       continue;
     conditions.push_back({.kind = model::kClosedCondition,
-                          .clause = "no client has to reach {}, where no service has a published port, a route, a "
-                                    "tunnel or an external network",
+                          .clause = "no client has to reach {}, which has no published port, route, tunnel or "
+                                    "external network",
                           .things = {stack.prefix.empty() ? "the stack" : "the stack " + stack.prefix},
                           .subject = {stack.prefix},
                           .stack = stack.prefix});

@@ -109,10 +109,9 @@ void add_local_image(const model::Service& service, Part& part) {
          {text::shortened(*service.image)},
          {part.id}});
   else if (service.built && service.image->find_first_of("/$") != std::string::npos)  // need-not-kept has the others.
-    part.basis.conditions.push_back(
-        {model::kBuiltCondition,
-         "a registry has the image of {}, which Compose builds but a deploy does not",
-         {part.id}});
+    part.basis.conditions.push_back({model::kBuiltCondition,
+                                     "a registry has the image of {}, which Compose builds but a deploy does not",
+                                     {part.id}});
 }
 
 void add_attempts_in_window(const model::Service& service, Part& part) {

@@ -137,11 +137,16 @@ bool serves_network_storage(std::string_view image) {
   return has_word_of(last_name(image.substr(0, image.find('@'))), std::string(kFileSystems) + "samba ganesha ");
 }
 
+bool is_for_runtime_files(std::string_view target) {
+  return is_runtime_path(without_last_slash(target)) && !has_word_of(target, " data db etcd ");
+}
+
 bool holds_no_data(std::string_view source, std::string_view target) {
   source = without_last_slash(source);
   target = without_last_slash(target);
   if (holds_logs(target) || (is_runtime_path(target) && has_word_of(target, " sock socket sockets "))) return true;
-  if (source.empty()) return is_runtime_path(target) && !has_word_of(target, " data db etcd ");
+  if (source.empty())
+    return text::is_listed(target, " /run /var/run /run/postgresql /var/run/postgresql /run/mysqld /var/run/mysqld ");
   const bool is_file = is_plain_file(target) &&
                        (last_name(source).find_first_of(".$") != std::string_view::npos || is_plain_file(source));
   return is_system_path(source) || lies_under(source, "/var/log") || is_file || source.ends_with(".sock");

@@ -29,6 +29,9 @@ bool serves_network_storage(std::string_view image);
 /// path, which is empty for a volume, and `target` is the path in the container.
 bool holds_no_data(std::string_view source, std::string_view target);
 
+/// Returns true for a path under /run that names no data. Programs keep sockets, locks and process IDs there.
+bool is_for_runtime_files(std::string_view target);
+
 /// The scripts classify running mounts by these extended regular expressions, which are made from the same lists. They
 /// match no more than the functions above, so a mount that they miss counts as data on one node.
 struct StoragePatterns {

@@ -295,7 +295,18 @@ MountSource DataPlaces::identity_of(const model::Mount& mount) const {
 MountData DataPlaces::of(const model::Service& service, const model::Mount& mount) const {
   if (mount.type == "tmpfs" || mount.type == "npipe" || is_replaced_by_bucket(service, mount)) return {};
   MountData data = source_of(service, mount);
-  if (*mount.read_only || catalogue::holds_no_data(data.path, *mount.target)) data.reach = DataReach::none;
+  const bool has_sockets =
+      (catalogue::lies_under(*mount.target, "/run") || catalogue::lies_under(*mount.target, "/var/run")) &&
+      !is_bind(mount) && service.source_in_stack(mount)->find("sock") != std::string::npos;
+  // A store may have been told to keep its data there.
+  const auto may_keep_data = [&] {
+    const catalogue::Product* product = catalogue::product_of(service);
+    return stated_reach(service) || (product != nullptr && product->is_store());
+  };
+  const bool has_runtime_files =
+      data.path.empty() && catalogue::is_for_runtime_files(*mount.target) && !may_keep_data();
+  if (*mount.read_only || has_sockets || has_runtime_files || catalogue::holds_no_data(data.path, *mount.target))
+    data.reach = DataReach::none;
   data.certificates = data.reach > DataReach::all && holds_only_certificates(service, mount);
   if (data.certificates) data.reach = DataReach::none;
   return data;

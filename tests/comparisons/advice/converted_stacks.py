@@ -39,7 +39,7 @@ class WaysIn(InOwnFolder):
                 with self.subTest(table=table, ports=ports):
                     project("[goals]\napplication = { zone = 1 }\n" + table, web={**WEB, "ports": ports})
                     self.assertIn("no-way-in", conditions())
-                    self.assertIn("no service has a published port", one_line(swarmplan("report").stdout))
+                    self.assertIn("which has no published port", one_line(swarmplan("report").stdout))
                     swarmplan("lint", "cluster.toml")
 
     def test_each_way_in_counts(self):
@@ -141,6 +141,12 @@ class Findings(InOwnFolder):
                               ("/run/media/disk", "may_stop"), ("/run/shop/data", "may_stop")):
             project(AS_WRITTEN, {"volumes": {"state": None}}, web={**WEB, "volumes": [f"state:{target}"]})
             self.assertEqual(application_of("compose.yml")["verdict"]["node"], state, target)
+
+    def test_a_store_and_declared_data_may_be_under_run(self):
+        for web in ({"image": "redis:7", "command": "redis-server --appendonly yes --dir /run/redis"},
+                    {**WEB, "deploy": {"labels": ["swarmplan.data=node"]}}):
+            project(AS_WRITTEN, {"volumes": {"state": None}}, web={**web, "volumes": ["state:/run/redis"]})
+            self.assertEqual(application_of("compose.yml")["verdict"]["node"], "may_stop", web)
 
     def test_every_stack_file_hears_of_an_unread_dot_env(self):
         write(".env", "export TAG=2\nUNUSED=1\nLEVEL=warn\n")

@@ -64,9 +64,9 @@ def arrives(case, tasks, lost=None):
     return bool(alive) and any(forwards or node in alive for node in balancers)
 
 
-def swarmplan(case, command, *options):
-    done = subprocess.run([sys.argv[1], command, "-", "--format", "json", *options], input=spec_of(case), text=True,
-                          capture_output=True, check=False)
+def swarmplan(case, command, *options, more=""):
+    done = subprocess.run([sys.argv[1], command, "-", "--format", "json", *options], input=spec_of(case) + more,
+                          text=True, capture_output=True, check=False)
     assert done.returncode in (0, 1), done.stderr
     return json.loads(done.stdout)
 
@@ -94,7 +94,22 @@ def check(case, seen):
         seen[state] += 1
 
 
+def check_other_ways_in():
+    """A second service makes the error a hint only if clients may be meant to use it."""
+    nodes = [Node(f"{role}-{zone}", zone, role) for zone in ZONES for role in ("manager", "loadbalancer", "worker")]
+    case = Case(nodes, ["worker"], None, None, "host", True, False)
+    for lines, severity in (('image = "registry.example/other:1"', "error"),
+                            ('image = "portainer/portainer-ce:2.33.1"\nports = ["9000:9000"]', "error"),
+                            ('image = "registry.example/other:1"\nports = ["3000:3000"]', "info"),
+                            ('image = "registry.example/other:1"\nports = ["443:443"]', "info"),
+                            ('image = "registry.example/other:1"\nports = ["80:80/udp"]', "info"),
+                            ('image = "nginx:1.27"\non = "loadbalancer"\nnetworks = ["host"]', "info")):
+        findings = swarmplan(case, "lint", more=f"[services.other]\n{lines}\n")["findings"]
+        assert [each["severity"] for each in findings if each["rule"] == RULE] == [severity], lines
+
+
 def main():
+    check_other_ways_in()
     rng = random.Random(int(sys.argv[2]) if len(sys.argv) > 2 else 1)
     seen = collections.Counter()
     for case in (random_case(rng) for _ in range(CASES)):

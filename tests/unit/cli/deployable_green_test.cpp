@@ -53,7 +53,8 @@ TEST_CASE("a reboot does not count on a second node with the label") {
 
 TEST_CASE("a required variable is a condition until it has a value") {
   const GivenStack given(
-      "  web: {image: shop/web:1, ports: ['80:80'], environment: ['KEY=${KEY?}', 'A=${A:?set}', 'B=$${B?}', 'C=$C']}\n");
+      "  web: {image: shop/web:1, ports: ['80:80'], environment: ['KEY=${KEY?}', 'A=${A:?set}', 'B=$${B?}', "
+      "'C=$C']}\n");
   for (const char* file : {"stack.yml", "cluster.toml"})
     CHECK(GivenStack::application({file})["only_if"] ==
           nlohmann::json::parse(R"([{"part": null, "text": "you set A and KEY in the shell that deploys",

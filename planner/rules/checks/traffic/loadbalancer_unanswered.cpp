@@ -20,11 +20,20 @@ std::vector<text::Finding> check(const Facts& facts) {
                                                                    : text::Severity::warning,
          .message = {fmt::format("the load balancers do not lead to {}, because {}", hazard.service, hazard.why),
                      is_condition ? "a request to them is refused, unless you forward it"
-                                  : "DNS sends the clients to addresses where nothing listens"},
+                                  : "DNS sends the clients to addresses where the port may be closed"},
          .where = service->where,
          .place = hazard.service,
          .help = hazard.fix});
   }
+  const application::Part* entry = application::find_part(facts.application, application::PartKind::entry);
+  if (facts.cluster.dns && entry != nullptr && entry->members.silent > 0)
+    findings.push_back({.severity = text::Severity::info,
+                        .message = {fmt::format("the application's port in host mode is not open on {} of the load "
+                                                "balancers that DNS lists",
+                                                entry->members.silent),
+                                    "they always fail its health check, and the report does not count them"},
+                        .where = facts.cluster.dns->where,
+                        .help = "run the service that has the port on every load balancer"});
   return findings;
 }
 
