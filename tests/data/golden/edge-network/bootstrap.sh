@@ -944,7 +944,6 @@ json_value() {
 # holds_no_data PATH TARGET: PATH is empty for a volume.
 holds_no_data() {
   if [[ $2 =~ $no_data_target ]]; then return 0; fi
-  if [[ -z $1 && $2/ == ?(/var)/run/* && $2 != *@(data|db|etcd|media|mnt|mount)* ]]; then return 0; fi
   if [[ $1 =~ $system_path && ! $1 =~ $disk_path ]]; then return 0; fi
   [[ $1 =~ $settings_file && $2 =~ $settings_file ]]
 }
