@@ -42,7 +42,8 @@ def spec_of(case):
 
 
 def eligible(case, lost):
-    return [node for node in case.nodes if node.role in case.on and node.zone != lost and case.zone in (None, node.zone)]
+    return [node for node in case.nodes
+            if node.role in case.on and node.zone != lost and case.zone in (None, node.zone)]
 
 
 def is_spread(tasks, nodes):
@@ -73,7 +74,8 @@ def swarmplan(case, command, *options, more=""):
 
 def check(case, seen):
     arrivals = [arrives(case, tasks) for tasks in placements(case)]
-    severities = [each["severity"] for each in swarmplan(case, "lint")["findings"] if each["rule"] == RULE]
+    findings = swarmplan(case, "lint")["findings"]
+    severities = [each["severity"] for each in findings if each["rule"] == RULE and each.get("place") == "web"]
     application = swarmplan(case, "report")["application"]
     has_condition = any(each["kind"] == RULE for each in application["only_if"])
     expected = [] if all(arrivals) else ["info"] if not case.dns else ["warning"] if any(arrivals) else ["error"]
