@@ -1,0 +1,71 @@
+#pragma once
+// Speaks to the API of a Docker Engine over one connection, which `docker system dial-stdio` makes. So every context
+// works as it does for the client: a socket, TLS or ssh.
+#include <cstddef>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <span>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "cli/console/error.hpp"
+#include "cli/docker/http.hpp"
+
+namespace cli::inline docker_api {
+
+/// The manager that was asked has no leader. The message has the steps that bring it back.
+struct QuorumLost : Error {
+  std::string said;  // Docker's error and `docker info`, which `report` reads like a dump
+
+  QuorumLost(const Message& message, std::string text) : Error(ExitCode::machine, message), said(std::move(text)) {}
+};
+
+class EngineConnection;
+
+/// Use an Engine in one thread only: on Linux, the client ends with the thread that has started it.
+class Engine {
+ public:
+  /// Starts to connect, and does not wait, so that an ssh login overlaps with other work. An empty `context` means the
+  /// client's current one. Throws Error with exit code 3 if docker is not in PATH.
+  explicit Engine(const std::string& context);
+  ~Engine();
+  Engine(const Engine&) = delete;
+  Engine& operator=(const Engine&) = delete;
+
+  /// Waits for the engine, and returns its newest version of the API, such as "1.41". All requests use that version.
+  /// Throws Error with exit code 3 and the cause if the engine cannot be reached.
+  const std::string& api_version();
+
+  /// Sends all requests at once, and returns their replies. The engine handles them one after another, and each limit
+  /// begins with the previous reply. Paths have no version: "/nodes".
+  ///
+  /// After a lost connection or a timeout, the remaining replies have the status 0, and the next call connects again.
+  /// The engine may have carried out such a request, unless the reply says `refused`. Only GET is ever repeated.
+  std::vector<HttpReply> ask(std::span<const HttpRequest> requests);
+  HttpReply ask(const HttpRequest& request);
+
+  /// Does the same, but hands over each reply as it arrives. `take` must not use this Engine.
+  void ask_each(std::span<const HttpRequest> requests, const std::function<void(HttpReply)>& take);
+
+  /// Throws Error with exit code 3 that says what a failed reply means, or QuorumLost.
+  [[noreturn]] void refuse(const HttpReply& reply);
+
+ private:
+  std::optional<HttpReply> connect();
+  void refuse_without_leader(const std::string& message);
+
+  std::vector<std::string> client_;  // The command that makes a connection.
+  std::unique_ptr<EngineConnection> connection_;
+  bool awaits_ping_ = false;
+  std::string api_version_;
+};
+
+/// Returns the engine's own message in a failed reply, or the reason why there was no reply.
+std::string message_of(const HttpReply& reply);
+
+/// Returns the path of the Docker client. Throws Error with exit code 3 if it is not in PATH.
+std::string find_docker();
+
+}  // namespace cli::inline docker_api
