@@ -82,6 +82,12 @@ const Text& Service::restart_condition() const { return restart ? restart->condi
 
 const Text& Service::update_order() const { return update ? update->order : missing_text(); }
 
+bool is_run_once(const Service& service) { return service.is_job() || service.label(kOnceLabel) == "true"; }
+
+bool is_scheduled(const Service& service) {
+  return service.mode == "replicated" && service.count() == 0 && service.restart_condition() == "none";
+}
+
 std::string mode_of(bool global, bool job) {
   return std::string(global ? "global" : "replicated") + (job ? "-job" : "");
 }

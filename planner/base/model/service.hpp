@@ -202,10 +202,18 @@ struct Service {
 inline constexpr std::string_view kUsesLabel = "swarmplan.uses", kOptionalLabel = "swarmplan.optional";
 inline constexpr std::string_view kQuorumLabel = "swarmplan.quorum", kNeedsLabel = "swarmplan.needs";
 inline constexpr std::string_view kDataLabel = "swarmplan.data", kProductLabel = "swarmplan.product";
+inline constexpr std::string_view kOnceLabel = "swarmplan.once";  // "true": the service runs once, and must end with 0
 inline constexpr std::string_view kDataValues[] = {"node", "zone", "region", "all", "disposable"};
 
 /// The label with which `docker stack deploy` marks the services of a stack.
 inline constexpr std::string_view kStackLabel = "com.docker.stack.namespace";
+
+/// Returns true if the service has a job mode, or the label swarmplan.once=true.
+bool is_run_once(const Service& service);
+
+/// Returns true if the service has no replicas and never restarts. It belongs to a scheduler such as swarm-cronjob,
+/// which sets its replicas for each run.
+bool is_scheduled(const Service& service);
 
 /// The value of `deploy.mode`.
 std::string mode_of(bool global, bool job);

@@ -65,6 +65,8 @@ struct StackSource {
   std::vector<ComposeFile> env_files = {};
   std::vector<ComposeFile> as_configs = {};  // The bind mounts of these paths become configs.
   std::vector<std::string> bases = {};       // The spec extends these files, whose paths begin at its folder.
+  bool states_variables = false;             // The spec has the key `variables`, with either value.
+  bool states_env_file = false;              // The spec has the key `env_file` for it, which may be an empty list.
   /// These are the tables of [stacks.NAME.services]. Reading the stack takes them away.
   std::vector<Service> declared = {};
 

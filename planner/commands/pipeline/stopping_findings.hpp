@@ -1,0 +1,27 @@
+#pragma once
+// Finds the errors that stop a stack: those of the rules with Rule::stops_stack that no comment allows.
+#include <string>
+#include <vector>
+
+#include "planner/base/model/input_files.hpp"
+#include "planner/base/text/finding.hpp"
+#include "planner/output/report/story/report.hpp"
+
+namespace planner::pipeline {
+
+/// A setting through which a finding does its harm. A running service that has it already is not harmed by a deploy.
+struct StoppedSetting {
+  std::string service;  // its key in the stack; empty: any
+  std::string setting;  // the path below the service: "image", "command", "environment.DB_HOST"; empty: any
+};
+
+struct StoppingFinding {
+  text::Finding finding;
+  std::string stack;  // its name in Docker
+  std::vector<StoppedSetting> settings;
+};
+
+/// Runs only the rules that stop a stack, on a report of Depth::stack, and honours allow comments.
+std::vector<StoppingFinding> stopping_findings(const report::Report& report, const model::InputFiles& inputs);
+
+}  // namespace planner::pipeline
