@@ -1,0 +1,22 @@
+#pragma once
+// Reads a spec for a deploy: with its stack files, its env files and the variables of the shell.
+#include <string>
+#include <vector>
+
+#include "cli/console/streams.hpp"
+#include "planner/commands/pipeline/filled_stacks.hpp"
+#include "planner/output/report/story/report.hpp"
+
+namespace cli {
+
+struct SpecWithValues {
+  planner::report::Report report;                      // It has no verdict and no findings.
+  std::vector<planner::pipeline::FilledStack> stacks;  // in the order of their deploys
+};
+
+/// The shell wins over `env_files`, which win over those of the spec. If the spec is invalid, this function prints the
+/// findings and throws Error with exit code 2.
+SpecWithValues read_spec_with_values(const std::string& spec, const std::vector<std::string>& env_files,
+                                     Streams& streams);
+
+}  // namespace cli

@@ -1,0 +1,39 @@
+#pragma once
+// The stacks of a spec with all their values, as a deploy gives them to Docker. They exist only in memory.
+#include <string>
+#include <vector>
+
+#include "planner/base/model/stack_variables.hpp"
+#include "planner/base/text/finding.hpp"
+#include "planner/output/report/story/report.hpp"
+
+namespace planner::pipeline {
+
+/// A variable has taken its default, although an absent env file may set it.
+struct DefaultInUse {
+  std::string variable;
+  std::string env_file;
+  std::string service;  // its key in the stack; empty for a top-level section
+  std::string setting;  // the path below the service: "image", "environment.DB_HOST", "ports", "deploy.replicas"
+};
+
+struct FilledStack {
+  std::string name;
+  /// If true, `files` go to Docker as they are. Otherwise `text` is its standard input.
+  bool as_written = false;
+  std::vector<std::string> files;  // from the working folder
+  /// The converted stack with all values. Each $ is doubled, and the names of secrets follow their content.
+  std::string text;
+  std::string folder;  // The relative paths in `text` begin here. It is empty for the working folder.
+  /// For a stack as written, Docker gets these in addition to the variables of the shell.
+  model::Variables variables;
+  /// Docker must not find these in its environment, from which it fills an empty `NAME=` and a bare NAME.
+  model::VariableNames hidden;
+  std::string services_table;      // "services" or "stacks.shop.services"; empty for a stack as written
+  std::vector<std::string> after;  // the stacks that the spec's `after` names
+  /// These say why the stack cannot be deployed. They never show a value.
+  std::vector<text::Finding> errors;
+  std::vector<DefaultInUse> defaults;
+};
+
+}  // namespace planner::pipeline
