@@ -144,6 +144,8 @@ struct PrintArguments {
   std::string spec;
   std::string format;
   bool explain = false;   // stack: print the changes to the compose files instead
+  bool values = false;    // stack: fill in the values of all variables
+  std::string file;       // with `values`: print this file of the service hosts instead
   std::string stack;      // stack: which one of several to print
   std::string from_live;  // stack: name of one that runs; `spec` is then a dump, or empty to ask the Swarm
   std::string context;    // of the docker client, with `from_live`

@@ -178,7 +178,7 @@ Message unknown_words(const planner::pipeline::Planned& planned, const PlanDiffe
   return words;
 }
 
-/// Gives each file of --env-file the path by which deploy.sh finds it.
+/// Gives each file of --env-file the path by which deploy.sh and services.sh find it.
 void locate_env_files(const std::string& spec, planner::model::InputFiles& inputs) {
   const fs::path folder = absolute_path(spec == "-" ? fs::path() : fs::path(spec).parent_path());
   for (planner::model::GivenEnvFile& file : inputs.env_files) {
@@ -247,9 +247,6 @@ ExitCode command(const PlanArguments& arguments, Streams& streams) {
   Message notes = left_out_words(left_out, arguments.directory);
   notes += dropped_words(written, arguments.directory);
   notes += unknown_words(planned, difference);
-  for (const auto& [path, why] : planned.refused_env_files)
-    notes += Message("note: deploy.sh cannot read {}, because {}. Save it as UTF-8, with LF or CRLF.\n",
-                     planner::text::path_from(planner::text::folder_of(file), path), why);
   notes += password_words(written, planned.artifacts, arguments.directory);
   if ((!difference.text.empty() || written.changed.empty()) &&
       std::ranges::count(planned.findings, planner::text::Severity::error, &planner::text::Finding::severity) > 0)

@@ -4,6 +4,7 @@
 #include "cli/console/colours.hpp"
 #include "cli/input_files.hpp"
 #include "cli/input_text.hpp"
+#include "cli/print_values.hpp"
 #include "planner/commands/pipeline/import_swarm.hpp"
 #include "planner/commands/pipeline/plan.hpp"
 
@@ -26,6 +27,7 @@ ExitCode print_live_stack(const PrintArguments& arguments, Streams& streams) {
 
 ExitCode command(const PrintArguments& arguments, Streams& streams) {
   if (!arguments.from_live.empty()) return print_live_stack(arguments, streams);
+  if (arguments.values) return print_with_values(arguments, streams);
   const std::string file = shown_name(arguments.spec);
   const std::string text = read_text(arguments.spec, streams);
   planner::text::Sources read;

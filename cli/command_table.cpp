@@ -359,6 +359,16 @@ void add_stack(Options& options, Arguments& arguments) {
   options.push_back({"--context", &print.context, "NAME", kContext, {.needs = "--from-live"}});
   options.push_back({"--explain", &print.explain, "",
                      "Print the changes to the Compose files, with line numbers, in place of the stack"});
+  options.push_back({"--values",
+                     &print.values,
+                     "",
+                     "Print the stack as deploy would send it, with the values of the env files and the shell",
+                     {.excludes = "--from-live"}});
+  options.push_back({"--file",
+                     &print.file,
+                     "NAME",
+                     "With --values, print this file of the service hosts in place of the stack",
+                     {.choices = {"compose.yml", "edge.yml"}, .needs = "--values"}});
   add_variables(options, print.variables);
   add_root(options, print.root);
 }
@@ -631,6 +641,7 @@ constexpr Example kExplain[] = {{"explain quorum-lost-with-domain", "one rule", 
                                 {"explain engines", "what changes with the release of Docker Engine", 6}};
 constexpr Example kStack[] = {{"stack cluster.toml", "the stack file on standard output", 24},
                               {"stack cluster.toml --explain", "the changes to the Compose files", 0},
+                              {"stack --values | docker stack deploy -c - shop", "deploy with Docker alone", 0},
                               {"stack --from-live shop >shop.yml", "recover the file of a running stack", 0}};
 constexpr Example kLabels[] = {{"labels cluster.toml --format commands", "a docker command for each node", 5},
                                {"labels cluster.toml --format json", "the labels of every node", 10},

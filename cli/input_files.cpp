@@ -111,7 +111,9 @@ planner::model::FileFound size_of(const std::string& path, const Bounds& bounds)
   return {.bytes = failed ? std::nullopt : std::optional(size)};
 }
 
-planner::model::Variables environment() {
+}  // namespace
+
+planner::model::Variables shell_variables() {
   planner::model::Variables result;
   for (const std::string& text : own_environment()) {
     const std::size_t equals = text.find('=');
@@ -119,8 +121,6 @@ planner::model::Variables environment() {
   }
   return result;
 }
-
-}  // namespace
 
 Bounds bounds_of(const std::string& root) {
   if (root.empty()) return {};
@@ -185,7 +185,7 @@ planner::model::InputFiles input_files(planner::text::Sources& read, const Varia
   result.places.read = result.read;
   result.size = [bounds](const std::string& path) { return size_of(path, bounds); };
   if (arguments.env_files.empty() && !arguments.from_environment) return result;
-  const planner::model::Variables own = arguments.from_environment ? environment() : planner::model::Variables();
+  const planner::model::Variables own = arguments.from_environment ? shell_variables() : planner::model::Variables();
   planner::model::EnvValues values{own};
   std::istringstream nothing;
   for (const std::string& file : arguments.env_files) {

@@ -18,6 +18,9 @@ struct Bounds {
   std::string name{};                            // in messages: "the repository"
 };
 
+/// Returns the environment of this process.
+planner::model::Variables shell_variables();
+
 /// For --root; no bounds if it is empty. Throws Error with exit code 2 if there is no such folder.
 Bounds bounds_of(const std::string& root);
 

@@ -38,6 +38,20 @@ bool has_url_with_password(std::string_view value) {
   return false;
 }
 
+/// Returns the start of a line up to its first word that names a password, or up to a URL with one.
+std::string_view before_password(std::string_view line) {
+  if (has_url_with_password(line)) line = line.substr(0, line.find("://"));
+  for (std::size_t begin = 0, end = 0; begin < line.size(); begin = end + 1) {
+    for (end = begin; end < line.size() && in_variable(line[end]);) ++end;
+    const std::string_view word = line.substr(begin, end - begin);
+    if (!may_name_password(word) && !word.ends_with("pass")) continue;
+    const std::string_view value = line.substr(std::min(line.find_first_not_of(" =:\"'", end), line.size()));
+    const bool is_only_variable = value.starts_with("${") || value.starts_with('}');
+    if (!is_only_variable) return line.substr(0, end);
+  }
+  return line;
+}
+
 // A hash is a row of parts, each after a dollar sign: its method, settings, the salt, the hash itself. The last part
 // has a fixed length, except for argon2. Source: man 5 crypt;
 // https://httpd.apache.org/docs/2.4/misc/password_encryptions.html
@@ -110,6 +124,16 @@ bool holds_password(std::string_view name, std::string_view value) {
   if (has_url_with_password(value)) return true;
   return is_password_name(name) && is_known_now(value) && !value.starts_with('/') &&
          std::ranges::find(kSwitches, text::lower_case(value)) == kSwitches.end();
+}
+
+std::string without_passwords(std::string_view text) {
+  std::string kept;
+  while (!text.empty()) {
+    const std::string_view line = text.substr(0, text.find('\n'));
+    text.remove_prefix(std::min(line.size() + 1, text.size()));
+    kept.append(before_password(line)).push_back('\n');
+  }
+  return kept;
 }
 
 std::vector<std::size_t> dollars_of_hashes(std::string_view text) {

@@ -1,6 +1,7 @@
 #pragma once
 // Recognises passwords in the variables of containers: by the names that images give them, or as hashes.
 #include <cstddef>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -18,6 +19,10 @@ bool may_name_password(std::string_view name);
 
 /// Whether a key on the path, such as "services.web.command", is one in which people write secrets.
 bool may_hold_secret(std::string_view path);
+
+/// Returns a YAML or TOML text without the rest of each line that names a password, unless that is only a variable.
+/// A checksum of the result lets nobody test a guess.
+std::string without_passwords(std::string_view text);
 
 // Hashes of passwords as htpasswd, mkpasswd and their kin print them: $apr1$SALT$HASH. Their dollar signs look like
 // variables of a stack file.

@@ -193,8 +193,6 @@ struct Cluster : Infrastructure {
   ComposeObjects objects;                  // defined in them
   ComposeSource compose_source;            // their content
   DotEnv dot_env;
-  std::vector<EnvPassword> env_passwords;
-  bool has_env_values = false;  // the services hold values of env files or given variables; any may be a password
   std::vector<ComposeChange> changes;  // differences between the files and the services, by file and line
   std::optional<Storage> storage;      // where files are stored; nullopt: not stated
   std::optional<Database> database;    // where records are stored; nullopt: not stated

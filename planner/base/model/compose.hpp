@@ -52,14 +52,6 @@ struct DotEnv {
   std::vector<std::string> names;  // of variables in the compose files; sorted
 };
 
-/// A password in an env file, which conversion writes into the stack.
-struct EnvPassword {
-  std::string service, name;
-  std::string env_file;     // as the compose file names it
-  std::string file;         // the compose file, as messages show it
-  text::SourceRange where;  // of env_file there
-};
-
 /// A difference between a compose file and the resulting stack.
 struct ComposeChange {
   enum class Kind { rewritten, left_out };  // same meaning in another form; meaning lost

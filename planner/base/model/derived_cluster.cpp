@@ -16,8 +16,6 @@ void set_content(StackContent content, Cluster& cluster) {
   cluster.compose_source.tree = std::move(content.tree);
   cluster.compose_source.left_out = std::move(content.left_out);
   cluster.dot_env = std::move(content.dot_env);
-  cluster.env_passwords = std::move(content.env_passwords);
-  cluster.has_env_values = content.has_env_values;
   cluster.changes = std::move(content.changes);
 }
 

@@ -80,7 +80,7 @@ struct Typed {
 
 struct InputFiles {
   FileLookup read;                     // empty: no file can be read
-  std::optional<Variables> variables;  // nullopt: variables stay in the stack until deploy time
+  std::optional<Variables> variables;  // of the command line and the shell
   std::string spec_from_plan = "..";   // the spec's folder, relative to the plan's
   FileSize size = {};                  // empty: sizes are unknown
   PlaceLabels places = {};             // for a dump of a running Swarm
@@ -96,7 +96,7 @@ struct InputFiles {
   bool part_of_stack = false;   // another file may define the volumes, networks, secrets and configs of `stacks`
   std::vector<GivenEnvFile> env_files = {};  // `variables` has their values, and those of --interpolate
   bool lacks_values = false;                 // a line of those files uses a variable without a value
-  bool for_deploy = false;                   // the stacks are to be written, which needs StackInput::fixed and ::open
+  bool for_deploy = false;                   // the stacks are to be written, which needs StackInput::open
 };
 
 }  // namespace planner::model

@@ -20,8 +20,6 @@ struct StackContent {
   ComposeTree tree;
   std::vector<LeftOutService> left_out;
   DotEnv dot_env;
-  std::vector<EnvPassword> env_passwords;
-  bool has_env_values = false;
   std::vector<ComposeChange> changes;
 };
 
@@ -35,12 +33,12 @@ struct StackInput {
   /// One of StackSource::env_files is not there.
   bool lacks_env_file = false;
   std::vector<EnvSource> env_files = {};
-  /// These variables have their values from --interpolate or a pipe.
-  VariableNames from_shell = {};
   /// The stack uses these variables of env files, whose values are not known.
   UnresolvedLines unresolved = {};
-  FixedInput fixed = {};
-  /// With `variables = "deploy"`, the plan writes this content. Its variables have the grammar of Compose.
+  /// These errors keep the stack from being read or written.
+  std::vector<text::Finding> errors = {};
+  OutsideInput outside = {};
+  /// The plan writes this content, and the deploy fills it in. Its variables have the grammar of Compose.
   std::optional<StackContent> open = {};
 };
 
@@ -59,7 +57,7 @@ struct StackSource {
   bool given = false;       // The command line names its files, which take the place of the layout's own services.
   bool guessed = false;     // Its files were found in a folder, so it may not run beside the other stacks.
   bool optional = false;
-  bool variables_at_deploy = false;  // The spec says `variables = "deploy"`.
+  bool variables_at_deploy = false;  // With `variables = "deploy"`, a $ in the spec starts a variable.
   std::vector<std::string> after = {};
   std::vector<std::size_t> files = {};  // The indices refer to Cluster::compose.
   std::vector<ComposeFile> env_files = {};

@@ -52,15 +52,9 @@ std::string hash_of(std::string_view content) {
   return fmt::format("{:016x}", hash).substr(0, kDigits);
 }
 
-std::string short_sha1_of(std::string_view content) {
-  constexpr std::size_t kDigits = 12;
-  return sha1_of(content).substr(0, kDigits);
-}
-
 std::string without_comments(std::string_view bytes, ImageLines images) {
   constexpr std::size_t kNoBlock = std::string_view::npos;
   std::string whole(without_byte_order_mark(bytes)), kept;
-  std::erase(whole, '\0');  // as bash does
   std::size_t block_indent = kNoBlock, empty_lines = 0;
   for (std::string_view rest = whole; !rest.empty();) {
     std::string_view line = rest.substr(0, rest.find('\n'));
@@ -83,9 +77,9 @@ std::string without_comments(std::string_view bytes, ImageLines images) {
   return kept;
 }
 
-std::string source_checksum(std::string_view bytes, ImageLines images) {
+std::string source_checksum(std::string_view bytes) {
   constexpr std::size_t kDigits = 8;
-  return sha1_of(without_comments(bytes, images)).substr(0, kDigits);
+  return sha1_of(without_comments(bytes)).substr(0, kDigits);
 }
 
 }  // namespace planner::text

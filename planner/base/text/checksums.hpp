@@ -1,4 +1,4 @@
-// The checksums with which a plan notices that its sources have changed. deploy_sources.sh computes the same.
+// The checksums with which a plan notices that its sources have changed.
 #pragma once
 
 #include <string>
@@ -6,11 +6,8 @@
 
 namespace planner::text {
 
-/// Returns twelve hexadecimal digits of the FNV-1a hash, which bash can compute without another program.
+/// Returns twelve hexadecimal digits of the FNV-1a hash.
 std::string hash_of(std::string_view content);
-
-/// Returns the first twelve digits of the SHA-1.
-std::string short_sha1_of(std::string_view content);
 
 /// A release may change the `image:` lines of a stack file without a new plan.
 enum class ImageLines { count, ignored };
@@ -19,6 +16,6 @@ enum class ImageLines { count, ignored };
 std::string without_comments(std::string_view bytes, ImageLines images = ImageLines::count);
 
 /// Returns a checksum of a YAML or TOML file that stays the same if comments, empty lines or line ends change.
-std::string source_checksum(std::string_view bytes, ImageLines images = ImageLines::count);
+std::string source_checksum(std::string_view bytes);
 
 }  // namespace planner::text

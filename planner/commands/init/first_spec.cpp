@@ -26,7 +26,7 @@ namespace planner::init {
 namespace {
 
 constexpr const char* kVariablesAtDeploy =
-    "variables = \"deploy\"  # deploy.sh fills in the variables, from the shell or else from env_file\n";
+    "variables = \"deploy\"  # ${NAME} in this spec is a variable, from the shell or else from env_file\n";
 
 std::string one_or_list(const std::vector<std::string>& texts) {
   return texts.size() == 1 ? file_edits::toml_texts(texts).front() : file_edits::toml_list(texts);

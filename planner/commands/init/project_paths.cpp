@@ -171,7 +171,7 @@ class PathSettler {
                       text::join(new_folders_, " and ")));
     if (!left_.empty())
       settled_.notes.push_back(fmt::format(
-          "These paths must exist on the nodes: {}. Before the deploy, plan/deploy.sh --check prints the commands that "
+          "These paths must exist on the nodes: {}. Before the deploy, swarmplan deploy --check prints the commands that "
           "copy or create them.",
           text::enumerate(left_)));
   }

@@ -46,11 +46,14 @@ bool has_compose_keys(const model::Cluster& cluster) {
 }
 
 /// Returns true if the services that only the spec describes may take values from env files.
-bool needs_variables(const model::Cluster& cluster) {
+bool needs_variables(const model::Cluster& cluster, const model::InputFiles& inputs) {
+  if (cluster.stacks.empty()) return false;
+  const bool gets_variables = cluster.services.empty() || cluster.storage || cluster.database;
+  if (gets_variables && (inputs.variables || !cluster.stacks.front().env_files.empty())) return true;
   const auto looks_like_variable = [](const model::Pair& each) {
     return !each.value.is_given() || each.value->find("${") != std::string::npos;
   };
-  return !cluster.stacks.empty() && std::ranges::any_of(cluster.services, [&](const model::Service& service) {
+  return std::ranges::any_of(cluster.services, [&](const model::Service& service) {
     return cluster.stacks.front().variables_at_deploy || std::ranges::any_of(service.env, looks_like_variable);
   });
 }
@@ -60,10 +63,11 @@ std::vector<text::Finding> load_services(model::Cluster& cluster, std::string_vi
                                          const model::InputFiles& inputs) {
   cluster.shared.insert(cluster.shared.end(), inputs.places.shared.begin(), inputs.places.shared.end());
   std::vector<text::Finding> errors;
-  if (!cluster.compose.empty() || cluster.lists_stacks() || has_compose_keys(cluster) || needs_variables(cluster))
+  const bool has_files = !cluster.compose.empty() || cluster.lists_stacks();
+  const bool needs_placeholders = !has_files && cluster.services.empty();
+  if (has_files || has_compose_keys(cluster) || needs_variables(cluster, inputs))
     errors = compose::read_compose(cluster, file, inputs);
-  else if (cluster.services.empty())
-    cluster.services = stackfile::placeholder_services(cluster.topology);
+  if (needs_placeholders) cluster.services = stackfile::placeholder_services(cluster.topology);
   layout::name_bases(cluster.bases, errors);
   return errors;
 }
@@ -378,7 +382,8 @@ Assessed assess(Opened opened, std::string_view file, const model::InputFiles& i
   if (runs_rules) judge_network(facts);
   if (makes_stack) facts.stack = stackfile::make_stack(facts.cluster);
   if (makes_stack) note_empty_restarts(facts);
-  std::vector<SingleStack> singles = makes_stack ? single_stacks(facts.cluster, inputs) : std::vector<SingleStack>();
+  const bool checks_files = runs_rules || (makes_stack && ask.file_rules != FileRules::none);
+  std::vector<SingleStack> singles = checks_files ? single_stacks(facts.cluster, inputs) : std::vector<SingleStack>();
   const bool judges = ask.depth >= Depth::verdict ||
                       (runs_rules && (facts.cluster.has_layout() || capacity::may_fit_nowhere(facts.stack.services)));
   if (judges) find_hazards(facts.cluster, facts.stack, singles);

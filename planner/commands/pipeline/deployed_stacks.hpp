@@ -10,7 +10,7 @@
 
 namespace planner::pipeline {
 
-/// Returns a file that has the services of the cluster. It is private if they have passwords or values of env files.
+/// Returns a file that has the services of the cluster. It is private if their sources have passwords.
 model::Artifact file_of_services(const model::Cluster& cluster, std::string path, std::string content);
 
 /// Also adds the stack files that the plan writes to `artifacts`. The paths for `read` begin at the spec.

@@ -1,10 +1,12 @@
 #pragma once
 // The stacks of a spec with all their values, as a deploy gives them to Docker. They exist only in memory.
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "planner/base/model/stack_variables.hpp"
 #include "planner/base/text/finding.hpp"
+#include "planner/commands/pipeline/assess.hpp"
 #include "planner/output/report/story/report.hpp"
 
 namespace planner::pipeline {
@@ -35,5 +37,16 @@ struct FilledStack {
   std::vector<text::Finding> errors;
   std::vector<DefaultInUse> defaults;
 };
+
+/// Runs as many stages as the next functions need. `inputs.variables` has the values of the shell and of --env-file.
+Assessed assess_for_values(std::string_view text, std::string_view file, model::InputFiles inputs);
+
+/// Returns the stacks of a Swarm in the order of their deploys.
+std::vector<FilledStack> filled_stacks(const report::Report& report, const model::FileLookup& read,
+                                       const model::Variables& shell);
+
+/// Returns compose.yml or edge.yml for the service hosts. It keeps the variables that have no value, which Compose
+/// looks for on each host.
+FilledStack filled_host_file(const report::Report& report, bool of_edges);
 
 }  // namespace planner::pipeline

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "planner/base/docker/compose_keys.hpp"
 #include "planner/base/model/cluster.hpp"
 #include "planner/base/model/input_files.hpp"
 #include "planner/base/text/sources.hpp"
@@ -18,6 +19,10 @@ namespace planner::pipeline {
 /// With `others_stay_open`, so do the variables without a value.
 stackfile::StackReading with_values(stackfile::StackFile file, const model::Variables& variables,
                                     bool others_stay_open = false);
+
+/// Sets a text whose variables have got their values. The client makes a number or a boolean of it for some keys, and
+/// reads numbers as decimal ones. `key` may be null.
+void set_interpolated(yaml::YamlValue& value, std::string text, const docker::ComposeKey* key);
 
 /// MergedBy selects the merge rules of `docker stack deploy` or those of Docker Compose.
 enum class MergedBy { deploy, compose };

@@ -19,6 +19,7 @@
 #include "planner/input/stackfile/spread_labels.hpp"
 #include "planner/output/deployment/listed_stacks.hpp"
 #include "planner/output/deployment/service_files.hpp"
+#include "planner/output/deployment/written_stack.hpp"
 #include "planner/output/emit/emitter.hpp"
 #include "planner/output/report/report_formats.hpp"
 #include "planner/output/runbook/no_leader.hpp"
@@ -82,27 +83,12 @@ bool is_left_out(const report::Report& report, std::string_view file) {
   return std::ranges::count(report.left_out, file) > 0;
 }
 
-/// deploy.sh reads the bytes of an env file, whereas the plan decodes them first.
-void find_refused_env_files(const deployment::RecordedStack& stack, const model::FileLookup& read, Planned& planned) {
-  const auto check = [&](const std::string& path) {
-    const std::string bytes = read ? read(path).saved.value_or("") : "";
-    if (bytes.find('\0') != std::string::npos)
-      planned.refused_env_files[path] = "it is UTF-16";
-    else if (bytes.find('\n') == std::string::npos && bytes.find('\r') < bytes.size() - 1)
-      planned.refused_env_files[path] = "its lines end with CR alone";
-  };
-  for (const deployment::RecordedEnvFile& file : stack.env_files) check(file.path);
-  for (const model::ServiceEnvFiles& of_service : stack.fixed.env_files)
-    for (const model::ServiceEnvFiles::File& file : of_service.files) check(file.path);
-}
-
-void add_stack_files(const report::Report& report, const model::FileLookup& read, Planned& planned) {
-  std::vector<model::Artifact>& artifacts = planned.artifacts;
-  const deployment::DeployRecord record = record_deploy(report, read, artifacts);
-  if (!is_left_out(report, scripts::kDeployScript)) {
-    artifacts.push_back({std::string(scripts::kDeployScript), scripts::emit_deploy_script(report, record), true});
-    for (const deployment::RecordedStack& stack : record.stacks) find_refused_env_files(stack, read, planned);
-  }
+void add_stack_files(const report::Report& report, const model::InputFiles& inputs,
+                     std::vector<model::Artifact>& artifacts) {
+  const deployment::DeployRecord record = record_deploy(report, inputs.read, artifacts);
+  if (!is_left_out(report, scripts::kDeployScript))
+    artifacts.push_back(
+        {std::string(scripts::kDeployScript), scripts::emit_deploy_script(report, inputs.env_files), true});
   if (!is_left_out(report, deployment::kRecordFile))
     artifacts.push_back(
         {std::string(deployment::kRecordFile), scripts::emit_record_json(report.facts.cluster, record)});
@@ -120,14 +106,14 @@ model::Artifact git_attributes(const std::vector<model::Artifact>& artifacts) {
   return {std::string(kGitAttributes), std::move(text)};
 }
 
-void add_artifacts(const report::Report& report, const model::FileLookup& read, Planned& planned) {
+void add_artifacts(const report::Report& report, const model::InputFiles& inputs, Planned& planned) {
   const model::Cluster& cluster = report.facts.cluster;
   std::vector<model::Artifact>& artifacts = planned.artifacts;
   for (const emit::Emitter& emitter : emit::all_emitters()) {
     if (emitter.file.empty() || is_left_out(report, emitter.file) || !fits(emitter, cluster.control)) continue;
     if (emitter.missing != nullptr && !emitter.missing(cluster).empty()) continue;
     if (emitter.name == "stack-yaml")
-      add_stack_files(report, read, planned);
+      add_stack_files(report, inputs, artifacts);
     else if (emitter.needs == emit::Needs::stack && emitter.file.ends_with(".yml"))
       artifacts.push_back(file_of_services(cluster, std::string(emitter.file), emitter.emit(report)));
     else
@@ -138,23 +124,10 @@ void add_artifacts(const report::Report& report, const model::FileLookup& read, 
 }
 
 /// Narrows the report to the stack that `stack` is to print. Returns why there is none, or an empty string.
-std::string choose_stack(report::Report& report) {
-  const model::Cluster& cluster = report.facts.cluster;
-  std::vector<std::string> planned;
-  for (const model::StackSource& stack : cluster.stacks)
-    if (!stack.as_written) planned.push_back(stack.name);
-  std::string name = cluster.only_stack;
-  if (name.empty() && (planned.size() == 1 || cluster.stacks.front().of_cluster)) name = planned.front();
-  if (name.empty())
-    return planned.empty()
-               ? "every stack is deployed as its files are written, so there is nothing to print"
-               : fmt::format("it has several stacks; choose one of {} with --stack", text::enumerate(planned));
-  const model::StackSource& stack = *model::find_stack(cluster, name);
-  if (stack.as_written)
-    return fmt::format("the stack {} is deployed as it is written in {}, so there is nothing to print", name,
-                       text::enumerate(model::files_of(cluster, stack)));
-  report = deployment::report_on_stack(report, stack);
-  return "";
+std::string narrow_to_one_stack(report::Report& report) {
+  const ChosenStack chosen = choose_stack(report.facts.cluster);
+  if (chosen.source != nullptr) report = deployment::report_on_stack(report, *chosen.source);
+  return chosen.refusal;
 }
 
 model::InputFiles for_deploy(model::InputFiles inputs) {
@@ -200,7 +173,7 @@ Planned plan(std::string_view text, std::string_view file, const model::InputFil
   report.columns = text::kPageWidth;
   report.facts.typed = {};  // the files do not depend on the command line
   report.left_out = left_out;
-  add_artifacts(report, beside_spec.read, planned);
+  add_artifacts(report, beside_spec, planned);
   name_from_outside(folder, report);
   report.columns = look.columns;
   report.details_file = look.details_file;
@@ -208,6 +181,22 @@ Planned plan(std::string_view text, std::string_view file, const model::InputFil
   planned.summary = report::emit_report_text(report);
   planned.findings = std::move(report.findings);
   return planned;
+}
+
+ChosenStack choose_stack(const model::Cluster& cluster) {
+  std::vector<std::string> planned;
+  for (const model::StackSource& stack : cluster.stacks)
+    if (!stack.as_written) planned.push_back(stack.name);
+  std::string name = cluster.only_stack;
+  if (name.empty() && (planned.size() == 1 || cluster.stacks.front().of_cluster)) name = planned.front();
+  if (name.empty())
+    return {nullptr, planned.empty() ? "every stack is deployed as its files are written, so there is nothing to print"
+                                     : fmt::format("it has several stacks; choose one of {} with --stack",
+                                                   text::enumerate(planned))};
+  const model::StackSource& stack = *model::find_stack(cluster, name);
+  if (!stack.as_written) return {&stack, ""};
+  return {nullptr, fmt::format("the stack {} is deployed as it is written in {}, so there is nothing to print", name,
+                               text::enumerate(model::files_of(cluster, stack)))};
 }
 
 bool is_plan_file(std::string_view name) {
@@ -250,7 +239,7 @@ Printed print(std::string_view text, std::string_view file, std::string_view nam
     return {false, {}, {}, std::move(assessed.compose)};
   std::string refusal = refusal_of(*assessed.report, emitter);
   if (command == "stack" && assessed.report->facts.cluster.lists_stacks())
-    if (const std::string why = choose_stack(*assessed.report); !why.empty())
+    if (const std::string why = narrow_to_one_stack(*assessed.report); !why.empty())
       refusal = fmt::format("{}: {}", file, why);
   assessed.report->columns = columns;
   if (!refusal.empty()) return {true, {}, std::move(refusal), std::move(assessed.report->findings)};
@@ -258,7 +247,7 @@ Printed print(std::string_view text, std::string_view file, std::string_view nam
   if (emitter.name == "stack-yaml") {
     printed.relabel = relabel_words(assessed.report->facts);
     printed.variables_note =
-        deployment::variables_note(assessed.report->facts, deployment::written_stack(assessed.report->facts).variables);
+        deployment::variables_note(assessed.report->facts, deployment::written_stack(assessed.report->facts));
     printed.errors = errors_of_plan(text, file, inputs);
   }
   return printed;

@@ -1,12 +1,12 @@
 #pragma once
 // Turns the text of a spec into all artifacts.
-#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "planner/base/model/artifact.hpp"
+#include "planner/base/model/cluster.hpp"
 #include "planner/base/model/input_files.hpp"
 #include "planner/base/text/finding.hpp"
 #include "planner/base/text/visible_text.hpp"
@@ -19,9 +19,6 @@ struct Planned {
   std::vector<text::Finding> findings;
   std::string summary;       // the short report
   std::string relabel = {};  // why labels.sh must run before the deploy; empty if the levels are all that it needs
-  /// Maps each env file that the plan has decoded, but deploy.sh cannot read, to the reason: "it is UTF-16".
-  /// The paths begin at the spec.
-  std::map<std::string, std::string> refused_env_files = {};
 };
 
 struct SummaryLook {
@@ -32,6 +29,14 @@ struct SummaryLook {
 /// `left_out`: files in whose place the folder has the user's own.
 Planned plan(std::string_view text, std::string_view file, const model::InputFiles& inputs = {},
              const SummaryLook& look = {}, const std::vector<std::string>& left_out = {});
+
+struct ChosenStack {
+  const model::StackSource* source = nullptr;
+  std::string refusal;  // why there is none
+};
+
+/// Returns the stack that the command `stack` prints for a spec with [stacks].
+ChosenStack choose_stack(const model::Cluster& cluster);
 
 /// Whether plans have a file of this name.
 bool is_plan_file(std::string_view name);

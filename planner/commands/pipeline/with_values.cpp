@@ -18,17 +18,6 @@
 namespace planner::pipeline {
 namespace {
 
-/// The client makes a number or a boolean of the text for some keys, and reads numbers as decimal ones.
-void set_value(yaml::YamlValue& value, std::string text, const docker::ComposeKey* key) {
-  value.text = std::move(text);
-  value.is_text = key == nullptr || docker::holds_variable(value.text) || !key->value.has(docker::kCast) ||
-                  !docker::can_be_cast(value.text, cast_of(*key));
-  if (value.is_text) return;
-  if (cast_of(*key) == docker::kBoolean) value.text = docker::docker_boolean(value.text) == true ? "true" : "false";
-  if (cast_of(*key) == docker::kInteger)
-    value.text.erase(0, std::min(value.text.find_first_not_of('0'), value.text.size() - 1));
-}
-
 /// Braces and dollar signs in a given value are part of it.
 bool is_given_password(std::string_view name, std::string_view given) {
   std::string value(given);
@@ -55,7 +44,7 @@ struct ValueSetter {
     if (!deployed->missing.empty())
       refuse(value, deployed->missing);
     else if (!shows_password(value, name, deployed->text))
-      set_value(value, std::move(deployed->text), branch == nullptr ? nullptr : branch->key);
+      set_interpolated(value, std::move(deployed->text), branch == nullptr ? nullptr : branch->key);
   }
 
   bool shows_password(const yaml::YamlValue& value, std::string_view name, std::string_view deployed) const {
@@ -79,6 +68,16 @@ struct ValueSetter {
 };
 
 }  // namespace
+
+void set_interpolated(yaml::YamlValue& value, std::string text, const docker::ComposeKey* key) {
+  value.text = std::move(text);
+  value.is_text = key == nullptr || docker::holds_variable(value.text) || !key->value.has(docker::kCast) ||
+                  !docker::can_be_cast(value.text, cast_of(*key));
+  if (value.is_text) return;
+  if (cast_of(*key) == docker::kBoolean) value.text = docker::docker_boolean(value.text) == true ? "true" : "false";
+  if (cast_of(*key) == docker::kInteger)
+    value.text.erase(0, std::min(value.text.find_first_not_of('0'), value.text.size() - 1));
+}
 
 stackfile::StackReading with_values(stackfile::StackFile file, const model::Variables& variables,
                                     bool others_stay_open) {

@@ -36,12 +36,12 @@ SourcesNow compare_sources(const SavedRecord& record, const model::FileLookup& r
   for (const std::string& path : record.env_files)
     if (read(path).absent) now.absent.push_back(path);
   for (const auto& [path, checksum] : record.checksums)
-    if (text::source_checksum(bytes_of(read(path))) != checksum) now.changed.push_back(path);
+    if (deployment::checksum_of_source(bytes_of(read(path))) != checksum) now.changed.push_back(path);
   for (const auto& [path, digest] : record.contents) {
     const model::FileReading file = read(path);
     if (file.absent)
       now.absent.push_back(path);
-    else if (text::hash_of(bytes_of(file)) != digest)
+    else if (!digest.empty() && text::hash_of(bytes_of(file)) != digest)
       now.changed.push_back(path);
   }
   return now;

@@ -201,8 +201,8 @@ PlanDifference plan_difference(const PlanFiles& before, const PlanFiles& after, 
   const auto is_removed = [&](const auto& each) {
     return !each.second.empty() && !contents.after.services.contains(each.first);
   };
-  if (after.contains("deploy.sh") && std::ranges::any_of(old_services, is_removed))
-    screen.add_advice("To remove a service, run deploy.sh --prune. To remove a stack, run docker stack rm.");
+  if (after.contains("labels.sh") && std::ranges::any_of(old_services, is_removed))
+    screen.add_advice("To remove a service, run swarmplan deploy --prune. To remove a stack, run docker stack rm.");
   for (const std::string& sentence : new_findings(before, after)) screen.add_finding(sentence);
   screen.add_advice(verdict_words(changes));
   PlanDifference difference = screen.finish();

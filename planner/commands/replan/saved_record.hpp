@@ -32,7 +32,7 @@ struct SavedRecord {
   std::vector<SavedStack> stacks;
   SettingsByName nodes;
   std::set<std::string> private_files;
-  /// These paths begin at the spec. The maps have text::source_checksum and text::hash_of of each file.
+  /// These paths begin at the spec. The maps are those of deployment::RecordedStack.
   std::string spec;
   std::map<std::string, std::string> checksums, contents;
   std::set<std::string> env_files;

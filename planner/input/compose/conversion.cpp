@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cctype>
 #include <utility>
 
 #include "planner/base/docker/template.hpp"
@@ -55,6 +56,15 @@ model::FileReading Conversion::read_env(const std::string& shown) {
   return {std::string(), {}};
 }
 
+std::string Conversion::add_stand_in(std::string_view service, std::string_view word, model::StandIn meaning) {
+  std::string name = fmt::format("{}{}_{}", model::kGeneratedPrefix, service, word);
+  for (char& letter : name)
+    letter = docker::in_variable(letter) ? static_cast<char>(std::toupper(static_cast<unsigned char>(letter))) : '_';
+  while (outside.stand_ins.contains(name)) name += '_';
+  outside.stand_ins.emplace(name, std::move(meaning));
+  return name;
+}
+
 void Conversion::change(model::ComposeChange::Kind kind, text::SourceRange where, std::string path,
                         std::string explanation, bool drops_port) {
   if (changes.size() < kMostTold && has_room(where, path.size() + explanation.size()))
@@ -88,7 +98,7 @@ void Conversion::too_large(const yaml::YamlValue& at, std::string_view path, std
 }
 
 void Conversion::error(const yaml::YamlValue& at, std::string_view path, std::string_view message, std::string help) {
-  if (help.empty() && at.where.file <= 0 && at.text.starts_with("$$") && mode == VariableMode::planned && !on_hosts)
+  if (help.empty() && at.where.file <= 0 && at.text.starts_with("$$"))
     help = "to use variables here, write variables = \"deploy\" under [stack]";
   if (errors.size() < kMostTold && has_room(at.where, path.size() + message.size()))
     errors.push_back(

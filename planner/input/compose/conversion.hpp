@@ -20,17 +20,9 @@ using text::folder_of;
 
 /// Says what becomes of the variables of a compose file.
 enum class VariableMode {
-  planned,  // Known values are judged, and written into the stack.
-  judged,   // They are only judged. A second conversion gives the stack, in one of the next modes.
-  open,     // Variables stay, unless their values decide the conversion.
+  judged,  // Known values are filled in for the verdict. A second conversion gives the stack, in one of the next modes.
+  open,    // Variables stay, unless their values decide the conversion.
   open_with_fixed_ports,
-};
-
-/// A value that counts as fixed if its setting reaches the stack.
-struct FixedSetting {
-  model::FixedValue value;
-  std::string path;
-  text::SourceRange where;
 };
 
 struct Conversion {
@@ -48,24 +40,18 @@ struct Conversion {
   model::ComposeSource source{};  // names and comments of the files
   std::vector<model::ComposeChange> changes{};
   std::vector<text::Finding> errors{};
-  std::vector<model::EnvPassword> env_passwords{};
-  bool has_env_values = false;                     // see model::Cluster
   std::int64_t ports = 0;                          // number of ports converted so far
   std::set<std::string, std::less<>> variables{};  // variables that the files use
   std::set<std::string> empty_variables{};         // see model::ComposeSource
   std::size_t bytes = 0;                           // of values and messages so far, as yaml::size_of counts
-  VariableMode mode = VariableMode::planned;
-  model::VariableNames from_shell{};        // as in model::StackInput
+  VariableMode mode = VariableMode::judged;
+  bool hosts_fill_defaults = false;         // they may have values of their own, so a default decides nothing
   model::UnresolvedLines unresolved{};      // of the env files of the stack and of its services
-  model::VariableNames generated_names{};   // of the variables in the env files of services
   model::VariableNames divided_services{};  // the plan divides their replicas among zones
-  std::vector<FixedSetting> fixed_settings{};
-  model::FixedInput fixed{};
+  model::OutsideInput outside{};
   std::set<std::string> added_configs{};  // The keys come from as_configs, so their paths begin at the spec.
 
   bool keeps_variables() const { return mode >= VariableMode::open; }
-  /// True if the plan writes the result of this conversion.
-  bool is_written() const { return inputs.for_deploy && !as_written && !on_hosts && mode != VariableMode::judged; }
   const model::Variables& values() const {
     static const model::Variables none;
     return inputs.variables ? *inputs.variables : none;
@@ -78,6 +64,9 @@ struct Conversion {
   bool is_full() const { return bytes > text::kMostComposeBytes; }
   /// As `read`, but reports a file that is too large, and gives an empty text for it.
   model::FileReading read_env(const std::string& shown);
+
+  /// Returns the name of a new stand-in, such as SWARMPLAN_WEB_DB_HOST for the service web and the word DB_HOST.
+  std::string add_stand_in(std::string_view service, std::string_view word, model::StandIn meaning);
 
   /// The verdict holds only if this file, which is not there now, exists at the deploy.
   void expect_env_file(const std::string& shown) {

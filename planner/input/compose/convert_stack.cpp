@@ -246,10 +246,6 @@ void convert(Conversion& conversion, yaml::YamlValue root, const model::Cluster&
   }
   if (conversion.is_full()) return;
   if (!conversion.as_written && !stack.files.empty()) content.dot_env = find_dot_env(conversion);
-  if (conversion.mode == VariableMode::planned) {
-    content.env_passwords = std::move(conversion.env_passwords);
-    content.has_env_values = conversion.has_env_values;
-  }
   if (conversion.on_hosts) return convert_for_hosts(conversion, std::move(root), cluster, stack, content);
   std::map<std::string, std::vector<std::string>> depends_on;  // the next steps remove these keys
   std::map<std::string, std::vector<model::Text>> awaited;
@@ -318,7 +314,7 @@ model::StackContent convert_stack(Conversion& conversion, const model::Cluster& 
   else if (std::optional<yaml::YamlValue> root =
                stack.as_written ? read_as_written(conversion, cluster, stack) : read_files(conversion, cluster, stack))
     convert(conversion, std::move(*root), cluster, stack, content);
-  keep_fixed_settings(conversion, cluster, content.tree);
+  keep_fixed_variables(conversion, cluster, content.tree);
   std::ranges::stable_sort(conversion.changes, {},
                            [](const model::ComposeChange& change) { return std::tie(change.file, change.where.line); });
   content.changes = std::move(conversion.changes);

@@ -93,7 +93,8 @@ std::vector<std::string> granted_files(const yaml::YamlValue& service,
 }
 
 /// Compose replaces a container only if its definition changes, so a label has the hash of the files that it reads.
-void label_content(const Conversion& conversion, yaml::YamlValue& service, const std::vector<std::string>& paths,
+/// They may be secrets, so the written file has a stand-in for it.
+void label_content(Conversion& conversion, yaml::YamlField& service, const std::vector<std::string>& paths,
                    std::map<std::string, std::string>& hashes) {
   std::string all;
   for (const std::string& path : paths) {
@@ -103,8 +104,9 @@ void label_content(const Conversion& conversion, yaml::YamlValue& service, const
     }
     all += hashes[path];
   }
-  if (!all.empty())
-    yaml::set(yaml::mapping_in(service, "labels"), "swarmplan.files", yaml::new_text(text::hash_of(all)));
+  if (all.empty()) return;
+  const std::string stand_in = conversion.add_stand_in(service.key, "FILES", {text::hash_of(all)});
+  yaml::set(yaml::mapping_in(service.value, "labels"), "swarmplan.files", yaml::new_text("${" + stand_in + "-}"));
 }
 
 }  // namespace
@@ -134,7 +136,7 @@ void move_host_files(Conversion& conversion, yaml::YamlValue& root) {
   for (yaml::YamlField& service : services) {
     std::vector<std::string>& paths = read[service.key];
     for (std::string& path : granted_files(service.value, objects)) paths.push_back(std::move(path));
-    label_content(conversion, service.value, paths, hashes);
+    label_content(conversion, service, paths, hashes);
   }
   for (const auto& [path, hash] : hashes) conversion.source.copied.emplace_back(path, path_on_host(path));
 }

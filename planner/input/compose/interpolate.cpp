@@ -21,25 +21,6 @@ namespace {
 
 constexpr const char* kFormsOfDeploy = "write ${NAME}, ${NAME:-default} or ${NAME:?message}, and $$ for a dollar";
 
-/// A given value is a password by the name of its variable, or by the name that it gets: "DB_PASSWORD: ${P}".
-void note_passwords(Conversion& conversion, const yaml::YamlValue& value, const docker::Template& parts,
-                    const std::string& path) {
-  constexpr std::string_view services = "services.";
-  const std::string service =
-      path.starts_with(services) ? path.substr(services.size(), path.find('.', services.size()) - services.size()) : "";
-  for (const std::string& name : docker::names_in(parts)) {
-    const auto given = conversion.inputs.variables->find(name);
-    if (given == conversion.inputs.variables->end()) continue;
-    conversion.has_env_values = true;
-    for (const std::string& called : {name, path, value.text.substr(0, value.text.find('='))}) {
-      if (!docker::holds_password(called, docker::escape_dollars(given->second))) continue;
-      if (conversion.has_room(value.where, yaml::kBytesOfValue + service.size()))
-        conversion.env_passwords.push_back({service, name, "", conversion.file_of(value.where), value.where});
-      break;
-    }
-  }
-}
-
 /// An empty variable would leave no valid image, as in postgres:${TAG}. It stays, so that the rest of the name counts.
 bool keep_empty_in_image(Conversion& conversion, yaml::YamlValue& image) {
   const model::Variables& variables = conversion.values();
@@ -130,13 +111,7 @@ void set_for_deploy(Conversion& conversion, yaml::YamlValue& value, const docker
   docker::DeployTemplate deploy = docker::for_deploy(parts);
   // If Docker accepts it, a rule warns of what Docker makes of it, and gives the verdict a condition.
   if (!deploy.why.empty() && conversion.as_written && docker::substitute(value.text, {})) return;
-  if (!deploy.why.empty())
-    return conversion.error(
-        value, path, deploy.why,
-        conversion.as_written ? kFormsOfDeploy
-        : conversion.on_hosts
-            ? "set the values now with --env-file FILE or --interpolate"
-            : "write variables = \"deploy\" under [stack], or set the values now with --env-file FILE");
+  if (!deploy.why.empty()) return conversion.error(value, path, deploy.why, kFormsOfDeploy);
   if (value.text.find(":?") != std::string::npos && value.text.find('-') != std::string::npos &&
       deploy.text.size() == value.text.size() && deploy.text != value.text)
     conversion.rewritten(value, path, "written without -, after which docker stack deploy would read a default");
@@ -160,8 +135,7 @@ void interpolate_text(Conversion& conversion, yaml::YamlValue& value, const std:
   if (conversion.as_written && is_image && keep_empty_in_image(conversion, value)) return;
   if (conversion.as_written && conversion.others_stay_open && resolve_some_as_deploy(conversion, value, path)) return;
   if (conversion.as_written && has_values) return resolve_as_deploy(conversion, value, path);
-  if (has_values) note_passwords(conversion, value, *parts, path);
-  if (has_values || !conversion.on_hosts) settle_template(conversion, value, *parts, path);
+  settle_template(conversion, value, *parts, path);
 }
 
 void fill_bare_names(Conversion& conversion, yaml::YamlValue& root) {

@@ -172,7 +172,6 @@ model::StackContent join_stacks(std::span<model::StackSource> stacks, std::vecto
     model::StackContent content = std::move(contents[i]);
     for (model::Service& service : content.services) add_service(stacks[i].prefix, std::move(service), joined);
     add_written_services(stacks[i].prefix, content.tree, yaml::mapping_in(root, "services"));
-    joined.has_env_values = joined.has_env_values || content.has_env_values;
     for (model::LeftOutService& service : content.left_out) service.stack = stacks[i].prefix;
     std::ranges::move(content.left_out, std::back_inserter(joined.left_out));
   }

@@ -123,10 +123,10 @@ class ConfigMaker {
       refuse(entry, found.trouble, found.fix);
       found.files.clear();
     }
-    if (found.is_folder && conversion_.is_written()) {  // deploy.sh notices a file that is added later.
+    if (found.is_folder && conversion_.keeps_variables()) {  // plan --check notices a file that is added later.
       std::string names;
       for (const ConfigFile& file : found.files) names += fmt::format(".{}\n", file.below);
-      conversion_.fixed.files.push_back({path, text::hash_of(names), text::short_sha1_of(names)});
+      conversion_.outside.config_digests[path] = text::hash_of(names);
     }
     return found;
   }

@@ -2,7 +2,7 @@
 //
 // Docker cannot change an existing secret or config: a deploy with new content fails. So the name of each one that
 // comes from a file contains a hash of the content (FNV-1a, 64 bits). New content gives a new object, and the services
-// switch to it.
+// switch to it. A written stack has only the plain name of a secret, to which the deploy adds the hash.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "planner/base/docker/docker_values.hpp"
+#include "planner/base/docker/escapes.hpp"
 #include "planner/base/docker/names.hpp"
 #include "planner/base/docker/template.hpp"
 #include "planner/base/text/checksums.hpp"
@@ -20,13 +21,6 @@
 
 namespace planner::compose {
 namespace {
-
-std::string hashed_name(std::string base, std::string_view content) {
-  const std::string hash = text::hash_of(content);
-  base = base.substr(0, docker::kLongestObjectName - hash.size() - 1);
-  while (!base.empty() && !text::is_ascii_alnum(base.back())) base.pop_back();
-  return base + "-" + hash;
-}
 
 bool is_external(const yaml::YamlValue& object) {
   const yaml::YamlField* external = object.find("external");
@@ -101,6 +95,25 @@ struct FileKind {
   std::size_t largest;
 };
 
+void name_after_content(Conversion& conversion, yaml::YamlField& object, const FileKind& kind, const std::string& path,
+                        std::string_view content) {
+  const std::string digest = text::hash_of(content);
+  if (kind.name == "secret" && conversion.keeps_variables()) {
+    conversion.outside.secret_digests[object.key] = digest;
+    return;
+  }
+  const yaml::YamlValue* name = object.value.get("name");
+  const std::string base = name != nullptr ? name->text : conversion.stack + "_" + object.key;
+  const std::string hashed = docker::holds_variable(base) ? base + "-" + digest : docker::name_with_digest(base, digest);
+  const yaml::YamlValue at = *object.value.get("file");
+  yaml::set(object.value, "name", yaml::new_text(hashed, at));
+  conversion.rewritten(at, path,
+                       kind.name == "secret"
+                           ? "swarmplan deploy names it after its content, because docker cannot change an existing secret"
+                           : fmt::format("is named {}, after its content, because docker cannot change an existing config",
+                                         hashed));
+}
+
 void settle_file(Conversion& conversion, yaml::YamlField& object, const FileKind& kind, const std::string& path) {
   yaml::YamlValue& definition = object.value;
   if (is_external(definition)) return keep_only(conversion, definition, path);
@@ -135,18 +148,11 @@ void settle_file(Conversion& conversion, yaml::YamlField& object, const FileKind
     return conversion.error(
         *file, path + ".file",
         fmt::format("{} has {} bytes: a {} may have 1 to {}", shown, reading.text->size(), kind.name, kind.largest));
-  const yaml::YamlField* name = definition.find("name");
-  const std::string base = name != nullptr ? name->value.text : conversion.stack + "_" + object.key;
-  const bool is_open = docker::holds_variable(base);
-  if (is_open && conversion.mode == VariableMode::planned) return;
-  if (const std::string& bytes = reading.saved ? *reading.saved : *reading.text; conversion.is_written())
-    conversion.fixed.files.push_back({beside_spec, text::hash_of(bytes), text::short_sha1_of(bytes)});
-  const std::string hashed = is_open ? base + "-" + text::hash_of(*reading.text) : hashed_name(base, *reading.text);
-  const yaml::YamlValue at = *file;
-  yaml::YamlValue& named = yaml::set(definition, "name", yaml::new_text(hashed, at));
-  conversion.rewritten(at, path,
-                       fmt::format("is named {}, after its content, because docker cannot change an existing {}",
-                                   named.text, kind.name));
+  if (kind.name == "secret")
+    conversion.outside.secret_files.insert(beside_spec);
+  else
+    conversion.outside.config_digests[beside_spec] = text::hash_of(reading.saved ? *reading.saved : *reading.text);
+  name_after_content(conversion, object, kind, path, *reading.text);
 }
 
 /// docker compose names volumes after its project, a stack after itself.

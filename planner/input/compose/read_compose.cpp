@@ -3,7 +3,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 #include <set>
+#include <span>
 
 #include "planner/base/model/derived_cluster.hpp"
 #include "planner/input/compose/steps.hpp"
@@ -44,19 +46,22 @@ class StackReader {
     model::StackInput input = resolve_variables(conversion, stack, inputs_);
     inputs.variables = std::move(input.variables);
     conversion.others_stay_open = input.others_stay_open;
-    conversion.from_shell = input.from_shell;
+    conversion.hosts_fill_defaults = conversion.on_hosts && inputs_.env_files.empty();
     conversion.unresolved = input.unresolved;
     if (!stack.of_cluster) cluster_.services = std::exchange(stack.declared, {});
-    model::StackContent content = stack.variables_at_deploy && !stack.as_written
-                                      ? convert_with_open_variables(conversion, stack, input)
-                                      : convert_stack(conversion, cluster_, stack);
+    const std::size_t absent_before = conversion.source.absent_env_files.size();
+    model::StackContent content = stack.as_written ? convert_stack(conversion, cluster_, stack)
+                                                   : convert_with_open_variables(conversion, stack, input);
     check_names_in_swarm(conversion, stack, content);
     input.unresolved = std::move(conversion.unresolved);
     std::erase_if(input.unresolved, [&](const auto& each) { return !conversion.variables.contains(each.first); });
     conversion.texts.resize(stack.files.size());
     input.texts = std::move(conversion.texts);
     input.variables = std::move(inputs.variables);
-    input.fixed = std::move(conversion.fixed);
+    input.outside = std::move(conversion.outside);
+    input.errors = conversion.errors;
+    std::ranges::copy(std::span(conversion.source.absent_env_files).subspan(absent_before),
+                      std::back_inserter(input.errors));
     stack.input = std::make_shared<const model::StackInput>(std::move(input));
     bytes_ = conversion.bytes;
     ports_ = conversion.ports;
@@ -102,7 +107,7 @@ class StackReader {
     std::vector<model::Service> declared = cluster_.services;
     for (model::Service& service : cluster_.services) {
       if (service.strict_zone) conversion.divided_services.insert(service.name);
-      interpolate_service(conversion, service);
+      if (stack.variables_at_deploy) interpolate_service(conversion, service);
     }
     model::StackContent content = convert_stack(conversion, cluster_, stack);
     cluster_.services = std::move(declared);
@@ -119,7 +124,7 @@ class StackReader {
     for (const VariableMode mode : {VariableMode::open, VariableMode::open_with_fixed_ports}) {
       Conversion again = start;
       input.open = convert_in_mode(mode, again, stack);
-      conversion.fixed = std::move(again.fixed);
+      conversion.outside = std::move(again.outside);
       conversion.errors = std::move(again.errors);
       if (conversion.errors.empty() && has_same_ports(*input.open, judged)) break;
     }

@@ -6,7 +6,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cctype>
 #include <map>
 #include <utility>
 
@@ -34,8 +33,8 @@ class EnvFiles {
   EnvFiles(Conversion& conversion, const yaml::YamlField& service, const model::Service* spec);
   void add(const yaml::YamlValue& file);
   void put(std::string name, yaml::YamlValue value);
-  /// Records what deploy.sh needs to read the files again, and leaves the values to it if the conversion says so.
-  void record();
+  /// Replaces the values of the lines with stand-ins, so that the written stack has none of them.
+  void hide_values();
   yaml::YamlValue environment;
   yaml::YamlValue absent = yaml::new_sequence();  // They stay in env_file, so that rules know of further variables.
 
@@ -46,41 +45,42 @@ class EnvFiles {
   void add_line(const yaml::YamlValue& at, const std::string& name, const docker::EnvLine& line);
 
   /// Whether the service itself gives the variable another value.
-  bool is_overridden(std::string_view name) const { return record_.overridden.contains(name); }
-  void note_line(const yaml::YamlValue& at, const docker::EnvLine& line, const docker::Template& parts, bool is_open);
+  bool is_overridden(std::string_view name) const { return overridden_.contains(name); }
+  docker::Template settled(docker::Template parts) const;
   void settle_line(yaml::YamlValue& value, const std::string& file, const docker::EnvLine& line,
                    const docker::Template& parts, const std::string& path);
-  std::string generated_name(const std::string& variable);
 
   Conversion& conversion_;
   std::string service_, path_;
-  const yaml::YamlField* own_;  // its environment; null without one
   Names first_, earlier_;
   std::map<std::string, std::size_t, std::less<>> entries_;  // position in the environment
-  model::ServiceEnvFiles record_;
-  model::VariableNames left_to_script_;  // also with `variables = "plan"`
-  model::Variables open_lines_;      // deploy.sh cannot compute their values, and compares them as they are written
-  model::VariableNames from_shell_;  // lines that use one of Conversion::from_shell
+  model::VariableNames overridden_;
+  model::UnresolvedLines origins_;  // of the entries that have values
 };
 
 EnvFiles::EnvFiles(Conversion& conversion, const yaml::YamlField& service, const model::Service* spec)
     : environment(yaml::new_mapping(service.value)),
       conversion_(conversion),
       service_(service.key),
-      path_(fmt::format("services.{}.env_file", service.key)),
-      own_(service.value.find("environment")),
-      record_{service.key} {
+      path_(fmt::format("services.{}.env_file", service.key)) {
   if (spec != nullptr)
-    for (const model::Pair& variable : spec->env) record_.overridden.insert(*variable.name);
-  if (own_ != nullptr)
-    for (const yaml::YamlField& entry : own_->value.entries) record_.overridden.insert(entry.key);
-  if (const yaml::YamlField* own = own_)
-    for (const yaml::YamlField& entry : own->value.entries)
-      if (std::optional<docker::Template> parts = docker::parse_template(entry.value.text);
+    for (const model::Pair& variable : spec->env) overridden_.insert(*variable.name);
+  if (const yaml::YamlValue* own = service.value.get("environment"))
+    for (const yaml::YamlField& entry : own->entries) {
+      overridden_.insert(entry.key);
+      if (std::optional<docker::Template> parts = docker::parse_template(entry.value.text, docker::WordEnd::matching_brace);
           parts && entry.value.is_scalar())
-        first_[entry.key] = std::move(*parts);
+        first_[entry.key] = settled(std::move(*parts));
+    }
   if (conversion.inputs.variables)
     for (const auto& [name, value] : *conversion.inputs.variables) first_[name] = docker::Template{{value, {}, {}, {}}};
+}
+
+/// A stand-in has no variables that have a value or a default, because a later line may ask whether it is empty.
+docker::Template EnvFiles::settled(docker::Template parts) const {
+  if (!conversion_.keeps_variables()) return parts;
+  docker::Evaluated now = docker::evaluate(parts, conversion_.values());
+  return now.is_complete() ? docker::Template{{std::move(now.text), {}, {}, {}}} : std::move(parts);
 }
 
 void EnvFiles::put(std::string name, yaml::YamlValue value) {
@@ -96,84 +96,38 @@ void EnvFiles::put(std::string name, yaml::YamlValue value) {
 void EnvFiles::add_bare(const yaml::YamlValue& at, const std::string& name) {
   yaml::YamlValue value = yaml::new_text("", at);
   value.kind = yaml::YamlValue::Kind::null;
-  record_.passed.emplace(name, "");
-  if (conversion_.values().contains(name) && earlier_.contains(name)) {  // fill_bare_names has the other case.
+  if (conversion_.values().contains(name) && earlier_.contains(name))  // fill_bare_names has the other case.
     value = yaml::new_text(docker::escape_dollars(conversion_.values().find(name)->second), at);
-    conversion_.has_env_values = true;
-  }
   conversion_.has_room(at.where, name.size() + yaml::size_of(value));
   if (!value.is_null() || !entries_.contains(name)) put(name, std::move(value));
 }
 
-void EnvFiles::note_line(const yaml::YamlValue& at, const docker::EnvLine& line, const docker::Template& parts,
-                         bool is_open) {
-  record_.passed[line.name] = line.name;
-  record_.files.back().names.insert(line.name);
-  open_lines_.erase(line.name);
-  if (is_open) open_lines_[line.name] = line.written;
-  for (const std::string& used : docker::names_in(parts)) {
-    if (conversion_.from_shell.contains(used) || from_shell_.contains(used)) from_shell_.insert(line.name);
-    const yaml::YamlValue* own = own_ == nullptr ? nullptr : own_->value.get(used);
-    if (conversion_.values().contains(used)) {
-      record_.used.insert(used);
-      if (is_open && !conversion_.keeps_variables() && !is_overridden(line.name))
-        fix_variables(conversion_, at, "${" + used + "}", path_);
-    } else if (own != nullptr && own->is_scalar() && conversion_.keeps_variables()) {
-      record_.used_from_service[used] = own->text;
-    } else if (own != nullptr || open_lines_.contains(used)) {
-      open_lines_[line.name] = line.written;
-    }
-  }
-}
-
-/// Returns SWARMPLAN_WEB_DB_HOST for the variable DB_HOST of the service web.
-std::string EnvFiles::generated_name(const std::string& variable) {
-  std::string name = fmt::format("{}{}_{}", model::kGeneratedPrefix, service_, variable);
-  for (char& letter : name)
-    letter = docker::in_variable(letter) ? static_cast<char>(std::toupper(static_cast<unsigned char>(letter))) : '_';
-  while (!conversion_.generated_names.insert(name).second) name += '_';
-  return name;
-}
-
-void EnvFiles::record() {
-  std::erase_if(record_.passed, [&](const auto& each) { return is_overridden(each.first); });
-  for (auto& [name, generated] : record_.passed) {
-    if (generated.empty() || !entries_.contains(name)) continue;
-    generated = generated_name(name);
+void EnvFiles::hide_values() {
+  for (const auto& [name, origin] : origins_) {
+    if (is_overridden(name)) continue;
     yaml::YamlValue& value = environment.entries[entries_.at(name)].value;
-    if (conversion_.keeps_variables() || left_to_script_.contains(name)) {
-      value.text = "${" + generated + "}";
-      continue;
-    }
-    model::FixedValue fixed = open_lines_.contains(name)
-                                  ? fixed_value_of("${" + generated + "_line}", open_lines_.at(name))
-                                  : fixed_value_of("${" + generated + "}", docker::literal_of(value.text));
-    fixed.from_shell = from_shell_.contains(name);
-    if (docker::holds_password(name, value.text)) fixed.other = model::FixedValue::OtherInShell::refused;
-    conversion_.fixed.values.push_back(std::move(fixed));
+    value.text = "${" + conversion_.add_stand_in(service_, name, {value.text, name, origin}) + "}";
   }
-  conversion_.fixed.env_files.push_back(std::move(record_));
 }
 
 /// `parts` has only variables whose values are not known. Those without a default never become empty.
 void EnvFiles::settle_line(yaml::YamlValue& value, const std::string& file, const docker::EnvLine& line,
                            const docker::Template& parts, const std::string& path) {
   conversion_.variables.merge(docker::names_in(parts));
-  left_to_script_.erase(line.name);
-  if (docker::evaluate(parts, {}).is_complete()) {
-    const std::size_t fixed_before = conversion_.fixed_settings.size();
-    settle_template(conversion_, value, parts, path);
-    return conversion_.fixed_settings.resize(fixed_before);  // No piece of the line may stand in deploy.sh.
+  if (conversion_.keeps_variables()) {
+    value.text = docker::print_template(parts);
+    conversion_.has_room(value.where, value.text.size());
+    return;
   }
+  if (docker::evaluate(parts, {}).is_complete()) return settle_template(conversion_, value, parts, path);
   if (!is_overridden(line.name)) {
     conversion_.variables.insert(line.name);
     conversion_.unresolved.emplace(line.name, model::UnresolvedLine{file, line.line});
   }
   const bool may_be_one_password =
       docker::is_password_name(line.name) && parts.size() > 1 && line.written.find("${") == std::string::npos;
-  if (conversion_.on_hosts || (!may_be_one_password && docker::for_deploy(parts).why.empty()))
+  if (!may_be_one_password && docker::for_deploy(parts).why.empty())
     return set_for_deploy(conversion_, value, parts, path);
-  left_to_script_.insert(line.name);
   value.text = "${" + (docker::is_variable_name(line.name) ? line.name : "UNKNOWN") + "}";
 }
 
@@ -186,21 +140,13 @@ void EnvFiles::add_line(const yaml::YamlValue& at, const std::string& name, cons
     const docker::Template* known = find(first_, variable);
     return known != nullptr ? known : find(earlier_, variable);
   });
-  if (!bound && conversion_.mode != VariableMode::planned) bound = parts;  // deploy.sh computes it.
-  if (!bound)
-    return conversion_.error(at, here, "its value is too long, or depends on one that is known only at deploy time",
-                             "set values now with --env-file FILE or --interpolate, or write the value in full");
+  if (!bound) bound = parts;  // It depends on a value that only the deploy knows.
   yaml::YamlValue value = yaml::new_text("", at);
   settle_line(value, name, line, *bound, here);
-  if (conversion_.is_written()) note_line(at, line, *parts, docker::holds_variable(value.text));
   if (!conversion_.has_room(at.where, line.name.size() + yaml::kBytesOfValue)) return;  // the text is counted
-  if (std::optional<docker::Template> settled = docker::parse_template(value.text))
-    earlier_[line.name] = std::move(*settled);
-  if (docker::holds_password(line.name, value.text) && !is_overridden(line.name) &&
-      conversion_.has_room(at.where, here.size()))
-    conversion_.env_passwords.push_back({service_, line.name, name, conversion_.file_of(at.where), at.where});
-  if (!value.text.empty() && !is_overridden(line.name) && conversion_.has_room(at.where, here.size()))
-    conversion_.has_env_values = true;
+  if (std::optional<docker::Template> now = docker::parse_template(value.text, docker::WordEnd::matching_brace))
+    earlier_[line.name] = settled(std::move(*now));
+  origins_[line.name] = {name, line.line};
   put(line.name, std::move(value));
 }
 
@@ -260,7 +206,7 @@ void EnvFiles::add(const yaml::YamlValue& file) {
   const std::string shown = text::path_from(conversion_.spec_folder, from_spec);
   const model::FileReading reading = conversion_.read_env(shown);
   const bool required = docker::docker_boolean(text_of("required")) != false;
-  record_.files.push_back({from_spec, format == "raw", reading.text.has_value()});
+  if (reading.text) conversion_.outside.env_files.insert(from_spec);
   if (reading.text)  // only Compose's reader refuses NUL bytes
     add_lines(file, name,
               (format == "raw" || conversion_.as_written) && reading.text->find('\0') == std::string::npos
@@ -289,7 +235,7 @@ void read_env_files(Conversion& conversion, yaml::YamlValue& root, std::span<con
       reader.add(file);
       if (conversion.is_full()) return;
     }
-    if (conversion.inputs.for_deploy && (conversion.as_written || conversion.is_written())) reader.record();
+    if (conversion.keeps_variables()) reader.hide_values();
     if (std::optional<yaml::YamlValue> own = yaml::take(service.value, "environment"))
       for (yaml::YamlField& entry : own->entries) reader.put(std::move(entry.key), std::move(entry.value));
     yaml::set(service.value, "environment", std::move(reader.environment));

@@ -10,9 +10,9 @@
 #include "planner/base/docker/arch.hpp"
 #include "planner/base/docker/compose_keys.hpp"
 #include "planner/base/docker/docker_values.hpp"
+#include "planner/base/docker/escapes.hpp"
 #include "planner/base/docker/read_value.hpp"
 #include "planner/base/docker/short_syntax.hpp"
-#include "planner/base/docker/task_template.hpp"
 #include "planner/base/docker/template.hpp"
 #include "planner/base/text/checksums.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
@@ -341,23 +341,17 @@ void Rewriter::copy_proxy_labels() {
                        "the labels of Traefik are copied to deploy.labels, where it reads them in a Swarm");
 }
 
-/// Braces of another program: Swarm would read {{ title }} as a template of its own, and refuse the service. What names
-/// a field of Swarm is one, if a wrong one.
 void Rewriter::keep_braces() {
   yaml::YamlValue* environment = yaml::value_in(service, "environment");
   if (environment == nullptr) return;
   const auto keep = [&](yaml::YamlValue& value) {
-    constexpr std::string_view begin = "{{", printed = R"({{"{{"}})";
-    if (conversion.keeps_variables() && docker::holds_variable(value.text)) return;  // deploy.sh does it.
-    const auto names = [&](std::string_view word) { return value.text.find(word) != std::string::npos; };
-    if (!names(begin) || docker::is_task_template(value.text) || names(".Service") || names(".Node") || names(".Task"))
-      return;
-    for (std::size_t at = value.text.find(begin); at != std::string::npos;
-         at = value.text.find(begin, at + printed.size()))
-      value.text.replace(at, begin.size(), printed);
+    if (conversion.keeps_variables() && docker::holds_variable(value.text)) return;  // The deploy does it.
+    std::string escaped = docker::escape_braces(value.text);
+    if (escaped == value.text) return;
+    value.text = std::move(escaped);
     value.is_text = true;
     conversion.rewritten(value, path + ".environment",
-                         fmt::format("{{{{ becomes {}, which Swarm prints as {{{{: it reads templates there", printed));
+                         R"({{ becomes {{"{{"}}, which Swarm prints as {{: it reads templates there)");
   };
   for (yaml::YamlField& variable : environment->entries) keep(variable.value);
   for (yaml::YamlValue& variable : environment->items) keep(variable);

@@ -37,17 +37,20 @@ struct TemplateSettler {
     fix_variables(conversion, setting, docker::print_template({part}), path);
   }
 
-  /// Notes the known variables of a part that also has others, as in ${OPEN:-${KNOWN}}.
-  void fix_known(const docker::TemplatePart& part) const {
-    if (conversion.values().contains(part.name)) {
-      if (!docker::holds_variable(with_known_values(conversion, {part}).value_or(docker::Template()))) return fix(part);
-      fix({{}, part.name, part.operation.starts_with(':') ? ":+" : "+", {{"set", {}, {}, {}}}});
-    }
-    for (const docker::TemplatePart& inner : part.word) fix_known(inner);
+  /// Returns true if Docker and the conversion do the same with any value of a variable that is not set now.
+  bool may_leave_default(const docker::Template& parts) const {
+    if (conversion.hosts_fill_defaults) return true;
+    const bool is_source = path.ends_with(".volumes") || path.ends_with(".volumes.source");
+    return conversion.keeps_variables() &&
+           (path.ends_with(".constraints") ||
+            (is_source && docker::evaluate(parts, conversion.values()).text.starts_with('/')));
   }
 
   bool decides(const docker::Template& parts, std::size_t index, const std::string& value) const {
-    if (conversion.mode == VariableMode::planned || !decides_conversion(conversion, path)) return false;
+    const auto is_set = [&](const std::string& name) { return conversion.values().contains(name); };
+    if (parts[index].name == kProjectVariable) return is_set(parts[index].name);
+    if (!decides_conversion(conversion, path)) return false;
+    if (std::ranges::none_of(docker::names_in({parts[index]}), is_set) && may_leave_default(parts)) return false;
     const bool is_port = path.ends_with(".ports") || path.find(".ports.") != std::string::npos;
     return !is_port || conversion.mode == VariableMode::open_with_fixed_ports || !is_whole_port(parts, index, value);
   }
@@ -64,10 +67,9 @@ struct TemplateSettler {
     if (is_needed_now || (docker_misreads && now.is_complete())) {
       fix(part);
       result.push_back({now.text, {}, {}, {}});
-    } else if (docker_misreads && conversion.mode == VariableMode::judged) {
+    } else if (docker_misreads) {
       result.push_back({{}, now.missing.empty() ? now.unset.front() : now.missing, {}, {}});  // The value is not known.
     } else {
-      if (conversion.is_written()) fix_known(part);
       result.insert(result.end(), bound.begin(), bound.end());
     }
   }
@@ -78,15 +80,11 @@ struct TemplateSettler {
 void settle_template(Conversion& conversion, yaml::YamlValue& value, const docker::Template& parts,
                      const std::string& path) {
   if (!conversion.inputs.variables) return set_for_deploy(conversion, value, parts, path);
-  if (!conversion.others_stay_open || !with_known_values(conversion, parts)) {
-    const docker::Evaluated evaluated = docker::evaluate(parts, conversion.values());
-    if (evaluated.text.size() <= docker::kLongestValue && !conversion.is_full())
-      fix_variables(conversion, value, docker::print_template(parts), path);
-    return set_evaluated(conversion, value, evaluated, path);
-  }
+  if (!conversion.others_stay_open || !with_known_values(conversion, parts))
+    return set_evaluated(conversion, value, docker::evaluate(parts, conversion.values()), path);
   TemplateSettler settler{conversion, value, path};
   for (std::size_t index = 0; index < parts.size(); ++index) settler.add(parts, index);
-  if (conversion.keeps_variables())
+  if (conversion.keeps_variables() || conversion.on_hosts)
     value.text = docker::print_template(settler.result);
   else
     set_for_deploy(conversion, value, settler.result, path);

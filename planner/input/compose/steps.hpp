@@ -71,8 +71,11 @@ void add_spec_for_hosts(Conversion& conversion, yaml::YamlValue& root, const mod
 
 // Variables.
 
+/// Compose sets this variable to the name of the project.
+inline constexpr std::string_view kProjectVariable = "COMPOSE_PROJECT_NAME";
+
 /// Returns the values of the stack's env files and of the command line, which win. The shell that deploys may set
-/// further variables, unless the command line gives values, every file is there, and the plan is to have the values.
+/// further variables, unless the command line gives both the stack and all of its values.
 model::StackInput resolve_variables(Conversion& conversion, const model::StackSource& stack,
                                     const model::InputFiles& given);
 
@@ -98,15 +101,12 @@ void fill_bare_names(Conversion& conversion, yaml::YamlValue& root);
 /// Returns true if the stack takes another form for another value of the setting, such as "services.db.volumes".
 bool decides_conversion(const Conversion& conversion, std::string_view path);
 
-/// Notes that the stack depends on the present values of the variables in `text`, which is part of `setting`.
+/// Notes that the written stack depends on the present values of the variables in `text`, which is part of `setting`.
 void fix_variables(Conversion& conversion, const yaml::YamlValue& setting, std::string_view text,
                    const std::string& path);
 
-/// Returns the record of a variable that has become `value`.
-model::FixedValue fixed_value_of(std::string variable, std::string_view value);
-
-/// Completes Conversion::fixed with the settings that no later file, step or table of the spec has replaced.
-void keep_fixed_settings(Conversion& conversion, const model::Cluster& cluster, const model::ComposeTree& tree);
+/// Keeps those of the fixed variables whose settings no later file, step or table of the spec has replaced.
+void keep_fixed_variables(Conversion& conversion, const model::Cluster& cluster, const model::ComposeTree& tree);
 
 /// Returns true if the spec's health check only adds a start period to that of the compose files.
 bool only_sets_start_period(const model::Healthcheck& check);

@@ -197,8 +197,8 @@ const Field kStackFields[] = {
                              "Stacks to deploy before the one that has the name of the cluster.",
                              {.grammar = &kClusterName}),
     field<&StackSpec::variables>("variables", Shape::text,
-                                 "When the variables of every stack get their values. plan: the plan has them, and $ "
-                                 "in the spec is text. deploy: deploy.sh fills them in.",
+                                 "What a $ means in the services of the spec. plan: it is text. deploy: it starts a "
+                                 "variable, which swarmplan deploy fills in.",
                                  {.fallback = "plan", .choices = kVariableTimes}),
     field<&StackSpec::shared>(
         "shared", Shape::text_or_texts,

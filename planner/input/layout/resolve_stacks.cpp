@@ -131,10 +131,6 @@ void resolve_stacks(Resolver& resolver) {
                            "stack.after orders the stack of [services] and [stack] compose, and the spec has neither",
                            "move after to the table [stacks.NAME] of the stack that must wait");
   }
-  if (cluster.control == model::Control::decentralized && own.has_variables_at_deploy())
-    resolver.decoder.error("conflicting-keys", own.variables->where,
-                           "variables = \"deploy\" needs deploy.sh, and a decentralized plan has none",
-                           "remove variables and env_file: the service hosts read the file .env next to compose.yml");
   if (spec.stacks.empty()) return check_stack_order(resolver);
 
   if (cluster.control == model::Control::decentralized)

@@ -16,6 +16,7 @@
 #include "planner/input/stackfile/read_service.hpp"
 #include "planner/input/stackfile/service_tree.hpp"
 #include "planner/output/deployment/listed_stacks.hpp"
+#include "planner/output/deployment/open_stack.hpp"
 #include "planner/output/deployment/service_files.hpp"
 #include "planner/output/deployment/written_stack.hpp"
 #include "planner/output/report/story/yaml_head.hpp"
@@ -158,6 +159,13 @@ stackfile::Stack at_edges(const stackfile::Stack& stack) {
   return here;
 }
 
+Yaml written_file(const report::Report& report, HostFile file) {
+  WrittenStack written = written_for_hosts(report.facts.cluster, std::move(file.tree));
+  if (written.has_stand_ins || !written.required.empty())
+    file.head.emplace_back("services.sh takes the values of the variables to the hosts. Each host's .env may add others.");
+  return comment_block(file.head) + yaml_document(written.tree);
+}
+
 }  // namespace
 
 yaml::YamlValue compose_tree(const rules::Facts& facts) {
@@ -166,9 +174,14 @@ yaml::YamlValue compose_tree(const rules::Facts& facts) {
   return document;
 }
 
-Yaml emit_compose_yaml(const report::Report& report) {
-  return comment_block(head(report.facts)) + yaml_document(compose_tree(report.facts));
+HostFile open_compose_file(const report::Report& report) {
+  const model::Cluster cluster = cluster_with_variables(report.facts);
+  yaml::YamlValue document = tree_of(stackfile::make_stack(cluster), runs_here);
+  take_compose_files(document, cluster, true);
+  return {head(report.facts), std::move(document)};
 }
+
+Yaml emit_compose_yaml(const report::Report& report) { return written_file(report, open_compose_file(report)); }
 
 std::string missing_edge_yaml(const model::Cluster& cluster) {
   if (std::ranges::none_of(cluster.services, &model::Service::edge)) return "no service has edge = true";
@@ -201,7 +214,7 @@ stackfile::Stack all_stacks_with_variables(const report::Report& report) {
 
 }  // namespace
 
-Yaml emit_edge_yaml(const report::Report& report) {
+HostFile open_edge_file(const report::Report& report) {
   const stackfile::Stack stack = at_edges(all_stacks_with_variables(report));
   std::vector<std::string> lines = report::head_lines(report.facts);
   lines.emplace_back(
@@ -209,11 +222,11 @@ Yaml emit_edge_yaml(const report::Report& report) {
   if (!stack.secrets.empty() || !stack.configs.empty())
     lines.emplace_back("Put the files of secrets and configs into the folders secrets and configs first.");
   yaml::YamlValue document = tree_of(stack, [](const model::Service&) { return true; });
-  take_compose_files(document, report.facts.cluster, false);
-  if (const model::VariableNames names = variables_in_stack(document).required;
-      !names.empty() && std::ranges::any_of(report.facts.cluster.stacks, &model::StackSource::variables_at_deploy))
-    lines.push_back(fmt::format("The file .env next to this one must set {}.", fmt::join(names, ", ")));
-  return comment_block(lines) + yaml_document(document);
+  if (report.facts.cluster.control == model::Control::decentralized)
+    take_compose_files(document, cluster_with_variables(report.facts), false);
+  return {std::move(lines), std::move(document)};
 }
+
+Yaml emit_edge_yaml(const report::Report& report) { return written_file(report, open_edge_file(report)); }
 
 }  // namespace planner::deployment

@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include "planner/base/docker/passwords.hpp"
+
 namespace planner::deployment {
 namespace {
 
@@ -22,12 +24,16 @@ void add_settings(const yaml::YamlValue& mapping, Settings& settings) {
     else if (entry.key == "environment")
       for (const yaml::YamlValue& line : entry.value.items)
         settings[kVariableSetting + line.text.substr(0, line.text.find('='))] = line.text;
-    else if (entry.key != "services" && entry.key != "version")
+    else if (entry.key != "services" && entry.key != "version" && entry.key != "x-required")
       settings[entry.key] += flat_text(entry.value);
   }
 }
 
 }  // namespace
+
+std::string checksum_of_source(std::string_view bytes, text::ImageLines images) {
+  return text::source_checksum(docker::without_passwords(text::without_comments(bytes, images)));
+}
 
 Settings settings_in(const yaml::YamlValue& mapping) {
   Settings settings;

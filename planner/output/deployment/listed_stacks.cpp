@@ -30,6 +30,7 @@ std::map<std::string, std::set<std::string>> used_stacks(const model::Cluster& c
 
 // A service may crash until what it uses is there. So its stack comes later, unless the two lie on one cycle.
 std::vector<model::StackSource> stacks_in_order(const model::Cluster& cluster) {
+  if (cluster.stacks.empty()) return {{.name = cluster.name, .of_cluster = true}};
   std::vector<model::StackSource> stacks = cluster.stacks, ordered;
   std::map<std::string, std::set<std::string>> used = used_stacks(cluster);
   std::map<std::string, std::size_t> index;

@@ -16,8 +16,17 @@ Terminal emit_stack_changes(const report::Report& report);  // how compose files
 Yaml emit_compose_yaml(const report::Report& report);       // one service host of a decentralized plan
 Yaml emit_edge_yaml(const report::Report& report);          // one service host of an edge
 
-/// The content of compose.yml.
+/// The content of compose.yml, as it was judged.
 yaml::YamlValue compose_tree(const rules::Facts& facts);
+
+/// A file of the service hosts, with its variables in the grammar of Compose.
+struct HostFile {
+  std::vector<std::string> head;
+  yaml::YamlValue tree;
+};
+
+HostFile open_compose_file(const report::Report& report);
+HostFile open_edge_file(const report::Report& report);
 
 /// Returns the reason why the plan has no edge.yml, or an empty string if it has one.
 std::string missing_edge_yaml(const model::Cluster& cluster);

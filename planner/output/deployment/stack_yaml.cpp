@@ -1,4 +1,4 @@
-// stack.yml: the tree that was judged, below a comment that says how to deploy it.
+// stack.yml: the written stack, below a comment that says how to deploy it.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -28,23 +28,22 @@ bool names_external(const stackfile::Stack& stack) {
          !expected_objects(stack.configs, stack.definitions.configs).empty();
 }
 
-std::vector<std::string> head(const rules::Facts& facts, const DeployVariables& variables) {
+std::vector<std::string> head(const rules::Facts& facts, const WrittenStack& written) {
   std::vector<std::string> lines = report::head_lines(facts);
   const model::StackSource* source = model::find_stack(facts.cluster, "");
   const bool is_listed = source != nullptr && !source->of_cluster;
   const std::string file = is_listed ? planned_file_of(*source) : "stack.yml";
-  if (needs_deploy_script(facts, variables)) {
-    lines.emplace_back("Run labels.sh, and then deploy.sh.");
-  } else if (reads_files(facts.stack)) {
-    lines.push_back(
-        fmt::format("Run labels.sh, then, in the folder of the spec, to which paths in this file are relative:"));
-    lines.push_back(fmt::format("  docker stack deploy{} -c - {} < {}, with the path of this file",
-                                login_option(facts.stack), facts.stack.name, file));
-  } else {
-    lines.push_back(fmt::format("On a manager, once labels.sh has run: docker stack deploy{} -c {} {}",
-                                login_option(facts.stack), file, facts.stack.name));
+  lines.emplace_back("Run labels.sh, and then swarmplan deploy.");
+  if (!written.has_stand_ins) {
+    lines.emplace_back(reads_files(facts.stack)
+                           ? "To use Docker alone, run this in the folder of the spec, where relative paths begin:"
+                           : "To use Docker alone, run this on a manager:");
+    lines.push_back(reads_files(facts.stack)
+                        ? fmt::format("  docker stack deploy{} -c - {} < {}, with the path of this file",
+                                      login_option(facts.stack), facts.stack.name, file)
+                        : fmt::format("  docker stack deploy{} -c {} {}", login_option(facts.stack), file, facts.stack.name));
   }
-  for (std::string& line : variables_note(facts, variables)) lines.push_back(std::move(line));
+  for (std::string& line : variables_note(facts, written)) lines.push_back(std::move(line));
   if (!facts.cluster.compose.empty())
     lines.push_back(fmt::format("Taken from {}: {}; swarmplan stack {}{} --explain lists each.",
                                 fmt::join(names_of(facts.cluster.compose), ", "),
@@ -56,19 +55,6 @@ std::vector<std::string> head(const rules::Facts& facts, const DeployVariables& 
   if (names_external(facts.stack))
     lines.emplace_back("The secrets and configs named at the end must exist before it is deployed.");
   return lines;
-}
-
-/// A digest lets anybody test a guess of a password. So it stands here, beside the value, and not in deploy.sh.
-Yaml digest_lines(const std::vector<model::FixedValue>& values) {
-  constexpr std::size_t kDigestsInLine = 8;
-  if (values.empty()) return {};
-  std::vector<std::string> lines{
-      "With these digests, deploy.sh notices a new value for a variable that the plan has replaced."};
-  for (std::size_t i = 0; i < values.size(); ++i) {
-    if (i % kDigestsInLine == 0) lines.emplace_back("digests:");
-    lines.back() += " " + values[i].digest;
-  }
-  return comment_block(lines);
 }
 
 /// The comments that say how the members of a quorum are updated, by the file and the line to which they apply.
@@ -106,9 +92,8 @@ yaml::YamlValue with_update_notes(yaml::YamlValue tree, const UpdateNotes& notes
 
 Yaml emit_stack_yaml(const report::Report& report) {
   WrittenStack written = written_stack(report.facts);
-  return comment_block(head(report.facts, written.variables)) +
-         yaml_document(with_update_notes(std::move(written.tree), update_notes(report.facts.cluster))) +
-         digest_lines(input_of(report.facts).fixed.values);
+  const Yaml comments = comment_block(head(report.facts, written));
+  return comments + yaml_document(with_update_notes(std::move(written.tree), update_notes(report.facts.cluster)));
 }
 
 }  // namespace planner::deployment

@@ -4,201 +4,135 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <iterator>
 #include <map>
+#include <utility>
 
-#include "planner/base/docker/read_value.hpp"
-#include "planner/base/docker/short_syntax.hpp"
-#include "planner/base/docker/template.hpp"
 #include "planner/base/docker/variables.hpp"
-#include "planner/base/model/derived_cluster.hpp"
-#include "planner/base/text/checksums.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
-#include "planner/input/stackfile/read_service.hpp"
+#include "planner/output/deployment/open_stack.hpp"
 
 namespace planner::deployment {
 namespace {
 
-docker::Template parts_in(std::string_view text) {
-  return docker::parse_template(text, docker::WordEnd::matching_brace).value_or(docker::Template());
+bool is_stand_in(std::string_view name) { return name.starts_with(model::kGeneratedPrefix); }
+
+/// Returns true if the deploy may have a value that Docker alone would lack.
+bool may_be_in_env_file(const model::StackInput& input, const std::string& name) {
+  return input.lacks_env_file || values_of(input).contains(name) || input.unresolved.contains(name);
 }
 
-bool is_generated(std::string_view name) { return name.starts_with(model::kGeneratedPrefix); }
-
-/// Calls `visit` with each text, and with the key that it or its list has.
-template <class Value, class Visit>
-void for_each_text(Value& value, std::string_view key, const Visit& visit) {
-  if (value.is_scalar()) visit(value.text, key);
-  for (auto& item : value.items) for_each_text(item, key, visit);
-  for (auto& entry : value.entries) for_each_text(entry.value, entry.key, visit);
+bool docker_misreads(const docker::TemplatePart& part) {
+  return docker::print_template(part.word).find_first_of("${\n") != std::string::npos ||
+         !docker::for_deploy({part}).why.empty();
 }
 
-/// Returns true if the text may be empty although the variable `name` is not.
-bool may_be_empty_beside(const std::string& name, const docker::Template& parts) {
-  return std::ranges::all_of(parts, [&](const docker::TemplatePart& part) {
-    if (part.name.empty() || is_generated(part.name)) return false;  // deploy.sh knows of the generated names.
-    if (part.operation.ends_with('+')) return true;
-    return part.name != name && part.operation != ":?" &&
-           (part.operation != ":-" || may_be_empty_beside(name, part.word));
-  });
-}
+/// Rewrites the texts of an open stack for a reader that has only the variables of its environment.
+class StackWriter {
+ public:
+  StackWriter(const model::Cluster& cluster, bool for_compose) : cluster_(cluster), for_compose_(for_compose) {}
 
-auto entries_that_may_be_empty(const yaml::YamlValue& tree) {
-  std::set<std::pair<std::string, std::string>> entries;
-  for_each_text(tree, "", [&](const std::string& text, std::string_view key) {
-    const std::size_t equals = key == "environment" ? text.find('=') : std::string::npos;
-    if (equals == std::string::npos) return;
-    const std::string name = text.substr(0, equals), value = text.substr(equals + 1);
-    if (docker::is_variable_name(name) && may_be_empty_beside(name, parts_in(value))) entries.emplace(name, value);
-  });
-  return entries;
-}
+  WrittenStack write(yaml::YamlValue tree) {
+    for (const StackSetting& setting : settings_of(tree)) rewrite(setting, input_of(cluster_, setting.service));
+    yaml::YamlValue others = yaml::new_sequence();
+    for (const std::string& name : required_)
+      if (!asked_.contains(name)) others.items.push_back(yaml::new_text("${" + name + "?}"));
+    if (!others.items.empty())
+      yaml::add(tree, "x-required", std::move(others), {"Docker would not insist on these variables where they are used."});
+    const bool has_stand_ins = std::erase_if(required_, is_stand_in) > 0;
+    return {std::move(tree), std::move(required_), has_stand_ins};
+  }
 
-/// Translates texts from the grammar of Compose to that of `docker stack deploy`.
-struct ForDocker {
-  const model::Variables& values;
-  /// Docker must not get variables of these names.
-  model::VariableNames hidden = {};
-  model::Variables computed = {};
-  model::VariableNames outside_environment = {};
-  std::map<std::pair<std::string, bool>, std::string> names = {};
+ private:
+  void rewrite(const StackSetting& setting, const model::StackInput& input) {
+    std::string& text = setting.value->text;
+    const bool is_bare = setting.is_in_environment() && docker::is_variable_name(text);
+    if (is_bare && may_be_in_env_file(input, text)) text = fmt::format("{0}=${{{0}}}", text);
+    if (!for_compose_ && needs_whole_stand_in(setting, input)) {
+      const std::string start = setting.is_in_environment() ? name_of_entry(text) + "=" : "";
+      text = start + docker::print_template({stand_in_for(text)});
+    }
+    if (text.find('$') == std::string::npos) return;
+    docker::Template parts = parts_in(text);
+    if (!docker::holds_variable(parts)) return;
+    std::string last;
+    for (docker::TemplatePart& part : parts) {
+      if (part.name.empty()) continue;
+      if (!for_compose_ && docker_misreads(part)) part = stand_in_for(docker::print_template({part}));
+      require(part, input);
+      last = part.operation.ends_with('?') ? part.name : "";
+      if (for_compose_) asked_.insert(last);
+    }
+    asked_.insert(last);  // The Docker client forgets a missing variable if another one follows in the same text.
+    text = for_compose_ ? docker::print_template(parts) : docker::for_deploy(parts).text;
+  }
 
-  docker::TemplatePart compute(const docker::Template& parts, bool is_environment) {
-    const std::string text = docker::print_template(parts);
-    std::string stem = *docker::names_in(parts).begin();
+  /// Docker does not escape a value, and it fills an empty entry of `environment` with the variable of that name.
+  static bool needs_whole_stand_in(const StackSetting& setting, const model::StackInput& input) {
+    if (!setting.is_in_environment() && !setting.is_command_line) return false;
+    const docker::Template parts = parts_in(setting.value->text);
+    const docker::Evaluated filled = docker::evaluate(parts, values_of(input));
+    if (docker::holds_variable(parts) && escaped_for_swarm(setting, filled.text) != filled.text) return true;
+    const auto namesake = values_of(input).find(name_of_entry(filled.text));
+    return setting.is_in_environment() && filled.is_complete() && namesake != values_of(input).end() &&
+           !namesake->second.empty() && filled.text == namesake->first + "=";
+  }
+
+  /// Equal texts share a stand-in. Its name has the capitals of their first variable.
+  docker::TemplatePart stand_in_for(const std::string& text) {
+    const model::VariableNames names = docker::names_in(parts_in(text));
+    std::string stem = names.empty() ? "EMPTY" : *names.begin();
     std::erase_if(stem, [](char letter) { return letter >= 'a'; });
-    std::string& name = names[{text, is_environment}];
-    if (name.empty()) name = fmt::format("{}{}_{}", model::kGeneratedPrefix, names.size(), stem);
-    computed[name] = text;
+    std::string& name = stand_ins_[text];
+    if (name.empty()) name = fmt::format("{}{}_{}", model::kGeneratedPrefix, stand_ins_.size(), stem);
     return {{}, name, {}, {}};
   }
 
-  bool is_misread(const docker::TemplatePart& part) const {
-    return hidden.contains(part.name) || docker::print_template(part.word).find_first_of("${\n") != std::string::npos ||
-           !docker::for_deploy({part}).why.empty();
+  /// A default must not take the place of a value from an env file.
+  void require(docker::TemplatePart& part, const model::StackInput& input) {
+    if (is_stand_in(part.name) && !part.operation.empty()) return;
+    const auto value = values_of(input).find(part.name);
+    const bool takes_default = part.operation == ":-" && value != values_of(input).end() && value->second.empty();
+    if (part.operation.empty())
+      part.operation = "?";
+    else if (part.operation.ends_with('-') && may_be_in_env_file(input, part.name) && !takes_default)
+      part = {{}, part.name, part.operation == "-" ? "?" : ":?", {}};
+    if (part.operation.ends_with('?')) required_.insert(part.name);
+    for (const std::string& name : docker::names_in({part}))
+      if (may_be_in_env_file(input, name)) required_.insert(name);
   }
 
-  void translate(std::string& text, bool is_environment) {
-    docker::Template parts = parts_in(text);
-    if (!docker::holds_variable(parts)) return;
-    if (is_environment && (text + docker::evaluate(parts, values).text).find("{{") != std::string::npos)
-      parts = {compute(parts, true)};
-    for (docker::TemplatePart& part : parts) {
-      if (part.name.empty()) continue;
-      if (is_misread(part)) part = compute({part}, is_environment);
-      if (!is_environment) outside_environment.insert(part.name);
-    }
-    text = docker::for_deploy(parts).text;
-  }
+  const model::Cluster& cluster_;
+  bool for_compose_;
+  model::VariableNames required_, asked_;
+  std::map<std::string, std::string> stand_ins_;
 };
-
-void add_variables_of_command(const std::string& line, DeployVariables& variables) {
-  const std::vector<std::size_t> starts = docker::word_starts(line);
-  for (const docker::VariableUse& use : docker::variables_of(line).found)
-    if (std::ranges::binary_search(starts, use.at)) variables.in_commands.emplace(use.name);
-}
-
-void add_variables_of(const yaml::YamlValue& value, DeployVariables& variables) {
-  for (const docker::VariableUse& use : docker::variables_of(value.text).found) variables.read.emplace(use.name);
-  for (const std::string& name : docker::variables_without_default(value.text))
-    variables.empty.insert(*variables.required.insert(name).first);
-  for (const yaml::YamlValue& item : value.items) add_variables_of(item, variables);
-  for (const yaml::YamlField& entry : value.entries) {
-    if (!entry.key.starts_with("x-")) add_variables_of(entry.value, variables);
-    if (entry.key == "command" || entry.key == "entrypoint") add_variables_of_command(entry.value.text, variables);
-    if (entry.key != "environment") continue;
-    for (const model::Pair& pair : stackfile::read_pairs(&entry.value))
-      if (!pair.value.is_given() && !pair.name.has_variable())
-        variables.empty.insert(*variables.read.insert(*pair.name).first);
-  }
-}
-
-/// The plan adds to a service what it has decided on the values.
-void take_decisions(const model::Service& judged, model::Service& open) {
-  open.preferences = judged.preferences;
-  open.runs_once = judged.runs_once;
-  std::string image = docker::written_text(open.image);
-  open.image = judged.image;
-  open.image.written = std::move(image);
-}
 
 }  // namespace
 
-const model::StackInput& input_of(const rules::Facts& facts) {
-  static const model::StackInput none;
-  const std::vector<model::StackSource>& stacks = facts.cluster.stacks;
-  return stacks.empty() || !stacks.front().input ? none : *stacks.front().input;
-}
-
-stackfile::Stack stack_with_variables(const rules::Facts& facts) {
-  const std::optional<model::StackContent>& open = input_of(facts).open;
-  if (!open) return facts.stack;
-  model::Cluster cluster = facts.cluster;
-  model::set_content(*open, cluster);
-  std::map<std::string_view, const model::Service*> judged;
-  for (const model::Service& service : facts.cluster.services) judged.emplace(service.name, &service);
-  for (model::Service& service : cluster.services) take_decisions(*judged.at(service.name), service);
-  return stackfile::make_stack(cluster);
-}
-
-DeployVariables variables_in_stack(const yaml::YamlValue& root) {
-  DeployVariables variables;
-  add_variables_of(root, variables);
-  return variables;
-}
-
-bool needs_deploy_script(const rules::Facts& facts, const DeployVariables& variables) {
-  const model::StackInput& input = input_of(facts);
-  const bool reads_env_files = !input.env_files.empty() && !variables.read.empty();
-  return std::ranges::any_of(variables.read, is_generated) ||
-         (input.open && (reads_env_files || !input.fixed.env_files.empty()));
-}
-
-std::vector<std::string> variables_note(const rules::Facts& facts, const DeployVariables& variables) {
-  const bool needs_script = needs_deploy_script(facts, variables);
-  if (!needs_script && variables.empty.empty()) return {};
-  std::vector<std::string> empty, bare, defaults;
-  for (const std::string& name : variables.empty)
-    (variables.required.contains(name) || is_generated(name) ? empty : bare).push_back(name);
-  if (needs_script) std::ranges::set_difference(variables.read, variables.empty, std::back_inserter(defaults));
-  std::vector<std::string> lines{"docker stack deploy takes variables only from your shell, and reads no env file."};
-  const auto add = [&](std::string_view outcome, const std::vector<std::string>& names) {
-    if (!names.empty()) lines.push_back(fmt::format("If not exported, these {}: {}.", outcome, fmt::join(names, ", ")));
-  };
-  add("would be empty", empty);
-  add("names under environment would get no value", bare);
-  add("would take their defaults", defaults);
-  lines.emplace_back(needs_script ? "Deploy with deploy.sh, which gives them their values. swarmplan plan writes it."
-                                  : "Export those that need a value, also if you use deploy.sh of swarmplan plan.");
-  return lines;
-}
-
 WrittenStack written_stack(const rules::Facts& facts) {
-  const model::StackInput& input = input_of(facts);
-  if (!input.open || !input.variables) {
-    WrittenStack written{facts.stack.tree, variables_in_stack(facts.stack.tree)};
-    std::erase_if(written.variables.required, is_generated);
-    if (!facts.cluster.compose.empty() ||
-        std::ranges::any_of(facts.cluster.services, &model::Service::has_compose_keys))
-      written.variables.may_be_empty = entries_that_may_be_empty(written.tree);
-    return written;
-  }
-  yaml::YamlValue tree = stack_with_variables(facts).tree;
-  auto may_be_empty = entries_that_may_be_empty(tree);
-  ForDocker translator{*input.variables};
-  for (const auto& [name, text] : may_be_empty) translator.hidden.insert(name);
-  for_each_text(tree, "",
-                [&](std::string& text, std::string_view key) { translator.translate(text, key == "environment"); });
+  return StackWriter(facts.cluster, false).write(stack_with_variables(facts).tree);
+}
 
-  DeployVariables variables = variables_in_stack(tree);
-  std::erase_if(variables.required, is_generated);
-  std::erase_if(variables.read,
-                [&](const std::string& name) { return is_generated(name) && !translator.computed.contains(name); });
-  for (const std::string& name : variables.read)
-    if (!translator.outside_environment.contains(name)) variables.escaped.insert(name);
-  variables.computed = std::move(translator.computed);
-  variables.may_be_empty = std::move(may_be_empty);
-  return {std::move(tree), std::move(variables)};
+WrittenStack written_for_hosts(const model::Cluster& cluster, yaml::YamlValue open) {
+  return StackWriter(cluster, true).write(std::move(open));
+}
+
+std::vector<std::string> variables_note(const rules::Facts& facts, const WrittenStack& written) {
+  model::VariableNames fixed;
+  for (const model::FixedVariable& variable : input_of(facts.cluster).outside.fixed) fixed.insert(variable.name);
+  fixed.erase("COMPOSE_PROJECT_NAME");
+  std::vector<std::string> lines;
+  if (written.has_stand_ins)
+    lines.push_back(fmt::format("Docker alone refuses this stack, because it cannot compute the variables {}*.",
+                                model::kGeneratedPrefix));
+  else if (!written.required.empty())
+    lines.push_back(fmt::format("Docker alone reads no env file, and refuses this stack unless you export {}.",
+                                fmt::join(written.required, ", ")));
+  if (!fixed.empty())
+    lines.push_back(fmt::format("The conversion depends on {}, so Docker alone ignores {}.", fmt::join(fixed, ", "),
+                                fixed.size() == 1 ? "another value for it" : "other values for them"));
+  if (!lines.empty()) lines.emplace_back("swarmplan deploy and swarmplan stack --values fill in all values.");
+  return lines;
 }
 
 }  // namespace planner::deployment

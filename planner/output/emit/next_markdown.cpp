@@ -15,8 +15,8 @@
 #include "planner/base/text/wording.hpp"
 #include "planner/base/yaml/print_yaml.hpp"
 #include "planner/input/stackfile/own_registries.hpp"
+#include "planner/output/deployment/open_stack.hpp"
 #include "planner/output/deployment/service_files.hpp"
-#include "planner/output/deployment/written_stack.hpp"
 #include "planner/output/dns/dns_files.hpp"
 #include "planner/output/emit/client_address.hpp"
 #include "planner/output/emit/data_steps.hpp"
@@ -207,7 +207,7 @@ Markdown variables_note(const rules::Facts& facts, std::vector<std::string> unse
   Markdown text;
   if (!env.names.empty())
     text += Markdown(
-        "\n   First export {}. Compose takes {} from {}, which `docker stack deploy` does not read.\n",
+        "\n   First export {}. Compose takes {} from {}, which the spec does not name as its `env_file`.\n",
         as_code(env.names), env.names.size() == 1 ? "it" : "them", markdown_code(env.file));
   if (!unset.empty())
     text += Markdown("\n   First export {}, because `stack.yml` has no default for {}.\n", as_code(unset),
@@ -255,32 +255,15 @@ Markdown changes_note(const rules::Facts& facts) {
 
 Markdown deploy_step(const report::Report& report, int number) {
   const rules::Facts& facts = report.facts;
-  if (facts.cluster.lists_stacks()) return stacks_step(report, number) + login_note(facts.stack);
+  if (facts.cluster.lists_stacks()) return stacks_step(report, number, "") + login_note(facts.stack);
   const bool placeholder = has_placeholder(facts.cluster.services);
-  const deployment::DeployVariables written = deployment::written_stack(facts).variables;
-  const bool needs_script = deployment::needs_deploy_script(facts, written);
+  const model::StackInput& input = deployment::input_of(facts.cluster);
   std::vector<std::string> unset = docker::variables_without_default(yaml::print_yaml(facts.stack.tree));
   std::erase_if(unset, [&](const std::string& each) {
-    return !written.required.contains(each) || deployment::input_of(facts).unresolved.contains(each);
+    return deployment::values_of(input).contains(each) || input.unresolved.contains(each);
   });
   if (placeholder) std::erase(unset, "APP_IMAGE");  // the command already sets it
-  const std::string& name = facts.cluster.name;
-  const Shell deploy = deployment::login_option(facts.stack).empty()
-                           ? Shell("docker stack deploy")
-                           : Shell("docker stack deploy --with-registry-auth");
-  const Shell command = deployment::reads_files(facts.stack)
-                            ? Shell("(cd {} && {} -c - {}) < stack.yml", Shell::of(facts.spec_from_plan), deploy, name)
-                            : Shell("{} -c stack.yml {}", deploy, name);
-  const Shell image = placeholder ? "APP_IMAGE=YOUR-IMAGE:TAG " : Shell();
-  Markdown text = deploy_script_step(report, number, image);
-  if (text.empty())
-    text = Markdown("{}. Deploy the stack:\n\n{}", number, markdown_commands(image + command + "\n", 1));
-  else if (!needs_script)
-    text += Markdown("   The deploy itself is {}.\n", markdown_code((image + command).text()));
-  if (needs_script && std::ranges::count(report.left_out, "deploy.sh") > 0)
-    text += "\n   First set each variable of `stack.yml`. Only the plan's own `deploy.sh` reads your env files.\n";
-  if (deployment::reads_files(facts.stack))
-    text += "\n   Relative paths in `stack.yml` are resolved from the folder of the spec.\n";
+  Markdown text = stacks_step(report, number, placeholder ? "APP_IMAGE=YOUR-IMAGE:TAG " : Shell());
   for (const stackfile::UnpublishedPorts& each : facts.stack.unpublished)
     text += Markdown(
         "\n   {} of {} {} not published, because the plan has one service for each zone, and only one service can have "
@@ -360,28 +343,29 @@ bool seems_to_run(const report::Report& report) {
   const model::Cluster& cluster = report.facts.cluster;
   const bool has_own_files =
       !cluster.stacks.empty() && std::ranges::all_of(cluster.stacks, &model::StackSource::as_written);
-  return (has_own_files || !cluster.swarm_id.empty()) && std::ranges::count(report.left_out, "deploy.sh") == 0;
+  return has_own_files || !cluster.swarm_id.empty();
 }
 
-Markdown steps_for_running_swarm(const rules::Facts& facts) {
+Markdown steps_for_running_swarm(const report::Report& report) {
+  const rules::Facts& facts = report.facts;
   Markdown text(
       "Run the commands in this folder.\n\n"
       "1. Point `docker` at a manager, and check the plan against your Swarm. This changes nothing:\n\n{}\n",
-      markdown_commands("export DOCKER_HOST=ssh://USER@MANAGER\n./deploy.sh --check\n", 1));
+      markdown_commands("export DOCKER_HOST=ssh://USER@MANAGER\n" + deploy_command(report) + " --check\n", 1));
   const Markdown pins = pins_step(facts, 2);
   const int number = pins.empty() ? 2 : 3;
   return text + pins +
          Markdown("{}. Deploy, and wait until every service runs:\n\n{}\n"
                   "{}. In the folder of the spec, {} lists what still differs from the plan.\n\n"
                   "## If the Swarm does not exist yet\n\n",
-                  number, markdown_commands("./deploy.sh\n", 1), number + 1,
+                  number, markdown_commands(deploy_command(report) + "\n", 1), number + 1,
                   command_on_spec(facts, "drift", " --live"));
 }
 
 Markdown centralized(const report::Report& report) {
   const rules::Facts& facts = report.facts;
   const bool runs = seems_to_run(report);
-  Markdown text = runs ? steps_for_running_swarm(facts) : review_words();
+  Markdown text = runs ? steps_for_running_swarm(report) : review_words();
   text += machines_step(report) + bootstrap_step(facts.cluster) + labels_step();
   const Markdown grants = grants_step(facts.stack);
   text += grants;
@@ -394,7 +378,7 @@ Markdown centralized(const report::Report& report) {
   const Markdown pins = runs ? Markdown() : pins_step(facts, number);
   text += pins;
   if (!pins.empty()) ++number;
-  const Markdown preparation = preparation_step(facts, number, std::ranges::count(report.left_out, "deploy.sh") == 0);
+  const Markdown preparation = preparation_step(facts, number);
   text += preparation;
   if (!preparation.empty()) ++number;
   text += deploy_step(report, number) + verify_step(facts, number + 1);

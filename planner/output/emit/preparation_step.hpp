@@ -8,7 +8,7 @@ namespace planner::emit {
 
 /// Returns the step as item `number` of the guide. `facts` holds the user's nodes and services, and the analysis of
 /// which failures they survive. The step also lists the conditions under which the report's conclusions hold. The
-/// result is empty if there is nothing to list. `has_script` is false if deploy.sh is a file of the user.
-Markdown preparation_step(const rules::Facts& facts, int number, bool has_script);
+/// result is empty if there is nothing to list.
+Markdown preparation_step(const rules::Facts& facts, int number);
 
 }  // namespace planner::emit

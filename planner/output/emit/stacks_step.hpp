@@ -5,11 +5,11 @@
 
 namespace planner::emit {
 
-/// Returns the step that runs deploy.sh, or an empty text if the plan lacks that script. `variables` stand before it.
-Markdown deploy_script_step(const report::Report& report, int number, const Shell& variables);
+/// Returns the command that deploys from the folder of the plan, whose deploy.sh may be a file of the user.
+Shell deploy_command(const report::Report& report);
 
-/// Returns the step that deploys the stacks of [stacks].
-Markdown stacks_step(const report::Report& report, int number);
+/// Returns the step that deploys the stacks. `variables` stand before its command.
+Markdown stacks_step(const report::Report& report, int number, const Shell& variables);
 
 Markdown running_swarm_section(const report::Report& report);
 

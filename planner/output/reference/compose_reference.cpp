@@ -32,21 +32,21 @@ worked example.
 - `[services.NAME]` takes precedence over the file. `env` and `labels` are merged by name; other lists are appended.
   A `healthcheck` replaces that of the file, unless it has only `start_period`.
   [Compose keys](spec.md#service) in that table merge as in an override file.
-- `env_file` in the spec gives values to `${NAME}`. With `variables = "deploy"`, deploy.sh fills them in, and otherwise the plan does.
-  Both read every form that Compose reads, also `${NAME:+word}` and variables inside a default, which deploy cannot read.
+- `env_file` in the spec gives values to `${NAME}`. The plan keeps the variables, and `swarmplan deploy` fills them in.
+  It reads every form that Compose reads, also `${NAME:+word}` and variables inside a default, which Docker alone cannot read.
 - If a number that the plan depends on (replicas, reservations, `max_replicas_per_node`) is a variable, its default is checked;
   rule `value-known-at-deploy` reports it. A `deploy.mode` that is a variable without a default is an error, as are Compose files
   without any service: there is nothing to plan. For `deploy.mode` and `restart`, a default that Docker refuses counts as none.
 - Compose reads `.env` in the directory of the Compose files; deploy and swarmplan do not. Rule `dot-env-unread` names the variables
   that it would set; `env_file = ".env"` sets them.
 - Paths in Compose files are relative to the directory of the first file; paths in the stack are relative to the directory of the
-  spec. If the stack has paths, NEXT.md deploys it from there.
-- `env_file` is read now and becomes `environment`, in Compose's syntax: quotes are removed; `\n` and `\$` in double quotes are
+  spec.
+- A service's `env_file` becomes `environment`, in Compose's syntax: quotes are removed; `\n` and `\$` in double quotes are
   escapes; a quoted value may span lines; `NAME: value` is accepted. `$NAME` outside single quotes is a variable. Its value is one
   given now, one of the service's own `environment`, or one from an earlier line; otherwise it stays until deploy time. (Compose
   looks in the caller's environment first; with `--interpolate` swarmplan does too.) `format: raw` takes lines literally.
 - In a `command` or `entrypoint` that is one text, a word that begins with `#` is escaped, because deploy would cut the command there.
-  If a variable gets such a value only after the plan, deploy.sh stops and asks you to quote it.
+  That also applies to a word that comes from a variable.
 - A `tmpfs` with `exec` becomes a local volume of the type tmpfs, one for each task. With `order: start-first` in the file, each task
   leaves an empty volume behind. If only the spec sets that order, the old and the new task on a node share the volume.
 - The name of a secret or config with a `file` depends on the content of the file. A secret with `environment` becomes external.

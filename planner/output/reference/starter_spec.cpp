@@ -52,7 +52,7 @@ replicas = 6
 ports = ["8080:80"]
 
 [stack]
-variables = "deploy"  # the stack keeps its variables, and deploy.sh fills them in
+variables = "deploy"  # ${NAME} in this spec is a variable, and $$ is a dollar sign
 # env_file = ".env"  # their values, unless the shell has others
 # Or take the services from your own file:
 # compose = ["docker-compose.yml"]

@@ -1,4 +1,4 @@
-// Prints the guard with which labels.sh, bootstrap.sh and deploy.sh keep a service with its local data.
+// Prints the guard with which labels.sh and bootstrap.sh keep a service with its local data.
 #pragma once
 
 #include "planner/base/model/cluster.hpp"

@@ -1,4 +1,4 @@
-## labels.sh, bootstrap.sh and deploy.sh ask these functions whether a change takes a service away from its data.
+## labels.sh and bootstrap.sh ask these functions whether a change takes a service away from its data.
 ## data_guard.cpp prints the patterns from the program's own lists, and the plan sets `shared_paths` and `whole_swarm`.
 # shellcheck shell=bash
 # shellcheck disable=SC2034,SC2154  # the script has the other half
@@ -6,13 +6,12 @@
 
 # ---- Local data. The reach of a mount says which nodes have its data: local, zone, region, shared or no-data.
 
-declare -A accepted=()      # the values of --allow
-declare -A meant_by=()      # the service for which each short name among them was taken
-declare -A planned_reach=() # of the mounts that the plan has judged, by service, target and source
+declare -A accepted=() # the values of --allow
+declare -A meant_by=() # the service for which each short name among them was taken
 
 # is_allowed KIND SERVICE: the user may leave out the name of the stack, but only one service may lose its data so.
 is_allowed() {
-  local short=$1:${2#"${stack_of[$2]-${stack-}}"_}
+  local short=$1:${2#"${stack_of[$2]-}"_}
   [[ -z ${accepted[$1:$2]-} ]] || return 0
   [[ ${accepted[$short]-} ]] || return 1
   [[ $1 != down && ${meant_by[$short]:=$2} != "$2" ]] || return 0
@@ -62,8 +61,8 @@ find_reach() {
   fi
 }
 
-# note_mount SERVICE TARGET SOURCE OPTIONS: adds a mount with data to `mounts_of`. Unless all nodes reach it, it is also
-# added to `data_of`, and `reach_of` has the narrowest reach of these.
+# note_mount SERVICE TARGET SOURCE OPTIONS: adds a mount with data to `data_of`, unless all nodes reach it.
+# `reach_of` has the narrowest reach of these.
 note_mount() {
   local target=${2%/} source=$3 options=$4 path='' driver type reach value
   [[ $source ]] || return 0
@@ -78,9 +77,7 @@ note_mount() {
   source=${source%/}${value:+/${value%/}}
 
   find_reach "$1" "$target" "$path" "$driver" "$type"
-  reach=${planned_reach[$1$gap$target$gap$source]-$reach}
   [[ $reach != no-data ]] || return 0
-  mounts_of[$1]+=$target$gap$source$'\n'
   [[ " shared ${whole_swarm[*]} " != *" $reach "* ]] || return 0
   data_of[$1]+=$target$gap$source$'\n'
   if [[ ${reach_of[$1]-region} == region || $reach == local ]]; then reach_of[$1]=$reach; fi
@@ -118,26 +115,4 @@ judge_placement() {
     find_place "$1" "$id"
     [[ ${is_reached[$place]-} ]] || left_behind+=$id$'\n'
   done
-}
-
-# find_earlier_homes SERVICE: after `judge_placement`, sets `earlier` to the other nodes that its single task had.
-find_earlier_homes() {
-  local id place home_place
-  earlier=''
-  [[ $homes && ${replicas_of[$1]} == 1 ]] || return 0
-  find_place "$1" "${homes%%$'\n'*}"
-  home_place=$place
-  for id in ${ran_on[$1]-}; do
-    find_place "$1" "$id"
-    [[ $place == "$home_place" ]] || earlier+=$id$'\n'
-  done
-}
-
-# data_sentence SERVICE: prints where its data is. Only the owner knows which of two copies counts.
-data_sentence() {
-  if [[ $earlier ]]; then
-    say "$1 has run on $(names_of "$earlier") and then on $(names_of "$homes"), so each of them may have data."
-  else
-    say "$1 has its data on $(names_of "$homes")."
-  fi
 }

@@ -15,30 +15,18 @@ Json json_of_sources(const std::vector<deployment::RecordedSource>& sources) {
   return list;
 }
 
-Json json_of_service(const deployment::RecordedService& service) {
-  Json json{{"name", service.key}, {"role", service.role}, {"mounts", Json::array()}};
-  for (const deployment::RecordedMount& mount : service.mounts) {
-    const std::string source = mount.subpath.empty() ? mount.source : mount.source + "/" + mount.subpath;
-    json["mounts"].push_back(
-        {{"mount", mount.short_form.empty() ? source + ":" + mount.target : mount.short_form}, {"reach", mount.reach}});
-  }
-  if (!service.settings.empty()) json["settings"] = service.settings;
-  return json;
-}
-
 Json json_of_stack(const deployment::RecordedStack& stack) {
   Json json{{"name", stack.name},
             {"as_written", stack.as_written},
             {"files", stack.files},
             {"sources", json_of_sources(stack.sources)}};
-  if (stack.as_written) json["checksum"] = stack.checksum;
-  for (const model::HashedFile& file : stack.fixed.files)
-    json["sources"].push_back({{"path", file.path}, {"content", file.digest}});
-  json["env_files"] = stack.read_env_files;
-  json["variables"] = stack.variables.read;
+  for (const auto& [path, digest] : stack.contents) json["sources"].push_back({{"path", path}, {"content", digest}});
+  json["env_files"] = stack.env_files;
+  if (!stack.as_written) return json;
+  json["checksum"] = stack.checksum;
   json["services"] = Json::array();
   for (const deployment::RecordedService& service : stack.services)
-    json["services"].push_back(json_of_service(service));
+    json["services"].push_back({{"name", service.key}, {"settings", service.settings}});
   return json;
 }
 
@@ -64,7 +52,6 @@ std::string pool_lines(const model::Topology& topology) {
 
 std::string emit_record_json(const model::Cluster& cluster, const deployment::DeployRecord& record) {
   Json json{{"swarmplan_record", deployment::kRecordFormat},
-            {"variables", record.variables_at_deploy ? "deploy" : "plan"},
             {"specs", json_of_sources(record.specs)},
             {"private_files", record.private_files},
             {"stacks", Json::array()}};

@@ -1,4 +1,4 @@
-## labels.sh, bootstrap.sh and deploy.sh read the nodes of a Swarm with these functions. The script defines `swarm`.
+## labels.sh and bootstrap.sh read the nodes of a Swarm with these functions. The script defines `swarm`.
 # shellcheck shell=bash
 # shellcheck disable=SC2004,SC2016,SC2034  # the caller declares the arrays; Docker templates are in single quotes
 ## [functions]

@@ -1,8 +1,9 @@
-"""against_compose.py SWARMPLAN COMPOSE COUNT [FIRST_SEED]: compares what deploy.sh gives the Swarm with what Compose
-makes of the same files in the same shell. A stack with `files` is compared with `docker stack config`.
+"""against_compose.py SWARMPLAN COMPOSE COUNT [FIRST_SEED]: compares what a Swarm gets with what Compose makes of the
+same files in the same shell, also after edits.
 
-The Swarm is a mock, and both clients are real. A fresh plan must deploy the same. After an edit or in another
-shell, the script may also refuse, or name the difference in its last line. A new plan must then deploy the same."""
+A converted stack goes through `stack --values`. Its written file must give Docker alone the same, or be refused. A stack
+with `files` goes through `deploy`, and is compared with `docker stack config`. The Swarm is a mock, and both clients are
+real."""
 import collections
 import contextlib
 import json
@@ -13,9 +14,10 @@ import sys
 import tempfile
 
 import yaml
-from deploy_runs import SUCCESS, deploy, run, swarmplan, write
-from random_projects import FIXED_AT_DEPLOY, Project
+from deploy_runs import SWARMPLAN, deploy, run, swarmplan, write
+from random_projects import Project
 from typed_env_files import VALUES
+from with_values import plain_deploy
 
 COMPOSE, DOCKER = sys.argv[2], shutil.which("docker")
 
@@ -54,51 +56,59 @@ def essentials_in_swarm(services):
     return essentials({"services": {name.removeprefix("shop_"): as_in_file(each) for name, each in services.items()}})
 
 
-def expected(project):
-    env_files = [word for name in project.env_files for word in ("--env-file", name)]
-    if not project.as_written:
-        files = [word for name in project.files for word in ("--file", name)]
-        return essentials(compose_config(*env_files, *files, shell=project.shell))
+def env_file_options(project):
+    return [word for name in project.env_files for word in ("--env-file", name)]
+
+
+def values_of(project):
+    """Returns the variables as Compose finds them in the env files and the shell."""
     write("all.yml", yaml.safe_dump({"services": {"all": {"image": "all", "environment": project.names}}}))
-    values = essentials(compose_config(*env_files, "--file", "all.yml", shell=project.shell))["all"]["environment"]
-    done = run([DOCKER, "stack", "config", *(word for name in project.files for word in ("-c", name))], values)
+    stack = compose_config(*env_file_options(project), "--file", "all.yml", shell=project.shell)
+    return essentials(stack)["all"]["environment"]
+
+
+def assert_same(services, wanted):
+    assert isinstance(services, dict), services
+    deployed = essentials_in_swarm(services)
+    assert deployed == wanted, [(name, key, deployed[name][key], value) for name in wanted
+                                for key, value in wanted[name].items() if deployed[name][key] != value]
+
+
+def check_as_written(project):
+    done = run([DOCKER, "stack", "config", *(word for name in project.files for word in ("-c", name))],
+               values_of(project))
     assert done.returncode == 0, done.stderr
-    return essentials(yaml.safe_load(done.stdout))
+    swarmplan("plan", *project.options())
+    deployed = deploy(shell=project.shell)
+    assert deployed.code == 0, deployed.output
+    assert_same(deployed.services, essentials(yaml.safe_load(done.stdout)))
+    return ["as written: equal"]
 
 
-def outcome(project):
-    done = deploy(shell=project.shell)
-    if done.code != 0:
-        assert "--allow stale" in done.output and not done.writes, done.output
-        return "refused", done
-    deployed, wanted = essentials_in_swarm(done.services), expected(project)
-    if deployed == wanted:
-        return "equal", done
-    differences = [(name, key, deployed[name][key], value) for name in wanted
-                   for key, value in wanted[name].items() if deployed[name][key] != value]
-    assert done.last_line != SUCCESS and any(name in done.last_line for name in project.names), differences
-    assert all(key != "image" for _, key, _, _ in differences), differences
-    return "named", done
-
-
-def check_fresh_plan(project):
-    swarmplan("plan", "cluster.toml", *project.options(), shell=project.shell)
-    result, done = outcome(project)
-    assert result == "equal" or "is empty in a service" in done.last_line, done.output
-    return "fresh plan: " + result
+def check_converted(project):
+    files = [word for name in project.files for word in ("--file", name)]
+    wanted = essentials(compose_config(*env_file_options(project), *files, shell=project.shell))
+    filled = run([SWARMPLAN, "stack", "--values", *project.options()], project.shell)
+    assert filled.returncode == 0, filled.stderr
+    assert_same(plain_deploy(filled.stdout), wanted)
+    written = run([SWARMPLAN, "stack", "--interpolate", *project.options()], project.shell)
+    assert written.returncode == 0, written.stderr
+    results = ["with values: equal"]
+    for name, shell in ("all exported", values_of(project)), ("none exported", project.shell):
+        services = plain_deploy(written.stdout, shell)
+        if isinstance(services, dict):
+            assert_same(services, wanted)
+        else:
+            assert "required variable" in services, services
+        results.append(f"written, {name}: {'equal' if isinstance(services, dict) else 'refused'}")
+    return results
 
 
 def check_project(project):
-    results = [check_fresh_plan(project)]
+    results = []
     for _ in range(3):
-        kind, name = project.edit()
-        result, done = outcome(project)
-        is_open = project.at_deploy and kind in ("env file", "shell", "service's value") and name not in FIXED_AT_DEPLOY
-        if kind == "comment" or project.as_written or is_open:
-            assert result == "equal" or "is empty in a service" in done.last_line, (kind, name, done.output)
-        results.append(f"{kind}: {result}")
-        if result != "equal":
-            results.append(check_fresh_plan(project))
+        results += check_as_written(project) if project.as_written else check_converted(project)
+        project.edit()
     return results
 
 

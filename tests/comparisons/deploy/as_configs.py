@@ -6,6 +6,7 @@ import yaml
 
 from deploy_runs import (LAYOUT, InProject, MockSwarm, Node, deploy, edit, main, planned_web, read, run, swarmplan,
                          without_client, write)
+from with_values import filled
 
 # Each node is a folder. Like the real ssh, this one lets a shell read the command again.
 NODES_AS_FOLDERS = r"""
@@ -34,7 +35,7 @@ class AsConfigs(InProject):
         self.assertEqual((first["file"], first["mode"], planned_web().get("volumes")), ("./site.conf", None, None))
         self.assertNotIn("site.conf", swarmplan("lint") + deploy("--check").output)
         write("site.conf", "two\n")
-        self.assert_refuses("site.conf has changed since the plan")
+        self.assertNotEqual(filled()["configs"].popitem()[1]["name"], first["name"])
         swarmplan("plan")
         self.assertNotEqual(configs()["/etc/site.conf"]["name"], first["name"])
         self.assert_deploys()
@@ -53,7 +54,8 @@ class AsConfigs(InProject):
             self.assertIn(words, mounts)
         self.assert_deploys()
         write("init/later.sql", "select 1;")
-        self.assert_refuses("init has had files added or removed since the plan")
+        self.assertIn("/init/later.sql", [each["target"] for each in filled()["services"]["web"]["configs"]])
+        swarmplan("plan", "--check", code=1)
 
     def test_what_editors_and_file_managers_drop_is_left_out(self):
         self.project('as_configs = ["./conf"]\n', volumes=["./conf:/conf"])

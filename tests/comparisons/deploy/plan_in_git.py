@@ -3,7 +3,7 @@ import os
 import pathlib
 import subprocess
 
-from deploy_runs import AT_DEPLOY, InProject, edit, main, plan_files, read, run, swarmplan, without_client, write
+from deploy_runs import InProject, edit, main, plan_files, read, run, swarmplan, write
 
 
 def clone(*options, ignored=""):
@@ -15,9 +15,8 @@ def clone(*options, ignored=""):
 
 
 class Clones(InProject):
-    @without_client
     def test_check_passes_also_after_a_comment(self):
-        self.project(volumes=["./files:/files"])
+        self.project(volumes=["./files:/files"], environment=["DB_PASSWORD=first-secret"])
         swarmplan("plan")
         self.assertIn("compose.yml, line", read("plan/report.html"))
         clone()
@@ -27,27 +26,41 @@ class Clones(InProject):
         swarmplan("plan")
         self.assertEqual(os.stat("plan/stack.yml").st_mode & 0o77, 0)
 
-    @without_client
     def test_check_without_the_env_files(self):
-        self.project(AT_DEPLOY, env_file="prod.env")
+        self.project(env_file="prod.env")
         swarmplan("plan")
         clone(ignored="*.env")
         self.assertIn("prod.env is not there", swarmplan("plan", "--check"))
-        for name, old in [("compose.yml", "latest"), ("cluster.toml", "shop"), ("plan/stack.yml", "latest")]:
+        for name, old in [("compose.yml", "latest"), ("cluster.toml", "shop"), ("plan/stack.yml", "web:")]:
             edit(name, old, "changed")
             self.assertIn(name + ": ", swarmplan("plan", "--check", code=1))
             edit(name, "changed", old)
 
-    @without_client
-    def test_diff_prints_no_password(self):
+    def test_check_without_the_file_of_a_secret(self):
+        self.project(secrets=["key"], configs=["site"])
+        write("compose.yml", read("compose.yml") + "secrets: {key: {file: key.txt}}\nconfigs: {site: {file: a.conf}}\n")
+        write("key.txt", "one")
+        write("a.conf", "one")
+        swarmplan("plan")
+        clone(ignored="key.txt")
+        self.assertIn("key.txt is not there", swarmplan("plan", "--check"))
+        write("a.conf", "two")
+        self.assertIn("a.conf: has changed", swarmplan("plan", "--check", code=1))
+
+    def test_formatting_the_spec_leaves_the_plan_current(self):
         self.project()
         swarmplan("plan")
-        clone(ignored="*.env")
-        self.assertNotIn("first-secret", swarmplan("plan", "--check", "--diff"))
-        edit("cluster.toml", "[stack]\n", "[stack]\n" + AT_DEPLOY)
-        self.assertNotIn("first-secret", swarmplan("plan", "--check", "--diff", code=1))
-        for step in (lambda: write("prod.env", "TAG=1.0\n"),
-                     lambda: [os.remove("prod.env"), os.remove("plan/deploy.json")]):
+        edit("cluster.toml", "managers = 1", "managers=1")
+        swarmplan("plan", "--check")
+        edit("cluster.toml", "workers = 1", "workers = 2")
+        swarmplan("plan", "--check", code=1)
+
+    def test_diff_prints_no_password_that_the_last_plan_had(self):
+        self.project(environment=["DB_PASSWORD=first-secret"])
+        self.assertIn("do not commit plan/stack.yml", swarmplan("plan"))
+        clone()
+        edit("compose.yml", "DB_PASSWORD=first-secret", "DB_PASSWORD")
+        for step in (lambda: None, lambda: os.remove("plan/deploy.json")):
             step()
             said = swarmplan("plan", "--check", "--diff", code=1)
             self.assertIn("stack.yml differs; its lines are not shown", said)
@@ -60,7 +73,7 @@ class Clones(InProject):
         clone("-c", "core.autocrlf=true")
         self.assertIn("\r\n", read("plan/.swarmplan-manifest"))
         swarmplan("plan", "--check")
-        self.assert_deploys()
+        self.assertNotIn("\r", read("plan/deploy.sh"))
         edit("plan/deploy.sh", "\n", "\r\n")
         self.assertIn("deploy.sh: has CRLF line ends", swarmplan("plan", "--check", code=1))
         swarmplan("plan")
@@ -68,14 +81,14 @@ class Clones(InProject):
 
 
 class Help(InProject):
-    @without_client
     def test_a_script_that_cannot_print_its_help_or_a_complaint_still_stops(self):
         for program in "ssh", "docker":
             write(f"bin/{program}", f"#!/bin/sh\ntouch {os.getcwd()}/called\nexit 1\n")
             os.chmod(f"bin/{program}", 0o755)
         shell = {"PATH": f"{os.getcwd()}/bin:{os.environ['PATH']}"}
-        scripts = sorted((pathlib.Path(__file__).resolve().parents[2] / "data/golden/edge-network").glob("*.sh"))
-        self.assertEqual(len(scripts), 7)
+        golden = pathlib.Path(__file__).resolve().parents[2] / "data/golden/edge-network"
+        scripts = sorted(set(golden.glob("*.sh")) - {golden / "deploy.sh"})  # It only calls the program.
+        self.assertEqual(len(scripts), 6)
         if not os.path.exists("/dev/full"):
             self.skipTest("This system has no /dev/full.")
         for script in scripts:
@@ -91,7 +104,6 @@ class Damage(InProject):
         self.project('[stacks.own]\nfiles = "compose.yml"\n[stacks.site]\ncompose = "compose.yml"\n')
         swarmplan("plan")
 
-    @without_client
     def test_a_lost_manifest(self):
         os.remove("plan/.swarmplan-manifest")
         swarmplan("plan", "--check")
@@ -102,7 +114,6 @@ class Damage(InProject):
         self.assertNotIn("your own", said)
         self.assertIn("fra-a-worker-2", read("plan/machines.auto.tfvars.json"))
 
-    @without_client
     def test_what_cannot_be_compared_is_named(self):
         for name, named in [("stacks/site.yml", ": the stack site."),
                             ("deploy.json", "node labels and the stack own.")]:
@@ -114,7 +125,6 @@ class Damage(InProject):
             edit("plan/deploy.json", old, new)
             self.assertIn("node labels and the stack own.", swarmplan("plan", "--force"))
 
-    @without_client
     def test_the_users_own_files_stay(self):
         for name in ("deploy.json", ".gitattributes"):
             write("plan/" + name, "mine\n")

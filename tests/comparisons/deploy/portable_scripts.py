@@ -14,7 +14,7 @@ import tarfile
 from deploy_runs import LAYOUT, SWARMPLAN, InProject, main, read, run, swarmplan, write
 
 TOP = pathlib.Path(__file__).resolve().parents[3]
-# macOS 12.3 has these commands. The scripts may also call docker, ssh, and shasum if there is no sha1sum.
+# macOS 12.3 has these commands. The scripts may also call docker and ssh.
 COMMANDS = "awk cat chmod cksum cp cut dirname env find grep mkdir mktemp mv paste readlink rm sed sh sleep sort " \
            "tail tar tr uname".split()
 ONLY_GNU = re.compile(r"""(^|[;&|({]|\b(then|do|else|exec)\b)\s*(
@@ -22,8 +22,8 @@ ONLY_GNU = re.compile(r"""(^|[;&|({]|\b(then|do|else|exec)\b)\s*(
     sed\b[^|]*(\ -[a-zA-Z]*[irz]\b|\\[|+?tswxb]) | grep\ -\w*[Pz] | sort\ -\w*[Vzh] | head\ -[nc]\ ?- | cp\ -\w*[Ttu] |
     mv\ -\w*[Tt] | mktemp\ [^)]*(-p|--) | readlink\ -[em] | env\ -[CS-] | find\ .*-(printf|regextype)
     ) | \b(gensub|asort|strftime)\(""", re.VERBOSE)
-# These lines run on a node, or have a fallback.
-EXEMPT = ("setsid sh -c 'sleep ", 'sha1() { sha1sum "$@" 2>/dev/null || shasum "$@"; }')
+# This line runs on a node.
+EXEMPT = "setsid sh -c 'sleep "
 
 
 def program(path, text):
@@ -40,7 +40,7 @@ class Portable(InProject):
         self.shell = {"PATH": os.path.abspath("bin")}
 
     def scripts(self):
-        """Writes a script of each kind."""
+        """Writes a script of each kind that needs bash."""
         swarmplan("plan", str(TOP / "examples/edge/network.toml"), "-o", "plan")
         write("old.toml", LAYOUT)
         write("new.toml", LAYOUT.replace("workers = 1", "workers = 2"))
@@ -48,8 +48,8 @@ class Portable(InProject):
         for command, *inputs in ["maintain", "old.toml"], ["migrate", "old.toml", "new.toml"], \
                 ["drift", "old.toml", snapshot]:
             write(f"plan/{command}.sh", run([SWARMPLAN, command, *inputs, "--format", "sh"]).stdout)
-        scripts = sorted(glob.glob("plan/*.sh"))
-        self.assertEqual([read(each).partition("\n")[0] for each in scripts], ["#!/usr/bin/env bash"] * 10)
+        scripts = sorted(set(glob.glob("plan/*.sh")) - {"plan/deploy.sh"})
+        self.assertEqual([read(each).partition("\n")[0] for each in scripts], ["#!/usr/bin/env bash"] * 9)
         return scripts
 
     def test_another_shell_names_the_bash_to_install_and_does_nothing_else(self):
@@ -69,7 +69,14 @@ class Portable(InProject):
         for line in "x=$(date -d now)", "  timeout 5 ssh", "a | sed -i s/a/b/", "if a; then sed 's/a\\|b//'":
             self.assertRegex(line, ONLY_GNU)
         lines = {line.strip() for script in self.scripts() for line in read(script).splitlines()}
-        self.assertEqual([line for line in lines if ONLY_GNU.search(line) and not line.startswith(("#", *EXEMPT))], [])
+        self.assertEqual([line for line in lines if ONLY_GNU.search(line) and not line.startswith(("#", EXEMPT))], [])
+
+    def test_deploy_needs_only_a_posix_shell(self):
+        self.scripts()
+        program("bin/swarmplan", 'echo "$@"')
+        os.symlink("plan/deploy.sh", "release")
+        done = run(["bin/sh", "release", "--check"], self.shell)
+        self.assertEqual((done.stdout, done.stderr), (f"deploy {TOP}/examples/edge/network.toml --check\n", ""))
 
     def test_services_reads_the_hosts_and_packs_the_files_with_the_allowed_commands(self):
         swarmplan("plan", str(TOP / "examples/edge/network.toml"), "-o", "plan")

@@ -6,7 +6,6 @@ TEXTS = ["one", "two words", "pa$word", "a#b", "é", "x=y", "{{ title }}", "a\\b
 CHOICES = {"TAG": ["1.0", "1.1", "2"], "PORT": ["8080", "8081"], "BIND": ["0.0.0.0", "127.0.0.1"],
            "COUNT": ["1", "2", "4"], "DATA": ["./rows", "/srv/rows", "rows"],
            "DB_PASSWORD": ["first-secret", "second$secret"], "MODE": TEXTS, "EXTRA": TEXTS, "lower": TEXTS}
-FIXED_AT_DEPLOY = ("BIND", "DATA")
 ALWAYS_SET = ("DB_PASSWORD", "MODE")
 FORMS = ["${MODE}", "a $MODE b", "${EXTRA:-none}", "${EXTRA-none}", "${lower:-}", "$$MODE", "fixed", "",
          "${DB_PASSWORD:?set it}", "db://app:${DB_PASSWORD}@db/${TAG:-0}"]
@@ -36,8 +35,7 @@ class Project:
         self.write_spec()
 
     def options(self):
-        env_file = ["--env-file", "3-option.env"] * ("3-option.env" in self.env_files)
-        return env_file + ["--interpolate"] * bool(self.shell)
+        return ["--env-file", "3-option.env"] * ("3-option.env" in self.env_files)
 
     def set_in_file(self, name):
         file, value = self.chance.choice(self.env_files), self.chance.choice(CHOICES[name])
@@ -106,4 +104,3 @@ class Project:
             for file in [*self.files, *self.env_files, "cluster.toml"]:
                 text = "# a note\n\n" + read(file).replace("services:", "services:  # it's \"all\"")
                 write(file, text.replace("\r", "").replace("\n", "\r\n"))
-        return kind, name

@@ -1,6 +1,6 @@
 """Env files as people type and save them, each with the value that it gives to V.
 
-variables.py tests the readers of the program and of deploy.sh with them, and against_compose.py the table itself."""
+variables.py tests the program with them, and against_compose.py the table itself."""
 
 VALUES = [
     ("V=plain\n", "plain"),
@@ -35,7 +35,7 @@ VALUES = [
     ("V=$UNKNOWN\nV=1\n", "1"),
 ]
 
-# Compose makes the unknown variable empty. Here it stays open, and deploy.sh names this line.
+# Compose makes the unknown variable empty. Here it stays open, and the deploy names this line.
 UNKNOWN = [
     ("V=${CI_TAG}\n", 1),
     ("\nV=pa$word\n", 2),
@@ -45,7 +45,7 @@ UNKNOWN = [
     ("V=${A:?set it}\n", 1),
 ]
 
-# Both readers name this line.
+# The program names this line.
 MALFORMED = [
     ('A=1\nV="open\n', 2),
     ("V='a' b\n", 1),
@@ -53,5 +53,5 @@ MALFORMED = [
     ("V=${A\n", 1),
 ]
 
-# The program reads these, and deploy.sh asks for UTF-8.
+# The program decodes these.
 ENCODED = ["V=1\r\n".encode("utf-16"), b"V=1\rA=2\r"]

@@ -52,7 +52,7 @@ std::string only_the_place(const std::string& key, const std::string& value) {
   return fmt::to_string(fmt::join(kept, ","));
 }
 
-/// deploy.sh keeps its records in configs that no service uses.
+/// The deploy.sh of 0.9.0 keeps its records in configs that no service uses.
 bool is_record_of_deploy(Json& value) {
   return at_path(value, {"Spec", "Labels", "swarmplan.record"}) != nullptr &&
          at_path(value, {"Spec", "Data"}) != nullptr;

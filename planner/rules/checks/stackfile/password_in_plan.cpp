@@ -1,43 +1,44 @@
-// Passwords of env files, which conversion writes into the stack.
+// A password of an env file that decides the conversion, and so enters the stack that the plan writes.
 #include <fmt/format.h>
 
-#include <algorithm>
-#include <map>
-#include <utility>
+#include <set>
 #include <vector>
 
+#include "planner/base/docker/passwords.hpp"
+#include "planner/base/docker/template.hpp"
+#include "planner/base/text/index.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::password_in_plan {
 namespace {
 
+/// The name or the file of a secret is no password.
+bool names_object(const std::string& path) {
+  return !path.starts_with("services.") || path.find(".secrets") != std::string::npos ||
+         path.find(".configs") != std::string::npos;
+}
+
 std::vector<text::Finding> check(const Facts& facts) {
-  std::map<std::pair<std::string, std::string>, std::vector<const model::EnvPassword*>>
-      found;  // by service and env file
-  for (const model::EnvPassword& each : facts.cluster.env_passwords)
-    found[{each.service, each.env_file}].push_back(&each);
+  if (facts.cluster.stacks.empty()) return {};
+  const model::StackInput* input = facts.cluster.stacks.front().input.get();
+  if (input == nullptr || !input->variables) return {};
   std::vector<text::Finding> findings;
-  for (const auto& [key, passwords] : found) {
-    std::vector<std::string> names;
-    for (const model::EnvPassword* each : passwords)
-      if (std::ranges::count(names, each->name) == 0) names.push_back(text::shortened(each->name));
-    const auto& [service, env_file] = key;
-    const bool asked_for = env_file.empty();  // as the value of a variable
+  std::set<std::string> named;
+  for (const model::FixedVariable& variable : input->outside.fixed) {
+    const auto value = input->variables->find(variable.name);
+    if (value == input->variables->end() || names_object(variable.path) ||
+        !docker::holds_password(variable.name, docker::escape_dollars(value->second)) ||
+        !named.insert(variable.name).second)
+      continue;
     findings.push_back(
-        {.severity = asked_for ? text::Severity::info : text::Severity::warning,
-         .message = {fmt::format("{} gets {}{}", service.empty() ? "the stack" : "services." + service,
-                                 text::enumerate(names), asked_for ? "" : " from " + env_file),
-                     "the stack.yml of the plan and docker service inspect show passwords in plain text"},
-         .file = passwords.front()->file,
-         .where = passwords.front()->where,
-         .place = service,
-         .help = facts.cluster.control == model::Control::centralized
-                     ? "write variables = \"deploy\" under [stack] to keep them out of the plan, or use Docker secrets"
-                 : asked_for ? "do not commit the plan; or use a Docker secret for each password"
-                             : fmt::format("use a Docker secret; or take the password out of that file, write {0}: "
-                                           "${{{0}}} under environment, and set it in the shell that deploys",
-                                           names.front())});
+        {.severity = text::Severity::warning,
+         .message = {fmt::format("{} has the variable {}, whose value decides the conversion", variable.path,
+                                 text::shortened(variable.name)),
+                     "the stack file of the plan shows that password in plain text"},
+         .file = variable.where.file > 0 ? facts.cluster.compose_source.files[at(variable.where.file)] : "",
+         .where = variable.where,
+         .help = "keep the password out of this setting, or do not commit the plan"});
   }
   return findings;
 }

@@ -1,0 +1,31 @@
+#include "cli/spec_with_values.hpp"
+
+#include <fmt/format.h>
+
+#include <utility>
+
+#include "cli/commands.hpp"
+#include "cli/input_files.hpp"
+#include "cli/input_text.hpp"
+
+namespace cli {
+
+SpecWithValues read_spec_with_values(const std::string& spec, const std::vector<std::string>& env_files,
+                                     Streams& streams) {
+  const std::string file = shown_name(spec), text = read_text(spec, streams);
+  planner::text::Sources read;
+  const planner::model::InputFiles inputs = input_files(read, {env_files, true});
+  planner::pipeline::Assessed assessed = planner::pipeline::assess_for_values(text, file, inputs);
+  if (!assessed.report) {
+    read[file] = text;
+    throw Error(report_invalid(assessed.errors, read, streams), "Nothing was deployed.");
+  }
+  if (assessed.report->facts.cluster.control != planner::model::Control::centralized)
+    throw Error(ExitCode::bad_input,
+                fmt::format("{}: the layout has no Swarm; services.sh of its plan starts the services", file));
+  std::vector<planner::pipeline::FilledStack> stacks =
+      planner::pipeline::filled_stacks(*assessed.report, inputs.read, shell_variables());
+  return {std::move(*assessed.report), std::move(stacks)};
+}
+
+}  // namespace cli

@@ -1,0 +1,191 @@
+#include "planner/commands/pipeline/filled_stacks.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "planner/base/docker/escapes.hpp"
+#include "planner/base/docker/substitute.hpp"
+#include "planner/base/docker/variables.hpp"
+#include "planner/base/text/path.hpp"
+#include "planner/base/text/word_list.hpp"
+#include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/commands/pipeline/fill_settings.hpp"
+#include "planner/commands/pipeline/merge_stacks.hpp"
+#include "planner/input/intake/file_kind.hpp"
+#include "planner/output/deployment/listed_stacks.hpp"
+#include "planner/output/deployment/open_stack.hpp"
+#include "planner/output/deployment/service_files.hpp"
+#include "planner/output/languages/yaml_file.hpp"
+
+namespace planner::pipeline {
+namespace {
+
+/// The paths of a converted stack begin at the spec, and Docker begins them in its working folder.
+void begin_paths_outside(const std::string& folder, const std::vector<deployment::StackSetting>& settings) {
+  if (folder.empty()) return;
+  for (const deployment::StackSetting& setting : settings) {
+    std::string& path = setting.value->text;
+    const bool is_source = setting.path == "volumes" && !setting.service.empty() && path.starts_with('.');
+    const bool is_file = setting.key != nullptr && setting.key->path.ends_with(".*.file") && !path.starts_with('/');
+    if (!is_source && !is_file) continue;
+    path = text::path_from(docker::escape_dollars(folder), path);
+    if (!path.starts_with('/') && !path.starts_with("../")) path.insert(0, "./");
+  }
+}
+
+void name_secrets_after_content(const std::string& stack, const model::StackInput& input, yaml::YamlValue& tree) {
+  for (const auto& [key, digest] : input.outside.secret_digests) {
+    yaml::YamlValue& secret = yaml::mapping_in(yaml::mapping_in(tree, "secrets"), key);
+    const yaml::YamlValue* name = secret.get("name");
+    const std::string plain = name != nullptr ? name->text : fmt::format("{}_{}", stack, key);
+    yaml::set(secret, "name", yaml::new_text(docker::name_with_digest(plain, digest)));
+  }
+}
+
+/// The conversion has already taken the defaults of the variables that decide it.
+void note_fixed_defaults(const rules::Facts& facts, const model::StackInput& input, UnsetVariables& unset) {
+  for (const model::FixedVariable& variable : input.outside.fixed) {
+    if (deployment::values_of(input).contains(variable.name)) continue;
+    bool is_of_service = false;
+    for (const model::Service& service : facts.stack.services) {
+      const std::string start = fmt::format("services.{}.", service.declared_name());
+      if (!variable.path.starts_with(start)) continue;
+      const std::string below = variable.path.substr(start.size());
+      const std::size_t end = below.find('.', below.starts_with("deploy.") ? below.find('.') + 1 : 0);
+      unset.add_optional(input, variable.name, {.service = service.name, .path = below.substr(0, end)});
+      is_of_service = true;
+    }
+    if (!is_of_service) unset.add_optional(input, variable.name, {.path = variable.path});
+  }
+}
+
+/// The facts are those of one stack.
+void fill_converted(const rules::Facts& facts, UnsetVariables& unset, FilledStack& stack) {
+  const model::StackInput& input = deployment::input_of(facts.cluster);
+  yaml::YamlValue tree = deployment::stack_with_variables(facts).tree;
+  const std::vector<deployment::StackSetting> settings = deployment::settings_of(tree);
+  for (const deployment::StackSetting& setting : settings) {
+    fill_for_swarm(setting, input, unset);
+    if (!setting.is_in_environment()) continue;
+    const std::string name = deployment::name_of_entry(setting.value->text);
+    if (setting.value->text.size() <= name.size() + 1) stack.hidden.insert(docker::literal_of(name));
+  }
+  note_fixed_defaults(facts, input, unset);
+  begin_paths_outside(text::folder_of(facts.file), settings);
+  name_secrets_after_content(stack.name, input, tree);
+  stack.text = yaml_document(tree).text();
+}
+
+/// An env file must not change which Swarm the Docker client reaches, or which code it runs.
+bool steers_docker(std::string_view name) {
+  return name.starts_with("LD_") || name.starts_with("DYLD_") ||
+         text::is_listed(name,
+                         " BASH_ENV DOCKER_API_VERSION DOCKER_CERT_PATH DOCKER_CONFIG DOCKER_CONTEXT DOCKER_HOST "
+                         "DOCKER_TLS DOCKER_TLS_VERIFY ");
+}
+
+/// Docker itself fills in the variables of a stack that is deployed as written.
+void check_variables(const deployment::StackSetting& setting, const model::StackInput& input,
+                     const model::Variables& shell, UnsetVariables& unset) {
+  const std::string& text = setting.value->text;
+  const std::vector<std::string> required = docker::variables_without_default(text);
+  std::vector<std::string> names;
+  for (const docker::VariableUse& use : docker::variables_of(text).found) names.emplace_back(use.name);
+  if (const std::string name = deployment::name_of_entry(text); setting.is_in_environment() && text.size() <= name.size() + 1)
+    names.push_back(name);
+  for (const std::string& name : names) {
+    const bool is_set = deployment::values_of(input).contains(name);
+    if (is_set && !shell.contains(name) && steers_docker(name))
+      unset.add_error(fmt::format("the variable {} is not taken from an env file, because it also configures the "
+                                  "Docker client",
+                                  name),
+                      "rename the variable");
+    else if (!is_set && std::ranges::count(required, name) > 0)
+      unset.add_required(input, name);
+    else if (!is_set)
+      unset.add_optional(input, name, setting);
+  }
+}
+
+void check_env_file(const deployment::StackSetting& setting, const model::StackInput& input, const std::string& folder,
+                    const model::FileLookup& read, UnsetVariables& unset) {
+  const std::optional<docker::Substituted> filled = docker::substitute(setting.value->text, deployment::values_of(input));
+  if (!filled || !filled->unset.empty()) return;
+  const std::string path = text::path_from(folder, docker::literal_of(filled->text));
+  if (read(path).absent)
+    unset.add_error(fmt::format("the env file {} of the service {} does not exist", path, setting.service),
+                    "create it, or remove it from env_file");
+}
+
+void fill_as_written(const model::StackInput& input, const model::FileLookup& read, const model::Variables& shell,
+                     UnsetVariables& unset, FilledStack& stack) {
+  for (const auto& [name, value] : deployment::values_of(input))
+    if (!shell.contains(name) && !steers_docker(name)) stack.variables.emplace(name, value);
+  text::Sources texts;
+  for (std::size_t i = 0; i < stack.files.size(); ++i) texts[stack.files[i]] = input.texts[i];
+  std::optional<stackfile::StackFile> merged = merge_stacks(texts, stack.files, std::nullopt).stack;
+  if (!merged) return;
+  for (const deployment::StackSetting& setting : deployment::settings_of(merged->root)) {
+    check_variables(setting, input, shell, unset);
+    if (setting.path == "env_file") check_env_file(setting, input, text::folder_of(stack.files.front()), read, unset);
+  }
+}
+
+FilledStack filled_stack(const report::Report& report, const model::StackSource& source, const model::FileLookup& read,
+                         const model::Variables& shell) {
+  const model::Cluster& cluster = report.facts.cluster;
+  FilledStack stack{.name = source.name, .as_written = source.as_written};
+  const auto in_spec = std::ranges::find(cluster.stacks, source.name, &model::StackSource::name);
+  if (in_spec != cluster.stacks.end()) stack.after = in_spec->after;
+  if (source.as_written)
+    for (const std::size_t file : source.files) stack.files.push_back(cluster.compose_source.files[file + 1]);
+  else
+    stack.services_table = source.of_cluster ? "services" : fmt::format("stacks.{}.services", source.name);
+  if (source.input) stack.errors = source.input->errors;
+  if (!stack.errors.empty()) return stack;
+
+  UnsetVariables unset(report.facts, source.where);
+  if (source.as_written)
+    fill_as_written(*source.input, read, shell, unset, stack);
+  else if (source.content)
+    fill_converted(deployment::report_on_stack(report, source).facts, unset, stack);
+  else
+    fill_converted(report.facts, unset, stack);
+  unset.finish(stack);
+  return stack;
+}
+
+}  // namespace
+
+Assessed assess_for_values(std::string_view text, std::string_view file, model::InputFiles inputs) {
+  if (std::optional<text::Finding> refused = intake::refuse_kind(text, file, intake::Wanted::spec, "deploy"))
+    return {std::nullopt, {std::move(*refused)}, {}};
+  inputs.for_deploy = true;
+  return assess(text, file, inputs, {.depth = Depth::stack, .file_rules = FileRules::none});
+}
+
+std::vector<FilledStack> filled_stacks(const report::Report& report, const model::FileLookup& read,
+                                       const model::Variables& shell) {
+  std::vector<FilledStack> stacks;
+  for (const model::StackSource& source : deployment::stacks_in_order(report.facts.cluster))
+    stacks.push_back(filled_stack(report, source, read, shell));
+  return stacks;
+}
+
+FilledStack filled_host_file(const report::Report& report, bool of_edges) {
+  const model::Cluster& cluster = report.facts.cluster;
+  FilledStack stack{.name = cluster.name, .errors = errors_for_deploy(cluster, report.facts.compose_errors)};
+  if (!stack.errors.empty()) return stack;
+  deployment::HostFile file = of_edges ? deployment::open_edge_file(report) : deployment::open_compose_file(report);
+  UnsetVariables unset(report.facts, cluster.where);
+  for (const deployment::StackSetting& setting : deployment::settings_of(file.tree))
+    fill_for_hosts(setting, deployment::input_of(cluster, setting.service), unset);
+  if (!of_edges) note_fixed_defaults(report.facts, deployment::input_of(cluster), unset);
+  unset.finish(stack);
+  stack.text = (comment_block(file.head) + yaml_document(file.tree)).text();
+  return stack;
+}
+
+}  // namespace planner::pipeline

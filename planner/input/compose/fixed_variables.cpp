@@ -1,0 +1,73 @@
+// Finds the variables whose values decide the conversion. Only these values enter a written stack.
+#include <algorithm>
+#include <set>
+
+#include "planner/base/docker/template.hpp"
+#include "planner/base/text/word_list.hpp"
+#include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/input/compose/steps.hpp"
+
+namespace planner::compose {
+namespace {
+
+void add_positions(const yaml::YamlValue& value, std::set<text::SourceRange>& positions) {
+  positions.insert(value.where);
+  for (const yaml::YamlValue& item : value.items) add_positions(item, positions);
+  for (const yaml::YamlField& entry : value.entries) add_positions(entry.value, positions);
+}
+
+/// Removes the settings for which `with_spec` takes those of the spec.
+void drop_replaced(yaml::YamlValue& service, const model::Service& spec) {
+  if (spec.image.is_given()) yaml::take(service, "image");
+  if (!spec.command.empty()) yaml::take(service, "command");
+  if (!spec.entrypoint.empty()) yaml::take(service, "entrypoint");
+  if (spec.healthcheck && !only_sets_start_period(*spec.healthcheck)) yaml::take(service, "healthcheck");
+  if (spec.replicas.is_given() || spec.is_global()) yaml::take(yaml::mapping_in(service, "deploy"), "replicas");
+  for (const model::Pair& variable : spec.env) yaml::take(yaml::mapping_in(service, "environment"), *variable.name);
+}
+
+}  // namespace
+
+bool decides_conversion(const Conversion& conversion, std::string_view path) {
+  std::vector<std::string> keys = docker::split_template(path, '.');
+  keys.resize(std::max<std::size_t>(keys.size(), 4));
+  const std::string &key = keys[2], &below = keys[3];
+  if (keys[0] != "services")  // The key of a config may have dots.
+    return path.ends_with(".driver") || path.ends_with(".external") || path.ends_with(".file");
+  if (key == "scale" || (key == "deploy" && below == "replicas")) return conversion.divided_services.contains(keys[1]);
+  if (key == "deploy") return below == "mode" || (below == "placement" && keys.back() != "max_replicas_per_node");
+  if (key == "healthcheck") return below == "disable";
+  if (key == "networks") return below.empty();
+  return text::is_listed(key,
+                         " configs container_name cpu_period cpu_quota env_file links network_mode pids_limit "
+                         "platform ports profiles restart secrets shm_size tmpfs volumes ");
+}
+
+void fix_variables(Conversion& conversion, const yaml::YamlValue& setting, std::string_view text,
+                   const std::string& path) {
+  if (conversion.as_written || (!conversion.keeps_variables() && !decides_conversion(conversion, path))) return;
+  for (const std::string& name : docker::names_in_text(text))
+    conversion.outside.fixed.push_back({name, path, setting.where});
+}
+
+void keep_fixed_variables(Conversion& conversion, const model::Cluster& cluster, const model::ComposeTree& tree) {
+  if (conversion.outside.fixed.empty()) return;
+  yaml::YamlValue root = tree.root();
+  for (const model::Service& spec : cluster.services)
+    if (yaml::YamlValue* service = yaml::value_in(yaml::mapping_in(root, "services"), spec.name))
+      drop_replaced(*service, spec);
+  std::set<text::SourceRange> positions;
+  add_positions(root, positions);
+  std::set<std::string> left_out;
+  for (const model::LeftOutService& service : conversion.source.left_out) left_out.insert("services." + service.name);
+
+  // A setting that decides the conversion may count although it has left no value, like a port on 127.0.0.1.
+  const auto counts = [&](const model::FixedVariable& each) {
+    if (positions.contains(each.where) || each.path.ends_with(".profiles")) return true;
+    const std::string owner = each.path.substr(0, each.path.find('.', each.path.find('.') + 1));
+    return decides_conversion(conversion, each.path) && !left_out.contains(owner);
+  };
+  std::erase_if(conversion.outside.fixed, [&](const model::FixedVariable& each) { return !counts(each); });
+}
+
+}  // namespace planner::compose
