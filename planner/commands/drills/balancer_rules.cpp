@@ -8,23 +8,10 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "planner/base/text/base64.hpp"
+
 namespace planner::drills {
 namespace {
-
-std::string from_base64(std::string_view text) {
-  constexpr std::string_view kDigits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-  std::string bytes;
-  std::uint32_t bits = 0;
-  int count = 0;
-  for (const char digit : text.substr(0, text.find_first_not_of(kDigits))) {
-    bits = bits << 6 | static_cast<std::uint32_t>(kDigits.find(digit));
-    count += 6;
-    if (count < 8) continue;
-    count -= 8;
-    bytes += static_cast<char>(bits >> count);
-  }
-  return bytes;
-}
 
 std::uint64_t take_varint(std::string_view& bytes) {
   std::uint64_t value = 0;
@@ -91,7 +78,7 @@ std::vector<TaskEndpoint> read_endpoint_table(std::string_view json) {
   std::vector<TaskEndpoint> endpoints;
   if (!table.is_object() || !table.contains(entries)) return endpoints;
   for (const nlohmann::json& entry : table[entries])
-    if (TaskEndpoint endpoint = endpoint_of(from_base64(entry.value("value", ""))); !endpoint.address.empty())
+    if (TaskEndpoint endpoint = endpoint_of(text::from_base64(entry.value("value", ""))); !endpoint.address.empty())
       endpoints.push_back(std::move(endpoint));
   return endpoints;
 }

@@ -2,7 +2,7 @@
 // Declares four of the comparisons that `report --against` makes between an earlier report and the present one. A
 // report's verdict says which failures an application on a Swarm survives. A ReportPair holds both parsed reports, with
 // their services matched even if renamed. A ReportChange is one difference, with the old value, the new value and
-// whether it makes things worse. Each function is defined in the .cpp file of its name.
+// whether it makes things worse.
 #include <vector>
 
 #include "planner/output/comparison/report_changes.hpp"

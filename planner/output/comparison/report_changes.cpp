@@ -253,17 +253,6 @@ class ReportComparer {
 
 }  // namespace
 
-ReportChange data_left_behind(const std::string& service, std::string from, ChangedValue to, const std::string& words) {
-  return {.aspect = Aspect::data_left,
-          .part = service,
-          .kind = "service",
-          .before = std::move(from),
-          .after = std::move(to),
-          .worse = true,
-          .why = fmt::format("The deploy leaves the data of {} behind{}", service, words),
-          .left_behind = words};
-}
-
 ReportChanges compare_reports(const ReportSummary& before, const ReportSummary& after) {
   // Without a spec, a report is named after its first stack.
   const bool names_one_of_many = after.stacks.size() > 1 && after.stacks.contains(after.name);

@@ -70,10 +70,6 @@ struct ReportChange {
   std::string left_behind = {};
 };
 
-/// Returns the change in which the deploy leaves the data of `service` behind. `words` become
-/// ReportChange::left_behind.
-ReportChange data_left_behind(const std::string& service, std::string from, ChangedValue to, const std::string& words);
-
 struct ReportChanges {
   /// The name of the cluster comes from the present report.
   std::string name;

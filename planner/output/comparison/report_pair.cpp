@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "planner/output/comparison/mount_identity.hpp"
+#include "planner/analysis/left_data/mount_identity.hpp"
 
 namespace planner::comparison {
 namespace {
@@ -37,7 +37,7 @@ std::vector<const PartSummary*> plain_services_only_in(const ReportSummary& repo
 std::vector<std::string> sources_of(const StoredData& data) {
   std::vector<std::string> sources;
   for (const StoredMount& mount : data.mounts)
-    if (mount.reach != "none") sources.push_back(key_of(mount.source));
+    if (mount.reach != "none") sources.push_back(left_data::key_of(mount.source));
   return sources;
 }
 

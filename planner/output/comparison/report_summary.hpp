@@ -14,8 +14,12 @@
 #include <vector>
 
 #include "planner/analysis/application/lost_data.hpp"
+#include "planner/analysis/left_data/stored_data.hpp"
 
 namespace planner::comparison {
+
+using left_data::StoredData;
+using left_data::StoredMount;
 
 /// The state of a part lies between these bounds. They differ only for a report of 0.4.0, which says just which losses
 /// stop a part, and what the worst state of any part is.
@@ -79,32 +83,6 @@ struct ConditionSummary {
   std::vector<std::string> other_kinds = {};
   /// Such a report does not show the subject, so the condition stands for every one of its kind and part.
   bool any_subject = false;
-};
-
-struct StoredMount {
-  /// The source is mounted at this path in the container.
-  std::string target;
-  /// Says from where the data is accessible: "all" nodes, one "region", "zone" or "node", or "unknown". The value is
-  /// "none" if the service keeps no data in the mount.
-  std::string reach;
-  /// The source has the volume name, the path or NFS export, and the driver.
-  stackfile::MountSource source;
-  /// Up to release 0.6.0, a report does not show MountSource::subpath.
-  bool shows_subpath = false;
-};
-
-/// Describes where one service keeps its data, as an entry of `stored_data` in the JSON does.
-struct StoredData {
-  std::vector<StoredMount> mounts;
-  /// The service has these placement constraints.
-  std::vector<std::string> constraints;
-  std::string data_folder;      // The program writes to this container path, which is empty if it is unknown.
-  std::set<std::string> nodes;  // These nodes may run the service. The set is empty if they are unknown.
-  /// If the data is accessible from only one zone or region, the set has the zones or regions that `nodes` are in.
-  std::set<std::string> places;
-  bool on_each_node = false;  // The service runs on each of `nodes`, so Swarm has no choice.
-  bool disposable = false;    // The user has declared that the data may be lost.
-  int postgres_major = 0;     // The value is 0 if it is unknown.
 };
 
 /// A part is identified by its kind and its id, in that order.

@@ -7,12 +7,10 @@
 #include <set>
 
 #include "planner/analysis/application/member_hosts.hpp"
-#include "planner/base/catalogue/volume_storage.hpp"
+#include "planner/analysis/left_data/stored_data.hpp"
 #include "planner/base/docker/names.hpp"
 #include "planner/base/text/ascii.hpp"
-#include "planner/base/text/path.hpp"
 #include "planner/input/layout/place_names.hpp"
-#include "planner/input/stackfile/data_folder.hpp"
 #include "planner/input/systems/named_hosts.hpp"
 #include "planner/input/systems/program_settings.hpp"
 #include "planner/output/report/json/report_json.hpp"
@@ -21,34 +19,6 @@ namespace planner::report {
 namespace {
 
 constexpr std::size_t kMostNodesOfData = 100;  // For a service with more nodes, only constraints are compared.
-
-/// Writes "./db/", "./db" and "${PWD}/db" alike.
-std::string comparable_path(std::string path) {
-  for (const std::string_view here : {"${PWD}/", "$PWD/"})
-    if (path.starts_with(here)) path.replace(0, here.size(), "./");
-  while (path.size() > 1 && path.ends_with('/')) path.pop_back();
-  if (path.starts_with('/') && !path.starts_with("//")) return text::path_from("", path);
-  return path.starts_with("./") ? "./" + text::path_from("", path) : path;
-}
-
-/// Swarm fills in the name, so a service that is renamed gets another volume.
-std::string with_service_name(std::string name, const std::string& service) {
-  for (const std::string_view pattern : {"{{.Service.Name}}", "{{ .Service.Name }}"})
-    if (const std::size_t found = name.find(pattern); found != std::string::npos)
-      name.replace(found, pattern.size(), service);
-  return name;
-}
-
-std::string_view reach_in_json(stackfile::DataReach reach) {
-  switch (reach) {
-    case stackfile::DataReach::none: return "none";
-    case stackfile::DataReach::all: return "all";
-    case stackfile::DataReach::unknown: return "unknown";
-    case stackfile::DataReach::region: return "region";
-    case stackfile::DataReach::zone: return "zone";
-    default: return "node";
-  }
-}
 
 class StoredDataWriter {
  public:
@@ -63,39 +33,28 @@ class StoredDataWriter {
     for (const model::Service& service : facts_.stack.services) {
       const auto part = parts_.find(service.declared_name());
       if (part == parts_.end() || !written.insert(service.declared_name()).second) continue;
-      Json mounts = mounts_of(service);
-      const bool disposable = stackfile::stated_reach(service) == stackfile::DataReach::none;
-      if (mounts.empty() && !disposable) continue;
-      Json& json = all.emplace_back(Json{{"service", service.declared_name()},
-                                         {"mounts", std::move(mounts)},
-                                         {"constraints", model::values_of(service.constraints)}});
-      if (disposable) json["disposable"] = true;
-      if (std::string folder = stackfile::data_folder_of(service).path; !folder.empty())
-        json["data_folder"] = comparable_path(std::move(folder));
-      if (const int major = stackfile::postgres_major_of(service); major > 0) json["postgres_major"] = major;
+      const left_data::StoredData data = left_data::stored_data_of(service, places_);
+      if (data.mounts.empty() && !data.disposable) continue;
+      Json& json = all.emplace_back(
+          Json{{"service", service.declared_name()}, {"mounts", mounts_of(data)}, {"constraints", data.constraints}});
+      if (data.disposable) json["disposable"] = true;
+      if (!data.data_folder.empty()) json["data_folder"] = data.data_folder;
+      if (data.postgres_major > 0) json["postgres_major"] = data.postgres_major;
       add_nodes(*part->second, json);
     }
     return all;
   }
 
  private:
-  Json mounts_of(const model::Service& service) const {
+  Json mounts_of(const left_data::StoredData& data) const {
     Json mounts = Json::array();
-    for (model::Mount mount : service.volumes) {
-      const bool read_only = *std::exchange(mount.read_only, {});
-      stackfile::DataReach reach = places_.of(service, mount).reach;
-      const stackfile::MountSource source = places_.identity_of(mount);
-      const bool has_data = reach != stackfile::DataReach::none;
-      // A report of 0.8.0 counts such a volume as data, and it must not seem to be removed.
-      const bool is_under_run = !source.volume.empty() && catalogue::is_for_runtime_files(*mount.target);
-      if (mount.source->empty() || (!has_data && !is_under_run)) continue;
-      reach = read_only || !has_data ? stackfile::DataReach::none : stackfile::stated_reach(service).value_or(reach);
-      Json& json =
-          mounts.emplace_back(Json{{"target", comparable_path(*mount.target)}, {"reach", reach_in_json(reach)}});
-      if (!source.volume.empty()) json["volume"] = with_service_name(source.volume, service.declared_name());
+    for (const left_data::StoredMount& mount : data.mounts) {
+      const stackfile::MountSource& source = mount.source;
+      Json& json = mounts.emplace_back(Json{{"target", mount.target}, {"reach", mount.reach}});
+      if (!source.volume.empty()) json["volume"] = source.volume;
       if (source.of_stack && !facts_.stack.name.empty()) json["of_stack"] = true;
-      if (!source.location.empty()) json["location"] = comparable_path(source.location);
-      if (!source.volume.empty()) json["subpath"] = comparable_path("/" + source.subpath).substr(1);
+      if (!source.location.empty()) json["location"] = source.location;
+      if (!source.volume.empty()) json["subpath"] = source.subpath;
       if (!source.driver.empty()) json["driver"] = source.driver;
     }
     return mounts;

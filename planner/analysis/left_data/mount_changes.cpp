@@ -4,10 +4,9 @@
 #include <algorithm>
 #include <optional>
 
-#include "planner/output/comparison/aspects.hpp"
-#include "planner/output/comparison/mount_identity.hpp"
+#include "planner/analysis/left_data/data_changes.hpp"
 
-namespace planner::comparison {
+namespace planner::left_data {
 namespace {
 
 /// Returns the rest of a container path below the mount's target, or nullopt if the mount does not cover the path.
@@ -31,36 +30,22 @@ const StoredMount* mount_with(const StoredData& data, const std::string& path) {
   return innermost;
 }
 
-bool loses_less(const PartSummary& before, const PartSummary& after) {
-  return std::ranges::any_of(after.data_lost, [&](const auto& now) {
-    const auto earlier = before.data_lost.find(now.first);
-    return earlier != before.data_lost.end() && now.second < earlier->second;
-  });
-}
-
 class MountComparer {
  public:
-  explicit MountComparer(const ReportPair& reports) : reports_(reports), identity_(reports.before, reports.after) {
-    for (const auto& [name, data] : reports.after.stored_data)
-      for (const StoredMount& mount : data.mounts)
-        if (mount.reach != "none") still_written_.insert(key_of(mount.source));
-    for (const PartSummary& part : reports.after.parts)
-      if (const PartSummary* earlier = reports.earlier_part(part); earlier != nullptr && loses_less(*earlier, part))
-        loses_less_.insert(part.id);
-  }
+  MountComparer(const Surroundings& surroundings, bool is_safer)
+      : stacks_(surroundings.stacks),
+        identity_(surroundings.stacks),
+        still_written_(surroundings.still_written),
+        is_safer_(is_safer) {}
 
-  std::vector<ReportChange> compare() {
-    const StoredData none;
-    for (const auto& [name, quorum] : reports_.after.services) {
-      const auto earlier = reports_.before.stored_data.find(reports_.earlier_name(name));
-      const auto found = reports_.after.stored_data.find(name);
-      const StoredData& now = found == reports_.after.stored_data.end() ? none : found->second;
-      if (earlier == reports_.before.stored_data.end() || now.disposable) continue;
-      for (const StoredMount& mount : earlier->second.mounts)
-        if (mount.reach != "none") compare_mount(name, mount, earlier->second, now);
-      for (const StoredMount& mount : now.mounts) add_if_it_hides(name, mount, earlier->second, now);
+  std::vector<DataChange> compare(const std::string& name, const StoredData& before, const StoredData& now) {
+    if (now.disposable) return {};
+    for (const StoredMount& mount : before.mounts) {
+      stays_in_reach_ = mount.reach == "all" && !path_inside(mount, before.data_folder);
+      if (mount.reach != "none") compare_mount(name, mount, before, now);
     }
-    add_other_file_name();
+    stays_in_reach_ = false;
+    for (const StoredMount& mount : now.mounts) add_if_it_hides(name, mount, before, now);
     return std::move(changes_);
   }
 
@@ -85,7 +70,7 @@ class MountComparer {
     if (!same_source && !includes_mount(earlier, *mount) && !includes_mount(*mount, earlier))
       return add_replaced(name, earlier, *mount, old_folder.has_value());
 
-    const std::string source = identity_.words_of(earlier.source, reports_.before);
+    const std::string source = identity_.words_of(earlier.source, stacks_.before);
     const std::optional<std::string> new_folder = path_inside(*mount, now.data_folder);
     const auto folder = [&](const StoredMount& each, const std::optional<std::string>& inside) {
       const bool has_subpath = earlier.shows_subpath && !each.source.subpath.empty();
@@ -110,14 +95,14 @@ class MountComparer {
                                "mount covers.",
                                name, source, now.data_folder));
     } else if (same_source && mount->target != earlier.target) {
-      add(name, earlier.target, mount->target, false,
+      add(earlier.target, mount->target, false,
           fmt::format("{} now mounts {} at {}, and no longer at {}. Check that it looks for its data there.", name,
                       source, mount->target, earlier.target));
     }
   }
 
   void add_other_major(const std::string& name, int earlier, int now) {
-    add(name, fmt::format("PostgreSQL {}", earlier), fmt::format("PostgreSQL {}", now), true,
+    add(fmt::format("PostgreSQL {}", earlier), fmt::format("PostgreSQL {}", now), true,
         fmt::format("{0} now runs PostgreSQL {2}, which does not start on the data of PostgreSQL {1}. Keep {1}, or "
                     "dump the data before you deploy and restore it into a new volume.",
                     name, earlier, now));
@@ -134,31 +119,15 @@ class MountComparer {
                              name, words(earlier), source, words(now)));
   }
 
-  /// People also compare copies of one spec under other file names, so this does not count as worse.
-  void add_other_file_name() {
-    const ReportSummary &before = reports_.before, &after = reports_.after;
-    if (!after.named_after_file || before.names_stack || before.name == after.name) return;
-    const auto is_of_stack = [](const StoredMount& mount) {
-      return mount.source.of_stack && mount.reach != "none" && mount.source.location.empty();
-    };
-    for (const auto& [name, data] : before.stored_data)
-      if (std::ranges::any_of(data.mounts, is_of_stack))
-        return add(name, before.name, after.name, false,
-                   fmt::format(
-                       "The stack is named after the file of its spec, so it is now {0} and no longer {1}. If you "
-                       "deploy it as {0}, its volumes start empty. To keep them, write name = \"{1}\" under [cluster].",
-                       after.name, before.name));
-  }
-
   /// Reports a new mount that hides the files which an earlier mount has at that path.
   void add_if_it_hides(const std::string& name, const StoredMount& mount, const StoredData& before,
                        const StoredData& now) {
     const StoredMount* hidden = mount_with(before, mount.target);
     if (hidden == nullptr || hidden->target == mount.target || hidden->reach == "none" || mount.reach == "none") return;
     if (includes_mount(*hidden, mount) || successor_of(*hidden, before, now) == &mount) return;
-    const std::string from = identity_.words_of(hidden->source, reports_.before);
-    const std::string to = identity_.words_of(mount.source, reports_.after);
-    add(name, from, to, true,
+    const std::string from = identity_.words_of(hidden->source, stacks_.before);
+    const std::string to = identity_.words_of(mount.source, stacks_.after);
+    add(from, to, true,
         fmt::format("The deploy may leave data of {} behind in {}, because {} now covers {}. Copy that folder before "
                     "you deploy.",
                     name, from, to, mount.target));
@@ -166,9 +135,9 @@ class MountComparer {
 
   /// Files on shared storage stay within reach, and so do those that another service still writes.
   void add_removed(const std::string& name, const StoredMount& earlier, bool of_store) {
-    const std::string from = identity_.words_of(earlier.source, reports_.before);
+    const std::string from = identity_.words_of(earlier.source, stacks_.before);
     if (!of_store && (earlier.reach == "all" || still_written_.contains(key_of(earlier.source))))
-      return add(name, from, {}, false, fmt::format("{} no longer mounts {}.", name, from));
+      return add(from, {}, false, fmt::format("{} no longer mounts {}.", name, from));
     leave_behind(name, from, {},
                  fmt::format(" in {1}, because {0} no longer mounts it. If you need "
                              "that data, move it as part of the deploy.",
@@ -177,11 +146,11 @@ class MountComparer {
 
   /// New options for the same volume count as a fix if they make its files safer. A data store must never start empty.
   void add_replaced(const std::string& name, const StoredMount& earlier, const StoredMount& now, bool of_store) {
-    const std::string from = identity_.words_of(earlier.source, reports_.before);
-    const std::string to = identity_.words_of(now.source, reports_.after);
+    const std::string from = identity_.words_of(earlier.source, stacks_.before);
+    const std::string to = identity_.words_of(now.source, stacks_.after);
     if (const std::string stack = identity_.stack_name_making_equal(earlier.source, now.source);
         !stack.empty() && earlier.source.location == now.source.location)
-      return add(name, from, to, true,
+      return add(from, to, true,
                  fmt::format("The deploy may leave the data of {0} behind, because {1} is {2} only if the stack is "
                              "called {3}. If it is, make both reports with --stack {3}=FILE.",
                              name, from, to, stack));
@@ -190,10 +159,10 @@ class MountComparer {
       return leave_behind(name, from, to,
                           fmt::format(" in {}, because the stack is renamed, and gets "
                                       "{}. To keep the data, write name = \"{}\" under [cluster].",
-                                      from, to, reports_.before.name));
+                                      from, to, stacks_.before));
     if (identity_.is_same_volume(earlier.source, now.source))
       return add(
-          name, from, to, of_store || !loses_less_.contains(name),
+          from, to, of_store || !is_safer_,
           fmt::format(
               "The data of {} must move from {} to {}, because the volume has other options. Copy the data before you "
               "deploy, and give the volume a new name: a node that has the old one ignores the new options.",
@@ -204,29 +173,38 @@ class MountComparer {
                              name, from, to, now.target));
   }
 
-  void leave_behind(const std::string& name, const std::string& from, ChangedValue to, const std::string& words) {
+  void leave_behind(const std::string& name, const std::string& from, std::string to, const std::string& words) {
     changes_.push_back(data_left_behind(name, from, std::move(to), words));
+    changes_.back().stays_in_reach = stays_in_reach_;
   }
 
-  void add(const std::string& name, const std::string& from, ChangedValue to, bool worse, std::string words) {
-    changes_.push_back({.aspect = Aspect::data_left,
-                        .part = name,
-                        .kind = "service",
-                        .before = from,
-                        .after = std::move(to),
-                        .worse = worse,
-                        .why = std::move(words)});
+  void add(const std::string& from, std::string to, bool is_harmful, std::string words) {
+    changes_.push_back({from, std::move(to), is_harmful, std::move(words), "", stays_in_reach_});
   }
 
-  const ReportPair& reports_;
+  const StackNames& stacks_;
   MountIdentity identity_;
-  std::set<std::string> still_written_;
-  std::set<std::string> loses_less_;  // The parts with these ids can lose less data than before.
-  std::vector<ReportChange> changes_;
+  const std::set<std::string>& still_written_;
+  bool is_safer_;
+  bool stays_in_reach_ = false;  // of the mount that is being compared
+  std::vector<DataChange> changes_;
 };
 
 }  // namespace
 
-std::vector<ReportChange> mount_changes(const ReportPair& reports) { return MountComparer(reports).compare(); }
+void Surroundings::add(const StoredData& after) {
+  for (const StoredMount& mount : after.mounts)
+    if (mount.reach != "none") still_written.insert(key_of(mount.source));
+}
 
-}  // namespace planner::comparison
+DataChange data_left_behind(const std::string& service, std::string from, std::string to, const std::string& words) {
+  return {std::move(from), std::move(to), true, fmt::format("The deploy leaves the data of {} behind{}", service, words),
+          words};
+}
+
+std::vector<DataChange> mount_changes(const std::string& service, const StoredData& before, const StoredData& after,
+                                      const Surroundings& surroundings, bool is_safer) {
+  return MountComparer(surroundings, is_safer).compare(service, before, after);
+}
+
+}  // namespace planner::left_data

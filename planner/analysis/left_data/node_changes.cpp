@@ -1,4 +1,4 @@
-// A local volume stays on its node. Where both reports show the nodes that may run a service, those are compared, and
+// A local volume stays on its node. Where both sides show the nodes that may run a service, those are compared, and
 // otherwise its constraints. A pin to one of the earlier nodes is taken to be on the one with the data.
 #include <fmt/format.h>
 
@@ -6,12 +6,12 @@
 #include <cstdint>
 #include <optional>
 
+#include "planner/analysis/left_data/data_changes.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/stackfile/placement_constraints.hpp"
-#include "planner/output/comparison/aspects.hpp"
 
-namespace planner::comparison {
+namespace planner::left_data {
 namespace {
 
 enum class Leaves : std::uint8_t { if_pin_is_wrong, maybe, certainly };
@@ -104,9 +104,7 @@ bool has_reach(const StoredData& data, std::string_view reach) {
 }
 
 std::optional<NodeMove> move_of(const StoredData& before, const StoredData& after) {
-  const auto may_stay = [](const StoredMount& mount) { return mount.reach != "none" && mount.reach != "all"; };
-  if (std::ranges::none_of(before.mounts, may_stay) || std::ranges::none_of(after.mounts, may_stay))
-    return std::nullopt;
+  if (!has_local_data(before) || !has_local_data(after)) return std::nullopt;
   if (!before.places.empty() && !after.places.empty()) return move_by_nodes(before, after, true);
   std::optional<NodeMove> move = before.nodes.empty() || after.nodes.empty() ? move_by_constraints(before, after)
                                                                              : move_by_nodes(before, after, false);
@@ -123,56 +121,17 @@ std::string move_words(const std::string& name, const NodeMove& move) {
       name, move.from, move.to);
 }
 
-ReportChange change_of(const std::string& name, const NodeMove& move) {
-  if (move.leaves != Leaves::if_pin_is_wrong && move.leaves != Leaves::maybe)
-    return data_left_behind(
-        name, move.from, move.to,
-        fmt::format(" {}, because {} now runs {}. It starts without that data, unless you copy it before you deploy.",
-                    move.from, name, move.to));
-  return {.aspect = Aspect::data_left,
-          .part = name,
-          .kind = "service",
-          .before = move.from,
-          .after = move.to,
-          .worse = move.leaves != Leaves::if_pin_is_wrong,
-          .why = move_words(name, move)};
-}
-
-/// Up to 0.5.0, a report shows the node of a pinned service only as the one whose loss stops it.
-std::vector<ReportChange> changes_of_fatal_nodes(const ReportPair& reports) {
-  std::vector<ReportChange> changes;
-  for (const PartSummary& part : reports.after.parts) {
-    const PartSummary* earlier = reports.earlier_part(part);
-    const auto data = reports.after.stored_data.find(part.id);
-    if (part.kind != "service" || earlier == nullptr || data == reports.after.stored_data.end() ||
-        !has_reach(data->second, "node"))
-      continue;
-    if (reports.before.complete && earlier->data_lost.empty()) continue;
-    const std::string &from = earlier->only_fatal_node, &to = part.only_fatal_node;
-    const bool is_real_node = data->second.nodes.contains(to) ||
-                              node_demands_of(data->second).contains({"node.hostname", true, text::lower_case(to)});
-    if (!from.empty() && from != to && is_real_node)
-      changes.push_back(change_of(part.id, {Leaves::certainly, "on " + from, "on " + to}));
-  }
-  return changes;
-}
-
 }  // namespace
 
-std::vector<ReportChange> node_changes(const ReportPair& reports) {
-  if (!reports.before.shows_data) return changes_of_fatal_nodes(reports);
-  std::set<std::string_view> tools;
-  for (const PartSummary& part : reports.after.parts)
-    if (!part.required) tools.insert(part.id);
-  std::vector<ReportChange> changes;
-  for (const auto& [name, now] : reports.after.stored_data) {
-    const auto earlier = reports.before.stored_data.find(reports.earlier_name(name));
-    if (earlier == reports.before.stored_data.end()) continue;
-    // The data of an agent that runs on each node concerns only that node, so it may be lost with the node.
-    if (tools.contains(name) && earlier->second.on_each_node && earlier->second.nodes.size() > 1) continue;
-    if (const std::optional<NodeMove> move = move_of(earlier->second, now)) changes.push_back(change_of(name, *move));
-  }
-  return changes;
+std::optional<DataChange> node_change(const std::string& service, const StoredData& before, const StoredData& after) {
+  const std::optional<NodeMove> move = move_of(before, after);
+  if (!move) return std::nullopt;
+  if (move->leaves != Leaves::certainly)
+    return DataChange{move->from, move->to, move->leaves == Leaves::maybe, move_words(service, *move)};
+  return data_left_behind(
+      service, move->from, move->to,
+      fmt::format(" {}, because {} now runs {}. It starts without that data, unless you copy it before you deploy.",
+                  move->from, service, move->to));
 }
 
-}  // namespace planner::comparison
+}  // namespace planner::left_data

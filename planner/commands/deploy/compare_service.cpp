@@ -1,0 +1,225 @@
+// Decides whether a service is sent, and whether Swarm then replaces its tasks. The second follows
+// github.com/moby/swarmkit manager/orchestrator/task.go, IsTaskDirty: a task stays if only its registry login differs
+// from the service, or only its placement, but not if both do.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <functional>
+#include <nlohmann/json.hpp>
+
+#include "planner/commands/deploy/changes.hpp"
+#include "planner/commands/deploy/differences.hpp"
+#include "planner/commands/deploy/tally.hpp"
+
+namespace planner::deploy {
+namespace {
+
+const SpecPath kImageLabel{"Labels", "com.docker.stack.image"};
+
+std::int64_t completions_of(const ServiceSpec& spec) {
+  return number_at(*spec.comparable, "Mode/ReplicatedJob/TotalCompletions") +
+         number_at(*spec.comparable, "Mode/Replicated/Replicas");
+}
+
+/// Gives `wanted` those settings of the running service that are not the files' to decide.
+void keep_foreign_settings(Spec& wanted, const RequestedService& requested, const RunningService& running) {
+  const auto keep = [&](const SpecPath& path) { set_at(wanted, path, at(*running.comparable, path)); };
+  if (model::is_scheduled(requested.service)) {
+    if (running.service.mode == "replicated") keep({"Mode"});
+    keep({"Labels", "swarm.cronjob.scaledown"});
+    return;
+  }
+  // How Swarm was made to run a job once is no reason to run it again.
+  const bool was_job = running.service.is_job() || running.service.restart_condition().value_or("any") != "any";
+  if (!model::is_run_once(requested.service) || !was_job) return;
+  for (const char* keys : {"TaskTemplate/RestartPolicy", "UpdateConfig", "RollbackConfig"}) keep(path_of(keys));
+  keep({"Labels", std::string(model::kOnceLabel)});
+  if (completions_of(requested) != completions_of(running)) return;
+  keep({"Kind"});
+  keep({"Mode"});
+}
+
+class ServiceComparer {
+ public:
+  ServiceComparer(const RequestedService& requested, const Request& request, const Swarm& swarm, ImageChoice image)
+      : requested_(requested), request_(request), swarm_(swarm), wanted_(*requested.json) {
+    change_.requested = &requested;
+    change_.running = swarm.find_service(requested.name());
+    change_.image = std::move(image);
+    keep_image_without_login();
+    set_at(wanted_, kImagePath, change_.image.image);
+    set_at(wanted_, kPlatformsPath, *change_.image.platforms);
+  }
+
+  ServiceChange compare() {
+    if (change_.running == nullptr) {
+      create(change_.runs_once() ? Action::run : Action::create);
+      return std::move(change_);
+    }
+    const RunningService& running = *change_.running;
+    change_.target = running;
+    tally_ = tally_of(running, change_.runs_once());
+    find_differences();
+    if (change_.runs_once())
+      compare_job();
+    else if (is_being_rolled_back())
+      await_rollback();
+    else
+      compare_server();
+    if (change_.image.has_newer_build)
+      change_.remarks.push_back(fmt::format("{} has a new build, which `{}` deploys",
+                                            shown_image(*requested_.service.image), command_for_new_build()));
+    return std::move(change_);
+  }
+
+ private:
+  /// A service that runs without a digest may have no stored login, so its nodes could not pull one.
+  void keep_image_without_login() {
+    const RunningService* running = change_.running;
+    ImageChoice& image = change_.image;
+    if (running == nullptr || !image.needs_login || request_.with_registry_auth) return;
+    const std::string& present = *running->service.image;
+    if (present.find('@') != std::string::npos || !is_build_of(present, *requested_.service.image)) return;
+    if (present == image.image) return;
+    image = {.image = present,
+             .platforms = share(at(*running->json, kPlatformsPath)),
+             .failure = "the nodes would need your registry login for it",
+             .is_known = true};
+  }
+
+  std::string command_for_new_build() const {
+    return request_.command + " " + (request_.spec ? requested_.name() : "--resolve-image always");
+  }
+
+  void create(Action action) {
+    change_.action = action;
+    change_.target = service_spec_of(wanted_, swarm_.networks);
+    if (request_.with_registry_auth) change_.login = requested_.login;
+  }
+
+  void find_differences() {
+    const Spec& present = *change_.running->comparable;
+    Spec wanted = comparable_spec(wanted_, swarm_.networks);
+    keep_foreign_settings(wanted, requested_, *change_.running);
+    // This label repeats the image as the file spells it, so it changes only with the image.
+    const bool has_other_label = at(wanted, kImageLabel) != at(present, kImageLabel);
+    set_at(wanted, kImageLabel, at(present, kImageLabel));
+    differences_ = differences_of(present, wanted);
+    for (const Difference& difference : differences_)
+      if (change_.settings.empty() || change_.settings.back() != difference.setting)
+        change_.settings.push_back(difference.setting);
+    if (change_.changes("deploy.mode")) std::erase(change_.settings, "deploy.replicas");
+    if (has_other_label && !differences_.empty()) differences_.push_back({"image", kImageLabel});
+  }
+
+  /// Swarm counts the early end of a task as a failed update, and may then run the old version. So a job is not
+  /// updated.
+  void compare_job() {
+    const bool is_named = request_.names.contains(requested_.name()) || request_.names.contains(requested_.stack());
+    const bool is_finished = has_finished(*change_.running, tally_);
+    const bool has_failed = !is_finished && !tally_.is_at_work() && !tally_.failed.empty();
+    if (differences_.empty() && !has_failed && !is_finished)
+      change_.remarks.emplace_back("it has not finished, so the deploy waits for it");
+    else if (!differences_.empty() || has_failed || is_named)
+      create(Action::run);
+    if (change_.action == Action::run && has_failed) change_.remarks.emplace_back("its last run failed");
+    change_.restarts = change_.action == Action::run;
+  }
+
+  /// Swarm keeps no previous spec during its own rollback, but the tasks show which version has failed.
+  bool is_being_rolled_back() const {
+    if (change_.running->update_state != "rollback_started" || !differs(&Difference::is_in_task)) return false;
+    Spec wanted = at(wanted_, "TaskTemplate");
+    set_at(wanted, "ForceUpdate", at(*change_.running->json, "TaskTemplate/ForceUpdate"));
+    const auto newest = std::ranges::find(change_.running->tasks, false, &Task::is_current);
+    return newest != change_.running->tasks.end() &&
+           comparable_task(*newest->json, swarm_.networks) == comparable_task(wanted, swarm_.networks);
+  }
+
+  /// If it got the same version again, Swarm would take the failing tasks for the right ones, and never roll back.
+  void await_rollback() {
+    change_.target = service_spec_of(wanted_, swarm_.networks);
+    change_.remarks.emplace_back("Swarm is rolling this version back, so the deploy only waits");
+  }
+
+  bool differs(bool (Difference::*part)() const) const { return std::ranges::any_of(differences_, part); }
+
+  bool has_live_task(const std::function<bool(const Task&)>& holds) const {
+    return std::ranges::any_of(change_.running->tasks, [&](const Task& task) { return task.is_live() && holds(task); });
+  }
+
+  bool has_task_of_other_placement() const {
+    return has_live_task(
+        [&](const Task& task) { return !task.has_current_placement || differs(&Difference::is_in_placement); });
+  }
+
+  bool has_task_to_replace() const {
+    const bool replaces_all = differs(&Difference::is_in_task) || differs(&Difference::is_in_endpoint);
+    const Nodes fitting = differs(&Difference::is_in_placement) ? fitting_nodes(swarm_, requested_.service) : Nodes();
+    return has_live_task([&](const Task& task) {
+      const bool must_leave =
+          differs(&Difference::is_in_placement) && std::ranges::count(fitting, task.node, &Node::id) == 0;
+      return replaces_all || must_leave || !task.is_current;
+    });
+  }
+
+  void compare_server() {
+    const RunningService& running = *change_.running;
+    const bool resumes = running.is_paused() && !has_finished(running, tally_);
+    if (differences_.empty() && resumes) change_.remarks.emplace_back("its paused update continues");
+    if (differences_.empty() && running.is_rolling()) change_.remarks.emplace_back("its update is in progress");
+    if (!differences_.empty() || resumes) update();
+    const bool is_at_rest = !running.is_rolling() && tally_.open() == 0 && tally_.finished + tally_.abandoned == 0;
+    const bool may_renew = change_.restarts || (is_at_rest && !has_task_of_other_placement());
+    if (request_.with_registry_auth && change_.image.accepts_login && may_renew) change_.login = requested_.login;
+    // An earlier deploy may have renewed the login, which the tasks do not show.
+    const bool may_have_older_login = running.previous && (request_.with_registry_auth || !requested_.login.empty());
+    if (!change_.restarts && may_have_older_login && differs(&Difference::is_in_placement) && !tally_.running.empty()) {
+      change_.restarts = true;
+      change_.remarks.emplace_back("it may restart, because its tasks may have an older registry login");
+    }
+  }
+
+  void update() {
+    const RunningService& running = *change_.running;
+    Spec json = with_differences(*running.json, wanted_, differences_);
+    change_.action = Action::update;
+    change_.restarts = has_task_to_replace();
+    if (differs(&Difference::is_in_endpoint) && !differs(&Difference::is_in_task)) {
+      for (const Task& task : running.tasks) change_.replaced.insert(task.id);
+      // Swarm overlooks new ports in a task whose placement differs from that of its service.
+      if (has_task_of_other_placement())
+        set_at(json, "TaskTemplate/ForceUpdate", number_at(json, "TaskTemplate/ForceUpdate") + 1);
+    }
+    // With the replicas that its scheduler has left, a new version would run at once.
+    const bool is_scheduled = model::is_scheduled(requested_.service);
+    if (is_scheduled && (differs(&Difference::is_in_task) || differs(&Difference::is_in_endpoint)))
+      set_at(json, "Mode", at(wanted_, "Mode"));
+    change_.target = service_spec_of(std::move(json), swarm_.networks);
+  }
+
+  const RequestedService& requested_;
+  const Request& request_;
+  const Swarm& swarm_;
+  Spec wanted_;  // the requested spec with the chosen image
+  ServiceChange change_;
+  Tally tally_;
+  std::vector<Difference> differences_;
+};
+
+}  // namespace
+
+bool ServiceChange::runs_once() const {
+  return requested != nullptr && model::is_run_once(requested->service) && !model::is_scheduled(requested->service);
+}
+
+bool ServiceChange::changes(std::string_view setting) const {
+  return std::ranges::any_of(settings, [&](const std::string& own) { return settings_overlap(own, setting); });
+}
+
+ServiceChange compare_service(const RequestedService& requested, const Request& request, const Swarm& swarm,
+                              const Lookups& lookups) {
+  return ServiceComparer(requested, request, swarm, choose_image(requested, request, swarm, lookups)).compare();
+}
+
+}  // namespace planner::deploy

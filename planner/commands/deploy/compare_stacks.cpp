@@ -1,0 +1,114 @@
+// Finds the services and objects that a deploy creates, changes and removes.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "planner/commands/deploy/changes.hpp"
+
+namespace planner::deploy {
+namespace {
+
+/// Returns the name without the digest of its content that the conversion appends, or nothing if it has none.
+std::string stem_of_object(const std::string& name) {
+  constexpr std::size_t kDigits = 12;
+  const std::size_t dash = name.find_last_not_of("0123456789abcdef");
+  const bool has_digest = dash != std::string::npos && name[dash] == '-' && name.size() - dash - 1 == kDigits;
+  return has_digest ? name.substr(0, dash) : "";
+}
+
+ObjectChange compare_object(const Object& requested, const RequestedStack& stack, const Swarm& swarm) {
+  const auto found = swarm.objects.find({requested.kind, requested.name});
+  if (found == swarm.objects.end()) return {&requested, nullptr, Action::create};
+  ObjectChange change{&requested, &found->second};
+  if (requested.kind == "network") return change;
+  if (at(*requested.json, "Labels") != at(*found->second.json, "Labels")) change.action = Action::update;
+  const bool follows_content = stack.is_converted() && !stem_of_object(requested.name).empty();
+  change.is_uncompared = requested.kind == "secret" && !follows_content && !text_at(*requested.json, "Data").empty();
+  return change;
+}
+
+void add_objects(StackChanges& changes, const Request& request, const Swarm& swarm) {
+  std::set<ObjectKey> used;
+  for (const ServiceChange& service : changes.services) used.merge(objects_in(*service.requested->json));
+  for (const Object& object : changes.stack->objects)
+    if (request.has_whole(*changes.stack) || used.contains({object.kind, object.name}))
+      changes.objects.push_back(compare_object(object, *changes.stack, swarm));
+}
+
+void add_other_services(StackChanges& changes, const Request& request, const Swarm& swarm,
+                        std::vector<std::string>& notes) {
+  const RequestedStack& stack = *changes.stack;
+  for (const auto& [name, running] : swarm.services) {
+    if (running.stack() != stack.name || std::ranges::binary_search(stack.services, name, {}, &ServiceSpec::name))
+      continue;
+    if (request.prune)
+      changes.services.push_back({.running = &running, .action = Action::remove});
+    else
+      notes.push_back(fmt::format("your files do not have {}. It keeps running, unless you add --prune.", name));
+  }
+}
+
+/// Returns the objects in the specs, and in the previous specs, that Swarm has after the deploy.
+std::set<ObjectKey> objects_in_use(const Changes& changes, const Swarm& swarm) {
+  std::map<std::string, std::vector<SharedSpec>> specs;
+  for (const auto& [name, running] : swarm.services) specs[name] = {running.json, running.previous};
+  for (const StackChanges& stack : changes.stacks)
+    for (const ServiceChange& service : stack.services)
+      if (service.is_sent()) {
+        const bool is_updated = service.action == Action::update || service.action == Action::none;
+        specs[service.name()] = {service.target.json, is_updated ? service.running->json : nullptr};
+      }
+  std::set<ObjectKey> used;
+  for (const auto& [name, both] : specs)
+    for (const SharedSpec& spec : both)
+      if (spec) used.merge(objects_in(*spec));
+  return used;
+}
+
+void add_older_versions(StackChanges& changes, const std::set<ObjectKey>& used, const Swarm& swarm) {
+  std::set<ObjectKey> declared, stems;
+  for (const Object& object : changes.stack->objects) {
+    declared.emplace(object.kind, object.name);
+    if (object.kind != "network") stems.emplace(object.kind, stem_of_object(object.name));
+  }
+  for (const auto& [key, object] : swarm.objects) {
+    const std::string stem = stem_of_object(object.name);
+    const bool is_of_stack =
+        at(*object.json, SpecPath{"Labels", std::string(model::kStackLabel)}) == changes.stack->name;
+    if (is_of_stack && !stem.empty() && stems.contains({object.kind, stem}) && !declared.contains(key) &&
+        !used.contains(key))
+      changes.objects.push_back({nullptr, &object, Action::remove});
+  }
+}
+
+}  // namespace
+
+std::set<ObjectKey> objects_in(const Spec& service) {
+  std::set<ObjectKey> keys;
+  for (const Spec& each : list_at(service, "TaskTemplate/Networks")) keys.emplace("network", text_at(each, "Target"));
+  for (const Spec& each : list_at(service, "TaskTemplate/ContainerSpec/Secrets"))
+    keys.emplace("secret", text_at(each, "SecretName"));
+  for (const Spec& each : list_at(service, "TaskTemplate/ContainerSpec/Configs"))
+    keys.emplace("config", text_at(each, "ConfigName"));
+  return keys;
+}
+
+Changes compare_stacks(const Request& request, const Swarm& swarm, const Lookups& lookups) {
+  Changes changes;
+  for (const RequestedStack& stack : request.stacks) {
+    if (!stack.is_recorded || !request.has_part_of(stack)) continue;
+    StackChanges& own = changes.stacks.emplace_back(StackChanges{&stack});
+    for (const RequestedService& service : stack.services)
+      if (request.has(service)) own.services.push_back(compare_service(service, request, swarm, lookups));
+    add_objects(own, request, swarm);
+    if (request.has_whole(stack)) add_other_services(own, request, swarm, changes.notes);
+  }
+  if (!request.prune) return changes;
+  const std::set<ObjectKey> used = objects_in_use(changes, swarm);
+  for (StackChanges& own : changes.stacks)
+    if (request.has_whole(*own.stack)) add_older_versions(own, used, swarm);
+  return changes;
+}
+
+}  // namespace planner::deploy

@@ -1,0 +1,187 @@
+#include "planner/commands/deploy/refusals.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+
+#include "planner/base/text/wording.hpp"
+#include "planner/commands/deploy/tally.hpp"
+
+namespace planner::deploy {
+namespace {
+
+bool changes_running_service(const Changes& changes) {
+  return std::ranges::any_of(changes.stacks, [](const StackChanges& stack) {
+    return std::ranges::any_of(stack.services,
+                               [](const ServiceChange& each) { return each.running != nullptr && each.is_sent(); });
+  });
+}
+
+void check_swarm_id(const Check& check) {
+  if (!check.request.spec || !check.request.spec->swarm_id.empty()) return;
+  const std::string line = fmt::format("swarm_id = \"{}\"", check.swarm.id);
+  const std::string& file = check.request.spec->file;
+  if (changes_running_service(check.changes))
+    check.refuse(
+        {"",
+         fmt::format("{} has no swarm_id, so this deploy might change the services of another environment.", file),
+         fmt::format("If {} is a manager of the right Swarm, write this under [cluster]:\n  {}", check.swarm.manager,
+                     line),
+         {"swarm"}});
+  else if (!check.request.allowed.contains("swarm"))
+    check.note(fmt::format("before you change a running service, write this under [cluster] in {}: {}", file, line));
+}
+
+bool is_harmed_by(const StackChanges& stack, const Doubt& doubt) {
+  const auto is_concerned = [&](const ServiceChange& service) {
+    if (service.requested == nullptr) return false;
+    const auto concerns = [&](const Doubt::Setting& each) {
+      return (each.key.empty() || each.key == service.requested->key) &&
+             (service.running == nullptr || service.changes(each.setting));
+    };
+    return doubt.settings.empty() ? concerns({}) : std::ranges::any_of(doubt.settings, concerns);
+  };
+  return std::ranges::any_of(stack.services, is_concerned);
+}
+
+void check_image(const Check& check, const ServiceChange& service) {
+  const Request& request = check.request;
+  const ImageChoice& choice = service.image;
+  const std::string &name = service.name(), &image = *service.requested->service.image;
+  const char* login_hint = request.with_registry_auth || service.requested->login.empty()
+                               ? "If the registry needs a login, run docker login, and add --with-registry-auth."
+                               : "If the nodes need your login, add --with-registry-auth.";
+  if (!choice.failure.empty() && !choice.is_known)
+    check.refuse(
+        {name, fmt::format("The registry does not confirm {}, so {} may not start: {}", image, name, choice.failure),
+         fmt::format("Check the name and the registry. {}\nIf you have built or loaded the image on the nodes, "
+                     "add --resolve-image never",
+                     login_hint)});
+  else if (!choice.failure.empty())
+    check.changes.unconfirmed.push_back(
+        {name,
+         fmt::format(
+             "{} has the build of {} that this Swarm knows. A newer one may exist, because the registry does not "
+             "confirm it: {}",
+             name, image, choice.failure),
+         fmt::format("{}\nTo keep unchanged tags without a lookup, add --resolve-image changed", login_hint)});
+  const bool is_created = service.action == Action::create || service.action == Action::run;
+  const bool has_stored_login = !is_created && has_same_registry(*service.running->service.image, image);
+  if (choice.needs_login && !request.with_registry_auth && service.is_sent() && !has_stored_login)
+    check.refuse({name, fmt::format("The nodes cannot pull {} for {} without your registry login.", image, name),
+                  "Add --with-registry-auth"});
+  if (request.with_registry_auth && choice.accepts_login && service.login.empty() && !service.runs_once())
+    check.note(
+        fmt::format("the registry login of {} is not renewed, because that could restart its tasks. That matters "
+                    "only if the stored login expires.",
+                    name));
+}
+
+/// Looks at a stack that is not deployed, although `later` comes after it.
+void check_earlier_stack(const Check& check, const RequestedStack& earlier, StackChanges& later) {
+  std::vector<std::string> differing;
+  for (const RequestedService& requested : earlier.services) {
+    if (check.request.has(requested)) continue;
+    const ServiceChange change = compare_service(requested, check.request, check.swarm, {});
+    if (change.running == nullptr || !change.settings.empty()) {
+      differing.push_back(requested.name());
+    } else if (change.action == Action::run) {
+      check.refuse({requested.name(),
+                    fmt::format("{} comes after {}, whose job {} has failed: {}", later.stack->name, earlier.name,
+                                requested.name(), tally_of(*change.running, true).own_error),
+                    fmt::format("Run the job again first: {} {}", check.request.command, earlier.name)});
+    } else if (change.runs_once() && !has_finished(*change.running, tally_of(*change.running, true))) {
+      later.remarks.push_back(
+          fmt::format("It comes after {}, whose job {} has not finished.", earlier.name, requested.name()));
+    }
+  }
+  if (!earlier.is_recorded)
+    later.remarks.push_back(fmt::format("It comes after {}, which could not be compared.", earlier.name));
+  if (!differing.empty())
+    later.remarks.push_back(fmt::format("It comes after {}, which is not deployed now and differs in {}.", earlier.name,
+                                        text::enumerate(differing)));
+}
+
+void check_stack(const Check& check, StackChanges& stack) {
+  for (const Doubt& doubt : stack.stack->doubts)
+    if (is_harmed_by(stack, doubt)) check.refuse(doubt.problem);
+  for (const ServiceChange& service : stack.services)
+    if (service.requested != nullptr) check_image(check, service);
+  for (const RequestedStack& earlier : check.request.stacks)
+    if (!check.request.has_whole(earlier) && std::ranges::count(stack.stack->after, earlier.name) > 0)
+      check_earlier_stack(check, earlier, stack);
+}
+
+/// Returns "data:db" for "data:shop_db", or nothing if the name has no stack in front.
+std::string without_stack(const std::string& allow, const Changes& changes) {
+  const std::size_t name = allow.find(':') + 1;
+  std::size_t longest = 0;
+  for (const StackChanges& stack : changes.stacks)
+    if (std::string_view(allow).substr(name).starts_with(stack.stack->name + "_"))
+      longest = std::max(longest, stack.stack->name.size() + 1);
+  return longest == 0 ? "" : allow.substr(0, name) + allow.substr(name + longest);
+}
+
+/// The user may leave out the name of the stack, but only one service may lose its data in that way.
+std::set<std::string> meant_allowances(const Check& check) {
+  std::map<std::string, std::set<std::string>> meanings;
+  for (const Problem& problem : check.changes.refusals)
+    for (const std::string& allow : problem.allow)
+      if (const std::string brief = without_stack(allow, check.changes); check.request.allowed.contains(brief))
+        meanings[brief].insert(allow);
+  std::set<std::string> meant = check.request.allowed;
+  for (auto& [brief, whole] : meanings)
+    if (whole.size() == 1 || brief.starts_with("down:"))
+      meant.merge(whole);
+    else
+      check.note(fmt::format("--allow {} fits {}. Write the name with its stack.", brief,
+                             text::enumerate({whole.begin(), whole.end()})));
+  return meant;
+}
+
+void drop_allowed(const Check& check) {
+  const std::set<std::string> meant = meant_allowances(check);
+  std::set<std::string> seen, left_down;
+  std::erase_if(check.changes.refusals, [&](const Problem& problem) {
+    const auto allow = std::ranges::find_if(problem.allow, [&](const auto& each) { return meant.contains(each); });
+    if (allow != problem.allow.end() && allow->starts_with("down:")) left_down.insert(problem.service);
+    return allow != problem.allow.end() || !seen.insert(problem.message).second;
+  });
+  for (StackChanges& stack : check.changes.stacks)
+    for (ServiceChange& service : stack.services) service.is_left_down = left_down.contains(service.name());
+  for (const std::string& name : left_down)
+    check.note(fmt::format(
+        "if {0} does not start when a node for it is back, run: docker service update --force --detach {0}", name));
+}
+
+}  // namespace
+
+std::optional<Problem> other_swarm(const Request& request, const Swarm& swarm) {
+  if (!request.spec || request.spec->swarm_id.empty() || request.spec->swarm_id == swarm.id) return std::nullopt;
+  if (request.allowed.contains("swarm")) return std::nullopt;
+  return Problem{"",
+                 fmt::format("{} is a manager of the Swarm {}, but {} has swarm_id = \"{}\".", swarm.manager, swarm.id,
+                             request.spec->file, request.spec->swarm_id),
+                 "Connect to the right Swarm, or correct swarm_id.",
+                 {"swarm"}};
+}
+
+Changes plan_deploy(const Request& request, const Swarm& swarm, const Lookups& lookups) {
+  if (std::optional<Problem> problem = other_swarm(request, swarm)) return {{}, {std::move(*problem)}};
+  Changes changes = compare_stacks(request, swarm, lookups);
+  const Check check{request, swarm, changes};
+  for (const RequestedStack& stack : request.stacks)
+    if (request.has_part_of(stack))
+      for (const Problem& problem : stack.problems) check.refuse(problem);
+  check_swarm_id(check);
+  for (StackChanges& stack : changes.stacks) check_stack(check, stack);
+  check_needs(check);
+  check_conflicts(check);
+  check_data(check);
+  check_new_services(check);
+  drop_allowed(check);
+  return changes;
+}
+
+}  // namespace planner::deploy

@@ -1,0 +1,39 @@
+// Finds all reasons to refuse a deploy before anything changes. docs/scripts.md lists them.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "planner/commands/deploy/changes.hpp"
+
+namespace planner::deploy {
+
+/// Compares the request with the Swarm, and adds the refusals that the user has not allowed.
+Changes plan_deploy(const Request& request, const Swarm& swarm, const Lookups& lookups);
+
+/// Returns the refusal if the spec names another Swarm.
+std::optional<Problem> other_swarm(const Request& request, const Swarm& swarm);
+
+/// What each check gets. It adds refusals and notes to `changes`.
+struct Check {
+  const Request& request;
+  const Swarm& swarm;
+  Changes& changes;
+
+  void refuse(Problem problem) const { changes.refusals.push_back(std::move(problem)); }
+  void note(std::string sentence) const { changes.notes.push_back(std::move(sentence)); }
+};
+
+/// Checks that the networks, secrets, configs, labels and nodes exist that the services need.
+void check_needs(const Check& check);
+
+/// Checks for changes that Docker would refuse halfway, ignore, or never finish.
+void check_conflicts(const Check& check);
+
+/// Checks that no running service loses its data.
+void check_data(const Check& check);
+
+/// Checks the data of services and stacks that do not run yet under their names.
+void check_new_services(const Check& check);
+
+}  // namespace planner::deploy

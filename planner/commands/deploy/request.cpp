@@ -1,0 +1,75 @@
+#include "planner/commands/deploy/request.hpp"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <nlohmann/json.hpp>
+
+#include "planner/base/text/base64.hpp"
+
+namespace planner::deploy {
+namespace {
+
+/// Without a login, the client sends an empty one, with which the engine would replace the one that it has stored.
+bool has_credentials(const std::string& login) {
+  const Spec fields = parse_spec(text::from_base64url(login));
+  return std::ranges::any_of(std::array{"username", "password", "identitytoken", "registrytoken"},
+                             [&](const char* key) { return !text_at(fields, key).empty(); });
+}
+
+/// A stack that cannot be read may have any service.
+bool may_have_service(const RequestedStack& stack, const std::string& name) {
+  if (!name.starts_with(stack.name + "_")) return false;
+  const std::string key = name.substr(stack.name.size() + 1);
+  return !stack.written || std::ranges::count(stack.written->services, key, &model::Service::name) > 0;
+}
+
+}  // namespace
+
+void add_recorded(RequestedStack& stack, const std::vector<Recorded>& requests) {
+  std::multimap<std::string, std::pair<Spec, const Recorded*>> by_name;  // The client's order is random.
+  for (const Recorded& request : requests) {
+    Spec json = parse_spec(request.body);
+    const std::string name = text_at(json, "Name");
+    by_name.emplace(name, std::pair(std::move(json), &request));
+  }
+  stack.is_recorded = true;
+  for (auto& [name, entry] : by_name) {
+    auto& [json, request] = entry;
+    if (request->kind != "service") {
+      stack.objects.push_back({request->kind, name, share(std::move(json))});
+      continue;
+    }
+    stack.services.push_back({service_spec_of(std::move(json), {}),
+                              name.substr(std::min(name.size(), stack.name.size() + 1)),
+                              has_credentials(request->login) ? request->login : ""});
+  }
+}
+
+bool Request::has(const RequestedService& service) const {
+  return names.empty() || names.contains(service.stack()) || names.contains(service.name());
+}
+
+bool Request::has_part_of(const RequestedStack& stack) const {
+  return has_whole(stack) ||
+         std::ranges::any_of(names, [&](const std::string& name) { return may_have_service(stack, name); });
+}
+
+bool Request::needs(const RequestedStack& stack) const {
+  return has_part_of(stack) || std::ranges::any_of(stacks, [&](const RequestedStack& later) {
+           return std::ranges::count(later.after, stack.name) > 0 && has_part_of(later);
+         });
+}
+
+std::vector<std::string> unknown_names(const Request& request) {
+  std::vector<std::string> unknown;
+  for (const std::string& name : request.names) {
+    const auto has_name = [&](const RequestedStack& stack) {
+      return stack.name == name || may_have_service(stack, name);
+    };
+    if (std::ranges::none_of(request.stacks, has_name)) unknown.push_back(name);
+  }
+  return unknown;
+}
+
+}  // namespace planner::deploy

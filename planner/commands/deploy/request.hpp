@@ -1,0 +1,106 @@
+// What the user asks of a deploy: the stacks as Docker's client has converted them, and the options.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "planner/commands/deploy/swarm.hpp"
+#include "planner/input/stackfile/stack_file.hpp"
+
+namespace planner::deploy {
+
+/// A reason to refuse a deploy, or why it has failed.
+struct Problem {
+  std::string service;  // It is empty if the problem is not that of one service.
+  std::string message;
+  std::string fix = {};  // It may have several lines.
+  /// Each of these values of --allow accepts the problem. Messages offer the first.
+  std::vector<std::string> allow = {};
+};
+
+/// A problem of the files that refuses the deploy only if it would change one of these settings.
+struct Doubt {
+  struct Setting {
+    std::string key;      // of the service in its stack; empty for any
+    std::string setting;  // as in Difference; empty for any
+  };
+  Problem problem;
+  std::vector<Setting> settings;
+};
+
+struct RequestedService : ServiceSpec {
+  std::string key;    // in its stack
+  std::string login;  // The client has this login for its registry, as a value of X-Registry-Auth. It may be empty.
+};
+
+struct RequestedStack {
+  std::string name;
+  /// The spec has the services of a stack that it converts under this table. Otherwise, users edit `file`.
+  std::string services_table = {}, file = {};
+  std::vector<std::string> after = {};
+  /// The stack as swarmplan reads it. It is absent if its files cannot be read.
+  std::optional<stackfile::StackFile> written = {};
+  /// These say why the stack was not converted, such as a variable without a value.
+  std::vector<Problem> problems = {};
+  std::vector<Doubt> doubts = {};
+
+  // add_recorded fills the rest, only for the stacks that the deploy needs.
+  bool is_recorded = false;
+  std::vector<RequestedService> services = {};  // sorted by name
+  std::vector<Object> objects = {};             // those that the stack creates
+
+  bool is_converted() const { return !services_table.empty(); }
+};
+
+/// A request with which Docker's client creates an object.
+struct Recorded {
+  std::string kind;  // "network", "secret", "config" or "service"
+  std::string body, login;
+};
+
+void add_recorded(RequestedStack& stack, const std::vector<Recorded>& requests);
+
+/// What a spec says beside its stacks.
+struct SpecFacts {
+  std::string file, swarm_id;
+  std::set<std::string> labels = {};   // `swarmplan labels` sets node labels with these keys.
+  std::set<std::string> members = {};  // These services are members of a data quorum.
+  bool has_one_zone = false, has_one_region = false;
+  std::optional<int> mtu = {};
+};
+
+enum class Resolve : std::uint8_t {
+  /// Like `always`, but a data store keeps its digest.
+  by_default,
+  always,
+  changed,
+  never,
+};
+
+struct Request {
+  std::vector<RequestedStack> stacks;  // in the order of their deploys
+  std::optional<SpecFacts> spec = {};
+  std::vector<std::string> shared = {};  // All nodes see the same files under these paths.
+  /// The user has named these stacks and services. Without any, all stacks are deployed.
+  std::set<std::string> names = {};
+  std::set<std::string> allowed = {};  // the values of --allow
+  Resolve resolve = Resolve::by_default;
+  bool prune = false, with_registry_auth = false;
+  /// Messages begin a command with these words, to which they add a name.
+  std::string command = "swarmplan deploy";
+
+  bool has_whole(const RequestedStack& stack) const { return names.empty() || names.contains(stack.name); }
+  bool has(const RequestedService& service) const;
+  /// Returns true if the stack, or possibly one of its services, is to be deployed.
+  bool has_part_of(const RequestedStack& stack) const;
+  /// Returns true if the deploy must have the stack converted: it has a part of it, or comes after it.
+  bool needs(const RequestedStack& stack) const;
+};
+
+/// Returns the names that are neither a stack nor a service.
+std::vector<std::string> unknown_names(const Request& request);
+
+}  // namespace planner::deploy

@@ -1,0 +1,114 @@
+// tests/engines/swarm/deploy_on_engines shows the behaviour of Swarm on which this file relies.
+#include "planner/commands/deploy/tally.hpp"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+namespace planner::deploy {
+namespace {
+
+bool has_health_check(const model::Service& service) {
+  return service.healthcheck && !service.healthcheck->test.empty() && service.healthcheck->test.front() != "NONE";
+}
+
+class TaskCounter {
+ public:
+  TaskCounter(const RunningService& service, bool runs_once)
+      : service_(service), policy_(at(*service.comparable, "TaskTemplate/RestartPolicy")), runs_once_(runs_once) {}
+
+  /// The newest task must come first.
+  void add(const Task& task, bool is_current) {
+    if (task.desired == "remove") return;
+    const std::string slot = service_.service.is_global() ? task.node : std::to_string(task.slot);
+    const bool is_newest = seen_.insert(slot).second;
+    if (task.has_ended())
+      add_ended(task, is_current, is_newest, is_current && ended_.insert(slot).second);
+    else if (!task.is_live())
+      return;
+    else if (!is_current)
+      tally.outdated.push_back(&task);
+    else if (task.state == "running")
+      tally.running.push_back(&task);
+    else if (task.desired != "ready" || !is_periodic())
+      tally.starting.push_back(&task);
+  }
+
+  Tally tally;
+
+ private:
+  bool has_condition(const char* condition) const { return text_at(policy_, "Condition") == condition; }
+
+  /// A long delay before each restart makes a service run from time to time.
+  bool is_periodic() const {
+    constexpr std::int64_t kMinute = 60'000'000'000;
+    return has_condition("any") && number_at(policy_, "Delay") >= kMinute;
+  }
+
+  /// Swarm stops an unhealthy task in such a way that it may end with exit code 0.
+  bool may_finish(bool is_newest) const {
+    if (runs_once_) return is_newest;
+    if (!service_.service.ports.empty()) return false;
+    return has_condition("any") ? is_periodic() : is_newest && !has_health_check(service_.service);
+  }
+
+  bool is_given_up_after(const Task& task) const {
+    return has_condition("none") || (task.state == "complete" && !has_condition("any")) ||
+           (task.desired == "shutdown" && number_at(policy_, "MaxAttempts") > 0);
+  }
+
+  std::string error_of(const Task& task) const {
+    if (task.state != "complete") return task.error.empty() ? "the task has " + task.state : task.error;
+    return has_health_check(service_.service)
+               ? "the task ended with exit code 0, probably because Swarm stopped it when its health check failed"
+               : "the task ended with exit code 0";
+  }
+
+  void add_ended(const Task& task, bool is_current, bool is_newest, bool is_last_to_end) {
+    if (task.error.find("no longer meets") != std::string::npos) return;
+    if (tally.last_error.empty()) tally.last_error = error_of(task);
+    if (!is_current) return;
+    if (task.state == "complete" && may_finish(is_newest)) {
+      tally.finished += is_last_to_end ? 1 : 0;
+      return;
+    }
+    if (tally.own_error.empty()) tally.own_error = error_of(task);
+    tally.failed.push_back(&task);
+    if (is_newest && is_given_up_after(task)) ++tally.abandoned;
+  }
+
+  const RunningService& service_;
+  const Spec& policy_;
+  bool runs_once_;
+  std::set<std::string> seen_, ended_;  // slots
+};
+
+}  // namespace
+
+const Task* Tally::pending() const {
+  const auto found = std::ranges::find(starting, "pending", &Task::state);
+  return found == starting.end() ? nullptr : *found;
+}
+
+bool Tally::is_at_work() const {
+  const auto has_begun = [](const Task* task) { return !task->node.empty() && task->desired != "ready"; };
+  return !running.empty() || std::ranges::any_of(starting, has_begun) || std::ranges::any_of(outdated, has_begun);
+}
+
+Tally tally_of(const RunningService& service, bool runs_once, const std::set<std::string>& replaced) {
+  TaskCounter counter(service, runs_once);
+  for (const Task& task : service.tasks) counter.add(task, task.is_current && !replaced.contains(task.id));
+  return std::move(counter.tally);
+}
+
+int wanted_tasks(const RunningService& service, const Tally& tally) {
+  if (service.service.is_global()) return tally.up() + tally.abandoned + tally.open();
+  return service.service.is_job()
+             ? model::bounded(number_at(*service.comparable, "Mode/ReplicatedJob/TotalCompletions"))
+             : service.service.count();
+}
+
+bool has_finished(const RunningService& service, const Tally& tally) {
+  return tally.finished > 0 && tally.finished >= wanted_tasks(service, tally) && tally.open() == 0;
+}
+
+}  // namespace planner::deploy

@@ -1,0 +1,269 @@
+// tests/engines/swarm/deploy_on_engines shows the behaviour of Swarm on which this file relies.
+#include "planner/commands/deploy/watch.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <nlohmann/json.hpp>
+
+#include "planner/base/text/wording.hpp"
+#include "planner/commands/deploy/differences.hpp"
+
+namespace planner::deploy {
+namespace {
+
+constexpr int kMostFailures = 10;     // for each replica; then the deploy does not wait for the timeout
+constexpr int kMostLateFailures = 2;  // Swarm does not roll back for these.
+constexpr double kStuckAfter = 10;    // seconds for which a task may stay pending although a node can take it
+
+double seconds_of_update(const RunningService& service, const std::string& key) {
+  return static_cast<double>(number_at(*service.comparable, "UpdateConfig/" + key)) / 1e9;
+}
+
+std::string forced_update(const std::string& name) { return "docker service update --force --detach " + name; }
+
+/// Returns the settings in which the service differs from what the deploy has sent or compared.
+std::vector<std::string> settings_apart(const ServiceChange& change, const RunningService& service) {
+  std::vector<std::string> settings;
+  const bool is_scheduled = model::is_scheduled(change.requested->service);
+  for (const Difference& difference : differences_of(*service.comparable, *change.target.comparable))
+    if (!is_scheduled || (difference.setting != "deploy.replicas" && difference.setting != "deploy.labels"))
+      settings.push_back(difference.setting);
+  return settings;
+}
+
+/// Returns true if only its constraints keep the task from a node.
+bool waits_for_constraints(const Task& task) {
+  const auto is_named = [&](const char* cause) { return task.error.find(cause) != std::string::npos; };
+  return task.error.starts_with("no suitable node") &&
+         std::ranges::none_of(std::array{"insufficient", "max replicas", "host-mode", "platform", "plugin", "volume"},
+                              is_named);
+}
+
+/// A task on a node that the service must leave has the present settings, and is outdated all the same.
+std::set<std::string> tasks_to_replace(const ServiceChange& change, const RunningService& service, const Swarm& swarm) {
+  std::set<std::string> ids = change.replaced;
+  if (std::ranges::all_of(service.tasks, &Task::has_current_placement)) return ids;
+  const Nodes fitting = fitting_nodes(swarm, service.service);
+  for (const Task& task : service.tasks)
+    if (task.is_live() && !task.node.empty() && std::ranges::count(fitting, task.node, &Node::id) == 0)
+      ids.insert(task.id);
+  return ids;
+}
+
+}  // namespace
+
+Watch::Watch(const Swarm& before, double now, int patience) : patience_(patience) {
+  for (const auto& [name, service] : before.services)
+    for (const Task& task : service.tasks) {
+      old_tasks_.insert(task.id);
+      if (task.has_ended()) seen_failures_.insert(task.id);
+      const std::int64_t age = std::max({before.clock, service.changed, task.changed}) - task.changed;
+      if (task.state == "running") running_since_[task.id] = now - static_cast<double>(age);
+    }
+  begin(now);
+}
+
+void Watch::begin(double now) {
+  most_progress_ = 0;
+  deadline_ = now + patience_;
+}
+
+double Watch::watch_time(const Look& look) const {
+  constexpr double kBeyondLongestLife = 1.5;
+  const double monitor = seconds_of_update(look.service, "Monitor");
+  const double usual =
+      std::clamp<double>(look.history.failures > 0 ? kLongWatch : monitor, kShortWatch, look.longest_watch);
+  return std::min<double>(std::max(usual, kBeyondLongestLife * look.history.longest_life), patience_);
+}
+
+double Watch::youngest_age(const Look& look) const {
+  double latest = running_since_.at(look.tally.running.front()->id);
+  for (const Task* task : look.tally.running) latest = std::max(latest, running_since_.at(task->id));
+  return look.now - latest;
+}
+
+void Watch::note_tasks(const Look& look) {
+  History& history = look.history;
+  for (const Task* task : look.tally.running)
+    if (running_since_.emplace(task->id, look.now).second && look.service.is_rolling()) ++replaced_tasks_;
+  for (const Task* task : look.tally.failed) {
+    if (!seen_failures_.insert(task->id).second) continue;
+    ++history.failures;
+    const auto since = running_since_.find(task->id);
+    if (since == running_since_.end() || old_tasks_.contains(task->id) || look.now - since->second < kLongWatch)
+      continue;
+    ++history.late_failures;
+    history.longest_life = std::max(history.longest_life, look.now - since->second);
+  }
+  if (look.tally.up() == 0 || std::exchange(history.has_started, true)) return;
+  for (auto& [name, other] : history_)  // A service may fail until another one has started.
+    if (&other != &history) other.failures = other.late_failures = 0;
+}
+
+/// Swarm no longer tries to place a pending task once its service has been updated.
+bool Watch::is_stuck(const Look& look) const {
+  const Task* task = look.tally.pending();
+  const bool is_forgotten = task != nullptr && (old_tasks_.contains(task->id) || task->changed < look.service.changed);
+  std::optional<double>& since = look.history.stuck_since;
+  if (!is_forgotten || !waits_for_constraints(*task) ||
+      usable_nodes(fitting_nodes(look.swarm, look.service.service)).empty())
+    since.reset();
+  else if (!since)
+    since = look.now;
+  return since && look.now - *since >= kStuckAfter;
+}
+
+std::optional<Watch::Verdict> Watch::judge_spec(const Look& look) const {
+  const std::string& state = look.service.update_state;
+  const std::string reason = look.tally.last_error.empty() ? look.service.update_message : look.tally.last_error;
+  const std::vector<std::string> apart = settings_apart(look.change, look.service);
+  if (state == "rollback_paused" && !has_finished(look.service, look.tally))
+    return Verdict{Health::failed, "its update failed, and so did the rollback: " + reason};
+  if (apart.empty()) return std::nullopt;  // An earlier rollback may have led to the very spec that is requested.
+  if (state == "rollback_started") return Verdict{Health::waiting, "it is being rolled back: " + reason};
+  if (state.starts_with("rollback")) return Verdict{Health::failed, "it was rolled back: " + reason};
+  return Verdict{Health::failed,
+                 fmt::format("it differs from your files in {}, and has the image {}. Another deploy or a change by "
+                             "hand may have overwritten it",
+                             text::enumerate(apart), shown_image(*look.service.service.image))};
+}
+
+/// Swarm replaces no further task while it waits for one that no node can take.
+Watch::Verdict Watch::judge_left_down(const Look& look) const {
+  const auto old = static_cast<std::size_t>(std::ranges::count(look.tally.outdated, "running", &Task::state));
+  if (old == 0) return {};
+  if (std::exchange(look.history.held_up_tasks, old) != old || look.tally.pending() == nullptr)
+    look.history.held_up_since = look.now;
+  if (look.now - look.history.held_up_since < kStuckAfter + seconds_of_update(look.service, "Delay"))
+    return {Health::waiting, fmt::format("{} of its tasks have the old version", old)};
+  return {Health::failed,
+          fmt::format("{} of its tasks keep the old version while Swarm waits for one that no node can take", old),
+          "To update them now, deploy it with fewer replicas."};
+}
+
+Watch::Verdict Watch::judge_missing_tasks(const Look& look) const {
+  const Tally& tally = look.tally;
+  const int wanted = wanted_tasks(look.service, tally);
+  std::string reason = tally.own_error;
+  if (const Task* task = tally.starting.empty() ? nullptr : tally.starting.front(); task != nullptr) {
+    const std::string state = "a task is " + (task->state == "ready" ? "starting" : task->state);
+    if (!task->error.empty() || reason.empty()) reason = task->error.empty() ? state : state + ": " + task->error;
+  }
+  Verdict verdict{look.history.failures >= kMostFailures * std::max(wanted, 1) ? Health::failed : Health::waiting,
+                  fmt::format("{} of {} tasks are ready{}{}", tally.up(), wanted, reason.empty() ? "" : "; ", reason)};
+  if (reason.ends_with("exit code 0"))
+    verdict.advice = "If it should run only once, set deploy.restart_policy.condition to none.";
+  if (const Task* task = tally.pending(); task != nullptr && old_tasks_.contains(task->id))
+    verdict.advice = forced_update(look.service.name()) + "  # when a node can take its task";
+  return verdict;
+}
+
+Watch::Verdict Watch::judge_running_tasks(const Look& look) const {
+  const Tally& tally = look.tally;
+  if (tally.running.empty()) return {};
+  if (look.change.runs_once())
+    return {Health::waiting, "it has not finished" + (tally.own_error.empty() ? "" : "; " + tally.own_error)};
+  const double age = youngest_age(look);
+  if (look.service.is_rolling()) {
+    const double usual = seconds_of_update(look.service, "Monitor") + seconds_of_update(look.service, "Delay");
+    return {age < usual + kLongWatch ? Health::watched : Health::waiting, "Swarm is monitoring its update"};
+  }
+  if (age >= watch_time(look)) return {};
+  if (look.now >= deadline_ + watch_time(look))
+    return {Health::waiting, "its tasks do not keep running: " + tally.last_error};
+  return {Health::watched, "it has started, and must keep running for a while"};
+}
+
+Watch::Verdict Watch::judge_service(const Look& look) const {
+  const Tally& tally = look.tally;
+  const std::string& name = look.service.name();
+  const int wanted = wanted_tasks(look.service, tally);
+  const bool is_stuck_now = is_stuck(look);
+  if (std::optional<Verdict> verdict = judge_spec(look)) return *verdict;
+  if (model::is_scheduled(look.change.requested->service)) return {};
+  if (look.change.is_left_down) return judge_left_down(look);
+  // Swarm pauses an update even if the task ends well.
+  if (has_finished(look.service, tally)) return {Health::ready, "it has finished"};
+  if (look.service.is_paused())
+    return {Health::failed,
+            "its update is paused: " + (tally.last_error.empty() ? look.service.update_message : tally.last_error),
+            "docker service rollback --detach " + name};
+  if (tally.abandoned > 0 && tally.up() < wanted && look.service.service.is_job())
+    return {Health::failed, "it has failed: " + tally.own_error,
+            "docker service rm " + name + "  # otherwise a new leader of the Swarm runs it again"};
+  if (tally.abandoned > 0 && tally.up() < wanted)
+    return {Health::failed, "its restart policy allows no further attempt: " + tally.own_error,
+            look.change.runs_once() ? "The next deploy runs it again." : forced_update(name) + "  # runs it again"};
+  if (look.history.late_failures >= kMostLateFailures && !look.change.runs_once())
+    return {Health::failed,
+            fmt::format("its tasks fail after up to {:.0f} seconds, too late for Swarm to roll back: {}",
+                        look.history.longest_life, tally.own_error),
+            look.service.previous ? "docker service rollback --detach " + name : ""};
+  if (is_stuck_now)
+    return {Health::failed,
+            "its task stays pending although a node can take it, because the service was updated meanwhile",
+            forced_update(name) + "  # starts a new task"};
+  if (look.service.service.is_global() && wanted == 0) {
+    if (!usable_nodes(fitting_nodes(look.swarm, look.service.service)).empty())
+      return {Health::waiting, "it has no task yet"};
+    return {look.service.service.ports.empty() ? Health::ready : Health::failed,
+            "it has no task, because no active node meets its constraints"};
+  }
+  return tally.open() > 0 || tally.up() != wanted ? judge_missing_tasks(look) : judge_running_tasks(look);
+}
+
+void Watch::add_verdict(const Look& look, const Verdict& verdict, Progress& progress) const {
+  const std::string& name = look.service.name();
+  const Tally& tally = look.tally;
+  progress.health = std::max(progress.health, verdict.health);
+  const bool is_news =
+      look.change.action != Action::none || verdict.health != Health::ready || !look.history.told.empty();
+  const std::string words = verdict.why.empty() ? "it is running" : verdict.why;
+  if (is_news && verdict.health != Health::failed && std::exchange(look.history.told, words) != words)
+    progress.news.push_back(name + ": " + words);
+  if (verdict.health <= Health::watched) {
+    if (look.change.action != Action::none) progress.working.push_back(name);
+    return;
+  }
+  const bool has_failed_before = look.change.action == Action::none && !tally.failed.empty() &&
+                                 old_tasks_.contains(tally.failed.back()->id) && look.change.settings.empty();
+  progress.problems.push_back(
+      {name,
+       fmt::format("{}: {}{}", name, has_failed_before ? "it failed earlier, and has not changed: " : "", verdict.why),
+       fmt::format("docker service logs --tail 50 {}{}{}", name, verdict.advice.empty() ? "" : "\n", verdict.advice)});
+  const bool is_retried =
+      !tally.failed.empty() && tally.abandoned == 0 && settings_apart(look.change, look.service).empty();
+  if (look.change.runs_once() && is_retried) progress.retried_jobs[name] = look.service.id;
+}
+
+Progress Watch::judge(std::span<const ServiceChange* const> services, const Swarm& swarm, double now,
+                      int longest_watch) {
+  Progress progress;
+  std::vector<Look> looks;
+  for (const ServiceChange* change : services) {
+    if (const RunningService* service = swarm.find_service(change->name())) {
+      Tally tally = tally_of(*service, change->runs_once(), tasks_to_replace(*change, *service, swarm));
+      looks.push_back({*change, *service, swarm, std::move(tally), history_[change->name()], now, longest_watch});
+      note_tasks(looks.back());
+    } else {
+      progress.health = Health::failed;
+      progress.problems.push_back({change->name(), change->name() + ": it does not exist"});
+    }
+  }
+  int reached = replaced_tasks_;
+  double pause = 0;
+  for (const Look& look : looks) {
+    add_verdict(look, judge_service(look), progress);
+    reached += look.tally.up();
+    if (look.service.is_rolling() && look.tally.starting.empty())
+      pause = std::max(pause, seconds_of_update(look.service, "Delay"));
+  }
+  if (reached > most_progress_) deadline_ = now + pause + patience_;
+  most_progress_ = std::max(most_progress_, reached);
+  progress.has_timed_out = progress.health == Health::waiting && now >= deadline_;
+  return progress;
+}
+
+}  // namespace planner::deploy
