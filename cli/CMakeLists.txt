@@ -9,7 +9,8 @@ else()
   module(cli/platform SOURCES cli/platform/linux/give_up_rights.cpp cli/platform/linux/linux_calls.cpp)
 endif()
 module(cli/process USES console platform)
-module(cli/rehearse USES process pipeline)
+module(cli/docker ALONE USES process runbook)  # From here on, `docker` names this module, which includes the planner's.
+module(cli/rehearse USES docker pipeline)
 compile_modules(cli)  # the namespaces above are inline in cli, so their names would collide with its own
 module(cli USES rehearse init replan report_fix comparison)
 compile_modules(cli)

@@ -1,246 +1,182 @@
-// Runs `docker` without a shell, and only its commands ls, ps, inspect and info. Leaves out objects that are removed
-// between `ls` and `inspect`: docker prints the others.
+// Sends only GET requests, and gets each object as `docker inspect` does. Leaves out objects that are removed
+// meanwhile.
 #include "cli/ask_swarm.hpp"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
-#include <array>
-#include <cstdlib>
-#include <iterator>
+#include <map>
+#include <nlohmann/json.hpp>
 #include <optional>
 #include <span>
-#include <sstream>
 #include <vector>
 
 #include "cli/commands.hpp"
-#include "cli/console/error.hpp"
 #include "cli/input_text.hpp"
-#include "cli/process/process.hpp"
-#include "cli/shared_ssh.hpp"
-#include "planner/base/text/ascii.hpp"
-#include "planner/base/text/terminal_text.hpp"
-#include "planner/base/text/visible_text.hpp"
 #include "planner/input/intake/large_dump.hpp"
-#include "planner/input/live/read_dump.hpp"
 #include "planner/input/live/trouble.hpp"
-#include "planner/output/runbook/no_leader.hpp"
+#include "planner/output/languages/json_text.hpp"
 
 namespace cli {
 namespace {
 
-constexpr double kFirstAnswer = 30;          // seconds; the engine waits 20 for a leader, and SSH needs some
-constexpr double kLaterAnswer = 120;         // for thousands of objects
-constexpr std::size_t kObjectsAtOnce = 250;  // objects that one call inspects
-constexpr std::size_t kCallsAtOnce = 4;
-constexpr std::size_t kObjectsHeldWhole = 5'000;  // of more tasks, each is shortened as it arrives
+constexpr double kLaterAnswer = 120;            // seconds, for thousands of objects
+constexpr std::size_t kTasksHeldWhole = 5'000;  // of more tasks, each is shortened as it arrives
 
-struct Refusal {
-  const char* said;  // by docker
-  const char* meaning;
-};
+/// The JSON of Docker's objects, by their ids.
+using ObjectsById = std::map<std::string, std::string>;
 
-constexpr std::array kRefusals{
-    Refusal{"permission denied", "this user has no access to the Docker Engine: use sudo, or join the group docker"},
-    Refusal{"Cannot connect to the Docker daemon",
-            "no Docker Engine answers: start it, or name another one with --context or DOCKER_HOST"},
-    Refusal{"failed to connect to the docker API",  // the same from client 29 on
-            "no Docker Engine answers: start it, or name another one with --context or DOCKER_HOST"},
-    Refusal{"not a swarm manager", "this engine is not a manager of a Swarm: name one with --context or DOCKER_HOST"},
-};
-
-std::string last_line(const std::string& text) {
-  std::string last;
-  std::istringstream lines(text);
-  for (std::string line; std::getline(lines, line);)
-    if (!line.empty()) last = line;
-  return last;
+[[noreturn]] void refuse_other_than_json() {
+  throw Error(ExitCode::machine, "the Docker Engine answered with something that is not JSON");
 }
 
-/// Whether docker failed only because objects were removed meanwhile. It prints the others after any error.
-bool only_lacks_objects(const Outcome& outcome) {
-  bool some = false;
-  std::istringstream lines(planner::text::lower_case(outcome.err));
-  for (std::string line; std::getline(lines, line);) {
-    if (line.empty() || line.starts_with("warning") || line.starts_with("status: , code: 1")) continue;
-    const auto says = [&](const char* words) { return line.find(words) != std::string::npos; };
-    if (!(says("error response from daemon") && !says("rpc error") && says(" not found")) &&
-        std::ranges::none_of(std::array{"no such node", "no such service", "no such task", "no such object",
-                                        "no such network", "no such secret", "no such config", "no such volume"},
-                             says))
-      return false;
-    some = true;
-  }
-  return some && !outcome.timed_out;
+planner::Json json_in(const HttpReply& reply) {
+  planner::Json json = planner::Json::parse(reply.body, nullptr, false);
+  if (!json.is_object()) refuse_other_than_json();
+  return json;
 }
 
-bool has_cluster_mount(const std::string& answer) {
-  return answer.find(R"("Type": "cluster")") != std::string::npos ||
-         answer.find(R"("Type":"cluster")") != std::string::npos;
+/// Splits a list of objects. It parses one at a time, because a list of tasks can be very long.
+ObjectsById objects_in(const HttpReply& list, const char* id = "ID") {
+  ObjectsById objects;
+  const auto take = [&](int depth, planner::Json::parse_event_t event, const planner::Json& object) {
+    if (depth != 1 || event != planner::Json::parse_event_t::object_end) return true;
+    if (object.contains(id) && object[id].is_string()) objects[object[id].get<std::string>()] = object.dump();
+    return false;
+  };
+  if (planner::Json::parse(list.body, take, false).is_discarded()) refuse_other_than_json();
+  return objects;
 }
 
-using Ids = std::span<const std::string>;
-
-/// Parts that one call can take.
-std::vector<Ids> in_parts(Ids ids) {
-  std::vector<Ids> parts;
-  for (; !ids.empty(); ids = ids.subspan(parts.back().size()))
-    parts.push_back(ids.first(std::min(kObjectsAtOnce, ids.size())));
-  return parts;
+void append_objects(ObjectsById objects, std::vector<std::string>& answers) {
+  for (auto& [id, object] : objects) answers.push_back(std::move(object));
 }
 
-class Docker {
- public:
-  explicit Docker(const std::string& context) {
-    const char* path = std::getenv("PATH");
-    const std::string program = find_program(path == nullptr ? "" : path, "docker");
-    if (program.empty())
-      throw Error(ExitCode::machine,
-                  "docker is not in PATH; run this on a manager, and swarmplan on its output: docker node inspect "
-                  "$(docker node ls -q) >nodes.json");
-    start_.push_back(program);
-    if (!context.empty()) start_.insert(start_.end(), {"--context", context});
-    environment_ = own_environment();
-    shared_ssh_.emplace(environment_);
+/// Hands over the answers to GET requests for objects that may have been removed.
+void get_existing(Engine& engine, std::span<const std::string> paths, const std::function<void(HttpReply)>& take) {
+  constexpr int kNotFound = 404;
+  std::vector<HttpRequest> requests;
+  for (const std::string& path : paths) requests.push_back({.path = path, .limit = kLaterAnswer});
+  std::optional<HttpReply> failure;
+  engine.ask_each(requests, [&](HttpReply reply) {
+    if (reply.ok())
+      take(std::move(reply));
+    else if (reply.status != kNotFound && !failure)
+      failure = std::move(reply);
+  });
+  if (failure) engine.refuse(*failure);
+}
+
+/// Returns the answers to GET requests that must all succeed.
+std::vector<HttpReply> get_all(Engine& engine, const std::vector<std::string>& paths, double limit = kLaterAnswer) {
+  std::vector<HttpRequest> requests;
+  for (const std::string& path : paths) requests.push_back({.path = path, .limit = limit});
+  std::vector<HttpReply> replies = engine.ask(requests);
+  for (const HttpReply& reply : replies)
+    if (!reply.ok()) engine.refuse(reply);
+  return replies;
+}
+
+/// Asks for each of the listed objects, because a list has less. `pattern` is a path with {} for the id.
+std::vector<std::string> inspect_each(Engine& engine, const ObjectsById& listed, std::string_view pattern) {
+  std::vector<std::string> paths, objects;
+  for (const auto& [id, object] : listed) paths.push_back(fmt::format(fmt::runtime(pattern), url_encoded(id)));
+  get_existing(engine, paths, [&](HttpReply reply) { objects.push_back(std::move(reply.body)); });
+  return objects;
+}
+
+/// Returns the path for the tasks of a "service" or a "node" that have one of these desired states, or for all.
+std::string path_of_tasks(const char* kind, const std::string& id, const std::vector<std::string>& desired = {}) {
+  planner::Json filters{{kind, {{id, true}}}};
+  for (const std::string& state : desired) filters["desired-state"][state] = true;
+  return "/tasks?filters=" + url_encoded(filters.dump());
+}
+
+void shorten_tasks(ObjectsById& tasks) {
+  for (auto& [id, task] : tasks) {
+    planner::intake::LargeDump shortened;
+    if (shortened.add(task)) task = shortened.finish().text;
   }
+}
 
-  /// Returns the lines that `docker HOW… ID…` prints.
-  std::vector<std::string> list(const std::vector<std::string>& how, Ids ids = {}, double limit = kLaterAnswer) const {
-    const Outcome outcome = run_program(command(how, ids, limit));
-    if (!outcome.ok() && (ids.empty() || !only_lacks_objects(outcome))) refuse(how, outcome, limit);
-    std::vector<std::string> result;
-    std::istringstream lines(outcome.out);
-    for (std::string line; std::getline(lines, line);)
-      if (!line.empty()) result.push_back(line);
-    return result;
-  }
-
-  /// The same for any number of ids.
-  std::vector<std::string> list_for(const std::vector<std::string>& how, Ids ids) const {
-    std::vector<std::string> result;
-    for (const Ids some : in_parts(ids)) std::ranges::move(list(how, some), std::back_inserter(result));
-    return result;
-  }
-
-  /// Empty for a client before 23.0, which does not know them.
-  std::vector<std::string> cluster_volumes() const {
-    const std::vector<std::string> how{"volume", "ls", "--cluster", "-q"};
-    const bool known = run_program(command(how, {}, kLaterAnswer)).err.find("unknown flag") == std::string::npos;
-    return known ? list(how) : std::vector<std::string>();
-  }
-
-  /// Adds what `docker KIND inspect` prints for these objects.
-  void inspect(const std::vector<std::string>& how, std::vector<std::string> ids,
-               std::vector<std::string>& answers) const {
-    std::ranges::sort(ids);
-    ids.erase(std::unique(ids.begin(), ids.end()), ids.end());
-    const bool large = ids.size() > kObjectsHeldWhole;
-    for (Ids rest = ids; !rest.empty(); rest = rest.subspan(std::min(kObjectsHeldWhole, rest.size()))) {
-      std::vector<Command> commands;
-      for (const Ids some : in_parts(rest.first(std::min(kObjectsHeldWhole, rest.size()))))
-        commands.push_back(command(how, some, kLaterAnswer));
-      for (Outcome& outcome : run_all(commands, kCallsAtOnce)) {
-        const bool some_ended = outcome.out.starts_with('[') && only_lacks_objects(outcome);
-        if (!outcome.ok() && !some_ended) refuse(how, outcome, kLaterAnswer);
-        planner::intake::LargeDump shortened;
-        answers.push_back(large && shortened.add(outcome.out) ? shortened.finish().text : std::move(outcome.out));
-      }
-    }
-  }
-
- private:
-  Command command(const std::vector<std::string>& how, Ids ids, double limit) const {
-    Command command{start_, environment_};
-    command.argv.insert(command.argv.end(), how.begin(), how.end());
-    command.argv.insert(command.argv.end(), ids.begin(), ids.end());
-    command.limit = limit;
-    return command;
-  }
-
-  /// Throws if the error means that the Swarm has no leader. `docker info` still answers then.
-  void refuse_without_leader(const std::string& call, const std::string& error) const {
-    const planner::live::DumpReading alone = planner::live::read_dump(error, "swarm");
-    if (!alone.dump || !alone.dump->no_leader) return;
-    const Outcome info = run_program(command({"info", "--format", "{{json .}}"}, {}, kFirstAnswer));
-    std::string said = error + "\n" + info.out;
-    planner::live::DumpReading reading = planner::live::read_dump(said, "swarm");
-    if (!info.ok() || !reading.dump) {
-      said = error;
-      reading = alone;
-    }
-    if (!planner::live::lacks_leader(*reading.dump))
-      throw Error(ExitCode::machine, fmt::format("{}: the Swarm had no leader, and has one now: run this again", call));
-    const std::string steps = planner::runbook::no_leader_steps(reading.dump->no_leader, planner::text::kPageWidth);
-    throw QuorumLost(Message("{}: the Swarm has lost its quorum\n\n{}", call, Lines{steps}), std::move(said));
-  }
-
-  [[noreturn]] void refuse(const std::vector<std::string>& how, const Outcome& outcome, double limit) const {
-    const std::string call = fmt::format("docker {}", fmt::join(how, " "));
-    refuse_without_leader(call, outcome.err);
-    if (outcome.timed_out)
-      throw Error(ExitCode::machine,
-                  fmt::format("{}: no answer within {} seconds; check that the engine of this context is reachable. "
-                              "If it is, the Swarm may have no leader: swarmplan explain quorum-lost",
-                              call, limit));
-    for (const Refusal& refusal : kRefusals)
-      if (outcome.err.find(refusal.said) != std::string::npos)
-        throw Error(ExitCode::machine, fmt::format("{}: {}", call, refusal.meaning));
-    throw Error(ExitCode::machine, fmt::format("{}: {}", call, planner::text::visible_text(last_line(outcome.err))));
-  }
-
-  std::vector<std::string> start_, environment_;
-  std::optional<SharedSsh> shared_ssh_;
-};
-
-/// "service" or "node" ps, for the ids of the tasks with one of these desired states, or of all.
-std::vector<std::string> ps_of(const std::string& kind, const std::vector<std::string>& desired = {}) {
-  std::vector<std::string> how{kind, "ps", "-q", "--no-trunc"};
-  for (const std::string& state : desired) how.insert(how.end(), {"--filter", "desired-state=" + state});
-  return how;
+ObjectsById get_tasks(Engine& engine, std::span<const std::string> paths) {
+  ObjectsById tasks;
+  bool large = false;
+  get_existing(engine, paths, [&](const HttpReply& reply) {
+    ObjectsById more = objects_in(reply);
+    if (large) shorten_tasks(more);
+    tasks.merge(more);
+    if (large || tasks.size() <= kTasksHeldWhole) return;
+    large = true;
+    shorten_tasks(tasks);
+  });
+  return tasks;
 }
 
 /// Adds the tasks that are meant to run, and of those that have ended only the ones that a report needs: the whole
 /// history is several times as large. `answers` has the nodes.
-void add_tasks(const Docker& docker, Ids services, Ids with_history, std::vector<std::string>& answers) {
-  const std::vector<std::string> inspect{"inspect", "--type", "task"};
-  std::vector<std::string> tasks = docker.list_for(ps_of("service", {"running", "ready"}), services);
-  std::ranges::move(docker.list_for(ps_of("service"), with_history), std::back_inserter(tasks));
-  docker.inspect(inspect, tasks, answers);
+void add_tasks(Engine& engine, const ObjectsById& services, const std::vector<std::string>& with_history,
+               std::vector<std::string>& answers) {
+  const auto has_history = [&](const std::string& id) { return std::ranges::count(with_history, id) > 0; };
+  std::vector<std::string> paths;
+  for (const auto& [id, service] : services)
+    paths.push_back(has_history(id) ? path_of_tasks("service", id)
+                                    : path_of_tasks("service", id, {"running", "ready"}));
+  ObjectsById tasks = get_tasks(engine, paths);
+  for (auto& [id, task] : tasks) answers.push_back(std::move(task));
 
-  planner::live::Trouble trouble = planner::live::trouble_in(answers);
-  std::erase_if(trouble.services, [&](const std::string& id) { return std::ranges::count(with_history, id) > 0; });
-  std::vector<std::string> ended = docker.list_for(ps_of("service", {"shutdown"}), trouble.services);
-  std::ranges::move(docker.list_for(ps_of("node", {"shutdown"}), trouble.nodes), std::back_inserter(ended));
-  std::ranges::sort(tasks);
-  std::erase_if(ended, [&](const std::string& id) { return std::ranges::binary_search(tasks, id); });
-  docker.inspect(inspect, std::move(ended), answers);
+  const planner::live::Trouble trouble = planner::live::trouble_in(answers);
+  paths.clear();
+  for (const std::string& id : trouble.services)
+    if (!has_history(id)) paths.push_back(path_of_tasks("service", id, {"shutdown"}));
+  for (const std::string& id : trouble.nodes) paths.push_back(path_of_tasks("node", id, {"shutdown"}));
+  ObjectsById ended = get_tasks(engine, paths);
+  std::erase_if(ended, [&](const auto& task) { return tasks.contains(task.first); });
+  append_objects(std::move(ended), answers);
+}
+
+bool has_cluster_mount(const std::string& service) { return service.find(R"("Type":"cluster")") != std::string::npos; }
+
+ObjectsById get_cluster_volumes(Engine& engine) {
+  planner::Json list = json_in(get_all(engine, {"/volumes"}).front());
+  ObjectsById volumes = objects_in({.body = list["Volumes"].dump()}, "Name");
+  std::erase_if(volumes,
+                [](const auto& volume) { return !planner::Json::parse(volume.second).contains("ClusterVolume"); });
+  return volumes;
+}
+
+/// Returns the settings of the Swarm and the manager's time.
+std::vector<std::string> cluster_in(const HttpReply& reply) {
+  planner::Json info = json_in(reply);
+  const planner::Json& swarm = info["Swarm"];
+  return {swarm.contains("Cluster") ? swarm["Cluster"].dump() : "null",
+          planner::Json{{"SystemTime", info["SystemTime"]}}.dump()};
 }
 
 }  // namespace
 
 planner::report::Snapshot ask_swarm(const std::string& context, bool environment, bool options) {
-  const Docker docker(context);
-  std::vector<std::string> answers;
-  const std::vector<std::string> nodes = docker.list({"node", "ls", "-q"}, {}, kFirstAnswer);
-  for (std::string& cluster :
-       docker.list({"info", "--format", R"({{json .Swarm.Cluster}}{{println}}{"SystemTime":{{json .SystemTime}}})"}))
-    answers.push_back(std::move(cluster));
-  docker.inspect({"node", "inspect"}, nodes, answers);
-  const std::vector<std::string> services = docker.list({"service", "ls", "-q"});
-  const std::size_t before_services = answers.size();
-  docker.inspect({"service", "inspect"}, services, answers);
-  const std::vector<std::string> with_history =
-      planner::report::services_with_history(std::span(answers).subspan(before_services));
-  if (std::ranges::any_of(answers, has_cluster_mount))
-    docker.inspect({"volume", "inspect"}, docker.cluster_volumes(), answers);
-  add_tasks(docker, services, with_history, answers);
-  docker.inspect({"network", "inspect"}, docker.list({"network", "ls", "-q", "--no-trunc", "--filter", "scope=swarm"}),
-                 answers);
-  docker.inspect({"secret", "inspect"}, docker.list({"secret", "ls", "-q"}), answers);
-  docker.inspect({"config", "inspect"}, docker.list({"config", "ls", "-q"}), answers);
+  Engine engine(context);
+  // This request goes alone, because without a leader each one takes 20 seconds to fail.
+  const HttpReply nodes = get_all(engine, {"/nodes"}, HttpRequest().limit).front();
+  const std::string swarm_networks = "/networks?filters=" + url_encoded(R"({"scope":{"swarm":true}})");
+  const std::vector<HttpReply> lists = get_all(engine, {"/info", "/services", swarm_networks, "/secrets", "/configs"});
+  const HttpReply &info = lists[0], &networks = lists[2], &secrets = lists[3], &configs = lists[4];
+  const ObjectsById listed_services = objects_in(lists[1]);
+
+  std::vector<std::string> answers = cluster_in(info);
+  append_objects(objects_in(nodes), answers);
+  const std::vector<std::string> services = inspect_each(engine, listed_services, "/services/{}?insertDefaults=true");
+  answers.insert(answers.end(), services.begin(), services.end());
+  if (std::ranges::any_of(services, has_cluster_mount)) append_objects(get_cluster_volumes(engine), answers);
+  add_tasks(engine, listed_services, planner::report::services_with_history({&lists[1].body, 1}), answers);
+  for (std::string& network : inspect_each(engine, objects_in(networks, "Id"), "/networks/{}"))
+    answers.push_back(std::move(network));
+  append_objects(objects_in(secrets), answers);
+  append_objects(objects_in(configs), answers);
+
   planner::report::Snapshot snapshot = planner::report::make_snapshot(answers, environment, options);
-  if (snapshot.text.empty()) throw Error(ExitCode::machine, "docker printed something that is not JSON");
+  if (snapshot.text.empty()) refuse_other_than_json();
   return snapshot;
 }
 

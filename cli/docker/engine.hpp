@@ -1,9 +1,7 @@
 #pragma once
 // Speaks to the API of a Docker Engine over one connection, which `docker system dial-stdio` makes. So every context
 // works as it does for the client: a socket, TLS or ssh.
-#include <cstddef>
 #include <functional>
-#include <memory>
 #include <optional>
 #include <span>
 #include <string>
@@ -12,6 +10,7 @@
 
 #include "cli/console/error.hpp"
 #include "cli/docker/http.hpp"
+#include "cli/process/child.hpp"
 
 namespace cli::inline docker_api {
 
@@ -22,17 +21,12 @@ struct QuorumLost : Error {
   QuorumLost(const Message& message, std::string text) : Error(ExitCode::machine, message), said(std::move(text)) {}
 };
 
-class EngineConnection;
-
 /// Use an Engine in one thread only: on Linux, the client ends with the thread that has started it.
 class Engine {
  public:
   /// Starts to connect, and does not wait, so that an ssh login overlaps with other work. An empty `context` means the
   /// client's current one. Throws Error with exit code 3 if docker is not in PATH.
   explicit Engine(const std::string& context);
-  ~Engine();
-  Engine(const Engine&) = delete;
-  Engine& operator=(const Engine&) = delete;
 
   /// Waits for the engine, and returns its newest version of the API, such as "1.41". All requests use that version.
   /// Throws Error with exit code 3 and the cause if the engine cannot be reached.
@@ -53,11 +47,14 @@ class Engine {
   [[noreturn]] void refuse(const HttpReply& reply);
 
  private:
+  void dial();
+  HttpReply receive(const HttpRequest& request);
   std::optional<HttpReply> connect();
+  std::optional<HttpReply> exchange(std::span<const HttpRequest>& requests, const std::function<void(HttpReply)>& take);
   void refuse_without_leader(const std::string& message);
 
-  std::vector<std::string> client_;  // The command that makes a connection.
-  std::unique_ptr<EngineConnection> connection_;
+  Command dial_stdio_;
+  std::optional<Child> connection_;
   bool awaits_ping_ = false;
   std::string api_version_;
 };

@@ -20,7 +20,7 @@ struct HttpRequest {
   std::string host = "docker";
   /// The request times out after this many seconds. A manager waits 20 for a leader before it says that it has none.
   double limit = 30;
-  /// If true, the client does not wait for the body. The connection cannot be used again, so an Engine ignores this.
+  /// If true, the client waits only for the status line. That spoils the connection, so it is not for an Engine.
   bool status_only = false;
   HttpHeaders headers = {};
 };
@@ -71,6 +71,7 @@ class ReplyReader {
  private:
   struct Parser;
   std::unique_ptr<Parser> parser_;
+  bool status_only_;
 };
 
 /// Reads the requests of one connection from bytes that arrive in pieces.

@@ -42,7 +42,8 @@ struct Recording {
 };
 
 /// Converts several stacks at once, and returns a Recording for each. Calls `engine_api_version` only when a client
-/// asks for the version, and lets its exceptions pass. Throws Error with exit code 3 if there is no client or no socket.
+/// asks for the version, and lets its exceptions pass. Throws Error with exit code 3 if there is no client or no
+/// socket.
 std::vector<Recording> record_stacks(std::span<const ClientRun> runs,
                                      const std::function<std::string()>& engine_api_version);
 

@@ -18,7 +18,7 @@ constexpr int kCannotStart = 127;
 struct Command {
   std::vector<std::string> argv;         // argv[0] is a path
   std::vector<std::string> environment;  // the complete environment, "KEY=value"
-  std::string input = {};                // for its standard input; at most 4 KiB
+  std::string input = {};                // for its standard input
   double limit = 60;                     // seconds until the program and its children are killed
   std::string directory = {};            // working directory; empty: ours
   std::string input_file = {};           // in place of `input`; if unreadable, the program does not start

@@ -143,10 +143,11 @@ std::optional<planner::drills::TaskCensus> take_census(RehearsalContext& context
   for (const EngineIndex manager : managers_on(context)) {
     if (!std::ranges::binary_search(engines, manager)) continue;
     const Engine& engine = context.at(manager);
-    const HttpReply tasks = ask_api(engine, {"/tasks"});
+    const auto list = [&](const char* path) { return ask_api(engine, {.path = path, .limit = 10}); };
+    const HttpReply tasks = list("/tasks");
     if (!tasks.ok()) continue;
-    if (auto census = planner::drills::read_census(context.plan, tasks.body, ask_api(engine, {"/services"}).body,
-                                                   ask_api(engine, {"/nodes"}).body))
+    if (auto census =
+            planner::drills::read_census(context.plan, tasks.body, list("/services").body, list("/nodes").body))
       return census;
   }
   return std::nullopt;

@@ -10,8 +10,8 @@
 
 #include <array>
 #include <cerrno>
-#include <cstdlib>
 #include <cstring>
+#include <optional>
 #include <string_view>
 
 #include "cli/process/process.hpp"
@@ -48,13 +48,15 @@ class Connection {
     return 0;
   }
 
-  int read(std::string& text, bool first_line_only) const {
+  int read(const HttpRequest& request, std::optional<HttpReply>& reply) const {
+    ReplyReader reader(request);
     std::array<char, 16384> buffer{};
-    while (!first_line_only || text.find('\n') == std::string::npos) {
+    for (std::string bytes; !reply;) {
       if (!is_ready(POLLIN)) return ETIMEDOUT;
       const ssize_t got = recv(socket_, buffer.data(), buffer.size(), 0);
-      if (got <= 0) return got == 0 ? 0 : errno;
-      text.append(buffer.data(), static_cast<std::size_t>(got));
+      if (got < 0) return errno;
+      bytes.append(buffer.data(), static_cast<std::size_t>(got));
+      reply = got == 0 ? reader.read_end() : reader.read(bytes);
     }
     return 0;
   }
@@ -70,28 +72,17 @@ class Connection {
   double end_;
 };
 
-/// Uses HTTP/1.0 if the body of the answer is needed, because that body is then never chunked.
-std::string text_of(const HttpRequest& request) {
-  std::string head = fmt::format("{} {} HTTP/1.{}\r\nHost: {}\r\nUser-Agent: swarmplan\r\nConnection: close\r\n",
-                                 request.method, request.path, request.status_only ? 1 : 0, request.host);
-  if (request.method != "GET")
-    head += fmt::format("Content-Type: application/json\r\nContent-Length: {}\r\n", request.body.size());
-  return head + "\r\n" + request.body;
-}
-
-HttpReply exchange(const sockaddr* address, socklen_t size, const HttpRequest& request) {
+HttpReply exchange(const sockaddr* address, socklen_t size, HttpRequest request) {
+  request.headers.emplace_back("Connection", "close");
   const Connection connection(address->sa_family, request.limit);
-  std::string answer;
+  std::optional<HttpReply> reply;
   int error = connection.open(address, size);
   if (error == ECONNREFUSED) return {.failure = "the connection was refused", .refused = true};
-  if (error == 0) error = connection.write(text_of(request));
-  if (error == 0) error = connection.read(answer, request.status_only);
-  if (error == ETIMEDOUT) return {.failure = fmt::format("no answer within {} s", request.limit)};
+  if (error == 0) error = connection.write(bytes_of(request));
+  if (error == 0) error = connection.read(request, reply);
+  if (error == ETIMEDOUT) return {.failure = fmt::format("no answer within {} s", request.limit), .timed_out = true};
   if (error != 0) return {.failure = std::strerror(error)};
-  const std::size_t space = answer.find(' '), body = answer.find("\r\n\r\n");
-  if (!answer.starts_with("HTTP/") || space == std::string::npos)
-    return {.failure = answer.empty() ? "the connection was closed without an answer" : "the answer is not HTTP"};
-  return {std::atoi(answer.c_str() + space), body == std::string::npos ? "" : answer.substr(body + 4)};
+  return std::move(*reply);
 }
 
 }  // namespace

@@ -1,18 +1,11 @@
 #include "cli/rehearse/timed_changes.hpp"
 
 #include <fmt/format.h>
-#include <sys/socket.h>
-#include <sys/time.h>
-#include <sys/un.h>
-#include <unistd.h>
 
 #include <algorithm>
-#include <array>
 #include <cmath>
-#include <cstring>
 #include <optional>
 #include <string>
-#include <string_view>
 
 #include "cli/process/process.hpp"
 #include "cli/rehearse/docker.hpp"
@@ -44,25 +37,11 @@ std::vector<planner::drills::ChangesSeen> managers_to_ask(RehearsalContext& cont
 // Asks the engine itself: the docker client needs about 100 ms of its own.
 std::optional<double> time_change(const Engine& engine, const std::string& name, int seconds) {
   const std::string body = fmt::format(R"({{"Name":"{}","Data":"Yw==","Labels":{{"swarmplan":"rehearsal"}}}})", name);
-  const std::string request = fmt::format(
-      "POST /configs/create HTTP/1.1\r\nHost: docker\r\nContent-Type: application/json\r\n"
-      "Content-Length: {}\r\nConnection: close\r\n\r\n{}",
-      body.size(), body);
-  const std::string path = socket_of(engine).substr(std::string_view("unix://").size());
-  sockaddr_un address{AF_UNIX, {}};
-  std::strncpy(address.sun_path, path.c_str(), sizeof address.sun_path - 1);
-  const int to = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
-  const timeval limit{seconds, 0};
-  setsockopt(to, SOL_SOCKET, SO_RCVTIMEO, &limit, sizeof limit);
-  std::array<char, 64> answer{};
+  const HttpRequest request{
+      .path = "/configs/create", .method = "POST", .body = body, .limit = static_cast<double>(seconds)};
   const double start = now();
-  const bool asked = connect(to, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0 &&
-                     write(to, request.data(), request.size()) == static_cast<ssize_t>(request.size());
-  const ssize_t got = asked ? read(to, answer.data(), answer.size()) : 0;
-  const double ms = (now() - start) * 1000;
-  close(to);
-  const std::string_view line(answer.data(), static_cast<std::size_t>(std::max<ssize_t>(got, 0)));
-  return line.starts_with("HTTP/1.1 201") ? std::optional<double>(ms) : std::nullopt;
+  const bool created = ask_api(engine, request).ok();
+  return created ? std::optional<double>((now() - start) * 1000) : std::nullopt;
 }
 
 std::vector<planner::drills::ChangesSeen> time_changes(RehearsalContext& context) {
