@@ -9,6 +9,7 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <span>
+#include <utility>
 #include <vector>
 
 #include "cli/commands.hpp"
@@ -20,8 +21,8 @@
 namespace cli {
 namespace {
 
-constexpr double kLaterAnswer = 120;            // seconds, for thousands of objects
-constexpr std::size_t kTasksHeldWhole = 5'000;  // of more tasks, each is shortened as it arrives
+constexpr double kLaterAnswer = 120;                     // seconds, for thousands of objects
+constexpr std::size_t kTaskBytesHeldWhole = 20'000'000;  // further tasks are shortened as they arrive
 
 /// The JSON of Docker's objects, by their ids.
 using ObjectsById = std::map<std::string, std::string>;
@@ -30,21 +31,21 @@ using ObjectsById = std::map<std::string, std::string>;
   throw Error(ExitCode::machine, "the Docker Engine answered with something that is not JSON");
 }
 
-planner::Json json_in(const HttpReply& reply) {
-  planner::Json json = planner::Json::parse(reply.body, nullptr, false);
+planner::Json json_in(const std::string& body) {
+  planner::Json json = planner::Json::parse(body, nullptr, false);
   if (!json.is_object()) refuse_other_than_json();
   return json;
 }
 
 /// Splits a list of objects. It parses one at a time, because a list of tasks can be very long.
-ObjectsById objects_in(const HttpReply& list, const char* id = "ID") {
+ObjectsById objects_in(const std::string& list, const char* id = "ID") {
   ObjectsById objects;
   const auto take = [&](int depth, planner::Json::parse_event_t event, const planner::Json& object) {
     if (depth != 1 || event != planner::Json::parse_event_t::object_end) return true;
     if (object.contains(id) && object[id].is_string()) objects[object[id].get<std::string>()] = object.dump();
     return false;
   };
-  if (planner::Json::parse(list.body, take, false).is_discarded()) refuse_other_than_json();
+  if (planner::Json::parse(list, take, false).is_discarded()) refuse_other_than_json();
   return objects;
 }
 
@@ -53,10 +54,12 @@ void append_objects(ObjectsById objects, std::vector<std::string>& answers) {
 }
 
 /// Hands over the answers to GET requests for objects that may have been removed.
-void get_existing(Engine& engine, std::span<const std::string> paths, const std::function<void(HttpReply)>& take) {
+void get_existing(Engine& engine, std::span<const std::string> paths, const std::function<void(HttpReply)>& take,
+                  const std::function<void(std::string_view)>& take_body = {}) {
   constexpr int kNotFound = 404;
   std::vector<HttpRequest> requests;
-  for (const std::string& path : paths) requests.push_back({.path = path, .limit = kLaterAnswer});
+  for (const std::string& path : paths)
+    requests.push_back({.path = path, .limit = kLaterAnswer, .take_body = take_body});
   std::optional<HttpReply> failure;
   engine.ask_each(requests, [&](HttpReply reply) {
     if (reply.ok())
@@ -68,13 +71,15 @@ void get_existing(Engine& engine, std::span<const std::string> paths, const std:
 }
 
 /// Returns the answers to GET requests that must all succeed.
-std::vector<HttpReply> get_all(Engine& engine, const std::vector<std::string>& paths, double limit = kLaterAnswer) {
+std::vector<std::string> get_all(Engine& engine, const std::vector<std::string>& paths, double limit = kLaterAnswer) {
   std::vector<HttpRequest> requests;
   for (const std::string& path : paths) requests.push_back({.path = path, .limit = limit});
-  std::vector<HttpReply> replies = engine.ask(requests);
-  for (const HttpReply& reply : replies)
+  std::vector<std::string> bodies;
+  for (HttpReply& reply : engine.ask(requests)) {
     if (!reply.ok()) engine.refuse(reply);
-  return replies;
+    bodies.push_back(std::move(reply.body));
+  }
+  return bodies;
 }
 
 /// Asks for each of the listed objects, because a list has less. `pattern` is a path with {} for the id.
@@ -92,24 +97,20 @@ std::string path_of_tasks(const char* kind, const std::string& id, const std::ve
   return "/tasks?filters=" + url_encoded(filters.dump());
 }
 
-void shorten_tasks(ObjectsById& tasks) {
-  for (auto& [id, task] : tasks) {
-    planner::intake::LargeDump shortened;
-    if (shortened.add(task)) task = shortened.finish().text;
-  }
-}
-
 ObjectsById get_tasks(Engine& engine, std::span<const std::string> paths) {
   ObjectsById tasks;
-  bool large = false;
-  get_existing(engine, paths, [&](const HttpReply& reply) {
-    ObjectsById more = objects_in(reply);
-    if (large) shorten_tasks(more);
-    tasks.merge(more);
-    if (large || tasks.size() <= kTasksHeldWhole) return;
-    large = true;
-    shorten_tasks(tasks);
-  });
+  std::size_t bytes = 0;
+  std::string whole;
+  planner::intake::LargeDump shortened;
+  const auto take_piece = [&](std::string_view piece) {
+    whole += piece;
+    bytes += piece.size();
+    if (bytes > kTaskBytesHeldWhole) shortened.add(std::exchange(whole, {}));
+  };
+  const auto end_list = [&](const HttpReply&) {
+    tasks.merge(objects_in(std::exchange(shortened, {}).finish().text + std::exchange(whole, {})));
+  };
+  get_existing(engine, paths, end_list, take_piece);
   return tasks;
 }
 
@@ -139,15 +140,15 @@ bool has_cluster_mount(const std::string& service) { return service.find(R"("Typ
 
 ObjectsById get_cluster_volumes(Engine& engine) {
   planner::Json list = json_in(get_all(engine, {"/volumes"}).front());
-  ObjectsById volumes = objects_in({.body = list["Volumes"].dump()}, "Name");
+  ObjectsById volumes = objects_in(list["Volumes"].dump(), "Name");
   std::erase_if(volumes,
                 [](const auto& volume) { return !planner::Json::parse(volume.second).contains("ClusterVolume"); });
   return volumes;
 }
 
 /// Returns the settings of the Swarm and the manager's time.
-std::vector<std::string> cluster_in(const HttpReply& reply) {
-  planner::Json info = json_in(reply);
+std::vector<std::string> cluster_in(const std::string& body) {
+  planner::Json info = json_in(body);
   const planner::Json& swarm = info["Swarm"];
   return {swarm.contains("Cluster") ? swarm["Cluster"].dump() : "null",
           planner::Json{{"SystemTime", info["SystemTime"]}}.dump()};
@@ -158,18 +159,20 @@ std::vector<std::string> cluster_in(const HttpReply& reply) {
 planner::report::Snapshot ask_swarm(const std::string& context, bool environment, bool options) {
   Engine engine(context);
   // This request goes alone, because without a leader each one takes 20 seconds to fail.
-  const HttpReply nodes = get_all(engine, {"/nodes"}, HttpRequest().limit).front();
+  const std::string nodes = get_all(engine, {"/nodes"}, HttpRequest().limit).front();
   const std::string swarm_networks = "/networks?filters=" + url_encoded(R"({"scope":{"swarm":true}})");
-  const std::vector<HttpReply> lists = get_all(engine, {"/info", "/services", swarm_networks, "/secrets", "/configs"});
-  const HttpReply &info = lists[0], &networks = lists[2], &secrets = lists[3], &configs = lists[4];
-  const ObjectsById listed_services = objects_in(lists[1]);
+  const std::vector<std::string> lists =
+      get_all(engine, {"/info", "/services", swarm_networks, "/secrets", "/configs"});
+  const std::string &info = lists[0], &service_list = lists[1], &networks = lists[2], &secrets = lists[3],
+                    &configs = lists[4];
+  const ObjectsById listed_services = objects_in(service_list);
 
   std::vector<std::string> answers = cluster_in(info);
   append_objects(objects_in(nodes), answers);
   const std::vector<std::string> services = inspect_each(engine, listed_services, "/services/{}?insertDefaults=true");
   answers.insert(answers.end(), services.begin(), services.end());
   if (std::ranges::any_of(services, has_cluster_mount)) append_objects(get_cluster_volumes(engine), answers);
-  add_tasks(engine, listed_services, planner::report::services_with_history({&lists[1].body, 1}), answers);
+  add_tasks(engine, listed_services, planner::report::services_with_history({&service_list, 1}), answers);
   for (std::string& network : inspect_each(engine, objects_in(networks, "Id"), "/networks/{}"))
     answers.push_back(std::move(network));
   append_objects(objects_in(secrets), answers);

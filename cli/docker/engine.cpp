@@ -7,9 +7,9 @@
 #include <algorithm>
 #include <array>
 #include <cassert>
-#include <cstdlib>
 #include <sstream>
 
+#include "cli/docker/dial.hpp"
 #include "planner/base/text/terminal_text.hpp"
 #include "planner/input/live/json_values.hpp"
 #include "planner/input/live/read_dump.hpp"
@@ -35,11 +35,12 @@ constexpr std::array kCausesOfNoConnection{
 
 HttpRequest ping() { return {"/_ping"}; }
 
-bool only_reads(std::span<const HttpRequest> requests) {
-  return std::ranges::all_of(requests, [](const HttpRequest& request) { return request.method == "GET"; });
+bool may_repeat(std::span<const HttpRequest> requests) {
+  return std::ranges::all_of(requests,
+                             [](const HttpRequest& request) { return request.method == "GET" && !request.take_body; });
 }
 
-/// The client ends its error with the output of ssh, which may have several lines.
+/// The errors of ssh may have several lines.
 std::string as_one_line(const std::string& text) {
   std::string joined;
   std::istringstream words(text);
@@ -49,15 +50,11 @@ std::string as_one_line(const std::string& text) {
 
 }  // namespace
 
-Engine::Engine(const std::string& context) : dial_stdio_{{find_docker()}, own_environment()} {
-  if (!context.empty()) dial_stdio_.argv.insert(dial_stdio_.argv.end(), {"--context", context});
-  dial_stdio_.argv.insert(dial_stdio_.argv.end(), {"system", "dial-stdio"});
-  dial();
-}
+Engine::Engine(const std::string& context) : dial_stdio_(dial_command(context)) { dial(); }
 
 /// The ping goes out at once, because an engine closes a connection that stays unused.
 void Engine::dial() {
-  connection_.emplace(dial_stdio_);
+  connection_.emplace(dial_stdio_, ChildOptions{.without_terminal = true});
   connection_->send(bytes_of(ping()));
   awaits_ping_ = true;
 }
@@ -76,7 +73,7 @@ HttpReply Engine::receive(const HttpRequest& request) {
     reply = reader.read(client.out);
     if (!reply && ended) {
       reply = reader.read_end();
-      if (reply->status == 0 && !client.err.empty()) reply->failure = as_one_line(client.err);
+      if (reply->status == 0 && client.code != 0 && !client.err.empty()) reply->failure = as_one_line(client.err);
     }
     if (!reply && now() >= end)
       reply = {.failure = fmt::format("no answer within {} seconds", request.limit), .timed_out = true};
@@ -136,7 +133,7 @@ void Engine::ask_each(std::span<const HttpRequest> requests, const std::function
   try {
     failure = exchange(requests, take);
     // A connection may have broken while it was idle, which shows only when it is used.
-    if (failure && !failure->refused && !failure->timed_out && only_reads(requests)) failure = exchange(requests, take);
+    if (failure && !failure->refused && !failure->timed_out && may_repeat(requests)) failure = exchange(requests, take);
   } catch (...) {
     connection_.reset();  // Later requests must not get the replies that are still on their way.
     throw;
@@ -196,14 +193,6 @@ std::string message_of(const HttpReply& reply) {
   planner::live::read_json(reply.body, take);
   constexpr std::size_t kLongestOtherText = 300;  // A proxy may answer with a whole page.
   return message.empty() ? as_one_line(reply.body.substr(0, kLongestOtherText)) : message;
-}
-
-std::string find_docker() {
-  const char* path = std::getenv("PATH");
-  std::string program = find_program(path == nullptr ? "" : path, "docker");
-  if (program.empty())
-    throw Error(ExitCode::machine, "docker is not in PATH; install the Docker client, or run this on a manager");
-  return program;
 }
 
 }  // namespace cli::inline docker_api

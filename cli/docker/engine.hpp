@@ -1,6 +1,6 @@
 #pragma once
 // Speaks to the API of a Docker Engine over one connection, which `docker system dial-stdio` makes. So every context
-// works as it does for the client: a socket, TLS or ssh.
+// works as it does for the client: a socket, TLS or ssh. As with the client, ssh cannot ask questions on the terminal.
 #include <functional>
 #include <optional>
 #include <span>
@@ -61,8 +61,5 @@ class Engine {
 
 /// Returns the engine's own message in a failed reply, or the reason why there was no reply.
 std::string message_of(const HttpReply& reply);
-
-/// Returns the path of the Docker client. Throws Error with exit code 3 if it is not in PATH.
-std::string find_docker();
 
 }  // namespace cli::inline docker_api

@@ -140,7 +140,7 @@ std::string bytes_of(const HttpReply& reply) {
 struct ReplyReader::Parser : MessageParser<false> {};
 
 ReplyReader::ReplyReader(const HttpRequest& request)
-    : parser_(std::make_unique<Parser>()), status_only_(request.status_only) {
+    : parser_(std::make_unique<Parser>()), status_only_(request.status_only), take_body_(request.take_body) {
   parser_->skip(request.method == "HEAD");
 }
 
@@ -149,6 +149,7 @@ ReplyReader::~ReplyReader() = default;
 std::optional<HttpReply> ReplyReader::read(std::string& bytes) {
   if (status_only_) return status_in(bytes);
   if (!parser_->consume(bytes)) return HttpReply{.failure = kNotHttp};
+  if (take_body_ && parser_->get().result() == http::status::ok) take_body_(std::exchange(parser_->get().body(), {}));
   if (!parser_->is_done()) return std::nullopt;
   return reply_of(parser_->release());
 }

@@ -1,5 +1,6 @@
 #pragma once
 // Requests and replies of HTTP as plain values, and their form on a connection. This file opens no connection.
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -23,6 +24,8 @@ struct HttpRequest {
   /// If true, the client waits only for the status line. That spoils the connection, so it is not for an Engine.
   bool status_only = false;
   HttpHeaders headers = {};
+  /// If set, it gets the body of a reply with the status 200 in pieces, and the reply has none.
+  std::function<void(std::string_view)> take_body = {};
 };
 
 struct HttpReply {
@@ -72,6 +75,7 @@ class ReplyReader {
   struct Parser;
   std::unique_ptr<Parser> parser_;
   bool status_only_;
+  std::function<void(std::string_view)> take_body_;
 };
 
 /// Reads the requests of one connection from bytes that arrive in pieces.

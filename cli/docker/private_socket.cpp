@@ -21,8 +21,7 @@ namespace {
 constexpr std::size_t kLongestTemporaryFolder = 70;
 
 std::string temporary_folder() {
-  const char* variable = std::getenv("TMPDIR");
-  const std::string folder = variable == nullptr ? "" : variable;
+  const std::string folder = own_variable("TMPDIR");
   return folder.starts_with('/') && folder.size() <= kLongestTemporaryFolder ? folder : "/tmp";
 }
 
@@ -43,7 +42,7 @@ SocketFolder::SocketFolder() : path_(temporary_folder() + "/swarmplan.XXXXXX") {
                                                temporary_folder(), std::strerror(errno)));
   // The input of this shell ends when this process does.
   remover_.emplace(Command{{"/bin/sh", "-c", R"(read -r line; command -p rm -rf -- "$0")", path_}, {}},
-                   Child::Life::outlives_us);
+                   ChildOptions{.outlives_us = true});
 }
 
 SocketFolder::~SocketFolder() {

@@ -5,13 +5,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cstdlib>
 #include <filesystem>
 #include <list>
+#include <map>
+#include <nlohmann/json.hpp>
 #include <sstream>
 
+#include "cli/docker/dial.hpp"
 #include "cli/docker/empty_swarm.hpp"
-#include "cli/docker/engine.hpp"
 #include "cli/docker/private_socket.hpp"
 #include "cli/process/child.hpp"
 
@@ -23,16 +24,21 @@ constexpr double kSecondsToConvert = 90;  // This includes the wait for the engi
 
 enum class Logins { read, left_out };
 
-std::string own_variable(const char* name) {
-  const char* value = std::getenv(name);
-  return value == nullptr ? "" : value;
-}
+/// The client runs once for each of these.
+struct Attempt {
+  const ClientRun* run;
+  Logins logins;
+  Recording* recording;
+};
 
-/// Returns the folder of the user's config.json, or an empty string if only the client can find it.
-std::string config_folder() {
-  const std::string chosen = own_variable("DOCKER_CONFIG"), home = own_variable("HOME");
-  if (!chosen.empty()) return std::filesystem::absolute(chosen).string();
-  return home.empty() ? "" : home + "/.docker";
+/// Returns those of our variables that the stack must not see, but that lead to the user's logins.
+std::vector<std::string> withheld_variables(const ClientRun& run) {
+  std::vector<std::string> withheld;
+  for (const char* name : {"HOME", "PATH"}) {
+    const std::string start = std::string(name) + "=", entry = start + own_variable(name);
+    if (entry != start && std::ranges::count(run.environment, entry) == 0) withheld.push_back(entry);
+  }
+  return withheld;
 }
 
 /// The client reads each -c as a line of CSV.
@@ -42,19 +48,27 @@ std::string as_csv_field(const std::string& path) {
   return field + "\"";
 }
 
+void remove_variable(std::vector<std::string>& environment, const std::string& name) {
+  std::erase_if(environment, [&](const std::string& entry) { return entry.starts_with(name + "="); });
+}
+
 Command client_command(const ClientRun& run, const std::string& socket, Logins logins) {
   std::vector<std::string> words{find_docker(), "-H", "unix://" + socket, "--tls=false"};
-  if (const std::string config = config_folder(); !config.empty()) words.insert(words.end(), {"--config", config});
+  if (const std::string config = own_variable("DOCKER_CONFIG"); !config.empty())
+    words.insert(words.end(), {"--config", std::filesystem::absolute(config).string()});
   words.insert(words.end(), {"stack", "deploy", "--resolve-image", "never"});
   if (logins == Logins::read) words.emplace_back("--with-registry-auth");
   for (const std::string& file : run.files) words.insert(words.end(), {"-c", as_csv_field(file)});
   words.insert(words.end(), {"--", run.stack});
 
   std::vector<std::string> environment = run.environment;
-  std::erase_if(environment, [](const std::string& entry) { return entry.starts_with("DOCKER_TLS_VERIFY="); });
-  // The client looks for credential helpers in the PATH.
-  if (std::ranges::none_of(environment, [](const std::string& entry) { return entry.starts_with("PATH="); }))
-    environment.push_back("PATH=" + own_variable("PATH"));
+  remove_variable(environment, "DOCKER_TLS_VERIFY");
+  if (logins == Logins::read) {
+    for (const std::string& entry : withheld_variables(run)) {
+      remove_variable(environment, entry.substr(0, entry.find('=')));
+      environment.push_back(entry);
+    }
+  }
   return {
       .argv = std::move(words), .environment = std::move(environment), .input = run.input, .directory = run.directory};
 }
@@ -71,8 +85,8 @@ std::string without_notice(const std::string& errors) {
 /// One run of the client, with a socket of its own.
 class Conversion {
  public:
-  Conversion(const ClientRun& run, const std::string& socket, Logins logins, Recording& recording)
-      : socket_(socket), client_(client_command(run, socket, logins)), recording_(recording) {
+  Conversion(const Attempt& attempt, const std::string& socket)
+      : socket_(socket), client_(client_command(*attempt.run, socket, attempt.logins)), recording_(*attempt.recording) {
     client_.end_input();
   }
 
@@ -101,34 +115,60 @@ class Conversion {
   double end_ = now() + kSecondsToConvert;
 };
 
-std::vector<Recording> convert_all(std::span<const ClientRun> runs, Logins logins,
-                                   const std::function<std::string()>& api_version) {
+void convert_all(const std::vector<Attempt>& attempts, const std::function<std::string()>& api_version) {
+  if (attempts.empty()) return;
   const SocketFolder folder;
-  std::vector<Recording> recordings(runs.size());
   std::list<Conversion> running;
-  for (std::size_t next = 0; next < runs.size() || !running.empty();) {
-    for (; next < runs.size() && running.size() < kClientsAtOnce; ++next)
-      running.emplace_back(runs[next], fmt::format("{}/{}", folder.path(), next), logins, recordings[next]);
+  for (std::size_t next = 0; next < attempts.size() || !running.empty();) {
+    for (; next < attempts.size() && running.size() < kClientsAtOnce; ++next)
+      running.emplace_back(attempts[next], fmt::format("{}/{}", folder.path(), next));
     std::vector<pollfd> watched;
     for (const Conversion& each : running) each.watch(watched);
     wait_for_news(std::move(watched));
     running.remove_if([&](Conversion& each) { return each.look_after(api_version); });
   }
-  return recordings;
+}
+
+std::string name_of_service(const RecordedRequest& request) {
+  return request.kind == "service" ? nlohmann::json::parse(request.body).value("Name", "") : "";
+}
+
+/// Completes a recording that was made without logins.
+void add_logins(const Recording& with_logins, Recording& recording) {
+  if (!recording.outcome.ok()) return;
+  if (!with_logins.outcome.ok()) {
+    const Outcome& failed = with_logins.outcome;
+    recording.login_failure = failed.timed_out ? "the credential helper did not answer" : failed.err;
+    return;
+  }
+  std::map<std::string, std::string> logins;
+  for (const RecordedRequest& request : with_logins.requests) logins[name_of_service(request)] = request.login;
+  for (RecordedRequest& request : recording.requests) request.login = logins[name_of_service(request)];
 }
 
 }  // namespace
 
+/// One run of the client is usually enough. A second one, without logins, converts the stack if the first had other
+/// variables than the stack's, or if it has failed, as some clients do with a broken credential helper.
 std::vector<Recording> record_stacks(std::span<const ClientRun> runs,
                                      const std::function<std::string()>& engine_api_version) {
-  std::vector<Recording> recordings = convert_all(runs, Logins::read, engine_api_version);
+  std::vector<Recording> with_logins(runs.size()), recordings(runs.size());
+  std::vector<Attempt> first, second;
   for (std::size_t i = 0; i < runs.size(); ++i) {
-    if (recordings[i].outcome.ok()) continue;
-    // Some clients fail if a credential helper does, although a deploy may need no login.
-    const Outcome first = std::move(recordings[i].outcome);
-    recordings[i] = std::move(convert_all(runs.subspan(i, 1), Logins::left_out, engine_api_version).front());
-    if (recordings[i].outcome.ok())
-      recordings[i].login_failure = first.timed_out ? "the credential helper did not answer" : first.err;
+    first.push_back({&runs[i], Logins::read, &with_logins[i]});
+    if (!withheld_variables(runs[i]).empty()) first.push_back({&runs[i], Logins::left_out, &recordings[i]});
+  }
+  convert_all(first, engine_api_version);
+  for (std::size_t i = 0; i < runs.size(); ++i)
+    if (withheld_variables(runs[i]).empty() && !with_logins[i].outcome.ok())
+      second.push_back({&runs[i], Logins::left_out, &recordings[i]});
+  convert_all(second, engine_api_version);
+
+  for (std::size_t i = 0; i < runs.size(); ++i) {
+    if (withheld_variables(runs[i]).empty() && with_logins[i].outcome.ok())
+      recordings[i] = std::move(with_logins[i]);
+    else
+      add_logins(with_logins[i], recordings[i]);
   }
   return recordings;
 }

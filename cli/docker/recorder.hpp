@@ -19,6 +19,7 @@ struct ClientRun {
   /// The client's working directory, or empty for ours.
   std::string directory = {};
   /// The complete environment, as "KEY=value". DOCKER_TLS_VERIFY is left out, because no option overrides it.
+  /// If HOME or PATH is not ours, the client runs a second time with ours, only to read the logins.
   std::vector<std::string> environment = {};
 };
 

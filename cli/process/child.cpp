@@ -26,7 +26,6 @@ std::vector<char*> pointers(const std::vector<std::string>& words) {
 
 [[noreturn]] void become(const Command& command, const std::vector<char*>& argv, const std::vector<char*>& environment,
                          int in, int out, int err) {
-  setpgid(0, 0);
   lift_memory_limit();
   for (const int signal : {SIGINT, SIGTERM, SIGHUP, SIGPIPE, SIGQUIT}) ::signal(signal, SIG_DFL);
   sigset_t none;
@@ -56,7 +55,7 @@ bool read_some(int& from, std::string& text) {
 
 }  // namespace
 
-Child::Child(const Command& command, Life life) : queue_(command.input) {
+Child::Child(const Command& command, ChildOptions options) : queue_(command.input) {
   outcome_.code = kCannotStart;
   if (!command.input_file.empty()) {
     in_[0] = open(command.input_file.c_str(), O_RDONLY | O_CLOEXEC);
@@ -69,7 +68,9 @@ Child::Child(const Command& command, Life life) : queue_(command.input) {
   const std::vector<char*> argv = pointers(command.argv), environment = pointers(command.environment);
   if ((in_[0] >= 0 || open_pipe(in_)) && open_pipe(out) && open_pipe(err)) pid_ = fork();
   if (pid_ == 0) {
-    if (life == Life::ends_with_us) end_with_parent();
+    if (!options.outlives_us) end_with_parent();
+    if (options.without_terminal) setsid();
+    setpgid(0, 0);
     become(command, argv, environment, in_[0], out[1], err[1]);
   }
   close_end(out[1]);

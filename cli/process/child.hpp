@@ -12,14 +12,18 @@
 
 namespace cli::inline process {
 
+struct ChildOptions {
+  /// If true, the system does not kill the program when this process is killed. Its input ends then in any case.
+  bool outlives_us = false;
+  /// If true, the program cannot open the terminal. Otherwise it is stopped when it reads from there.
+  bool without_terminal = false;
+};
+
 class Child {
  public:
-  /// Says whether the system kills the program when this process is killed. Either way, its input ends then.
-  enum class Life { ends_with_us, outlives_us };
-
   /// Starts the program, and queues `command.input`. The caller watches the time limit. A program that cannot be
   /// started has ended with kCannotStart.
-  explicit Child(const Command& command, Life life = Life::ends_with_us);
+  explicit Child(const Command& command, ChildOptions options = {});
   /// Kills the program if it still runs.
   ~Child();
   Child(const Child&) = delete;

@@ -9,6 +9,9 @@ namespace cli::inline process {
 /// Returns the environment of this process, as entries of the form "KEY=value".
 std::vector<std::string> own_environment();
 
+/// Returns the value of one of those variables, or an empty string.
+std::string own_variable(const char* name);
+
 /// An executable file of that name in the folders of `path`, "/usr/bin:/bin"; empty if there is none.
 std::string find_program(const std::string& path, const std::string& name);
 

@@ -50,5 +50,5 @@ set_tests_properties(unit_application PROPERTIES COST 1000)  # The longest test 
 sample_in_quick_tier(unit_scripts $<TARGET_FILE:unit_tests> -sf=*tests/unit/output/scripts/*)
 
 add_script_test(unit_with_servers PART engines CLIENT
-  COMMAND $<TARGET_FILE:unit_tests> -sf=*/haproxy_text_test.cpp,*/stack_yaml_test.cpp,*/leftovers_test.cpp)
+  COMMAND $<TARGET_FILE:unit_tests> -sf=*/haproxy_text_test.cpp,*/stack_yaml_test.cpp,*/leftovers_test.cpp,*/recorder_test.cpp)
 add_script_test(malformed_rule_pages COMMAND unit/rules/malformed_pages ${CMAKE_COMMAND})

@@ -92,6 +92,21 @@ def inspected_task():
             "Volumes": None}
 
 
+def listed_tasks(count):
+    """Yields the pieces of the engine's list of that many tasks."""
+    task = json.dumps(inspected_task())
+    for i in range(count):
+        yield ("," if i else "[") + task.replace(f"t{0:024}", f"t{i:024}")
+    yield "]"
+
+
+def listed_ids(count):
+    """Yields the pieces of a list of that many objects that have only an ID."""
+    for i in range(count):
+        yield f'{"," if i else "["}{{"ID":"{i}"}}'
+    yield "]"
+
+
 def inspected(count):
     """Yields the pieces of a dump of 999 nodes, 100 services and that many tasks, indented as by docker inspect."""
     def indented(value):
@@ -115,16 +130,17 @@ PLAN, FORMAT, REPORT = "plan in.toml -o out", "fmt in.toml", "report in.json"
 SIMULATE = "simulate in.toml --seeds 1 --format json --fail r0.z0"
 LINT, SARIF = "lint in.yml", "lint in.yml --format sarif"
 LABELS = "[defaults.workers]\nlabels = {" + each(30, lambda i: f'k{i} = "value{i}"', ", ") + "}\n"
-# Every list has one id, and the nodes are the file. It fails if it has inherited the limit.
-FAKE_DOCKER = """#!/bin/sh
-[ "$(ulimit -d)" = unlimited ] || exit 1
-case "$1 $2" in "node inspect") cat answer ;; *ls | *ps) echo id ;; *) echo "[]" ;; esac
-"""
-# Has as many tasks as the file ids has lines, and prints the file answer for each 250 of them.
-DOCKER_WITH_TASKS = """#!/bin/sh
-case "$1 $2" in
-  "node inspect") cat node ;; "service ps") cat ids ;; inspect*) cat answer ;; *ls) echo id ;; *) echo "[]" ;;
-esac
+# The nodes, the services and the tasks are the files of these names. It fails if it has inherited the limit.
+FAKE_DOCKER = r"""#!/bin/sh
+[ "$(ulimit -d)" = unlimited ] && [ "$*" = "system dial-stdio" ] || exit 1
+echo '[]' >list && echo '{}' >info
+while read -r _ path _; do
+  while read -r header && [ "${#header}" -gt 1 ]; do :; done
+  file=${path##*/} && file=${file%%\?*}
+  [ -e "$file" ] || file=list
+  printf 'HTTP/1.1 200 OK\r\nApi-Version: 1.44\r\nTransfer-Encoding: chunked\r\n\r\n%x\r\n' "$(wc -c <"$file")"
+  cat "$file" && printf '\r\n0\r\n\r\n'
+done
 """
 VOLUMES = "x-a: &a [" + each(200, lambda i: f"./v{i}:/d{i}", ", ") + "]\n"
 
@@ -175,10 +191,9 @@ KINDS = {
                         100, [10_000]),
     "places": (REPORT + " --places in.csv", lambda n: {"in.json": f"[{MANAGER}}}]", "in.csv": "host,zone\nm,a\n"
                                                        + each(n, lambda i: f"{i:x},a\n")}, 3_500_000, []),
-    "snapshot-tasks": ("snapshot", lambda n: {"docker": DOCKER_WITH_TASKS, "node": f"[{MANAGER}}}]",
-                                              "ids": each(n, lambda i: f"t{i}\n"),
-                                              "answer": json.dumps([inspected_task()] * 250, indent=4)}, 100_000, []),
-    "snapshot": ("snapshot", lambda n: {"docker": FAKE_DOCKER, "answer": "[" + "{}," * n + "{}]"}, 100_000, [12_000_000]),
+    "snapshot-tasks": ("snapshot", lambda n: {"docker": FAKE_DOCKER, "nodes": f"[{MANAGER}}}]", "services": '[{"ID":"s"}]',
+                                              "tasks": listed_tasks(n)}, 100_000, []),
+    "snapshot": ("snapshot", lambda n: {"docker": FAKE_DOCKER, "nodes": listed_ids(n)}, 100_000, [12_000_000]),
 }
 SLOW_KINDS = {
     "fixed-stacks": ("report cluster.toml --fix --shared /mnt/shared" + each(600, lambda i: f" --stack stack-{i}=stack-{i}.yml"),

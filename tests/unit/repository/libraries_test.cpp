@@ -24,6 +24,8 @@ struct Library {
 const std::vector<Library> kLibraries{
     {"toml++/", {"planner/base/toml_text/", "planner/input/layout/decode.hpp"}},
     {"boost/graph/", {"planner/base/graph/"}},
+    {"boost/asio", {}},
+    {"boost/beast", {"cli/docker/http.cpp"}},
     {"boost/multiprecision/", {"planner/analysis/quorum/counting.cpp"}},
     {"yaml.h", {"planner/base/yaml/yaml_nodes.cpp"}},
     {"CLI/", {"cli/arguments.cpp"}},
@@ -39,8 +41,9 @@ const std::vector<Library> kLibraries{
       "cli/rehearse/messages.cpp",
       // These read what Docker writes, or speak to its API.
       "planner/commands/drills/balancer_rules.cpp", "planner/commands/drills/saved_images.cpp",
-      "planner/commands/drills/service_spec.cpp", "planner/commands/drills/task_census.cpp",
-      "cli/rehearse/application_deploy.cpp", "cli/rehearse/balancer.cpp", "cli/rehearse/forced_update.cpp"}},
+      "planner/commands/drills/service_spec.cpp", "planner/commands/drills/task_census.cpp", "cli/ask_swarm.cpp",
+      "cli/docker/", "cli/rehearse/application_deploy.cpp", "cli/rehearse/balancer.cpp",
+      "cli/rehearse/forced_update.cpp"}},
 };
 
 }  // namespace

@@ -1,0 +1,21 @@
+#pragma once
+// Finds the command whose standard input and output are a connection to the engine of a Docker context.
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "cli/process/process.hpp"
+
+namespace cli::inline docker_api {
+
+/// Returns the path of the Docker client. Throws Error with exit code 3 if it is not in PATH.
+std::string find_docker();
+
+/// Returns the arguments with which the client would run ssh for a host such as "ssh://user@name:22". Returns nullopt
+/// for any other form, which is left to the client.
+std::optional<std::vector<std::string>> ssh_arguments(const std::string& host);
+
+/// An empty `context` means the client's current one. Throws Error with exit code 3 if docker is not in PATH.
+Command dial_command(const std::string& context);
+
+}  // namespace cli::inline docker_api
