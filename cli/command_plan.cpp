@@ -14,6 +14,7 @@
 #include "planner/base/text/visible_text.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/commands/pipeline/plan.hpp"
+#include "planner/commands/pipeline/stopping_findings.hpp"
 #include "planner/commands/replan/committed_plan.hpp"
 #include "planner/commands/replan/plan_difference.hpp"
 #include "planner/output/report/story/story.hpp"
@@ -232,6 +233,8 @@ ExitCode command(const PlanArguments& arguments, Streams& streams) {
     return planned.valid ? exit_code_of(planned.findings, arguments.fail_on) : ExitCode::done;
   }
   if (!planned.valid) return report_invalid(planned.findings, read, streams);
+  if (const auto stops = planner::pipeline::stops_among(planned.findings); !stops.empty())
+    return report_stops(stops, read, streams);
   const std::vector<std::string> left_out = files_to_leave_out(arguments, planned, streams);
   if (!left_out.empty()) planned = planner::pipeline::plan(text, file, inputs, {columns, details}, left_out);
   if (arguments.check) tell(streams, left_out_words(left_out, arguments.directory));

@@ -6,6 +6,7 @@
 #include "cli/input_text.hpp"
 #include "planner/commands/pipeline/import_swarm.hpp"
 #include "planner/commands/pipeline/plan.hpp"
+#include "planner/commands/pipeline/stopping_findings.hpp"
 
 namespace cli {
 
@@ -39,6 +40,8 @@ ExitCode command(const PrintArguments& arguments, Streams& streams) {
     tell(streams, "swarmplan: {}\n", printed.refusal);
     return ExitCode::bad_input;
   }
+  if (const auto stops = planner::pipeline::stops_among(printed.errors); !stops.empty())
+    return report_stops(stops, read, streams);
   if (arguments.explain)
     print(streams, printed.content, Look::headings);
   else if (arguments.format == "json" || (arguments.what == "machines" && arguments.format != "cloud-init"))

@@ -37,6 +37,10 @@ ExitCode command(const CompleteArguments& arguments, Streams& streams);
 ExitCode report_invalid(std::span<const planner::text::Finding> findings, const planner::text::Sources& sources,
                         Streams& streams);
 
+/// Reports the findings that stop a stack, on the error stream; returns exit code 1.
+ExitCode report_stops(std::span<const planner::text::Finding> stops, const planner::text::Sources& sources,
+                      Streams& streams);
+
 /// Returns 1 if a finding reaches the limit, else 0.
 ExitCode exit_code_of(std::span<const planner::text::Finding> findings, FailOn fail_on);
 

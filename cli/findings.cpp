@@ -30,6 +30,15 @@ ExitCode report_invalid(std::span<const planner::text::Finding> findings, const 
   return ExitCode::bad_input;
 }
 
+ExitCode report_stops(std::span<const planner::text::Finding> stops, const planner::text::Sources& sources,
+                      Streams& streams) {
+  report_invalid(stops, sources, streams);
+  tell(streams,
+       "Nothing was written. Fix {}, or write this comment above its line:\n# swarmplan: allow {} because REASON\n",
+       stops.size() == 1 ? "the error" : "each error", stops.front().rule);
+  return ExitCode::check_failed;
+}
+
 ExitCode exit_code_of(std::span<const planner::text::Finding> findings, FailOn fail_on) {
   if (fail_on == FailOn::never) return ExitCode::done;
   const planner::text::Severity limit = fail_on == FailOn::error     ? planner::text::Severity::error

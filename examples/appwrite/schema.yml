@@ -1,4 +1,4 @@
-# A job that creates Appwrite's tables. It runs before the services at every deploy, because a new release may add some.
+# A job that creates Appwrite's tables. It runs before the services whenever it has changed, because a new release may add some.
 services:
   create-schema:
     image: appwrite/appwrite:1.9.6  # the same as in docker-compose.yml
@@ -15,7 +15,7 @@ services:
       PGSSLMODE:
     networks: [appwrite]
     deploy:
-      mode: replicated-job
+      labels: [swarmplan.once=true]
       restart_policy: {condition: none}
 
 networks:

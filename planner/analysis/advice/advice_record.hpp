@@ -12,7 +12,7 @@ namespace planner::advice {
 struct Advice {
   /// The text says what to do: "run two replicas of web, if it can run twice".
   std::string action = {};
-  /// The text says what to do instead if the action does not apply: "if it runs once, set mode: replicated-job".
+  /// The text says what to do instead if the action does not apply: "if it runs once, give it the label …".
   std::string alternative = {};
   /// The text says what the action needs first, or what it can cost: "those nodes need /etc/api too".
   std::string caution = {};

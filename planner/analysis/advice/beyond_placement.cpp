@@ -232,12 +232,8 @@ Advice beyond_nodes(const ProposalContext& context) {
 
 /// Advises on a service that Swarm does not restart, and that may be a job.
 Advice on_possible_job(const ProposalContext& context) {
-  const model::Cluster& cluster = context.cluster();
-  const char* declare = cluster.only_runs() ? "give it the label swarmplan.optional=true"
-                        : file_of(cluster, cluster.services[*context.service]) > 0 ? "set mode: replicated-job"
-                                                                                   : "set optional = true";
   return {.action = fmt::format("if {} is meant to keep running, remove its restart policy", context.part.id),
-          .alternative = fmt::format("if it runs once, {}", declare),
+          .alternative = fmt::format("if it runs once, give it the label {}=true", model::kOnceLabel),
           .details = fmt::format("it is unknown whether {} runs once. If it does, a restart would repeat it",
                                  context.part.id)};
 }

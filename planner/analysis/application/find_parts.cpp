@@ -348,7 +348,7 @@ bool PartFinder::has_service_with_node() {
 }
 
 void PartFinder::add_service(const model::Service& declared) {
-  if (declared.placeholder || declared.is_job()) return;
+  if (declared.placeholder || model::is_run_once(declared)) return;
   const std::string& name = declared.declared_name();
   const std::vector<std::size_t>& deployed = deployed_[name];
   // The first service of those that are one in several zones stands for all of them.

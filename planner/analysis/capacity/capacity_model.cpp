@@ -238,7 +238,7 @@ std::optional<CapacityModel> model_capacity(const model::Cluster& cluster, const
   if (cluster.control == model::Control::decentralized) return std::nullopt;
   ModelMaker maker{cluster.topology};
   for (const model::Service& service : stack.services)
-    if (!service.placeholder && !service.is_job()) maker.add_service(service);
+    if (!service.placeholder && !model::is_run_once(service)) maker.add_service(service);
   if (maker.model.services.empty()) return std::nullopt;
   maker.name_resources();
   if (!maker.add_nodes(nodes)) return std::nullopt;

@@ -93,7 +93,8 @@ std::vector<OverlayNetwork> overlay_networks(std::span<const model::Service> ser
   std::map<std::string, std::vector<const model::Service*>> users;
   OverlayNetwork ingress{.name = "ingress", .addresses = by_itself};
   for (const model::Service& each : services) {
-    if (each.placeholder || each.is_job()) continue;  // a job's tasks end and give their addresses back
+    // The tasks of a job end, and give their addresses back.
+    if (each.placeholder || model::is_run_once(each)) continue;
     if (is_published(each)) ingress.services.push_back(&each);
     if (each.networks.empty()) users["default"].push_back(&each);
     for (const model::Attachment& joined : each.networks) users[*joined.name].push_back(&each);

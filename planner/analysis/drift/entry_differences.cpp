@@ -181,7 +181,7 @@ void compare_labels(Comparison& in) {
   std::vector<model::Pair> planned = as_labels(in.planned.labels);
   std::erase_if(planned, [&](const model::Pair& label) {
     return (label.name == model::kStackLabel || label.name == model::kDataLabel ||
-            label.name == model::kOptionalLabel) &&
+            label.name == model::kOptionalLabel || label.name == model::kOnceLabel) &&
            in.service.label(*label.name).empty();
   });
   compare_values(in, "label", planned, in.service.labels, "--label");

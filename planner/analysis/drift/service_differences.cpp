@@ -151,7 +151,8 @@ void ServiceComparison::compare(const model::Service& planned, const live::Dumpe
   const bool global = planned.is_global();
   const std::size_t first = found.size();
   ComparedSettings settings = compare_settings_of(planned, live);
-  if (global != live.is_global() || planned.is_job() != live.is_job()) {
+  const bool both_run_once = model::is_run_once(planned) && model::is_run_once(live);
+  if (global != live.is_global() || (planned.is_job() != live.is_job() && !both_run_once)) {
     const std::string complete = settings.unstated.empty() || live.stack == stack_.name
                                      ? ""
                                      : fmt::format("add its {} to {}, ", text::enumerate(settings.unstated), spec_);
@@ -160,7 +161,7 @@ void ServiceComparison::compare(const model::Service& planned, const live::Dumpe
   }
   if (!planned.image->empty() && !planned.image.has_variable() && !is_same_image(*planned.image, *live.image))
     add(live.name, "image", *planned.image, *live.image, update({"--image", *planned.image}));
-  if (!global && planned.count() != live.count() && !planned.replicas.has_variable())
+  if (!global && planned.count() != live.count() && !planned.replicas.has_variable() && !model::is_scheduled(planned))
     add(live.name, "replicas", std::to_string(planned.count()), std::to_string(live.count()),
         update({"--replicas", std::to_string(planned.count())}));
   compare_placement(planned, live);

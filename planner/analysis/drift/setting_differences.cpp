@@ -258,6 +258,7 @@ void compare_others(Comparison& in) {
 
 void compare_policies(Comparison& in) {
   const model::Service &planned = in.planned, &live = in.service;
+  if (model::is_run_once(planned)) return;  // Each run is a new service, so the policies of the last one do not matter.
   const auto parts = []<class Policy>(const std::optional<Policy>& policy) {
     return policy ? parts_of(*policy) : PolicyParts();
   };

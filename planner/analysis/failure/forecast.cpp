@@ -262,7 +262,7 @@ std::vector<const ServiceForecast*> services_gone(const model::Cluster& cluster,
   for (const ServiceForecast& service : forecast.services) {
     if (service.replicas == 0 || std::min(service.after.running.min, service.after_staggered.running.min) > 0) continue;
     const auto spec = std::ranges::find(cluster.services, service.name, &model::Service::declared_name);
-    if (spec == cluster.services.end() || !spec->is_job()) gone.push_back(&service);
+    if (spec == cluster.services.end() || !model::is_run_once(*spec)) gone.push_back(&service);
   }
   return gone;
 }

@@ -22,7 +22,7 @@ using application::RestartBlocker;
 using application::State;
 
 bool has_tasks(const model::Service& service) {
-  return !service.placeholder && !service.is_job() && (service.is_global() || service.count() > 0);
+  return !service.placeholder && !model::is_run_once(service) && (service.is_global() || service.count() > 0);
 }
 
 bool allows(const std::vector<docker::Constraint>& constraints, const NodeState& node) {

@@ -152,7 +152,7 @@ RestartAdvice restart_advice_for(const live::Dump& dump, const model::Cluster& c
   sentences.push_back(next_time_words(given_up));
   if (given_up.ended_well &&
       (given_up.reason == GiveUpReason::no_restart || given_up.reason == GiveUpReason::no_failure))
-    sentences.emplace_back("If it is meant to run once, do neither, and give it the label swarmplan.optional=true");
+    sentences.emplace_back("If it is meant to run once, do neither, and give it the label swarmplan.once=true");
   return {why_given_up(given_up), failure::command_of(update), fmt::to_string(fmt::join(sentences, ". "))};
 }
 

@@ -90,7 +90,7 @@ SwarmNowBuilder::SwarmNowBuilder(const live::Dump& dump, const model::Cluster& c
 }
 
 int SwarmNowBuilder::wanted_of(const live::DumpedService& service, const std::vector<live::Slot>& slots) const {
-  if (service.is_job()) return 0;
+  if (model::is_run_once(service)) return 0;
   if (service.listed || (service.is_global() && service.placement_unknown))
     return static_cast<int>(
         std::ranges::count_if(slots, [](const live::Slot& slot) { return live::is_meant_to_run(*slot.front()); }));

@@ -50,6 +50,7 @@ struct ComposeSource {
 struct DotEnv {
   std::string file;                // name for messages; empty: there is none
   std::vector<std::string> names;  // of variables in the compose files; sorted
+  std::vector<text::HarmfulSetting> settings = {};  // These use the variables. A stack file does not list them.
 };
 
 /// A password in an env file, which conversion writes into the stack.

@@ -40,14 +40,12 @@ Cluster with_one_stack(const Cluster& cluster, const StackSource& stack) {
   }
   set_content(*stack.content, derived);
 
-  // The labels over which services spread, and their roles, are found for the whole cluster.
+  // The labels over which services spread are found for the whole cluster.
   std::map<std::string, Service*, std::less<>> by_name;
   for (Service& service : derived.services) by_name.emplace(stack.name + "_" + service.name, &service);
   for (const Service& joined : cluster.services)
-    if (const auto own = by_name.find(joined.name); own != by_name.end()) {
+    if (const auto own = by_name.find(joined.name); own != by_name.end())
       own->second->preferences = joined.preferences;
-      own->second->runs_once = joined.runs_once;
-    }
   return derived;
 }
 

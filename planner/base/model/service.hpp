@@ -156,7 +156,6 @@ struct Service {
   bool strict_zone = false;
   bool edge = false;                        // also runs at every edge
   bool as_written = false;                  // its files are deployed as they are
-  bool runs_once = false;                   // in a Stack: its role is that of a job, whatever its mode
   bool placeholder = false;                 // ours, because the spec has no services; never linted
   std::optional<std::vector<Text>> uses{};  // as written, with positions; it wins over the label swarmplan.uses
   std::shared_ptr<const ComposeKeys> compose_keys{};  // The other members have them only after compose::read_compose.

@@ -44,6 +44,13 @@ struct StackInput {
   std::optional<StackContent> open = {};
 };
 
+/// The settings of a service in the spec that have one meaning if a dollar sign is text, and another if it is not.
+struct UndecidedDollars {
+  std::string service;
+  text::SourceRange where;         // of its table
+  std::vector<std::string> paths;  // as in a stack file: "command", "environment.DB_HOST"
+};
+
 /// This name stands for that of a stack which the input does not show.
 inline constexpr std::string_view kUnknownStack = "STACK";
 
@@ -65,8 +72,10 @@ struct StackSource {
   std::vector<ComposeFile> env_files = {};
   std::vector<ComposeFile> as_configs = {};  // The bind mounts of these paths become configs.
   std::vector<std::string> bases = {};       // The spec extends these files, whose paths begin at its folder.
-  bool states_variables = false;             // The spec has the key `variables`, with either value.
-  bool states_env_file = false;              // The spec has the key `env_file` for it, which may be an empty list.
+  /// --env-file is given, or the spec has the key `env_file` for this stack, which may be an empty list.
+  bool states_env_file = false;
+  /// The list is empty if the spec has the key `variables`.
+  std::vector<UndecidedDollars> undecided_dollars = {};
   /// These are the tables of [stacks.NAME.services]. Reading the stack takes them away.
   std::vector<Service> declared = {};
 

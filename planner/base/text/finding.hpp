@@ -40,6 +40,13 @@ struct Bearing {
   double amount = 0;                       // the same
 };
 
+/// A setting through which a finding does its harm.
+struct HarmfulSetting {
+  std::string stack;    // its name in Docker
+  std::string service;  // its key in the stack; empty: any
+  std::string path;     // below the service: "image", "environment.DB_HOST"; empty: any
+};
+
 struct Finding {
   std::string rule{};  // "quorum-lost-with-domain"
   Severity severity = Severity::error;
@@ -59,6 +66,7 @@ struct Finding {
   bool among_stacks = false;     // Each of the stacks can be deployed by itself.
   bool for_compose_too = false;  // It is also a mistake for docker compose, although its rule is about Swarm.
   bool guessed = false;          // It rests on what the input does not say, so it stays a hint and fails no check.
+  std::vector<HarmfulSetting> settings{};  // Every finding that stops a stack has some.
 };
 
 struct Mistake {

@@ -69,7 +69,7 @@ std::vector<ApplicationService> application_services(const stackfile::Stack& sta
     own.deployed = service.stack.empty() ? stackfile::deployed_name(unnamed_stack, service.name) : service.name;
     own.has_local_data = places.of(service).may_stay_behind();
     own.may_hold_writes = own.has_local_data;
-    own.is_job = service.is_job();
+    own.is_job = model::is_run_once(service);
     own.mounts = planned_mounts(service, places, also_copied);
     own.constraints = changed_constraints(service);
     const auto found = parts.find(service.declared_name());

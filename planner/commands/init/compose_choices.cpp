@@ -147,16 +147,16 @@ std::string add_retries_of_jobs(const rules::Facts& facts, ServiceLines& lines) 
     for (const model::Text& name : service.awaited) awaited.insert(*name);
   std::vector<std::string> names;
   for (const model::Service& service : facts.cluster.services)
-    if (awaited.contains(service.name) && !service.is_job() &&
-        (service.restart_condition() == "any" ||
-         (service.restart_condition() == "none" && !service.depends_on.empty()))) {
+    if (awaited.contains(service.name) && !service.depends_on.empty() &&
+        (!service.restart || *service.restart->max_attempts == 0)) {
       names.push_back(service.name);
-      lines[service.name] += "restart_policy = { condition = \"on-failure\" }  # tries again until it succeeds\n";
+      lines[service.name] +=
+          "restart_policy = { condition = \"on-failure\", max_attempts = 10 }  # what it needs may start later\n";
     }
   if (names.empty()) return "";
   return fmt::format(
-      "Swarm ignores depends_on, so the spec repeats these jobs until they succeed: {}. Check that each is safe to "
-      "repeat.",
+      "Swarm ignores depends_on, so the spec repeats these jobs up to 10 times if they fail: {}. Check that each is "
+      "safe to repeat.",
       text::enumerate(names));
 }
 

@@ -183,6 +183,7 @@ void keep_to_one_stack(const rules::Facts& facts, std::vector<text::Finding>& fi
     if (!is_kept(cluster.roles[i].stack))
       other_services.insert({cluster.services[i].name, cluster.services[i].declared_name()});
   std::erase_if(findings, [&](const text::Finding& finding) {
+    if (!finding.settings.empty()) return std::ranges::none_of(finding.settings, is_kept, &text::HarmfulSetting::stack);
     const auto is_of_kept_stack = [&](const std::string& name) { return !other_services.contains(name); };
     if (std::ranges::any_of(finding.services, is_of_kept_stack)) return false;
     return other_services.contains(finding.place) ||

@@ -152,8 +152,6 @@ std::vector<text::Finding> add_quorums_and_roles(model::Cluster& cluster, std::s
   systems::Roles roles = systems::find_roles(services, cluster.quorums);
   cluster.roles = std::move(roles.of);
   if (!on_hosts) drop_suspected_agents(cluster);
-  for (std::size_t i = 0; i < cluster.roles.size(); ++i)
-    cluster.services[i].runs_once = cluster.roles[i].optional == model::Optional::job;
   systems::link_stacks(services, cluster.stacks, cluster.roles);
   const auto is_unread = [](const model::StackSource& stack) { return stack.error.has_value(); };
   if (std::ranges::any_of(cluster.stacks, is_unread)) roles.in_spec.clear();  // The names may be in that stack.

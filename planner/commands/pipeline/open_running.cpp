@@ -93,7 +93,7 @@ void add_tasks(const Opened& running, model::Cluster& cluster) {
       follow_running(shown.services[found->second], service);
     } else if (live::is_snapshot(*running.dump) && !service.is_global()) {
       service.replicas = 0;  // The service is not deployed.
-    } else if (!service.is_job() && (service.is_global() || service.count() > 0)) {
+    } else if (!model::is_run_once(service) && (service.is_global() || service.count() > 0)) {
       live.not_shown.push_back(i);
       missing.push_back(name);
     }

@@ -275,8 +275,8 @@ void ServiceRecorder::add_labels(const stackfile::StackFile& written, RecordedSt
 
 std::vector<std::string> ServiceRecorder::role_of(const model::Service& judged) const {
   std::vector<std::string> words;
-  if (judged.runs_once) words.emplace_back("once");
-  if (!judged.runs_once && servers_.contains(judged.declared_name())) words.emplace_back("server");
+  if (model::is_run_once(judged)) words.emplace_back("once");
+  if (!model::is_run_once(judged) && servers_.contains(judged.declared_name())) words.emplace_back("server");
   if (stores_.contains(judged.declared_name())) words.emplace_back("store");
   if (stackfile::needs_same_postgres_major(judged)) words.emplace_back("postgres");
   if (pinned_.contains(judged.declared_name())) words.emplace_back("pinned");

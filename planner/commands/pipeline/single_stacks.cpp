@@ -58,7 +58,8 @@ void leave_to_single_stacks(const model::Cluster& cluster, std::vector<text::Fin
 }
 
 bool is_about_conversion(const rules::Rule& rule) {
-  return std::holds_alternative<rules::CheckOf<rules::Facts>>(rule.check) && rules::group_of(rule).name == "stackfile";
+  return std::holds_alternative<rules::CheckOf<rules::Facts>>(rule.check) && !rule.stops_stack &&
+         rules::group_of(rule).name == "stackfile";
 }
 
 void use_names_in_swarm(const SingleStack& stack, std::span<text::Finding> findings) {

@@ -1,7 +1,37 @@
 #include "planner/commands/pipeline/stopping_findings.hpp"
 
+#include <map>
+
+#include "planner/commands/pipeline/check_stacks.hpp"
+#include "planner/input/layout/read_spec.hpp"
+#include "planner/rules/run_rules.hpp"
+
 namespace planner::pipeline {
 
-std::vector<StoppingFinding> stopping_findings(const report::Report&, const model::InputFiles&) { return {}; }
+std::vector<text::Finding> stops_among(const std::vector<text::Finding>& findings) {
+  std::vector<text::Finding> stops;
+  for (const text::Finding& finding : findings) {
+    const rules::Rule* rule = rules::find_rule(finding.rule);
+    if (rule != nullptr && rule->stops_stack && finding.severity == text::Severity::error) stops.push_back(finding);
+  }
+  return stops;
+}
+
+std::vector<StoppingFinding> stopping_findings(const report::Report& report, const model::InputFiles& /*inputs*/) {
+  const rules::Facts& facts = report.facts;
+  std::vector<text::Finding> findings =
+      stops_among(rules::run_rules({.facts = &facts}, [](const rules::Rule& rule) { return rule.stops_stack; }));
+  std::vector<rules::Allowed> allowed;
+  apply_comments(facts, findings, allowed);
+  layout::name_bases(facts.cluster.bases, findings);
+
+  std::vector<StoppingFinding> stopping;
+  for (const text::Finding& finding : findings) {
+    std::map<std::string, std::vector<StoppedSetting>> of_stack;
+    for (const text::HarmfulSetting& each : finding.settings) of_stack[each.stack].push_back({each.service, each.path});
+    for (auto& [stack, settings] : of_stack) stopping.push_back({finding, stack, std::move(settings)});
+  }
+  return stopping;
+}
 
 }  // namespace planner::pipeline

@@ -21,7 +21,11 @@ struct StoppingFinding {
   std::vector<StoppedSetting> settings;
 };
 
+/// Returns the findings that stop a stack. Those that a comment allows must have been removed.
+std::vector<text::Finding> stops_among(const std::vector<text::Finding>& findings);
+
 /// Runs only the rules that stop a stack, on a report of Depth::stack, and honours allow comments.
+/// A finding about several stacks has an entry for each.
 std::vector<StoppingFinding> stopping_findings(const report::Report& report, const model::InputFiles& inputs);
 
 }  // namespace planner::pipeline

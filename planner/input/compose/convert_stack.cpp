@@ -245,7 +245,8 @@ void convert(Conversion& conversion, yaml::YamlValue root, const model::Cluster&
     fill_bare_names(conversion, root);
   }
   if (conversion.is_full()) return;
-  if (!conversion.as_written && !stack.files.empty()) content.dot_env = find_dot_env(conversion);
+  if (!conversion.as_written && !stack.files.empty() && !stack.states_env_file)
+    content.dot_env = find_dot_env(conversion, services);
   if (conversion.mode == VariableMode::planned) {
     content.env_passwords = std::move(conversion.env_passwords);
     content.has_env_values = conversion.has_env_values;

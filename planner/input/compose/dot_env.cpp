@@ -7,6 +7,7 @@
 
 #include "planner/base/docker/docker_values.hpp"
 #include "planner/base/docker/env_file.hpp"
+#include "planner/base/docker/template.hpp"
 #include "planner/input/compose/steps.hpp"
 
 namespace planner::compose {
@@ -23,9 +24,40 @@ std::vector<std::string> profiles_in(std::string_view text) {
   return names;
 }
 
+/// Finds the settings of the services that use a variable of the file.
+struct DotEnvUsers {
+  const std::string& stack;
+  model::DotEnv& env;
+  model::VariableNames seen = {};
+
+  void add(const std::string& service, const std::string& path, const std::string& variable) {
+    if (!std::ranges::binary_search(env.names, variable)) return;
+    seen.insert(variable);
+    env.settings.push_back({stack, service, path});
+  }
+
+  void look_below(const std::string& service, const std::string& path, const yaml::YamlValue& value) {
+    for (const std::string& variable : docker::names_in_text(value.text)) add(service, path, variable);
+    for (const yaml::YamlValue& item : value.items) look_below(service, path, item);
+    const bool has_settings = path == "environment" || path == "deploy" || path == "deploy.placement";
+    for (const yaml::YamlField& entry : value.entries) {
+      const std::string inner = has_settings ? path + "." + entry.key : path;
+      if (path == "environment" && entry.value.is_null()) add(service, inner, entry.key);
+      look_below(service, inner, entry.value);
+    }
+  }
+
+  /// A variable that no service shows, such as the name of a volume, may change any setting.
+  void look_at(const yaml::YamlValue& services) {
+    for (const yaml::YamlField& service : services.entries)
+      for (const yaml::YamlField& entry : service.value.entries) look_below(service.key, entry.key, entry.value);
+    if (seen.size() < env.names.size()) env.settings.push_back({stack, "", ""});
+  }
+};
+
 }  // namespace
 
-model::DotEnv find_dot_env(Conversion& conversion) {
+model::DotEnv find_dot_env(Conversion& conversion, const yaml::YamlValue& services) {
   model::DotEnv result{conversion.dot_env(), {}};
   std::set<std::string, std::less<>> used = conversion.variables;
   const model::FileReading reading = used.empty() ? model::FileReading{} : conversion.read_env(result.file);
@@ -36,6 +68,7 @@ model::DotEnv find_dot_env(Conversion& conversion) {
       result.names.push_back(line.name);
   if (result.names.empty()) return {};
   std::ranges::sort(result.names);
+  DotEnvUsers{conversion.stack, result}.look_at(services);
   conversion.changes.push_back(
       {model::ComposeChange::Kind::left_out,
        result.file,

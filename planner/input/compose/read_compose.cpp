@@ -40,6 +40,7 @@ class StackReader {
     inputs.hides_secrets = inputs_.hides_secrets;
     inputs.part_of_stack = inputs_.part_of_stack;
     inputs.for_deploy = inputs_.for_deploy;
+    if (!inputs_.env_files.empty()) stack.states_env_file = true;
     Conversion conversion = conversion_for(stack, inputs);
     model::StackInput input = resolve_variables(conversion, stack, inputs_);
     inputs.variables = std::move(input.variables);

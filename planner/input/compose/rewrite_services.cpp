@@ -128,17 +128,12 @@ void Rewriter::rewrite_restart() {
   put(yaml::mapping_in(service, "deploy"), "restart_policy", std::move(policy), "restart", "deploy.restart_policy");
 }
 
-/// Without a policy, Swarm would start the finished service again and again. It may fail at first, because Swarm does
-/// not wait for its dependencies, so it restarts until it succeeds.
+/// Swarm ignores depends_on, so a label keeps what it says of the awaited service.
 void Rewriter::run_once() {
-  yaml::YamlValue& deploy = yaml::mapping_in(service, "deploy");
-  const yaml::YamlValue* mode = deploy.get("mode");
-  if (mode != nullptr && mode->text.ends_with("-job")) return;
-  yaml::YamlValue& policy = yaml::mapping_in(deploy, "restart_policy");
-  if (policy.get("condition") != nullptr) return;
-  yaml::set(policy, "condition", yaml::new_text("on-failure", service));
+  yaml::YamlValue& labels = yaml::mapping_in(yaml::mapping_in(service, "deploy"), "labels");
+  yaml::set(labels, model::kOnceLabel, yaml::new_text("true", service));
   conversion.rewritten(service, path,
-                       "gets deploy.restart_policy: condition: on-failure, because a service waits for it to finish");
+                       fmt::format("gets the label {}=true, because a service waits for it to finish", model::kOnceLabel));
 }
 
 /// cpu_quota is the CPU time in microseconds per cpu_period, which is 100 ms by default.

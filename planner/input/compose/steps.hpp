@@ -50,7 +50,7 @@ void check_defined(Conversion& conversion, const yaml::YamlValue& root);
 
 /// For the merged files: convert env_file to environment, and convert or remove the keys that deploy ignores.
 void read_env_files(Conversion& conversion, yaml::YamlValue& root, std::span<const model::Service> of_spec = {});
-model::DotEnv find_dot_env(Conversion& conversion);
+model::DotEnv find_dot_env(Conversion& conversion, const yaml::YamlValue& services);
 void rewrite_services(Conversion& conversion, yaml::YamlValue& root);
 void expect_secrets_of_variables(Conversion& conversion, yaml::YamlValue& root);
 void drop_ignored_keys(Conversion& conversion, yaml::YamlValue& root);

@@ -11,12 +11,21 @@
 #include "planner/base/text/wording.hpp"
 #include "planner/input/layout/read_spec.hpp"
 #include "planner/input/layout/resolve.hpp"
+#include "planner/input/layout/undecided_dollars.hpp"
 
 namespace planner::layout {
 namespace {
 
+void add_env_files(Resolver& resolver, const TextList& files, model::StackSource& stack) {
+  stack.states_env_file = true;
+  for (const Located<std::string>& file : files.items) {
+    resolver.decoder.count_copy(file.where, sizeof(model::ComposeFile) + file.value.size());
+    stack.env_files.push_back({path_in(resolver.spec, file), file.where});
+  }
+}
+
 model::StackSource& add_stack(Resolver& resolver, model::StackSource stack, const Texts& files,
-                              const Texts& own_env_files) {
+                              const std::optional<TextList>& own_env_files, const std::deque<ServiceSpec>& services) {
   model::Cluster& cluster = resolver.cluster;
   if (files.size() > text::kMostComposeFiles)
     resolver.decoder.refuse(
@@ -28,11 +37,10 @@ model::StackSource& add_stack(Resolver& resolver, model::StackSource stack, cons
     cluster.compose.push_back({path_in(resolver.spec, file), file.where, cluster.stacks.size()});
   }
 
-  for (const Texts& env_files : {resolver.spec.stack ? resolver.spec.stack->env_file : Texts(), own_env_files})
-    for (const Located<std::string>& file : env_files) {
-      resolver.decoder.count_copy(file.where, sizeof(model::ComposeFile) + file.value.size());
-      stack.env_files.push_back({path_in(resolver.spec, file), file.where});
-    }
+  const std::optional<StackSpec>& common = resolver.spec.stack;
+  if (common && common->env_file) add_env_files(resolver, *common->env_file, stack);
+  if (own_env_files) add_env_files(resolver, *own_env_files, stack);
+  if (!common || !common->variables) stack.undecided_dollars = find_undecided_dollars(services);
   stack.bases = resolver.spec.bases;
   stack.variables_at_deploy = resolver.spec.stack && resolver.spec.stack->has_variables_at_deploy();
   return cluster.stacks.emplace_back(std::move(stack));
@@ -74,7 +82,7 @@ void add_named_stack(Resolver& resolver, const NamedStackSpec& spec) {
                                          .as_written = !spec.files.empty(),
                                          .optional = spec.optional && spec.optional->value,
                                          .after = values_of(spec.after)},
-                                        spec.files.empty() ? spec.compose : spec.files, spec.env_file);
+                                        spec.files.empty() ? spec.compose : spec.files, spec.env_file, spec.services);
   add_as_configs(resolver, spec.as_configs, stack);
   stack.declared = resolve_services(resolver, spec.services, stack);
 }
@@ -123,7 +131,7 @@ void resolve_stacks(Resolver& resolver) {
   if (spec.stacks.empty() || !spec.services.empty() || !own.compose.empty() || !own.as_configs.empty()) {
     add_stack(resolver,
               {.name = cluster.name, .where = cluster.where, .of_cluster = true, .after = values_of(own.after)},
-              own.compose, {});
+              own.compose, {}, spec.services);
     add_as_configs(resolver, own.as_configs, cluster.stacks.back());
     cluster.services = resolve_services(resolver, spec.services, cluster.stacks.back());
   } else if (!own.after.empty()) {

@@ -109,7 +109,8 @@ struct ServiceSpec {
 
 struct StackSpec {
   text::SourceRange where;
-  Texts compose, env_file, after, shared, as_configs;
+  Texts compose, after, shared, as_configs;
+  std::optional<TextList> env_file;
   std::optional<Located<std::string>> variables;
 
   bool has_variables_at_deploy() const { return variables && variables->value == "deploy"; }
@@ -118,7 +119,8 @@ struct StackSpec {
 struct NamedStackSpec {
   std::string key;
   text::SourceRange where;
-  Texts files, compose, env_file, after, as_configs;
+  Texts files, compose, after, as_configs;
+  std::optional<TextList> env_file;
   Flag optional;
   std::deque<ServiceSpec> services;
 };

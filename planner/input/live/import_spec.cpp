@@ -228,7 +228,7 @@ SpecServices spec_services(const Dump& dump, const model::Cluster& running) {
     const bool of_stack = !result.stack.empty() && dump.services[i].stack == result.stack;
     const std::string name =
         of_stack && service.name.starts_with(prefix) ? service.name.substr(prefix.size()) : service.name;
-    const char* why = service.is_job()                                            ? "it is a job"
+    const char* why = model::is_run_once(service)                                 ? "it is a job"
                       : dump.services[i].placement_unknown                        ? "the input lacks its placement"
                       : written_image(*service.image).empty()                     ? "the snapshot has no image of it"
                       : !docker::is_service_name(name)                            ? "a spec allows no such name"

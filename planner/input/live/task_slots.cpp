@@ -48,7 +48,7 @@ bool is_meant_to_run(const DumpedTask& task) {
 }
 
 bool may_be_given_up(const DumpedService& service) {
-  if (service.is_job() || (!service.listed && !service.is_global() && service.count() == 0)) return false;
+  if (model::is_run_once(service) || (!service.listed && !service.is_global() && service.count() == 0)) return false;
   return service.listed || service.restart_condition() == "none" || service.restart_condition() == "on-failure" ||
          (service.restart && service.restart->max_attempts.value_or(0) > 0);
 }

@@ -28,10 +28,13 @@ std::string appwrite_database_problem(const model::Cluster& cluster) {
   return std::string(engine.appwrite_doubt);
 }
 
+bool is_bundled_beside_managed(const model::Cluster& cluster, const model::Service& service) {
+  return cluster.database && cluster.database->hosting == model::Hosting::managed &&
+         text::is_listed(service.key(), " mariadb mongodb postgresql ");
+}
+
 bool is_needless_bundled_database(const model::Cluster& cluster, const model::Service& service) {
-  if (!cluster.database || cluster.database->hosting != model::Hosting::managed ||
-      !text::is_listed(service.key(), " mariadb mongodb postgresql "))
-    return false;
+  if (!is_bundled_beside_managed(cluster, service)) return false;
   const auto keeps_using_it = [&](const model::Service& other) {
     if (other.stack != service.stack || &other == &service) return false;
     if (!reads_appwrite_database(other))
@@ -39,7 +42,7 @@ bool is_needless_bundled_database(const model::Cluster& cluster, const model::Se
         return each.name->ends_with("HOST") && !each.name->starts_with("_APP_") && each.value == service.key();
       });
     const model::Text* host = variable_of(other, "_APP_DB_HOST");
-    return other.as_written && host != nullptr && **host == service.key();  // The plan cannot change that.
+    return host != nullptr && **host == service.key() && (other.as_written || !host->has_variable());
   };
   const auto is_its_appwrite = [&](const model::Service& other) {
     return other.stack == service.stack && is_appwrite(other);

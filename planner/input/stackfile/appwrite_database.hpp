@@ -13,6 +13,9 @@ namespace planner::stackfile {
 std::string appwrite_database_problem(const model::Cluster& cluster);
 
 /// Returns true for a database in Appwrite's own Compose file, if [database] is managed and so takes its place.
+bool is_bundled_beside_managed(const model::Cluster& cluster, const model::Service& service);
+
+/// The same, unless a service keeps using that database.
 bool is_needless_bundled_database(const model::Cluster& cluster, const model::Service& service);
 
 }  // namespace planner::stackfile

@@ -4,7 +4,6 @@
 #include <algorithm>
 
 #include "planner/base/catalogue/storage_drivers.hpp"
-#include "planner/base/text/ascii.hpp"
 #include "planner/input/stackfile/appwrite_services.hpp"
 #include "planner/input/stackfile/update_policy.hpp"
 
@@ -31,7 +30,7 @@ bool may_create_tables(const model::Cluster& cluster, const model::Service& serv
   const auto waits = [&](const model::Service& other) {
     return std::ranges::any_of(other.awaited, [&](const model::Text& name) { return *name == service.name; });
   };
-  return program_of(service) != "migrate" && (service.is_job() || std::ranges::any_of(cluster.services, waits));
+  return program_of(service) != "migrate" && (model::is_run_once(service) || std::ranges::any_of(cluster.services, waits));
 }
 
 bool has_several_apis(const model::Cluster& cluster, const model::Service& service) {
@@ -42,13 +41,6 @@ bool has_several_apis(const model::Cluster& cluster, const model::Service& servi
 bool has_bucket_in_path(const model::Storage& storage) {
   return catalogue::find_storage_driver(storage.driver)->needs_endpoint && !storage.has_bucket_in_host() &&
          storage.endpoint.find("//" + storage.bucket + ".") == std::string::npos;
-}
-
-/// Appwrite's own .env does this, because a fixed value of a service goes before the spec.
-bool ignores_bucket(const model::Storage& storage, const model::Service& service) {
-  const model::Text* device = variable_of(service, "_APP_STORAGE_DEVICE");
-  return !catalogue::find_storage_driver(storage.driver)->local && device != nullptr && !device->has_variable() &&
-         text::lower_case(**device) == "local";
 }
 
 }  // namespace
@@ -75,10 +67,6 @@ std::vector<std::string> appwrite_pitfalls(const model::Cluster& cluster) {
       }))
     pitfalls.emplace_back(
         "Without an e-mail address in `_APP_EMAIL_CERTIFICATES`, its deletes worker fails every job.");
-  if (cluster.storage && any([&](const auto& each) { return ignores_bucket(*cluster.storage, each); }))
-    pitfalls.emplace_back(
-        "Some of its services have `_APP_STORAGE_DEVICE=local`, so they keep files on their node and not in the "
-        "bucket. Remove the `_APP_STORAGE_DEVICE` and `_APP_STORAGE_S3_…` settings from your files.");
   // The orchestrator of Appwrite 2 was not run with this form.
   if (cluster.storage && !services.empty() && has_bucket_in_path(*cluster.storage) &&
       std::ranges::none_of(cluster.services, is_orchestrator))

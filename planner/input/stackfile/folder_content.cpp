@@ -58,7 +58,7 @@ bool may_run_only_script(const Product& product, const model::Service& service, 
   const auto is_chore = [&](const std::string& word) { return text::is_listed(program(word), " curl wget mc "); };
   if (words.empty() || std::ranges::any_of(words, starts_server)) return false;
   const bool ends_asleep = words.size() > 1 && program(words[words.size() - 2]) == "sleep";
-  return service.is_job() || service.restart_condition() == "none" || ends_asleep ||
+  return model::is_run_once(service) || service.restart_condition() == "none" || ends_asleep ||
          std::ranges::any_of(words, is_chore);
 }
 

@@ -24,7 +24,7 @@ std::optional<double> short_time_to_recover(const model::Service& service) {
   constexpr double kEnoughSeconds = 60;
   constexpr int kDefaultRetries = 3;
   const auto may_hold_data = [](const model::Mount& mount) { return mount.type != "tmpfs" && !*mount.read_only; };
-  if (!has_health_check(service) || service.is_job() || std::ranges::none_of(service.volumes, may_hold_data))
+  if (!has_health_check(service) || model::is_run_once(service) || std::ranges::none_of(service.volumes, may_hold_data))
     return std::nullopt;
   const catalogue::Product* product = catalogue::product_of(service);
   const model::Healthcheck& check = *service.healthcheck;

@@ -23,7 +23,7 @@ std::string cannot_be_rehearsed(const model::Service& service) {
     return "its health check needs its own image";
   if (service.image->find('@') != std::string::npos)
     return "its image is named by a digest, which the placeholder image does not have";
-  if (service.is_job()) return "it is a job, and the placeholder image never finishes";
+  if (model::is_run_once(service)) return "it is a job, and the placeholder image never finishes";
   if (const yaml::YamlField* user = service.other_keys.find("user"); user != nullptr && !is_number(user->value.text))
     return "it runs as " + user->value.text + ", a user that the placeholder image lacks";
   return "";

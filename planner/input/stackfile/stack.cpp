@@ -12,6 +12,7 @@
 #include "planner/base/model/node_labels.hpp"
 #include "planner/base/model/service_origin.hpp"
 #include "planner/input/stackfile/placement_constraints.hpp"
+#include "planner/input/stackfile/single_run.hpp"
 #include "planner/input/stackfile/swarm_terms.hpp"
 #include "planner/input/stackfile/zone_parts.hpp"
 
@@ -95,6 +96,14 @@ void add_services(const model::Cluster& cluster, Stack& stack) {
   }
 }
 
+void settle_single_runs(const model::Cluster& cluster, Stack& stack) {
+  if (cluster.control != model::Control::centralized || std::ranges::none_of(stack.services, model::is_run_once)) return;
+  const std::size_t managers = model::managers_of(cluster.topology).size();
+  for (model::Service& service : stack.services)
+    if (cluster.plans(service))
+      for (std::string& note : settle_single_run(service, managers)) stack.notes.push_back(std::move(note));
+}
+
 void add_host_services(const model::Cluster& cluster, Stack& stack) {
   for (const model::Service& service : cluster.services) {
     model::Service& copy = stack.services.emplace_back(service);
@@ -156,6 +165,7 @@ Stack stack_to_judge(const model::Cluster& cluster) {
     add_services(cluster, stack);
   else
     add_host_services(cluster, stack);
+  settle_single_runs(cluster, stack);
   collect_objects(stack);
   for (model::Service& service : stack.services)
     for (std::string& note : add_appwrite_environment(cluster, service)) stack.notes.push_back(std::move(note));

@@ -21,12 +21,25 @@ model::UpdatePolicy filled(const std::optional<model::UpdatePolicy>& given, mode
   return defaults;
 }
 
+/// A port or a health check shows a server, which must keep running whatever its restart policy is.
+bool may_end_well(const model::Service& service) {
+  const bool stays_ended = service.restart_condition() == "none" || service.restart_condition() == "on-failure";
+  return stays_ended && service.ports.empty() && !has_health_check(service);
+}
+
 }  // namespace
 
+// Swarm takes a task that ends while it is monitored for a failure, even with the exit code 0. A rollback would then
+// run the old version again.
 model::UpdatePolicy update_policy(const model::Service& service) {
-  // Swarm takes a task that ends while it is monitored for a failure, even with the exit code 0.
-  if (service.runs_once) return filled(service.update, {1, {}, "continue", {}, "stop-first"});
-  return filled(service.update, {1, "10s", "rollback", "30s", "stop-first"});
+  if (model::is_run_once(service)) {
+    model::UpdatePolicy policy = filled(service.update, {1, {}, {}, {}, "stop-first"});
+    policy.failure_action = {"continue", policy.failure_action.where};
+    return policy;
+  }
+  if (!may_end_well(service)) return filled(service.update, {1, "10s", "rollback", "30s", "stop-first"});
+  const bool has_several_tasks = service.is_global() || service.count() > 1;
+  return filled(service.update, {1, has_several_tasks ? "10s" : model::Text(), "continue", {}, "stop-first"});
 }
 
 model::UpdatePolicy rollback_policy(const model::Service& service) {

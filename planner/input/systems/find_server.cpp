@@ -89,7 +89,7 @@ bool must_write_alone(const model::Service& service) {
 }
 
 std::optional<Server> server_of(const model::Service& service) {
-  if (service.is_job() || service.placeholder) return {};
+  if (model::is_run_once(service) || service.placeholder) return {};
   const std::string name = text::lower_case(service.declared_key());
   std::string image = program_name(service);
   if (image.empty()) image = name;  // The image is built from a Dockerfile.

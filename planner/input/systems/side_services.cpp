@@ -1,7 +1,7 @@
 // A service that is wrongly taken for a job or a tool hides a real stop. So one sign is never enough, except a known
 // image, and any sign of a server outweighs the others.
 // A CI runner, or an own build of a tool, is a tool only if another service of the user's own gets requests. A store is
-// never a tool, and a job only if its mode or a service that waits for it says so.
+// never a tool, and a job only if its mode, its label or a service that waits for it says so.
 #include "planner/input/systems/side_services.hpp"
 
 #include <algorithm>
@@ -174,7 +174,7 @@ void mark_side_services(std::span<const NamedService> services, std::vector<mode
     if (service.placeholder) continue;
     const bool serves = roles[i].store || is_clustered_server(service);
     const bool ends = awaited.contains({services[i].stack, service.key()}) && service.restart_condition() != "any";
-    if (service.is_job() || ends ||
+    if (model::is_run_once(service) || ends ||
         (!serves && (runs_once(services[i], users) || waits_for_a_run(services[i], depended_on)))) {
       roles[i].optional = model::Optional::job;
     } else if (!serves && (catalogue::is_tool(service) || makes_backups(services[i]))) {

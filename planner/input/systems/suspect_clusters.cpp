@@ -145,7 +145,7 @@ class Suspects {
   }
 
   bool is_free(const model::Service& service) const {
-    return !service.placeholder && !service.is_job() && (service.is_global() || service.count() > 0) &&
+    return !service.placeholder && !model::is_run_once(service) && (service.is_global() || service.count() > 0) &&
            !members_.contains(service.name);
   }
 

@@ -19,7 +19,8 @@ namespace planner::systems {
 namespace {
 
 constexpr std::string_view kLabelKeys[] = {model::kUsesLabel,   model::kOptionalLabel, model::kDataLabel,
-                                           model::kQuorumLabel, model::kNeedsLabel,    model::kProductLabel};
+                                           model::kQuorumLabel, model::kNeedsLabel,    model::kProductLabel,
+                                           model::kOnceLabel};
 constexpr std::string_view kWrittenByProgram[] = {"swarmplan.files", "swarmplan.policy", stackfile::kLeftOverLabel,
                                                   stackfile::kRecipeLabel};
 constexpr int kMostTypos = 2;
@@ -91,6 +92,7 @@ class LabelChecker {
 
 bool LabelChecker::may_make_worse(const MeantLabel& meant) const {
   if (label_in_effect(meant.key) != nullptr) return false;
+  if (meant.key == model::kOnceLabel) return false;
   if (meant.key == model::kOptionalLabel) return meant.value != "true";
   if (meant.key == model::kDataLabel) return meant.value != "disposable" && meant.value != "all";
   if (meant.key == model::kProductLabel) return true;
@@ -133,6 +135,8 @@ void LabelChecker::check_value(const model::Pair& label) {
   };
   if (key == model::kOptionalLabel && value != "true" && value != "false")
     refuse("so the service counts as required", "write \"true\" or \"false\"", false);
+  if (key == model::kOnceLabel && label.value != "true" && label.value != "false")
+    refuse("so the service is expected to keep running", "write \"true\" or \"false\"", false);
   // kept_data.cpp records the uncertainty for invalid values that are not empty.
   if (key == model::kDataLabel && std::ranges::count(model::kDataValues, value) == 0)
     refuse("which does not say where the data is", fmt::format("write one of {}", fmt::join(model::kDataValues, ", ")),

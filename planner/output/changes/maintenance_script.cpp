@@ -81,7 +81,7 @@ Shell emit_maintenance_script(const PlannedMaintenance& maintained) {
   std::vector<std::string> written;
   if (layout.cluster.has_given_stacks() && layout.stack.name == model::kUnknownStack)
     for (const model::Service& service : layout.stack.services)
-      if (!service.is_job()) written.push_back(service.name);
+      if (!model::is_run_once(service)) written.push_back(service.name);
   Shell script("#!/usr/bin/env bash\n# Reboots or upgrades the nodes of {}.\n", shell_comment(layout.file));
   script += embedded::maintain_sh::head + steps_function(maintained);
   script += warnings_function(maintenance_story(maintained, text::kPageWidth, true));

@@ -112,10 +112,10 @@ std::vector<AddedSetting> added_settings(const model::Cluster& cluster, const st
         add("placement.constraints: " + constraint, each.name);
     for (const std::string& preference : model::values_of(each.preferences))
       if (!service.spread_written) add("placement.preferences: spread: " + preference, each.name);
-    if (service.is_job()) continue;
-    if (std::string parts = filled_parts(service.update, stackfile::update_policy(service)); !parts.empty())
+    if (each.is_job()) continue;
+    if (std::string parts = filled_parts(each.update, stackfile::update_policy(each)); !parts.empty())
       add("update_config: " + parts, each.name);
-    if (std::string parts = filled_parts(service.rollback, stackfile::rollback_policy(service)); !parts.empty())
+    if (std::string parts = filled_parts(each.rollback, stackfile::rollback_policy(each)); !parts.empty())
       add("rollback_config: " + parts, each.name);
   }
   std::vector<AddedSetting> settings;

@@ -116,7 +116,6 @@ void add_variables_of(const yaml::YamlValue& value, DeployVariables& variables) 
 /// The plan adds to a service what it has decided on the values.
 void take_decisions(const model::Service& judged, model::Service& open) {
   open.preferences = judged.preferences;
-  open.runs_once = judged.runs_once;
   std::string image = docker::written_text(open.image);
   open.image = judged.image;
   open.image.written = std::move(image);

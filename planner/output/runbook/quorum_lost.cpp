@@ -74,7 +74,7 @@ Markdown even_out(int step, const model::Cluster& cluster, const stackfile::Stac
   bool changes_order = false;
   for (std::size_t i = 0; i < stack.services.size(); ++i) {
     const model::Service& service = stack.services[i];
-    if (service.is_global() || service.is_job() || service.count() < 2) continue;
+    if (service.is_global() || model::is_run_once(service) || service.count() < 2) continue;
     const failure::ForceUpdate update = failure::force_update_of(stack, i);
     if (const bool votes = failure::quorum_of(cluster, service) != nullptr; votes || !update.risk.empty()) {
       (votes ? members : held).push_back("`" + update.service + "`");

@@ -56,6 +56,15 @@ std::string harm_words(const Rule& rule) {
   return fmt::format("\nThis can keep a service from {}, so the verdict of `report` counts it.", from);
 }
 
+/// Returns the paragraphs of the page, and those that follow from the properties of the rule.
+std::string why_of(const Rule& rule) {
+  const char* stop = rule.stops_stack
+                         ? "\nAs an error, this stops the stack: `plan` and `stack` write nothing and exit with 1, and "
+                           "`deploy` refuses a change that would do the harm. Only an allow comment overrides that."
+                         : "";
+  return std::string(rule.page.why) + harm_words(rule) + stop;
+}
+
 std::string explain_form_error(const FormError& error, std::size_t width) {
   std::string text = wrapped(error.summary, "  ", width);
   for (std::string_view rest = error.details; !rest.empty();) {
@@ -93,8 +102,8 @@ std::string paragraphs(std::string_view text) {
 std::string contents_of(const RuleGroup& group) {
   std::string table = fmt::format("\n**{}**\n\n| rule | at most | what it finds |\n|---|---|---|\n", group.title);
   for (const Rule* rule : group.rules)
-    table +=
-        fmt::format("| [{0}](#{0}) | {1} | {2} |\n", rule->name, text::name_of(rule->severity), rule->page.summary);
+    table += fmt::format("| [{0}](#{0}) | {1}{2} | {3} |\n", rule->name, text::name_of(rule->severity),
+                         rule->stops_stack ? ", stops the stack" : "", rule->page.summary);
   return table;
 }
 
@@ -103,7 +112,8 @@ constexpr std::string_view kPageHead = R"(# Rules
 `swarmplan lint` checks a spec, stack files and snapshots against these rules. `swarmplan explain RULE` prints the same
 text, `swarmplan explain --format markdown` prints this page. An **error** is a plan that will not work, that misses a
 goal of the spec, or that fails with one zone, rack or node although it has several; a **warning** is a risk; **info**
-is a suggestion. `--fail-on` sets the lowest severity at which the exit code is 1.
+is a suggestion. `--fail-on` sets the lowest severity at which the exit code is 1. Some errors **stop the stack**:
+`plan` and `stack` then write nothing and exit with 1, and `deploy` refuses a change that would do the harm.
 
 A comment `# swarmplan: allow RULE because REASON` on the line of a finding, or on the line above, silences it.
 [lint.md](lint.md) explains this, the settings, and `lint --fix`, which fixes some findings itself. The rules never judge
@@ -129,7 +139,7 @@ std::string explain_rule(const Rule& rule, int columns) {
   return fmt::format(
       "{} (at most {})\n\n{}\nGroup:\n{}\nWhy:\n{}{}{}\nFix:\n{}\nlint --fix:\n{}", rule.name,
       text::name_of(rule.severity), wrapped(rule.page.summary, "  ", width), wrapped(group_of(rule).title, "  ", width),
-      wrapped(std::string(rule.page.why) + harm_words(rule), "  ", width), examples("Bad", rule.page.bad),
+      wrapped(why_of(rule), "  ", width), examples("Bad", rule.page.bad),
       examples("Good", rule.page.good), wrapped(rule.page.fix, "  ", width), wrapped(rule.page.automatic, "  ", width));
 }
 
@@ -168,7 +178,7 @@ std::string list_rules(std::optional<int> columns) {
 std::string rule_section(const Rule& rule) {
   return fmt::format("### {}\n\nAt most {}: {}.\n\n{}\n{}{}\nFix: {}\n\n`lint --fix`: {}\n", rule.name,
                      text::name_of(rule.severity), rule.page.summary,
-                     paragraphs(std::string(rule.page.why) + harm_words(rule)), page_examples("Bad", rule.page.bad),
+                     paragraphs(why_of(rule)), page_examples("Bad", rule.page.bad),
                      page_examples("Good", rule.page.good), rule.page.fix, rule.page.automatic);
 }
 

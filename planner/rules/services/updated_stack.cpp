@@ -43,7 +43,7 @@ bool UpdatedService::waits() const {
 
 bool UpdatedService::matters() const {
   const bool is_complete = !service.listed && !model::is_blank(service.image);
-  return is_complete && !service.placeholder && !service.is_job() && role.optional == model::Optional::no;
+  return is_complete && !service.placeholder && !model::is_run_once(service) && role.optional == model::Optional::no;
 }
 
 text::SourceRange UpdatedService::policy_position() const {

@@ -65,7 +65,7 @@ std::vector<std::string> stop_commands(const model::Cluster& cluster, const FixR
   for (const model::Service* client : possible_clients(cluster, stores)) users.insert(client->name);
   std::vector<std::string> scaled, removed;
   for (const model::Service& service : cluster.services) {
-    if (!users.contains(service.name) || skipped.contains(service.name) || service.is_job()) continue;
+    if (!users.contains(service.name) || skipped.contains(service.name) || model::is_run_once(service)) continue;
     for (const std::string& name : running_names(cluster, record, service.name))
       (service.is_global() ? removed : scaled).push_back(text::shell_word(name));
   }

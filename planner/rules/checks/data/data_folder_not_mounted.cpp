@@ -27,7 +27,7 @@ bool is_arbiter(const model::Service& service) {
 }
 
 bool needs_own_volume(const FileAndLayout& in, const model::Service& service) {
-  return !service.is_job() && service.replicas.value_or(1) > 0 && !states_no_data_stays(in, service) &&
+  return !model::is_run_once(service) && service.replicas.value_or(1) > 0 && !states_no_data_stays(in, service) &&
          !catalogue::is_tool(service) && !is_arbiter(service) && !has_mounts_elsewhere(in, service);
 }
 

@@ -139,7 +139,7 @@ std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
   for (const live::DumpedService& service : dump.services) {
     const std::vector<const live::DumpedNode*>& on = tasks[service.id];
-    if (service.is_global() || service.is_job() || on.size() < 2) continue;
+    if (service.is_global() || model::is_run_once(service) || on.size() < 2) continue;
     NodesByPlace& places = by_label[spread_label(service)];
     if (places.empty())
       for (const live::DumpedNode& node : dump.nodes) places[place_of(node, spread_label(service))].push_back(&node);

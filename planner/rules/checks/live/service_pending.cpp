@@ -93,7 +93,7 @@ std::optional<text::Finding> finding_of(const live::Dump& dump, const live::Dump
                                         const outage::ServiceNow& now, int given_up, bool counted) {
   if (tasks.waiting > 0) return waiting_finding(service, tasks, now);
   if (tasks.unallocated > 0) return new_finding(service, tasks);
-  if (counted || service.is_job() || (service.is_global() && given_up > 0)) return std::nullopt;
+  if (counted || model::is_run_once(service) || (service.is_global() && given_up > 0)) return std::nullopt;
   if (service.is_global()) return global_finding(dump, service, tasks, now);
   if (tasks.running + std::max(given_up, ends(service) ? tasks.complete : 0) >= service.count()) return std::nullopt;
   return short_finding(

@@ -60,7 +60,7 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
   const stackfile::OwnRegistries registries(in.stack.services);
   std::map<std::string, std::pair<stackfile::OwnRegistry, std::vector<const model::Service*>>> by_address;
   for (const model::Service& service : in.stack.services) {
-    if (service.is_global() || service.is_job()) continue;  // The tasks of such services never move.
+    if (service.is_global() || model::is_run_once(service)) continue;  // The tasks of such services never move.
     if (const std::optional<stackfile::OwnRegistry> registry = registries.of(service))
       by_address.try_emplace(registry->address, *registry, 0).first->second.second.push_back(&service);
   }

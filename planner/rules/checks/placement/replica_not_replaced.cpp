@@ -2,7 +2,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <set>
 
 #include "planner/analysis/application/part_hazards.hpp"
 #include "planner/base/docker/docker_values.hpp"
@@ -12,7 +11,7 @@ namespace planner::rules::replica_not_replaced {
 namespace {
 
 constexpr const char* kRestartAlways =
-    "set restart_policy.condition to any; for a service that runs once, use mode: replicated-job";
+    "set restart_policy.condition to any; give a service that runs once the label swarmplan.once=true";
 
 std::optional<text::Finding> never_replaced(const model::Service& service) {
   if (service.mode != "replicated" || service.replicas.value_or(1) < 2) return {};
@@ -37,10 +36,9 @@ bool is_named_as_job(std::string name) {
 }
 
 /// Most processes exit with code 0 on SIGTERM, which is no failure.
-std::optional<text::Finding> lost_at_reboot(const model::Service& service, const std::set<std::string>& awaited) {
+std::optional<text::Finding> lost_at_reboot(const model::Service& service) {
   if ((service.mode != "replicated" && service.mode != "global")) return {};
-  if (service.restart_condition() != "on-failure" || is_named_as_job(service.name) || awaited.contains(service.name))
-    return {};
+  if (service.restart_condition() != "on-failure" || is_named_as_job(service.name)) return {};
   return text::Finding{
       .message = {fmt::format("services.{} restarts only on failure", service.name),
                   "most programs exit with code 0 when their node reboots, and Swarm then does not start them again"},
@@ -67,15 +65,10 @@ std::optional<text::Finding> given_up(const model::Service& service) {
 }
 
 std::vector<text::Finding> check(const FileAndLayout& in) {
-  std::set<std::string> awaited;  // A converted stack has lost its depends_on, but its layout has not.
-  for (const std::vector<model::Service>* services : {&in.stack.services, &in.layout.services})
-    for (const model::Service& service : *services)
-      for (const model::Text& name : service.awaited) awaited.insert(*name);
   std::vector<text::Finding> findings;
   for (const model::Service& service : in.stack.services) {
-    if (service.replicas.value_or(1) == 0) continue;
-    for (std::optional<text::Finding> finding :
-         {never_replaced(service), lost_at_reboot(service, awaited), given_up(service)}) {
+    if (service.replicas.value_or(1) == 0 || model::is_run_once(service)) continue;
+    for (std::optional<text::Finding> finding : {never_replaced(service), lost_at_reboot(service), given_up(service)}) {
       if (!finding) continue;
       finding->severity = text::Severity::warning;
       finding->place = service.name;

@@ -12,7 +12,7 @@ namespace planner::rules::service_without_replicas {
 namespace {
 
 bool has_no_replicas(const model::Service& service) {
-  return !service.is_global() && !service.is_job() && service.replicas && *service.replicas == 0;
+  return !service.is_global() && !model::is_run_once(service) && service.replicas && *service.replicas == 0;
 }
 
 /// Returns the services that the report takes for optional. The stack of a dump lacks the labels that show it.

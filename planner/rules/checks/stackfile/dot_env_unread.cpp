@@ -3,6 +3,8 @@
 #include <fmt/ranges.h>
 
 #include "planner/base/text/path.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/base/toml_text/print_toml.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::dot_env_unread {
@@ -22,18 +24,34 @@ std::vector<text::Finding> check_file(const stackfile::StackFile& stack) {
            .message = message_on(stack.dot_env),
            .where = stack.first_of_dot_env,
            .help = "export the variables in the shell that deploys. Or name the file as env_file of the stack in a "
-                   "spec, and deploy with deploy.sh",
+                   "spec, and deploy with swarmplan deploy",
            .guessed = true}};
 }
 
+text::Finding finding_of(const model::Cluster& cluster, const model::StackSource& stack, const model::DotEnv& env) {
+  const model::ComposeFile& first = cluster.compose[stack.files.front()];
+  const std::string path = text::path_from(text::folder_of(first.name), ".env");
+  return {.message = {fmt::format("{} sets {}, and the spec names no env file", env.file, text::enumerate(env.names)),
+                      "Compose reads that file, but the stack would be deployed without its values"},
+          .where = first.where,
+          .help = fmt::format("write one of these lines under [{}]:\n"
+                              "env_file = {}  # the services get its values\n"
+                              "env_file = []  # the file is not meant for the Swarm",
+                              stack.of_cluster ? "stack" : "stacks." + stack.name, toml_text::TomlLanguage::quote(path)),
+          .has_lines = true,
+          .settings = env.settings};
+}
+
 std::vector<text::Finding> check(const Facts& facts) {
-  const model::DotEnv& env = facts.cluster.dot_env;
-  if (env.names.empty() || facts.cluster.control == model::Control::decentralized) return {};  // NEXT.md copies it
-  return {{.severity = text::Severity::warning,
-           .message = message_on(env),
-           .where = facts.cluster.compose.front().where,
-           .help = fmt::format("write env_file = \"{}\" beside compose, and variables = \"deploy\" under [stack]",
-                               text::path_from(text::folder_of(facts.cluster.compose.front().name), ".env"))}};
+  const model::Cluster& cluster = facts.cluster;
+  if (cluster.control == model::Control::decentralized) return {};  // NEXT.md copies the file.
+  std::vector<text::Finding> findings;
+  for (const model::StackSource& stack : cluster.stacks) {
+    if (stack.as_written || stack.files.empty()) continue;
+    const model::DotEnv& env = stack.content ? stack.content->dot_env : cluster.dot_env;
+    if (!env.names.empty()) findings.push_back(finding_of(cluster, stack, env));
+  }
+  return findings;
 }
 
 }  // namespace
@@ -42,8 +60,9 @@ extern const RulePage page;  // dot_env_unread.md
 
 extern const Rule rule{
     .name = "dot-env-unread",
-    .severity = text::Severity::warning,
+    .severity = text::Severity::error,
     .harm = model::Harm::none,
+    .stops_stack = true,
     .page = page,
     .check = check,
     .also = check_file,

@@ -19,8 +19,8 @@ std::vector<text::Finding> check(const Facts& facts) {
                        "Swarm starts all services of a stack at once, so the new version runs even if the job fails"},
            .where = job.where,
            .place = service.name,
-           .help = "move the job to a stack of its own, and name that in `after` of this stack under [stacks]; "
-                   "deploy.sh then waits for the job, and stops if it fails",
+           .help = "move the job to a stack of its own, give it the label swarmplan.once=true, and name that stack in "
+                   "`after` of this one; swarmplan deploy then waits for the job, and stops if it fails",
            .guessed = true});  // The service may wait by itself.
   return findings;
 }

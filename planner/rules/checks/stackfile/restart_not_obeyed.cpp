@@ -20,12 +20,10 @@ text::Statement message_of(const LostRestart& lost, const std::string& service) 
           "well or not, is started again 5 s later, over and over"};
 }
 
-std::string cure_of(const LostRestart& lost, const std::string& mode) {
+std::string cure_of(const LostRestart& lost) {
   if (lost.written == "no")
-    return fmt::format(
-        "write deploy.restart_policy.condition: none in place of restart; or deploy.mode: {}-job for what runs once "
-        "and shall be tried again if it fails",
-        mode);
+    return "write deploy.restart_policy.condition: none in place of restart. If the service runs once, also give it "
+           "the label swarmplan.once=true";
   const std::size_t colon = lost.written.find(':');
   const std::string attempts =
       colon == std::string::npos ? "" : " and max_attempts: " + text::shortened(lost.written.substr(colon + 1));
@@ -42,7 +40,7 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   return {{.severity = text::Severity::warning,
            .message = std::move(message),
            .where = lost->where,
-           .help = cure_of(*lost, *in.service.mode)}};
+           .help = cure_of(*lost)}};
 }
 
 }  // namespace
