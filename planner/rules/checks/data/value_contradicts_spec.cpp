@@ -1,6 +1,5 @@
 // Variables of Appwrite that name another bucket or database than [storage] or [database].
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -46,7 +45,7 @@ text::Finding finding_of(const Facts& facts, const std::vector<ContradictingValu
     add_once(names, value.name);
     add_once(services, value.service->name);
     for (const std::string& source : sources_of(facts, value)) add_once(sources, source);
-    add_once(lines, value.name + "=" + value.right);
+    add_once(lines, fmt::format("`{}={}`", value.name, value.right));
     settings.push_back({stack_of(facts.cluster, value).name, value.service->key(), "environment." + value.name});
   }
   const bool of_database = values.front().is_of_database();
@@ -56,12 +55,11 @@ text::Finding finding_of(const Facts& facts, const std::vector<ContradictingValu
                       "a running Appwrite may use either, and would lose its data with the other"},
           .where = of_database ? facts.cluster.database->where : facts.cluster.storage->where,
           .help = fmt::format("if the variables are right, correct or remove {0}. If {0} is right, copy any data "
-                              "that Appwrite has stored elsewhere, and then set:\n{1}",
-                              table, fmt::join(lines, "\n")),
+                              "that Appwrite has stored elsewhere, and then set {1}",
+                              table, text::join(lines, " and ")),
           .bearing = {.kind = text::Bearing::Kind::doubt,
                       .clause = fmt::format("its variables contradict {}", table),
                       .services = services},
-          .has_lines = true,
           .services = services,
           .settings = std::move(settings)};
 }
@@ -83,7 +81,7 @@ extern const RulePage page;  // value_contradicts_spec.md
 extern const Rule rule{
     .name = "value-contradicts-spec",
     .severity = text::Severity::error,
-    .harm = model::Harm::comeback,
+    .harm = model::Harm::start,
     .stops_stack = true,
     .page = page,
     .check = check,

@@ -34,11 +34,9 @@ text::Finding finding_of(const model::Cluster& cluster, const model::StackSource
   return {.message = {fmt::format("{} sets {}, and the spec names no env file", env.file, text::enumerate(env.names)),
                       "Compose reads that file, but the stack would be deployed without its values"},
           .where = first.where,
-          .help = fmt::format("write one of these lines under [{}]:\n"
-                              "env_file = {}  # the services get its values\n"
-                              "env_file = []  # the file is not meant for the Swarm",
+          .help = fmt::format("under [{}], write `env_file = {}` to use its values, or `env_file = []` if the file is "
+                              "not meant for the Swarm",
                               stack.of_cluster ? "stack" : "stacks." + stack.name, toml_text::TomlLanguage::quote(path)),
-          .has_lines = true,
           .settings = env.settings};
 }
 

@@ -8,10 +8,8 @@ namespace planner::rules::variable_in_spec {
 namespace {
 
 constexpr const char* kBothLines =
-    "write one of these lines under [stack]. A service that runs already has the text, which a database may have kept "
-    "as its password:\n"
-    "variables = \"deploy\"  # $NAME is a variable, and $$ is one dollar sign\n"
-    "variables = \"plan\"    # each $ is text";
+    "under [stack], write `variables = \"deploy\"` for variables, with $$ for one dollar sign, or `variables = \"plan\"` "
+    "for text. A service that runs already has the text, and a database may have kept it as its password";
 
 /// It stands at the table and quotes no value, because the text may be a password.
 text::Finding finding_of(const model::StackSource& stack, const model::UndecidedDollars& dollars) {
@@ -27,7 +25,6 @@ text::Finding finding_of(const model::StackSource& stack, const model::Undecided
           .where = dollars.where,
           .place = stackfile::deployed_name(stack.prefix, dollars.service),
           .help = kBothLines,
-          .has_lines = true,
           .settings = std::move(settings)};
 }
 
