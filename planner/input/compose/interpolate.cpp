@@ -146,8 +146,7 @@ void set_for_deploy(Conversion& conversion, yaml::YamlValue& value, const docker
 void interpolate_text(Conversion& conversion, yaml::YamlValue& value, const std::string& path) {
   if (value.text.find('$') == std::string::npos) return;
   if (conversion.as_written) drop_overlooked_dollars(value.text);
-  if (!conversion.as_written && value.where.file > 0 && !docker::parse_template(value.text))
-    escape_plain_dollars(value.text);
+  if (!conversion.as_written && !docker::parse_template(value.text)) escape_plain_dollars(value.text);
   const bool has_values = conversion.inputs.variables.has_value();
   const std::optional<docker::Template> parts =
       docker::parse_template(value.text, has_values && !conversion.as_written ? docker::WordEnd::matching_brace

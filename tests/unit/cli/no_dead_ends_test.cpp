@@ -96,7 +96,7 @@ TEST_CASE("the method of loading .env that init and lint advise passes --fail-on
   folder.write("cluster.toml", spec);
   const Outcome without = run({"lint", "--fail-on", "warning"});
   CHECK(without.code == 1);
-  CHECK(has(without.out, "fix: write env_file = \".env\""));
+  CHECK(has(without.out, "write `env_file = \".env\"`"));
   const Outcome with = run({"lint", "--fail-on", "warning", "--env-file", ".env"});
   CHECK(with.code == 0);
   CHECK(has(with.out, "[password-in-plan]\n  fix: write variables ="));

@@ -408,7 +408,7 @@ TEST_CASE("a stack with a password, or with any value of an env file, is for its
   const mode_t mask = umask(022);
   CHECK(is_secret("", "env_file: a.env"));
   CHECK(is_secret("", "command: [\"${ANY_NAME}\"]", true));
-  CHECK(is_secret("[services.api]\nimage = \"box:1\"\nreplicas = 1\nenv = { DB_PASSWORD = \"hidden$x\" }\n", ""));
+  CHECK(is_secret("[services.api]\nimage = \"box:1\"\nreplicas = 1\nenv = { DB_PASSWORD = \"hidden$1\" }\n", ""));
   for (const std::string entry :
        {"DB_PASSWORD=hidden", "SECRET_KEY=hidden", "DB_PASS=hidden", "URL=postgres://u:hidden@db/x"})
     CHECK_MESSAGE(is_secret("", "environment: [\"" + entry + "\"]"), entry);

@@ -18,7 +18,7 @@ struct Shop : GivenStack {
   explicit Shop(const std::string& keys, int managers = 3, const std::string& others = "", const char* kind = "compose")
       : GivenStack("") {
     folder.write("shop.yml", "services:\n  task: {image: 'shop:1', " + keys + "}\n" + others);
-    folder.write("cluster.toml", "[cluster]\nplace_labels = false\n[fra]\na = { availability = 'active', managers = " +
+    folder.write("cluster.toml", "[cluster]\nplace_labels = false\n[fra]\na = { managers = " +
                                      std::to_string(managers) + " }\n[stacks.shop]\n" + kind + " = 'shop.yml'\n");
   }
 

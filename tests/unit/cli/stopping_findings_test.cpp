@@ -113,11 +113,18 @@ TEST_CASE("a dollar sign stops the stack only if the key variables is absent and
   CHECK(stopped(admin) == Settings{"shop admin command", "shop admin environment.PASSWORD",
                                    "shop admin environment.URL", "shop admin user"});
   CHECK(stopped("[stack]\nvariables = 'plan'\n" + admin).empty());
-  CHECK(stopped("[stack]\nvariables = 'deploy'\n" + kAdmin + "env = { A = '${B:-c}' }\n").empty());
+  CHECK(stopped("[stack]\nvariables = 'deploy'\n" + admin).empty());
   CHECK(stopped(kAdmin + "command = 'echo $(date) $1 5$'\n").empty());
   CHECK(stopped("[stacks.blog.services.web]\nimage = 'web:1'\nenvironment = ['A=$B', 'C=d']\n") ==
         Settings{"blog web environment.A"});
   CHECK(stopped(kCompose, {{"compose.yml", kWebWithKey}}).empty());
+}
+
+TEST_CASE("a dollar sign that starts no variable is text, whatever the key variables says") {
+  for (const std::string key : {"", "[stack]\nvariables = 'plan'\n", "[stack]\nvariables = 'deploy'\n"}) {
+    const Project project(key + kAdmin + "env = { PRICE = 'costs $5' }\n");
+    CHECK_MESSAGE(has(run({"stack"}).out, "costs $$5"), key);
+  }
 }
 
 TEST_CASE("the stop for a dollar sign shows both lines, and no part of the value") {

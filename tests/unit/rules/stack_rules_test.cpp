@@ -259,10 +259,10 @@ TEST_CASE("restart: the message names the effect, the cure the correct key") {
   };
   const auto has = [](const std::string& text, const char* part) { return text.find(part) != std::string::npos; };
   CHECK(has(one("restart: 'no'"), "5 s later"));
-  CHECK(has(one("restart: 'no'"), "replicated-job"));
+  CHECK(has(one("restart: 'no'"), "swarmplan.once=true"));
   CHECK_FALSE(has(one("restart: 'no'"), "clients before"));
   CHECK(has(one("restart: no"), "clients before 28.0 refuse"));
-  CHECK(has(one("restart: 'no', deploy: {mode: global}"), "global-job"));
+  CHECK(has(one("restart: 'no', deploy: {mode: global}"), "condition: none"));
   CHECK_FALSE(has(one("restart: 'no', deploy: {restart_policy: {delay: 3s}}"), "5 s"));
   CHECK(has(one("restart: 'on-failure:3', deploy: {restart_policy: {delay: 3s}}"), "\"on-failure:3\" is not obeyed"));
   CHECK(has(one("restart: 'on-failure:3', deploy: {restart_policy: {delay: 3s}}"), "max_attempts: 3"));

@@ -20,6 +20,7 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   const model::Service& service = in.service;
   const std::string_view database = catalogue::database_served(service);
   if (!systems::is_database_without_replication(service)) return {};
+  if (model::is_run_once(service)) return {};
   if (service.mode == "global" && service.constraints.empty() && (in.room == nullptr || in.room->nodes > 1))
     return {{.severity = text::Severity::warning,
              .message = {fmt::format("services.{} runs {} on each node that it may use", service.name, database),

@@ -46,7 +46,8 @@ std::optional<Kind> kind_of(const model::Service& service, const model::Mount& m
   const bool anywhere = source.starts_with('$');
   if (!source.starts_with('/') && !anywhere) return mount.type == "bind" ? Kind::relative : Kind::relative_device;
   if (catalogue::is_on_every_host(source) || reach == stackfile::DataReach::all) return std::nullopt;
-  const bool stays = service.mode == "replicated" && reach > stackfile::DataReach::all && !anywhere;
+  const bool stays =
+      service.mode == "replicated" && !model::is_run_once(service) && reach > stackfile::DataReach::all && !anywhere;
   return stays ? Kind::with_data : Kind::needed;
 }
 

@@ -18,6 +18,7 @@ bool has_one_node(const ServiceInFile& in) {
 }
 
 bool has_several_tasks(const ServiceInFile& in) {
+  if (model::is_run_once(in.service)) return false;
   if (in.service.mode == "global") return !has_one_node(in) && (in.room != nullptr || !is_pinned(in.service));
   return in.service.mode == "replicated" && in.service.replicas.value_or(1) > 1;
 }

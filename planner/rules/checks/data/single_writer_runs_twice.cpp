@@ -17,6 +17,7 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
   const stackfile::DataPlaces places = data_places(in);
   for (std::size_t i = 0; i < in.stack.services.size(); ++i) {
     const model::Service& service = in.stack.services[i];
+    if (model::is_run_once(service)) continue;
     if (!(service.mode == "replicated") || service.replicas.value_or(1) != 1 || service.replicas.has_variable() ||
         service.restart_condition() == "none" || stackfile::stated_reach(service) == stackfile::DataReach::none)
       continue;

@@ -95,7 +95,7 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
     const int homes = service.max_per_node == 1 ? service.count() : 1;
     const bool stays =
         room != nullptr && room->known ? room->nodes <= homes && !room->may_grow : stays_by_constraints(service);
-    if (service.mode == "replicated" && !stays && !states_no_data_stays(in, service))
+    if (service.mode == "replicated" && !model::is_run_once(service) && !stays && !states_no_data_stays(in, service))
       check_service(in, i, places, defined, findings);
   }
   return findings;

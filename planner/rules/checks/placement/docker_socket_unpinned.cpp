@@ -39,7 +39,8 @@ bool has_drained_managers(const model::Cluster& layout) {
 std::vector<text::Finding> check(const ServiceInFile& in) {
   std::vector<text::Finding> findings;
   const model::Service& service = in.service;
-  if (service.mode != "replicated" || is_pinned(service) || asks_for_role(in)) return findings;
+  if (service.mode != "replicated" || model::is_run_once(service) || is_pinned(service) || asks_for_role(in))
+    return findings;
   const auto socket =
       std::ranges::find_if(service.volumes, [](const model::Mount& m) { return m.source->ends_with("/docker.sock"); });
   if (socket == service.volumes.end()) return findings;

@@ -62,7 +62,8 @@ text::Finding on_dead_nodes(const model::Service& service, const capacity::Stack
 std::optional<text::Finding> in_one_place(const model::Service& service, const capacity::StackRoom& room,
                                           const model::Cluster& layout) {
   // Without constraints it runs wherever the layout has workers: elsewhere are only witnesses.
-  if (service.constraints.empty() || room.sole.empty() || room.answered_elsewhere || service.mode != "replicated")
+  if (service.constraints.empty() || room.sole.empty() || room.answered_elsewhere || service.mode != "replicated" ||
+      model::is_run_once(service))
     return std::nullopt;
   if (may_be_member(service, layout)) return std::nullopt;  // members belong in one place each
   const bool node = room.sole_level == "node";

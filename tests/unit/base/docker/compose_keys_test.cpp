@@ -45,12 +45,12 @@ TEST_CASE("a key is found by its own name, as an x- key, or as an arbitrary name
   CHECK(docker::find_compose_key("services.*.deploy.placement", "max_replicas_per_node")->since == 8);
 }
 
-TEST_CASE("the jobs of Compose are left out, with a pointer to Swarm's job modes") {
+TEST_CASE("the jobs of Compose are left out, with a pointer to services that run once") {
   const docker::ComposeKey* jobs = docker::find_compose_key("", "jobs");
   REQUIRE(jobs != nullptr);
   CHECK(jobs->treatment == docker::Treatment::refused);
   CHECK(jobs->outcome == docker::Outcome::left_out);
-  CHECK(jobs->instead.find("replicated-job or global-job") != std::string_view::npos);
+  CHECK(jobs->instead.find("swarmplan.once=true") != std::string_view::npos);
 }
 
 }  // namespace planner::test::compose_keys_test

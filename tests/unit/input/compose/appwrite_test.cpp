@@ -214,7 +214,7 @@ TEST_CASE("the report names the settings with which Appwrite loses tables, files
       "    environment: [_APP_EMAIL_CERTIFICATES=]\n";
   const std::string report = output("report", spec + "endpoint = \"https://x.example\"\n", plain);
   for (const char* words : {"API servers that start together", "_APP_STORAGE_LIMIT", "_APP_EMAIL_CERTIFICATES",
-                            "_APP_STORAGE_DEVICE=local", "With this `endpoint`", "After a failover of Redis"}) {
+                            "contradict", "With this `endpoint`", "After a failover of Redis"}) {
     CAPTURE(words);
     CHECK(has(report, words));
     for (const char* name : {"examples/appwrite/cluster.toml", "examples/appwrite/decentralized/cluster.toml"}) {

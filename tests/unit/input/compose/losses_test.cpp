@@ -39,7 +39,7 @@ TEST_CASE("x- keys are removed and reported at every level") {
 
 TEST_CASE("jobs get no update policy, global services no preferences") {
   const ComposeResult job = run(
-      {service("    deploy: {mode: replicated-job, update_config: {parallelism: 2}, rollback_config: {delay: 5s}}\n")});
+      {service("    deploy: {mode: global-job, update_config: {parallelism: 2}, rollback_config: {delay: 5s}}\n")});
   CHECK(value_at(job, "services.a.deploy.update_config") == "(none)");
   CHECK(says(reported(job, "services.a.deploy.update_config"), "Jobs may not have an update config"));
   CHECK(says(reported(job, "services.a.deploy.rollback_config"), "left out"));

@@ -72,7 +72,8 @@ TEST_CASE("the short report has both halves of advice that depends on what only 
   const GivenStack given(kTwoWebs +
                          "  billing: {image: shop/billing:1, deploy: {restart_policy: {condition: none}}}\n");
   const std::string step =
-      "If billing is meant to keep running, remove its restart policy. If it runs once, set mode: replicated-job.";
+      "If billing is meant to keep running, remove its restart policy. If it runs once, give it the label "
+      "swarmplan.once=true.";
   const std::string report = GivenStack::words({"report", "stack.yml"});
   CHECK_MESSAGE(has(report, step), report);
   CHECK(

@@ -5,7 +5,7 @@
 # If not exported, these would be empty: _APP_DB_PASS, _APP_OPENSSL_KEY_V1, _APP_STORAGE_S3_ACCESS_KEY, _APP_STORAGE_S3_SECRET.
 # If not exported, these names under environment would get no value: PGSSLMODE.
 # Export those that need a value, also if you use deploy.sh of swarmplan plan.
-# Taken from schema.yml: 1 rewritten, 0 left out, 2 added; swarmplan stack cluster.toml --stack schema --explain lists each.
+# Taken from schema.yml: 1 rewritten, 0 left out, 4 added; swarmplan stack cluster.toml --stack schema --explain lists each.
 # By default an update replaces one task at a time, 10s apart, and stops the old task first. Swarm
 # watches each new task for 30s and rolls back if one fails.
 version: "3.8"
@@ -40,13 +40,24 @@ services:
       - source: create-schema
         target: /etc/create-schema.sh
     deploy:
-      mode: replicated-job
+      mode: replicated
       replicas: 1
+      labels:
+        swarmplan.once: "true"
       placement:
         constraints:
           - "node.labels.role == worker"
         preferences:
           - spread: node.labels.zone
+      update_config:
+        parallelism: 1
+        failure_action: continue
+        order: stop-first
+      rollback_config:
+        parallelism: 1
+        failure_action: pause
+        monitor: "30s"
+        order: stop-first
       restart_policy:
         condition: "none"
 networks:
