@@ -10,9 +10,10 @@ else()
 endif()
 module(cli/process USES console platform)
 module(cli/docker ALONE USES process runbook)  # From here on, `docker` names this module, which includes the planner's.
+module(cli/deploying ALONE USES docker deploy)
 module(cli/rehearse USES docker pipeline)
 compile_modules(cli)  # the namespaces above are inline in cli, so their names would collide with its own
-module(cli USES rehearse init replan report_fix comparison)
+module(cli USES deploying rehearse init replan report_fix comparison)
 compile_modules(cli)
 embed(cli cli/completion)
 check_includes(cli)

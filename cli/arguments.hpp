@@ -230,6 +230,17 @@ struct InitArguments {
   planner::model::PlaceLabels places;
 };
 
+struct DeployArguments {
+  std::vector<std::string> words;  // the spec and the names, or the stack of `files`
+  std::vector<std::string> files;  // of -c
+  std::vector<std::string> env_files, allowed;
+  planner::model::PlaceLabels places;  // only `shared`
+  std::string context, resolve_image;
+  std::string format = "text";
+  std::optional<int> timeout = 300;  // seconds
+  bool check = false, wait = false, prune = false, with_registry_auth = false, detach = false, quiet = false;
+};
+
 struct FmtArguments {
   std::string spec;
   bool write = false;
@@ -254,7 +265,7 @@ using Arguments = std::variant<PlanArguments, ReportArguments, LintArguments, Si
                                DnsArguments, ExplainArguments, PrintArguments, DiagramArguments, SnapshotArguments,
                                ImportArguments, DriftArguments, RebalanceArguments, InitArguments, FmtArguments,
                                SchemaArguments, CompletionArguments, CompleteArguments, MigrateArguments,
-                               MaintainArguments, SuggestArguments>;
+                               MaintainArguments, SuggestArguments, DeployArguments>;
 
 enum class Colour { automatic, always, never };
 

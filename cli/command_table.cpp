@@ -427,6 +427,33 @@ void add_import(Options& options, Arguments& arguments) {
   add_root(options, import.root);
 }
 
+void add_deploy(Options& options, Arguments& arguments) {
+  DeployArguments& deploy = std::get<DeployArguments>(arguments);
+  options.push_back({"SPEC", &deploy.words, "",
+                     "The spec, if it has a dot or a slash; cluster.toml by default. Any other word names a stack, or a "
+                     "service such as shop_web, and only those are deployed. With -c, the name of the stack",
+                     {.several = true}});
+  options.push_back({"-c,--compose-file", &deploy.files, "FILE",
+                     "Deploy this stack file without a spec, as docker stack deploy does; repeatable. - reads standard input"});
+  options.push_back({"--env-file", &deploy.env_files, "FILE",
+                     "Read values for variables from FILE; repeatable. The shell overrides it, and it overrides env_file in the spec"});
+  add_shared(options, deploy.places);
+  options.push_back({"--check,--dry-run", &deploy.check, "", "List the changes and make all checks, but change nothing"});
+  options.push_back({"--wait", &deploy.wait, "", "Change nothing, and wait until the Swarm runs what the files say", {.excludes = "--check"}});
+  options.push_back({"--prune", &deploy.prune, "", "Remove services that the files no longer have, and unused older versions of secrets and configs"});
+  options.push_back({"--with-registry-auth", &deploy.with_registry_auth, "", "Store your registry login in the Swarm, so that the nodes can pull private images"});
+  options.push_back({"--resolve-image", &deploy.resolve_image, "WHEN",
+                     "Which tags to look up in their registries. By default, all are, but a database, cache or queue keeps its build",
+                     {.choices = {"always", "changed", "never"}}});
+  options.push_back({"--allow", &deploy.allowed, "WHAT",
+                     "Accept a risk that a refusal names: swarm, data:SERVICE, unpinned:SERVICE, down:SERVICE, new:STACK or network:NAME; repeatable"});
+  options.push_back({"--timeout", &deploy.timeout, "SECONDS", "Fail after this long without progress", {.preset = std::to_string(*deploy.timeout)}});
+  options.push_back({"-d,--detach", &deploy.detach, "", "With -c, send the changes and do not wait", {.needs = "--compose-file", .excludes = "--wait"}});
+  options.push_back({"--context", &deploy.context, "NAME", kContext});
+  options.push_back(choice("--format", deploy.format, kFormat, {"text", "json"}));
+  options.push_back({"-q,--quiet", &deploy.quiet, "", "Print no progress"});
+}
+
 void add_drift(Options& options, Arguments& arguments) {
   DriftArguments& drift = std::get<DriftArguments>(arguments);
   add_spec(options, drift.spec);
@@ -542,8 +569,8 @@ void add_schema(Options& options, Arguments& arguments) {
              "What to print. cluster is the JSON Schema of a spec, the name of a command is that of its JSON output, "
              "and changes is that of report --against. reference and compose are reference pages in Markdown, and man "
              "is the manual page",
-             {"cluster", "report", "changes", "simulate", "rehearse", "lint", "drift", "suggest", "migrate", "maintain",
-              "reference", "compose", "man"}));
+             {"cluster", "report", "changes", "simulate", "rehearse", "lint", "deploy", "drift", "suggest", "migrate",
+              "maintain", "reference", "compose", "man"}));
 }
 
 void add_completion(Options& options, Arguments& arguments) {
@@ -645,6 +672,10 @@ constexpr Example kSnapshot[] = {{"snapshot >swarm.json", "save the state of the
                                  {"snapshot --context production >swarm.json", "use another Docker context", 0}};
 constexpr Example kImport[] = {{"import swarm.json >cluster.toml", "generate a spec from a snapshot", 0},
                                {"import --live >cluster.toml", "the same without a file", 0}};
+constexpr Example kDeploy[] = {{"deploy", "deploy all stacks of cluster.toml, and wait until they run", 0},
+                               {"deploy --check", "list what would change", 0},
+                               {"deploy production.toml shop_web", "deploy one service of another spec", 0},
+                               {"deploy -c stack.yml shop", "in place of docker stack deploy", 0}};
 constexpr Example kDrift[] = {{"drift cluster.toml swarm.json", "how the Swarm differs from its spec", 0},
                               {"drift cluster.toml --live", "exit with 1 if it does, in CI or cron", 0},
                               {"drift cluster.toml --live --format sh >fix.sh", "a script that fixes it", 0}};
@@ -682,6 +713,9 @@ constexpr OptionGroup kFailures{
 
 constexpr OptionGroup kInitGroups[] = {kInput, {"Recipes", "--recipe --replace --in"}, kSwarm};
 constexpr OptionGroup kPlanGroups[] = {kOutput, kChecks, kInput};
+constexpr OptionGroup kDeployGroups[] = {
+    kInput, {"Deploy", "--check --wait --prune --with-registry-auth --resolve-image --allow --timeout --detach --context"},
+    kOutput};
 constexpr OptionGroup kReportGroups[] = {kOutput, kFixes, kChecks, kInput, kSwarm};
 constexpr OptionGroup kLintGroups[] = {
     {"Rules and files to check", "--select --ignore --severity --exclude --config --no-config"},
@@ -700,11 +734,13 @@ constexpr std::string_view kLook = "Analyse and test failures";
 constexpr std::string_view kOperate = "Operate a running Swarm";
 constexpr std::string_view kParts = "Individual files of a plan, and utilities";
 
-constexpr std::array<CommandEntry, 23> kCommands{{
+constexpr std::array<CommandEntry, 24> kCommands{{
     {kEveryday, "init", "Create a starter spec, or a stack from a recipe", start<InitArguments>, add_init, kInit,
      kInitGroups},
     {kEveryday, "plan", "Generate the stack files and scripts, and print the report", start<PlanArguments>,
      add_plan, kPlan, kPlanGroups},
+    {kEveryday, "deploy", "Compare your files with the Swarm, send what differs, and wait", start<DeployArguments>,
+     add_deploy, kDeploy, kDeployGroups},
     {kEveryday, "report", "Report which failures cause an outage, and what to change", start<ReportArguments>,
      add_report, kReport, kReportGroups},
     {kEveryday, "lint", "Find mistakes and risks in specs, stack files and running Swarms", start<LintArguments>,

@@ -22,6 +22,7 @@ ExitCode command(const PrintArguments& arguments, Streams& streams);
 ExitCode command(const DiagramArguments& arguments, Streams& streams);
 ExitCode command(const SnapshotArguments& arguments, Streams& streams);
 ExitCode command(const ImportArguments& arguments, Streams& streams);
+ExitCode command(const DeployArguments& arguments, Streams& streams);
 ExitCode command(const DriftArguments& arguments, Streams& streams);
 ExitCode command(const MigrateArguments& arguments, Streams& streams);
 ExitCode command(const SuggestArguments& arguments, Streams& streams);

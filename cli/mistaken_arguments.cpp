@@ -57,9 +57,9 @@ std::optional<Parsed> check_command(const std::vector<std::string>& arguments) {
   if (at == arguments.size() ||
       std::ranges::any_of(command_table(), [&](const CommandEntry& command) { return command.name == arguments[at]; }))
     return std::nullopt;
-  if (arguments[at] == "deploy" || arguments[at] == "apply" || arguments[at] == "rollback")
+  if (arguments[at] == "apply" || arguments[at] == "rollback")
     return wrong("there is no command " + arguments[at] +
-                 "; run swarmplan plan, and then plan/deploy.sh. To roll back, deploy the previous tag");
+                 "; use swarmplan deploy. To roll back, deploy the previous tag");
   return wrong("there is no command " + arguments[at] + did_you_mean(command_meant(arguments[at])));
 }
 

@@ -29,7 +29,8 @@ namespace {
 bool runs_programs(const Arguments& arguments) {
   return std::visit(
       []<class Command>(const Command& command) {
-        if constexpr (std::is_same_v<Command, RehearseArguments> || std::is_same_v<Command, SnapshotArguments>)
+        if constexpr (std::is_same_v<Command, RehearseArguments> || std::is_same_v<Command, SnapshotArguments> ||
+                      std::is_same_v<Command, DeployArguments>)
           return true;
         else if constexpr (requires { command.swarm.live; })
           return command.swarm.asked();

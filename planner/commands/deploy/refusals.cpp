@@ -18,6 +18,12 @@ bool changes_running_service(const Changes& changes) {
   });
 }
 
+void check_readable(const Check& check) {
+  for (const RequestedStack& stack : check.request.stacks)
+    if (check.request.has_part_of(stack))
+      for (const Problem& problem : stack.problems) check.refuse(problem);
+}
+
 void check_swarm_id(const Check& check) {
   if (!check.request.spec || !check.request.spec->swarm_id.empty()) return;
   const std::string line = fmt::format("swarm_id = \"{}\"", check.swarm.id);
@@ -167,13 +173,29 @@ std::optional<Problem> other_swarm(const Request& request, const Swarm& swarm) {
                  {"swarm"}};
 }
 
+Changes plan_wait(const Request& request, const Swarm& swarm) {
+  if (std::optional<Problem> problem = other_swarm(request, swarm)) return {{}, {std::move(*problem)}};
+  Changes changes = compare_stacks(request, swarm, {});
+  check_readable({request, swarm, changes});
+  for (StackChanges& stack : changes.stacks) {
+    stack.objects.clear();
+    std::erase_if(stack.services, [](const ServiceChange& service) { return service.action == Action::remove; });
+    for (ServiceChange& service : stack.services) {
+      if (service.running != nullptr && service.settings.empty()) service.target = *service.running;
+      service.action = Action::none;
+      service.restarts = false;
+      service.is_left_down =
+          request.allowed.contains("down:" + service.name()) || request.allowed.contains("down:" + service.requested->key);
+    }
+  }
+  return changes;
+}
+
 Changes plan_deploy(const Request& request, const Swarm& swarm, const Lookups& lookups) {
   if (std::optional<Problem> problem = other_swarm(request, swarm)) return {{}, {std::move(*problem)}};
   Changes changes = compare_stacks(request, swarm, lookups);
   const Check check{request, swarm, changes};
-  for (const RequestedStack& stack : request.stacks)
-    if (request.has_part_of(stack))
-      for (const Problem& problem : stack.problems) check.refuse(problem);
+  check_readable(check);
   check_swarm_id(check);
   for (StackChanges& stack : changes.stacks) check_stack(check, stack);
   check_needs(check);

@@ -11,6 +11,9 @@ namespace planner::deploy {
 /// Compares the request with the Swarm, and adds the refusals that the user has not allowed.
 Changes plan_deploy(const Request& request, const Swarm& swarm, const Lookups& lookups);
 
+/// Returns what --wait expects of each service. It has no action, and only the refusals that make the wait pointless.
+Changes plan_wait(const Request& request, const Swarm& swarm);
+
 /// Returns the refusal if the spec names another Swarm.
 std::optional<Problem> other_swarm(const Request& request, const Swarm& swarm);
 

@@ -1,6 +1,7 @@
 #include "planner/commands/pipeline/spec_language.hpp"
 
 #include "embedded/changes.schema.json.hpp"
+#include "embedded/deploy.schema.json.hpp"
 #include "embedded/drift.schema.json.hpp"
 #include "embedded/lint.schema.json.hpp"
 #include "embedded/maintain.schema.json.hpp"
@@ -29,6 +30,7 @@ std::string schema(std::string_view what) {
   if (what == "simulate") return embedded::simulate_schema_json;
   if (what == "rehearse") return embedded::rehearse_schema_json;
   if (what == "lint") return embedded::lint_schema_json;
+  if (what == "deploy") return embedded::deploy_schema_json;
   if (what == "drift") return embedded::drift_schema_json;
   if (what == "migrate") return embedded::migrate_schema_json;
   if (what == "suggest") return embedded::suggest_schema_json;

@@ -1,0 +1,159 @@
+// deploy: compares the user's files with the Swarm, sends what differs, and waits until it runs.
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <csignal>
+#include <cstdlib>
+#include <filesystem>
+
+#include "cli/commands.hpp"
+#include "cli/console/colours.hpp"
+#include "cli/deploy_input.hpp"
+#include "cli/deploying/rollout.hpp"
+#include "planner/commands/deploy/change_list.hpp"
+#include "planner/commands/deploy/needed_paths.hpp"
+
+namespace cli {
+namespace {
+
+using planner::deploy::Changes;
+
+extern "C" void stop_deploy(int /*signal*/) {
+  constexpr std::string_view kWords =
+      "\nswarmplan: interrupted. Swarm continues the updates that have started. Run the same command again to finish.\n";
+  [[maybe_unused]] const ssize_t written = write(STDERR_FILENO, kWords.data(), kWords.size());
+  _exit(number_of(ExitCode::check_failed));
+}
+
+planner::deploy::LocalMachine this_machine() {
+  using planner::deploy::LocalPath;
+  const auto look_at = [](const std::string& path) {
+    std::error_code ignored;
+    const std::filesystem::file_status status = std::filesystem::status(path, ignored);
+    return !exists(status) ? LocalPath::absent : is_directory(status) ? LocalPath::folder : LocalPath::file;
+  };
+#ifdef __APPLE__
+  return {look_at, true};
+#else
+  return {look_at, false};
+#endif
+}
+
+Message with_other_managers(const Error& error, const std::vector<std::string>& managers) {
+  const char* present = std::getenv("DOCKER_HOST");
+  Message lines;
+  for (const std::string& host : managers)
+    if (present == nullptr || host != present) lines += Message("\n  export DOCKER_HOST={}", host);
+  if (lines.empty()) return Message("{}", Lines{error.what()});
+  return Message("{}\nTo reach a manager of the spec, run one of these:{}", Lines{error.what()}, lines);
+}
+
+class DeployCommand {
+ public:
+  DeployCommand(const DeployArguments& arguments, DeployInput& input, Streams& streams)
+      : arguments_(arguments), request_(input.request), streams_(streams), engine_(arguments.context), reader_(engine_) {
+    convert_stacks(input, engine_, streams);
+    swarm_ = reader_.read_all();
+  }
+
+  ExitCode run() {
+    if (!arguments_.quiet) tell(streams_, "Connected to the manager {}.\n", swarm_.manager);
+    compare();
+    if (!changes_.refusals.empty()) return refuse(changes_.refusals);
+    if (arguments_.check) return succeed("checked", "The checks passed. Nothing was changed.");
+
+    std::signal(SIGINT, stop_deploy);
+    std::signal(SIGTERM, stop_deploy);
+    const planner::deploy::Check plan{request_, swarm_, changes_};
+    Rollout rollout(engine_, reader_, plan, {*arguments_.timeout, !arguments_.detach, !arguments_.quiet}, streams_);
+    if (const std::vector<Problem> refusals = rollout.compare_secrets(); !refusals.empty()) return refuse(refusals);
+    const std::optional<RolloutFailure> failure = arguments_.wait ? rollout.wait() : rollout.deploy();
+    tell_notes();
+    if (failure) return fail("failed", *failure);
+    if (!changes_.unconfirmed.empty())
+      return fail("failed", {"the services run, but not all images are confirmed", changes_.unconfirmed});
+    return succeed("deployed", last_line());
+  }
+
+ private:
+  bool is_json() const { return arguments_.format == "json"; }
+
+  void compare() {
+    if (arguments_.wait) {
+      changes_ = planner::deploy::plan_wait(request_, swarm_);
+      return;
+    }
+    planner::deploy::Lookups lookups = planner::deploy::lookups_for(request_, swarm_);
+    if (!planner::deploy::other_swarm(request_, swarm_)) reader_.look_up(lookups);
+    changes_ = planner::deploy::plan_deploy(request_, swarm_, lookups);
+    if (!is_json()) print(streams_, planner::deploy::list_of_changes(changes_));
+    if (arguments_.check) name_what_is_unchecked();
+    streams_.out.flush();
+    tell_notes();
+  }
+
+  void name_what_is_unchecked() {
+    for (const planner::deploy::StackChanges& stack : changes_.stacks) {
+      if (!is_json()) print(streams_, planner::deploy::needed_paths(stack, request_, swarm_, this_machine()));
+      for (const planner::deploy::ObjectChange& object : stack.objects)
+        if (object.is_uncompared)
+          changes_.notes.push_back(fmt::format(
+              "the content of the secret {} was not compared, because Swarm does not show it.", object.object().name));
+    }
+    for (const Problem& problem : changes_.unconfirmed) changes_.notes.push_back(problem.message);
+  }
+
+  void tell_notes() {
+    for (const std::string& note : std::exchange(changes_.notes, {})) tell(streams_, "note: {}\n", note);
+  }
+
+  const char* last_line() const {
+    const auto has_service_down = [](const planner::deploy::StackChanges& stack) {
+      return std::ranges::any_of(stack.services, &planner::deploy::ServiceChange::is_left_down);
+    };
+    if (arguments_.detach) return "Sent. With --wait, the same command waits until the services are running.";
+    return std::ranges::any_of(changes_.stacks, has_service_down)
+               ? "Deployed. All services with enough available nodes are running."
+               : "Deployed. All services are running.";
+  }
+
+  ExitCode succeed(std::string_view result, std::string_view line) {
+    print(streams_, is_json() ? planner::deploy::json_of_deploy(result, changes_, changes_.unconfirmed)
+                              : fmt::format("{}\n", line));
+    return ExitCode::done;
+  }
+
+  ExitCode refuse(const std::vector<Problem>& refusals) {
+    return fail("refused", {"nothing was changed. Fix this first", refusals});
+  }
+
+  ExitCode fail(std::string_view result, const RolloutFailure& failure) {
+    tell(streams_, "swarmplan: {}:\n{}", failure.headline, Lines{planner::deploy::list_of_problems(failure.problems)});
+    for (const std::string& remark : failure.remarks) tell(streams_, "{}\n", remark);
+    if (is_json()) print(streams_, planner::deploy::json_of_deploy(result, changes_, failure.problems));
+    return ExitCode::check_failed;
+  }
+
+  const DeployArguments& arguments_;
+  const planner::deploy::Request& request_;
+  Streams& streams_;
+  Engine engine_;
+  SwarmReader reader_;
+  planner::deploy::Swarm swarm_;
+  Changes changes_;
+};
+
+}  // namespace
+
+ExitCode command(const DeployArguments& arguments, Streams& streams) {
+  DeployInput input = read_deploy_input(arguments, streams);
+  try {
+    return DeployCommand(arguments, input, streams).run();
+  } catch (const Error& error) {
+    if (error.exit_code != ExitCode::machine) throw;
+    throw Error(ExitCode::machine, with_other_managers(error, input.managers));
+  }
+}
+
+}  // namespace cli

@@ -1,0 +1,208 @@
+#include "cli/deploy_input.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <sstream>
+
+#include "cli/console/colours.hpp"
+#include "cli/input_files.hpp"
+#include "cli/spec_with_values.hpp"
+#include "planner/base/docker/address.hpp"
+#include "planner/base/docker/names.hpp"
+#include "planner/base/model/node_labels.hpp"
+#include "planner/base/model/service_origin.hpp"
+#include "planner/base/text/shell_word.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/input/stackfile/read_stack.hpp"
+
+namespace cli {
+namespace {
+
+using planner::deploy::RequestedStack;
+using planner::pipeline::FilledStack;
+
+planner::deploy::Problem problem_of(const planner::text::Finding& finding) {
+  return {"", fmt::format("{}:{}: {}", finding.file, finding.where.line, finding.message), fmt::format("{}", finding.help)};
+}
+
+std::set<std::string> checked_allowances(const std::vector<std::string>& values) {
+  for (const std::string& value : values) {
+    const auto has_name_after = [&](std::string_view kind) { return value.starts_with(kind) && value != kind; };
+    if (value != "swarm" && std::ranges::none_of(std::array{"data:", "unpinned:", "down:", "new:", "network:"}, has_name_after))
+      throw Error(ExitCode::bad_input,
+                  fmt::format("--allow takes swarm, data:SERVICE, unpinned:SERVICE, down:SERVICE, new:STACK or "
+                              "network:NAME, and not {}",
+                              value));
+  }
+  return {values.begin(), values.end()};
+}
+
+planner::deploy::Request request_with_options(const DeployArguments& arguments) {
+  using planner::deploy::Resolve;
+  const std::string& when = arguments.resolve_image;
+  planner::deploy::Request request;
+  request.allowed = checked_allowances(arguments.allowed);
+  if (!when.empty()) request.resolve = when == "always" ? Resolve::always : when == "never" ? Resolve::never : Resolve::changed;
+  request.prune = arguments.prune;
+  request.with_registry_auth = arguments.with_registry_auth;
+  request.shared = arguments.places.shared;
+  return request;
+}
+
+/// Returns the command with the same inputs, for the fixes that messages offer.
+std::string command_with(std::vector<std::string> words, const DeployArguments& arguments) {
+  words.insert(words.begin(), {"swarmplan", "deploy"});
+  for (const std::string& file : arguments.env_files) words.insert(words.end(), {"--env-file", file});
+  if (!arguments.context.empty()) words.insert(words.end(), {"--context", arguments.context});
+  if (arguments.with_registry_auth) words.emplace_back("--with-registry-auth");
+  return planner::text::shell_command(words);
+}
+
+ClientRun client_run_of(const FilledStack& stack) {
+  ClientRun run{stack.name, stack.as_written ? stack.files : std::vector<std::string>{"-"}, stack.text, stack.folder};
+  for (std::string& entry : own_environment())
+    if (!stack.hidden.contains(entry.substr(0, entry.find('=')))) run.environment.push_back(std::move(entry));
+  for (const auto& [name, value] : stack.variables) run.environment.push_back(name + "=" + value);
+  return run;
+}
+
+void add_stacks(SpecWithValues& values, DeployInput& input) {
+  for (FilledStack& filled : values.stacks) {
+    RequestedStack stack{filled.name, filled.services_table, filled.as_written ? filled.files.back() : "", filled.after,
+                         std::move(filled.read)};
+    for (const planner::text::Finding& error : filled.errors) stack.problems.push_back(problem_of(error));
+    for (const planner::pipeline::DefaultInUse& use : filled.defaults)
+      stack.doubts.push_back({{"",
+                               fmt::format("The variable {} is not set, and {}, which may set it, does not exist. Its "
+                                           "default does not give what runs now.",
+                                           use.variable, use.env_file),
+                               "Set the variable in your shell, or create the file."},
+                              {{use.service, use.setting}}});
+    for (const planner::pipeline::StoppingFinding& stop : values.stops) {
+      if (stop.stack != stack.name) continue;
+      stack.doubts.push_back({problem_of(stop.finding), {}});
+      for (const auto& [service, setting] : stop.settings) stack.doubts.back().settings.push_back({service, setting});
+    }
+    input.request.stacks.push_back(std::move(stack));
+    input.runs.push_back(client_run_of(filled));
+  }
+}
+
+planner::deploy::SpecFacts facts_of_spec(const planner::rules::Facts& facts) {
+  namespace model = planner::model;
+  const model::Topology& topology = facts.cluster.topology;
+  planner::deploy::SpecFacts spec{facts.file, facts.cluster.swarm_id};
+  const std::vector<std::string> levels = model::level_labels(topology);
+  for (const model::PoolIndex pool : topology.pools.indices())
+    for (const auto& [key, value] : model::labels_of_pool(topology, pool, levels)) spec.labels.insert(key);
+  for (const model::DataQuorum& quorum : facts.cluster.quorums)
+    for (const std::string& name : quorum.services)
+      if (!quorum.suspected) spec.members.insert(model::name_in_swarm(facts.cluster, name));
+  spec.has_one_zone = std::ranges::count(topology.places, model::Level::zone, &model::Place::level) == 1;
+  spec.has_one_region = std::ranges::count(topology.places, model::Level::region, &model::Place::level) == 1;
+  spec.mtu = facts.stack.mtu;
+  return spec;
+}
+
+std::vector<std::string> hosts_of_managers(const planner::model::Cluster& cluster) {
+  std::vector<std::string> hosts;
+  const std::string& user = cluster.network.ssh_user;
+  for (const planner::model::NodeIndex index : planner::model::managers_of(cluster.topology)) {
+    const planner::model::Node& node = cluster.topology.nodes[index];
+    std::string host = !node.public_address.empty() ? node.public_address : !node.address.empty() ? node.address : node.id;
+    if (planner::docker::is_ipv6(host)) host = "[" + host + "]";
+    hosts.push_back("ssh://" + (user.empty() ? host : user + "@" + host));
+  }
+  return hosts;
+}
+
+void read_stack_files(const DeployArguments& arguments, DeployInput& input, Streams& streams) {
+  if (arguments.words.size() != 1)
+    throw Error(ExitCode::bad_input, "-c needs the name of one stack, as in: swarmplan deploy -c stack.yml shop");
+  const std::string& name = arguments.words.front();
+  if (!planner::docker::is_stack_name(name))
+    throw Error(ExitCode::bad_input, fmt::format("\"{}\" cannot be the name of a stack: use letters, digits, - and _", name));
+  SpecWithValues values = read_files_with_values(arguments.files, name, arguments.env_files, streams);
+  add_stacks(values, input);
+  std::vector<std::string> words;
+  for (const std::string& file : arguments.files) words.insert(words.end(), {"-c", file});
+  words.push_back(name);
+  input.request.command = command_with(words, arguments);
+}
+
+void read_spec_and_names(const DeployArguments& arguments, DeployInput& input, Streams& streams) {
+  planner::deploy::Request& request = input.request;
+  std::vector<std::string> specs;
+  for (const std::string& word : arguments.words)
+    if (word.find_first_of("./") != std::string::npos || word == "-")
+      specs.push_back(word);
+    else
+      request.names.insert(word);
+  if (specs.size() > 1)
+    throw Error(ExitCode::bad_input, fmt::format("{} and {} both look like a spec, because they have a dot or a slash. Give one "
+                                                 "spec, or stack files with -c",
+                                                 specs[0], specs[1]));
+  SpecWithValues values =
+      read_spec_with_values(spec_behind_link(specs.empty() ? kDefaultSpec : specs.front()), arguments.env_files, streams);
+  add_stacks(values, input);
+  const planner::model::Cluster& cluster = values.report.facts.cluster;
+  request.spec = facts_of_spec(values.report.facts);
+  request.shared.insert(request.shared.end(), cluster.shared.begin(), cluster.shared.end());
+  request.command = command_with(specs, arguments);
+  input.managers = hosts_of_managers(cluster);
+
+  std::vector<std::string> stacks;
+  for (const RequestedStack& stack : request.stacks) stacks.push_back(stack.name);
+  if (const std::vector<std::string> unknown = planner::deploy::unknown_names(request); !unknown.empty())
+    throw Error(ExitCode::bad_input, fmt::format("{} has no stack or service \"{}\". Name {}, or a service as STACK_SERVICE",
+                                                 request.spec->file, unknown.front(), planner::text::join(stacks, " or ")));
+}
+
+/// Returns the lines that the client has printed about the stack, without its advice on its own options.
+std::string warnings_in(const std::string& errors) {
+  std::string warnings;
+  std::istringstream lines(errors);
+  for (std::string line; std::getline(lines, line);)
+    if (!line.empty() && line.find("--detach") == std::string::npos) warnings += line + "\n";
+  return warnings;
+}
+
+}  // namespace
+
+DeployInput read_deploy_input(const DeployArguments& arguments, Streams& streams) {
+  DeployInput input{request_with_options(arguments)};
+  if (arguments.files.empty())
+    read_spec_and_names(arguments, input, streams);
+  else
+    read_stack_files(arguments, input, streams);
+  return input;
+}
+
+void convert_stacks(DeployInput& input, Engine& engine, Streams& streams) {
+  std::vector<RequestedStack*> stacks;
+  std::vector<ClientRun> runs;
+  for (std::size_t i = 0; i < input.runs.size(); ++i)
+    if (RequestedStack& stack = input.request.stacks[i]; stack.problems.empty() && input.request.needs(stack)) {
+      stacks.push_back(&stack);
+      runs.push_back(std::move(input.runs[i]));
+    }
+  const std::vector<Recording> recordings = record_stacks(runs, [&] { return engine.api_version(); });
+  for (std::size_t i = 0; i < stacks.size(); ++i) {
+    const Recording& recording = recordings[i];
+    const std::string warnings = warnings_in(recording.outcome.err);
+    if (const bool is_deployed = input.request.has_part_of(*stacks[i]); is_deployed && !recording.outcome.ok())
+      throw Error(ExitCode::bad_input, Message("nothing was changed, because Docker rejects the stack {}:\n{}",
+                                               stacks[i]->name, Lines{warnings.substr(0, warnings.size() - 1)}));
+    else if (is_deployed)
+      tell(streams, "{}", Lines{warnings});
+    if (!recording.outcome.ok()) continue;
+    if (!recording.login_failure.empty())
+      tell(streams, "note: Docker could not read your registry logins: {}\n", recording.login_failure);
+    std::vector<planner::deploy::Recorded> requests;
+    for (const auto& [kind, body, login] : recording.requests) requests.push_back({kind, body, login});
+    planner::deploy::add_recorded(*stacks[i], requests);
+  }
+}
+
+}  // namespace cli

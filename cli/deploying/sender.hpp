@@ -1,0 +1,39 @@
+// Carries out the changes of a deploy on the engine.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "cli/docker/engine.hpp"
+#include "planner/commands/deploy/sending.hpp"
+
+namespace cli::inline deploying {
+
+using planner::deploy::Problem;
+
+/// Each function returns why it has failed, if it has.
+class Sender {
+ public:
+  /// Both must outlive this object. `swarm` is the state with which the changes were compared.
+  Sender(Engine& engine, const planner::deploy::Swarm& swarm);
+
+  /// Has Swarm compare a secret that keeps its name with its file. That changes nothing but its version.
+  std::optional<Problem> compare_secret(const planner::deploy::RequestedStack& stack,
+                                        const planner::deploy::ObjectChange& secret);
+
+  std::optional<Problem> send(const planner::deploy::ObjectChange& change);
+  std::optional<Problem> send(const planner::deploy::ServiceChange& change);
+  std::optional<Problem> remove_service(const std::string& name, const std::string& id);
+
+ private:
+  HttpReply update_object(const planner::deploy::Object& running, const std::string& body);
+  HttpRequest request_for(const planner::deploy::ServiceChange& change, std::string path) const;
+  std::optional<Problem> create_service(const planner::deploy::ServiceChange& change);
+  std::optional<Problem> update_service(const planner::deploy::ServiceChange& change);
+
+  Engine& engine_;
+  const planner::deploy::Swarm& swarm_;
+  planner::deploy::ObjectIds ids_;
+};
+
+}  // namespace cli::inline deploying
