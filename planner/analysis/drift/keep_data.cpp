@@ -7,8 +7,7 @@
 #include <set>
 
 #include "planner/analysis/drift/differences.hpp"
-#include "planner/base/docker/constraint.hpp"
-#include "planner/base/text/ascii.hpp"
+#include "planner/analysis/left_data/data_changes.hpp"
 #include "planner/base/text/word_list.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/live/node_attributes.hpp"
@@ -19,6 +18,23 @@ namespace {
 
 using Names = std::set<std::string>;
 
+/// A service with local data. `data.nodes` has the nodes on which it has, or had, a task.
+struct DataHolder {
+  left_data::StoredData data;
+  std::vector<docker::Constraint> constraints;
+};
+
+/// Returns the node as the fix of the difference leaves it, or nullopt if it then runs no tasks.
+std::optional<docker::NodeAttributes> after_fix(docker::NodeAttributes node, const Difference& difference) {
+  if (difference.kind == Kind::unknown || difference.planned == "drain") return std::nullopt;
+  if (difference.kind == Kind::role) node.role = difference.planned.value_or(node.role);
+  if (difference.kind != Kind::label) return node;
+  std::erase_if(node.labels, [&](const auto& label) { return label.first == difference.what; });
+  if (difference.planned) node.labels.emplace_back(difference.what, *difference.planned);
+  std::ranges::sort(node.labels);
+  return node;
+}
+
 class LocalData {
  public:
   LocalData(const model::Cluster& planned, const stackfile::Stack& stack, const live::Dump& dump,
@@ -28,84 +44,78 @@ class LocalData {
     for (const model::Service& service : stack.services)
       in_plan[stackfile::deployed_name(stack.name, service.name)] = &service;
     std::map<std::string_view, std::string> service_with_id, node_with_id;
+    for (const RunningNode& node : matched.running) {
+      node_with_id[dump.nodes[node.number].id] = node.name;
+      nodes_[node.name] = live::attributes_of(dump.nodes[node.number]);
+    }
     for (const live::DumpedService& service : dump.services) {
       const auto own = in_plan.find(service.name);
       const bool is_cleared = own != in_plan.end() && stackfile::stated_reach(*own->second) &&
                               !planned_places.of(*own->second).may_stay_behind();
       if (is_cleared || !running_places.of(service).may_stay_behind()) continue;
       service_with_id[service.id] = service.name;
-      add(service.name, service);
-      if (dump.tasks.empty()) add_to_fitting_nodes(service.name, service, dump, matched);
+      add(service.name, service, running_places, dump.tasks.empty());
     }
     if (dump.services.empty() || !dump.not_shown.empty())
       for (const auto& [name, service] : in_plan)
-        if (planned_places.of(*service).may_stay_behind()) {
-          add(name, *service);
-          add_to_fitting_nodes(name, *service, dump, matched);
-        }
-    for (const RunningNode& node : matched.running) node_with_id[dump.nodes[node.number].id] = node.name;
+        if (planned_places.of(*service).may_stay_behind()) add(name, *service, planned_places, true);
     for (const live::DumpedTask& task : dump.tasks)
       if (service_with_id.contains(task.service) && node_with_id.contains(task.node))
-        on_node_[node_with_id.at(task.node)].insert(service_with_id.at(task.service));
+        holders_.at(service_with_id.at(task.service)).data.nodes.insert(node_with_id.at(task.node));
   }
 
-  bool has(const std::string& service) const { return services_.contains(service); }
+  bool has(const std::string& service) const { return holders_.contains(service); }
 
-  /// Returns the services that have, or had, a task on the node.
-  Names on(const std::string& node) const { return found_in(on_node_, node); }
-
-  /// Returns the services with a constraint on this value of the key.
-  Names asking_for(const std::string& key, const std::optional<std::string>& value) const {
-    return value ? found_in(asking_, text::lower_case(key + "=" + *value)) : Names();
+  /// Returns the services that the fix of a node could take away from their data.
+  Names endangered_by(const Difference& difference) const {
+    const auto node = nodes_.find(difference.node);
+    if (node == nodes_.end()) return {};
+    const std::optional<docker::NodeAttributes> fixed = after_fix(node->second, difference);
+    // A role or a place is not a pin, so it does no harm on a node without the data.
+    const bool may_be_pin =
+        difference.kind == Kind::label && !text::is_listed(difference.what, " role group region zone rack ");
+    Names names;
+    for (const auto& [name, holder] : holders_) {
+      const bool fits = fixed && docker::may_run(*fixed, holder.constraints);
+      if (fixed && fits == docker::may_run(node->second, holder.constraints)) continue;
+      if (may_be_pin || (!fits && holder.data.nodes.contains(node->first) && is_left_behind(name, node->first)))
+        names.insert(name);
+    }
+    return names;
   }
 
  private:
-  static Names found_in(const std::map<std::string, Names>& table, const std::string& key) {
-    const auto found = table.find(key);
-    return found == table.end() ? Names() : found->second;
+  /// With `may_be_anywhere`, the dump does not show where the service runs.
+  void add(const std::string& name, const model::Service& service, const stackfile::DataPlaces& places,
+           bool may_be_anywhere) {
+    DataHolder& holder = holders_[name];
+    holder.data = left_data::stored_data_of(service, places);
+    holder.data.on_each_node = true;
+    holder.constraints = docker::read_placement(service.constraints).constraints;
+    if (may_be_anywhere) holder.data.nodes = fitting_nodes(holder);
   }
 
-  void add(const std::string& name, const model::Service& service) {
-    services_.insert(name);
-    for (const model::Text& text : service.constraints)
-      if (const std::optional<docker::Constraint> constraint = docker::parse_constraint(*text))
-        asking_[text::lower_case(constraint->key + "=" + constraint->value)].insert(name);
+  Names fitting_nodes(const DataHolder& holder) const {
+    Names names;
+    for (const auto& [name, attributes] : nodes_)
+      if (docker::may_run(attributes, holder.constraints)) names.insert(name);
+    return names;
   }
 
-  /// The dump does not show where the service runs.
-  void add_to_fitting_nodes(const std::string& name, const model::Service& service, const live::Dump& dump,
-                            const MatchedNodes& matched) {
-    const docker::Placement placement = docker::read_placement(service.constraints);
-    for (const RunningNode& node : matched.running)
-      if (docker::may_run(live::attributes_of(dump.nodes[node.number]), placement.constraints))
-        on_node_[node.name].insert(name);
+  /// Data that no mount holds ends with its task, and a service without a node cannot reach any.
+  bool is_left_behind(const std::string& service, const std::string& lost_node) const {
+    const DataHolder& holder = holders_.at(service);
+    left_data::StoredData after = holder.data;
+    after.nodes = fitting_nodes(holder);
+    after.nodes.erase(lost_node);
+    if (!left_data::has_local_data(after) || after.nodes.empty()) return true;
+    const std::optional<left_data::DataChange> change = left_data::node_change(service, holder.data, after);
+    return change && change->is_harmful;
   }
 
-  Names services_;
-  std::map<std::string, Names> on_node_, asking_;
+  std::map<std::string, DataHolder> holders_;
+  std::map<std::string, docker::NodeAttributes> nodes_;
 };
-
-/// Returns the services whose constraints turn on the value that changes.
-Names turning_on(const LocalData& data, const std::string& key, const Difference& difference) {
-  Names names = data.asking_for(key, difference.planned);
-  names.merge(data.asking_for(key, difference.live));
-  return names;
-}
-
-/// Returns the services that the fix of a node could take away from their data.
-Names endangered_by(const LocalData& data, const Difference& difference) {
-  const bool changes_place =
-      difference.kind == Kind::label && text::is_listed(difference.what, " role group region zone rack ");
-  const Names on_node = data.on(difference.node);
-  if (difference.kind == Kind::unknown || difference.planned == "drain") return on_node;
-  if (difference.kind == Kind::availability) return {};
-  Names names =
-      turning_on(data, difference.kind == Kind::role ? "node.role" : "node.labels." + difference.what, difference);
-  // A role or a place is not a pin, so only a task on this node is concerned.
-  if (difference.kind == Kind::role || changes_place)
-    std::erase_if(names, [&](const std::string& name) { return !on_node.contains(name); });
-  return names;
-}
 
 }  // namespace
 
@@ -119,10 +129,10 @@ void leave_data_to_operator(std::vector<Difference>& differences, const model::C
     if (act == Mend::Act::update_service) {
       if (data.has(difference.service))
         difference.mend = {.words =
-                               "it has local data, and an update may start it without that data. Run deploy.sh "
-                               "of the plan, which checks this first. Without that check: " +
+                               "it has local data, and an update may start it without that data. Run "
+                               "swarmplan deploy, which checks this first. Without that check: " +
                                mend_text(difference)};
-    } else if (const Names names = endangered_by(data, difference); !names.empty()) {
+    } else if (const Names names = data.endangered_by(difference); !names.empty()) {
       difference.mend = {.words = fmt::format("{} {} local data, and may start without it after this change. Move "
                                               "the data first, or correct the spec. Then run: {}",
                                               text::enumerate({names.begin(), names.end()}),

@@ -82,7 +82,7 @@ Asked written_back() {
 
 /// The service has a local volume, so its update is left to the operator.
 std::string left_to_operator(const std::string& options) {
-  return "it has local data, and an update may start it without that data. Run deploy.sh of the plan, which checks "
+  return "it has local data, and an update may start it without that data. Run swarmplan deploy, which checks "
          "this first. Without that check: docker service update " +
          options + " shop_api";
 }
