@@ -22,6 +22,7 @@ ExitCode command(const PrintArguments& arguments, Streams& streams);
 ExitCode command(const DiagramArguments& arguments, Streams& streams);
 ExitCode command(const SnapshotArguments& arguments, Streams& streams);
 ExitCode command(const ImportArguments& arguments, Streams& streams);
+ExitCode command(const DeployArguments& arguments, Streams& streams);
 ExitCode command(const DriftArguments& arguments, Streams& streams);
 ExitCode command(const MigrateArguments& arguments, Streams& streams);
 ExitCode command(const SuggestArguments& arguments, Streams& streams);
@@ -36,6 +37,10 @@ ExitCode command(const CompleteArguments& arguments, Streams& streams);
 /// Reports why a spec is invalid, on the error stream; returns exit code 2.
 ExitCode report_invalid(std::span<const planner::text::Finding> findings, const planner::text::Sources& sources,
                         Streams& streams);
+
+/// Reports the findings that stop a stack, on the error stream; returns exit code 1.
+ExitCode report_stops(std::span<const planner::text::Finding> stops, const planner::text::Sources& sources,
+                      Streams& streams);
 
 /// Returns 1 if a finding reaches the limit, else 0.
 ExitCode exit_code_of(std::span<const planner::text::Finding> findings, FailOn fail_on);

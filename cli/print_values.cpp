@@ -14,6 +14,7 @@
 #include "planner/base/text/wording.hpp"
 #include "planner/commands/pipeline/filled_stacks.hpp"
 #include "planner/commands/pipeline/plan.hpp"
+#include "planner/commands/pipeline/stopping_findings.hpp"
 #include "planner/output/deployment/service_files.hpp"
 
 namespace cli {
@@ -81,6 +82,10 @@ ExitCode print_with_values(const PrintArguments& arguments, Streams& streams) {
   const FilledStack stack = arguments.file.empty() ? stack_of_swarm(*assessed.report, inputs.read, shell)
                                                    : file_of_hosts(*assessed.report, arguments.file);
   if (!stack.errors.empty()) return report_invalid(stack.errors, read, streams);
+  std::vector<planner::text::Finding> stops;
+  for (const planner::pipeline::StoppingFinding& each : planner::pipeline::stopping_findings(*assessed.report, inputs))
+    if (each.stack == stack.name || !arguments.file.empty()) stops.push_back(each.finding);
+  if (!stops.empty()) return report_stops(stops, read, streams);
   refuse_defaults(stack);
   print(streams, stack.text);
   streams.out.flush();

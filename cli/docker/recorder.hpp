@@ -19,6 +19,7 @@ struct ClientRun {
   /// The client's working directory, or empty for ours.
   std::string directory = {};
   /// The complete environment, as "KEY=value". DOCKER_TLS_VERIFY is left out, because no option overrides it.
+  /// If HOME or PATH is not ours, the client runs a second time with ours, only to read the logins.
   std::vector<std::string> environment = {};
 };
 
@@ -42,7 +43,8 @@ struct Recording {
 };
 
 /// Converts several stacks at once, and returns a Recording for each. Calls `engine_api_version` only when a client
-/// asks for the version, and lets its exceptions pass. Throws Error with exit code 3 if there is no client or no socket.
+/// asks for the version, and lets its exceptions pass. Throws Error with exit code 3 if there is no client or no
+/// socket.
 std::vector<Recording> record_stacks(std::span<const ClientRun> runs,
                                      const std::function<std::string()>& engine_api_version);
 

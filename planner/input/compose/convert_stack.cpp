@@ -245,7 +245,8 @@ void convert(Conversion& conversion, yaml::YamlValue root, const model::Cluster&
     fill_bare_names(conversion, root);
   }
   if (conversion.is_full()) return;
-  if (!conversion.as_written && !stack.files.empty()) content.dot_env = find_dot_env(conversion);
+  if (!conversion.as_written && !stack.files.empty() && !stack.states_env_file)
+    content.dot_env = find_dot_env(conversion, services);
   if (conversion.on_hosts) return convert_for_hosts(conversion, std::move(root), cluster, stack, content);
   std::map<std::string, std::vector<std::string>> depends_on;  // the next steps remove these keys
   std::map<std::string, std::vector<model::Text>> awaited;

@@ -11,13 +11,15 @@
 namespace planner::compose {
 
 std::string add_variables(std::string_view text, model::EnvValues& values, const model::Variables& winning,
-                          const std::string& name_of_file) {
+                          const std::string& name_of_file, bool follows_absent_file) {
   if (text.size() > text::kLargestEnvFile)
     return fmt::format("has {} bytes, at most {} MiB are read", text.size(), text::kLargestEnvFile >> 20);
   const docker::EnvFile file = docker::read_env_file(text);
   if (file.trouble) return fmt::format("line {} {}", file.trouble->line, file.trouble->why);
   for (const auto& [name, value] : winning) values.known[name] = value;
-  const auto is_unresolved = [&](const std::string& name) { return values.unresolved.contains(name); };
+  const auto is_unresolved = [&](const std::string& name) {
+    return values.unresolved.contains(name) || (follows_absent_file && !values.known.contains(name));
+  };
   std::size_t bytes = 0;
   for (const docker::EnvLine& line : file.lines) {
     if (!line.value || winning.contains(line.name)) continue;

@@ -14,7 +14,6 @@ namespace {
 /// The plan adds to a service what it has decided on the values.
 void take_decisions(const model::Service& judged, model::Service& open) {
   open.preferences = judged.preferences;
-  open.runs_once = judged.runs_once;
   std::string image = docker::written_text(open.image);
   open.image = judged.image;
   open.image.written = std::move(image);
