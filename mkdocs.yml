@@ -71,7 +71,7 @@ nav:
       - Spec: docs/spec.md
       - Rules: docs/rules.md
       - Compose files: docs/compose.md
-      - The plan and deploy.sh: docs/scripts.md
+      - The deploy and the plan: docs/scripts.md
       - Lint: docs/lint.md
       - Data quorums: docs/data-quorums.md
       - Products: docs/products.md
