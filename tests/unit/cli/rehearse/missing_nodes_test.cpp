@@ -31,7 +31,7 @@ Names missing_with(const std::vector<std::string>& answers) {
   cli::RehearsalContext context{plan, programs, "", speaker, cli::engines_off(plan)};
   std::string script = "#!/bin/sh\ncase $2 in\n";
   auto answer = answers.begin();
-  for (cli::Engine& engine : context.engines) {
+  for (cli::rehearse::Engine& engine : context.engines) {
     engine.first = getpid();  // Any living process makes the engine count as on.
     if (answer != answers.end()) script += cli::socket_of(engine) + ") " + *answer++ + " ;;\n";
   }
