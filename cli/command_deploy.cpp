@@ -21,7 +21,8 @@ using planner::deploy::Changes;
 
 extern "C" void stop_deploy(int /*signal*/) {
   constexpr std::string_view kWords =
-      "\nswarmplan: interrupted. Swarm continues the updates that have started. Run the same command again to finish.\n";
+      "\nswarmplan: interrupted. Swarm continues the updates that have started. Run the same command again to "
+      "finish.\n";
   [[maybe_unused]] const ssize_t written = write(STDERR_FILENO, kWords.data(), kWords.size());
   _exit(number_of(ExitCode::check_failed));
 }
@@ -52,7 +53,11 @@ Message with_other_managers(const Error& error, const std::vector<std::string>& 
 class DeployCommand {
  public:
   DeployCommand(const DeployArguments& arguments, DeployInput& input, Streams& streams)
-      : arguments_(arguments), request_(input.request), streams_(streams), engine_(arguments.context), reader_(engine_) {
+      : arguments_(arguments),
+        request_(input.request),
+        streams_(streams),
+        engine_(arguments.context),
+        reader_(engine_) {
     convert_stacks(input, engine_, streams);
     swarm_ = reader_.read_all();
   }

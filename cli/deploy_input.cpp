@@ -23,13 +23,15 @@ using planner::deploy::RequestedStack;
 using planner::pipeline::FilledStack;
 
 planner::deploy::Problem problem_of(const planner::text::Finding& finding) {
-  return {"", fmt::format("{}:{}: {}", finding.file, finding.where.line, finding.message), fmt::format("{}", finding.help)};
+  return {"", fmt::format("{}:{}: {}", finding.file, finding.where.line, finding.message),
+          fmt::format("{}", finding.help)};
 }
 
 std::set<std::string> checked_allowances(const std::vector<std::string>& values) {
   for (const std::string& value : values) {
     const auto has_name_after = [&](std::string_view kind) { return value.starts_with(kind) && value != kind; };
-    if (value != "swarm" && std::ranges::none_of(std::array{"data:", "unpinned:", "down:", "new:", "network:"}, has_name_after))
+    if (value != "swarm" &&
+        std::ranges::none_of(std::array{"data:", "unpinned:", "down:", "new:", "network:"}, has_name_after))
       throw Error(ExitCode::bad_input,
                   fmt::format("--allow takes swarm, data:SERVICE, unpinned:SERVICE, down:SERVICE, new:STACK or "
                               "network:NAME, and not {}",
@@ -43,7 +45,8 @@ planner::deploy::Request request_with_options(const DeployArguments& arguments) 
   const std::string& when = arguments.resolve_image;
   planner::deploy::Request request;
   request.allowed = checked_allowances(arguments.allowed);
-  if (!when.empty()) request.resolve = when == "always" ? Resolve::always : when == "never" ? Resolve::never : Resolve::changed;
+  if (!when.empty())
+    request.resolve = when == "always" ? Resolve::always : when == "never" ? Resolve::never : Resolve::changed;
   request.prune = arguments.prune;
   request.with_registry_auth = arguments.with_registry_auth;
   request.shared = arguments.places.shared;
@@ -110,7 +113,9 @@ std::vector<std::string> hosts_of_managers(const planner::model::Cluster& cluste
   const std::string& user = cluster.network.ssh_user;
   for (const planner::model::NodeIndex index : planner::model::managers_of(cluster.topology)) {
     const planner::model::Node& node = cluster.topology.nodes[index];
-    std::string host = !node.public_address.empty() ? node.public_address : !node.address.empty() ? node.address : node.id;
+    std::string host = !node.public_address.empty() ? node.public_address
+                       : !node.address.empty()      ? node.address
+                                                    : node.id;
     if (planner::docker::is_ipv6(host)) host = "[" + host + "]";
     hosts.push_back("ssh://" + (user.empty() ? host : user + "@" + host));
   }
@@ -121,8 +126,9 @@ void read_stack_files(const DeployArguments& arguments, DeployInput& input, Stre
   if (arguments.words.size() != 1)
     throw Error(ExitCode::bad_input, "-c needs the name of one stack, as in: swarmplan deploy -c stack.yml shop");
   const std::string& name = arguments.words.front();
-  if (!planner::docker::is_stack_name(name))
-    throw Error(ExitCode::bad_input, fmt::format("\"{}\" cannot be the name of a stack: use letters, digits, - and _", name));
+  if (!planner::docker::is_service_name(name + "_a"))
+    throw Error(ExitCode::bad_input,
+                fmt::format("\"{}\" cannot be the name of a stack: use letters, digits, - and _", name));
   SpecWithValues values = read_files_with_values(arguments.files, name, arguments.env_files, streams);
   add_stacks(values, input);
   std::vector<std::string> words;
@@ -140,11 +146,12 @@ void read_spec_and_names(const DeployArguments& arguments, DeployInput& input, S
     else
       request.names.insert(word);
   if (specs.size() > 1)
-    throw Error(ExitCode::bad_input, fmt::format("{} and {} both look like a spec, because they have a dot or a slash. Give one "
-                                                 "spec, or stack files with -c",
-                                                 specs[0], specs[1]));
-  SpecWithValues values =
-      read_spec_with_values(spec_behind_link(specs.empty() ? kDefaultSpec : specs.front()), arguments.env_files, streams);
+    throw Error(ExitCode::bad_input,
+                fmt::format("{} and {} both look like a spec, because they have a dot or a slash. Give one "
+                            "spec, or stack files with -c",
+                            specs[0], specs[1]));
+  SpecWithValues values = read_spec_with_values(spec_behind_link(specs.empty() ? kDefaultSpec : specs.front()),
+                                                arguments.env_files, streams);
   add_stacks(values, input);
   const planner::model::Cluster& cluster = values.report.facts.cluster;
   request.spec = facts_of_spec(values.report.facts);
@@ -155,8 +162,9 @@ void read_spec_and_names(const DeployArguments& arguments, DeployInput& input, S
   std::vector<std::string> stacks;
   for (const RequestedStack& stack : request.stacks) stacks.push_back(stack.name);
   if (const std::vector<std::string> unknown = planner::deploy::unknown_names(request); !unknown.empty())
-    throw Error(ExitCode::bad_input, fmt::format("{} has no stack or service \"{}\". Name {}, or a service as STACK_SERVICE",
-                                                 request.spec->file, unknown.front(), planner::text::join(stacks, " or ")));
+    throw Error(ExitCode::bad_input,
+                fmt::format("{} has no stack or service \"{}\". Name {}, or a service as STACK_SERVICE",
+                            request.spec->file, unknown.front(), planner::text::join(stacks, " or ")));
 }
 
 /// Returns the lines that the client has printed about the stack, without its advice on its own options.

@@ -25,7 +25,16 @@ SpecWithValues read_spec_with_values(const std::string& spec, const std::vector<
                 fmt::format("{}: the layout has no Swarm; services.sh of its plan starts the services", file));
   std::vector<planner::pipeline::FilledStack> stacks =
       planner::pipeline::filled_stacks(*assessed.report, inputs.read, shell_variables());
-  return {std::move(*assessed.report), std::move(stacks)};
+  std::vector<planner::pipeline::StoppingFinding> stops = planner::pipeline::stopping_findings(*assessed.report);
+  return {std::move(*assessed.report), std::move(stacks), std::move(stops)};
+}
+
+SpecWithValues read_files_with_values(const std::vector<std::string>& files, const std::string& name,
+                                      const std::vector<std::string>& env_files, Streams& streams) {
+  planner::text::Sources read;
+  planner::model::InputFiles inputs = input_files(read, {env_files, true});
+  for (const std::string& file : files) inputs.stacks.push_back({file, read_text(file, streams)});
+  return {{}, {planner::pipeline::filled_files(name, inputs, shell_variables())}};
 }
 
 }  // namespace cli

@@ -5,6 +5,7 @@
 
 #include "cli/console/streams.hpp"
 #include "planner/commands/pipeline/filled_stacks.hpp"
+#include "planner/commands/pipeline/stopping_findings.hpp"
 #include "planner/output/report/story/report.hpp"
 
 namespace cli {
@@ -12,11 +13,16 @@ namespace cli {
 struct SpecWithValues {
   planner::report::Report report;                      // It has no verdict and no findings.
   std::vector<planner::pipeline::FilledStack> stacks;  // in the order of their deploys
+  std::vector<planner::pipeline::StoppingFinding> stops = {};
 };
 
 /// The shell wins over `env_files`, which win over those of the spec. If the spec is invalid, this function prints the
 /// findings and throws Error with exit code 2.
 SpecWithValues read_spec_with_values(const std::string& spec, const std::vector<std::string>& env_files,
                                      Streams& streams);
+
+/// Does the same for stack files without a spec, which are merged into the stack `name`. The report is empty.
+SpecWithValues read_files_with_values(const std::vector<std::string>& files, const std::string& name,
+                                      const std::vector<std::string>& env_files, Streams& streams);
 
 }  // namespace cli

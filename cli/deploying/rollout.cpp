@@ -42,7 +42,8 @@ const char* verb_of(Action action) {
 
 }  // namespace
 
-Rollout::Rollout(Engine& engine, SwarmReader& reader, const deploy::Check& plan, RolloutOptions options, Streams& streams)
+Rollout::Rollout(Engine& engine, SwarmReader& reader, const deploy::Check& plan, RolloutOptions options,
+                 Streams& streams)
     : reader_(reader),
       plan_(plan),
       options_(options),
@@ -94,14 +95,15 @@ void Rollout::stop_retries(const deploy::Progress& progress, RolloutFailure& fai
 
 RolloutFailure Rollout::failure_of(Stacks stacks, const deploy::Progress& progress) {
   const std::string names = planner::text::enumerate(names_of_stacks(stacks));
-  RolloutFailure failure{progress.has_timed_out
-                             ? fmt::format("{} made no progress within the --timeout of {} seconds", names, options_.timeout)
-                             : fmt::format("the deploy of {} has failed", names),
+  RolloutFailure failure{progress.has_timed_out ? fmt::format("{} made no progress within the --timeout of {} seconds",
+                                                              names, options_.timeout)
+                                                : fmt::format("the deploy of {} has failed", names),
                          progress.problems};
   if (may_change_swarm_) stop_retries(progress, failure);
   if (latest_) std::ranges::move(deploy::data_lost_in(plan_, *latest_), std::back_inserter(failure.problems));
   if (!progress.working.empty())
-    failure.remarks.push_back(fmt::format("These services run their new version: {}", fmt::join(progress.working, " ")));
+    failure.remarks.push_back(
+        fmt::format("These services run their new version: {}", fmt::join(progress.working, " ")));
   return failure;
 }
 
@@ -160,7 +162,8 @@ std::optional<RolloutFailure> Rollout::deploy() {
   for (Stacks rest = plan_.changes.stacks; !rest.empty(); rest = rest.subspan(1)) {
     std::optional<RolloutFailure> failure;
     if (const std::optional<Problem> problem = send_stack(rest.front()))
-      failure = {fmt::format("the deploy of {} has stopped, and may have changed some of its services", rest.front().stack->name),
+      failure = {fmt::format("the deploy of {} has stopped, and may have changed some of its services",
+                             rest.front().stack->name),
                  {*problem}};
     else if (rest.size() > 1)
       failure = wait_for(rest.first(1), deploy::kShortWatch);

@@ -29,7 +29,8 @@ struct RolloutFailure {
 class Rollout {
  public:
   /// All arguments must outlive this object. `plan.swarm` is the state with which the changes were compared.
-  Rollout(Engine& engine, SwarmReader& reader, const planner::deploy::Check& plan, RolloutOptions options, Streams& streams);
+  Rollout(Engine& engine, SwarmReader& reader, const planner::deploy::Check& plan, RolloutOptions options,
+          Streams& streams);
 
   /// Returns a refusal for each secret that keeps its name, and whose file has other content.
   std::vector<Problem> compare_secrets();

@@ -19,7 +19,8 @@ std::string path_of_object(const planner::deploy::Object& object) {
 
 Problem failure_to(std::string_view verb, const std::string& what, const HttpReply& reply, std::string service = "") {
   if (reply.status == 0)
-    return {std::move(service), fmt::format("The manager did not answer the request to {} {}: {}", verb, what, reply.failure),
+    return {std::move(service),
+            fmt::format("The manager did not answer the request to {} {}: {}", verb, what, reply.failure),
             "Run the same command again. It sends only what is still missing."};
   return {std::move(service), fmt::format("Docker could not {} {}: {}", verb, what, message_of(reply))};
 }
@@ -67,7 +68,8 @@ std::optional<Problem> Sender::send(const planner::deploy::ObjectChange& change)
     const HttpReply reply = update_object(*change.running, planner::deploy::body_of_object(object));
     if (!reply.ok()) return failure_to("update", what, reply);
   } else if (!ids_.contains({object.kind, object.name})) {  // An earlier stack may declare the same.
-    const HttpReply reply = engine_.ask({"/" + object.kind + "s/create", "POST", planner::deploy::body_of_object(object)});
+    const HttpReply reply =
+        engine_.ask({"/" + object.kind + "s/create", "POST", planner::deploy::body_of_object(object)});
     if (!reply.ok()) return failure_to("create", what, reply);
     ids_[{object.kind, object.name}] = planner::deploy::id_in_answer(reply.body);
   }
@@ -93,7 +95,8 @@ std::optional<Problem> Sender::create_service(const planner::deploy::ServiceChan
   if (reply.status == kConflict) return changed_meanwhile(change.name());
   Problem problem = failure_to("create", change.name(), reply, change.name());
   if (reply.status == kNotFound)
-    problem.fix = "After docker stack rm, Swarm needs some seconds to remove a network. Then run the same command again.";
+    problem.fix =
+        "After docker stack rm, Swarm needs some seconds to remove a network. Then run the same command again.";
   return problem;
 }
 

@@ -184,8 +184,8 @@ Changes plan_wait(const Request& request, const Swarm& swarm) {
       if (service.running != nullptr && service.settings.empty()) service.target = *service.running;
       service.action = Action::none;
       service.restarts = false;
-      service.is_left_down =
-          request.allowed.contains("down:" + service.name()) || request.allowed.contains("down:" + service.requested->key);
+      service.is_left_down = request.allowed.contains("down:" + service.name()) ||
+                             request.allowed.contains("down:" + service.requested->key);
     }
   }
   return changes;

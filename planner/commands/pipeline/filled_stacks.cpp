@@ -13,6 +13,7 @@
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/commands/pipeline/fill_settings.hpp"
 #include "planner/commands/pipeline/merge_stacks.hpp"
+#include "planner/input/compose/given_variables.hpp"
 #include "planner/input/intake/file_kind.hpp"
 #include "planner/output/deployment/listed_stacks.hpp"
 #include "planner/output/deployment/open_stack.hpp"
@@ -76,6 +77,7 @@ void fill_converted(const rules::Facts& facts, UnsetVariables& unset, FilledStac
   begin_paths_outside(text::folder_of(facts.file), settings);
   name_secrets_after_content(stack.name, input, tree);
   stack.text = yaml_document(tree).text();
+  stack.read = stackfile::read_stack(std::move(tree), facts.file);
 }
 
 /// An env file must not change which Swarm the Docker client reaches, or which code it runs.
@@ -131,6 +133,7 @@ void fill_as_written(const model::StackInput& input, const model::FileLookup& re
     check_variables(setting, input, shell, unset);
     if (setting.path == "env_file") check_env_file(setting, input, text::folder_of(stack.files.front()), read, unset);
   }
+  stack.read = with_values(std::move(*merged), deployment::values_of(input)).stack;
 }
 
 FilledStack filled_stack(const report::Report& report, const model::StackSource& source, const model::FileLookup& read,
@@ -172,6 +175,27 @@ std::vector<FilledStack> filled_stacks(const report::Report& report, const model
   for (const model::StackSource& source : deployment::stacks_in_order(report.facts.cluster))
     stacks.push_back(filled_stack(report, source, read, shell));
   return stacks;
+}
+
+FilledStack filled_files(const std::string& name, const model::InputFiles& inputs, const model::Variables& shell) {
+  FilledStack stack{.name = name, .as_written = true};
+  model::StackInput input;
+  model::EnvValues values{inputs.variables.value_or(shell)};
+  if (inputs.lacks_values)
+    for (const model::GivenEnvFile& file : inputs.env_files) compose::add_variables(file.text, values, shell, file.name);
+  input.variables = std::move(values.known);
+  input.unresolved = std::move(values.unresolved);
+  for (const model::GivenStack& file : inputs.stacks) {
+    stack.files.push_back(file.name);
+    input.texts.push_back(file.text);
+    if (file.name == "-") stack.text = file.text;
+  }
+  rules::Facts facts;
+  facts.file = stack.files.front();
+  UnsetVariables unset(facts, {});
+  fill_as_written(input, inputs.read, shell, unset, stack);
+  unset.finish(stack);
+  return stack;
 }
 
 FilledStack filled_host_file(const report::Report& report, bool of_edges) {

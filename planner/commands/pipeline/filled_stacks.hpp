@@ -1,5 +1,6 @@
 #pragma once
 // The stacks of a spec with all their values, as a deploy gives them to Docker. They exist only in memory.
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -7,6 +8,7 @@
 #include "planner/base/model/stack_variables.hpp"
 #include "planner/base/text/finding.hpp"
 #include "planner/commands/pipeline/assess.hpp"
+#include "planner/input/stackfile/stack_file.hpp"
 #include "planner/output/report/story/report.hpp"
 
 namespace planner::pipeline {
@@ -21,7 +23,7 @@ struct DefaultInUse {
 
 struct FilledStack {
   std::string name;
-  /// If true, `files` go to Docker as they are. Otherwise `text` is its standard input.
+  /// If true, `files` go to Docker as they are. `text` is its standard input.
   bool as_written = false;
   std::vector<std::string> files;  // from the working folder
   /// The converted stack with all values. Each $ is doubled, and the names of secrets follow their content.
@@ -36,6 +38,8 @@ struct FilledStack {
   /// These say why the stack cannot be deployed. They never show a value.
   std::vector<text::Finding> errors;
   std::vector<DefaultInUse> defaults;
+  /// The stack as swarmplan reads it, unless its files have errors.
+  std::optional<stackfile::StackFile> read;
 };
 
 /// Runs as many stages as the next functions need. `inputs.variables` has the values of the shell and of --env-file.
@@ -44,6 +48,9 @@ Assessed assess_for_values(std::string_view text, std::string_view file, model::
 /// Returns the stacks of a Swarm in the order of their deploys.
 std::vector<FilledStack> filled_stacks(const report::Report& report, const model::FileLookup& read,
                                        const model::Variables& shell);
+
+/// Returns a stack that is deployed as written and without a spec. `inputs.stacks` has its files.
+FilledStack filled_files(const std::string& name, const model::InputFiles& inputs, const model::Variables& shell);
 
 /// Returns compose.yml or edge.yml for the service hosts. It keeps the variables that have no value, which Compose
 /// looks for on each host.

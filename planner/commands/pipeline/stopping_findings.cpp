@@ -17,7 +17,7 @@ std::vector<text::Finding> stops_among(const std::vector<text::Finding>& finding
   return stops;
 }
 
-std::vector<StoppingFinding> stopping_findings(const report::Report& report, const model::InputFiles& /*inputs*/) {
+std::vector<StoppingFinding> stopping_findings(const report::Report& report) {
   const rules::Facts& facts = report.facts;
   std::vector<text::Finding> findings =
       stops_among(rules::run_rules({.facts = &facts}, [](const rules::Rule& rule) { return rule.stops_stack; }));

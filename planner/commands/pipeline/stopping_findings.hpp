@@ -3,7 +3,6 @@
 #include <string>
 #include <vector>
 
-#include "planner/base/model/input_files.hpp"
 #include "planner/base/text/finding.hpp"
 #include "planner/output/report/story/report.hpp"
 
@@ -26,6 +25,6 @@ std::vector<text::Finding> stops_among(const std::vector<text::Finding>& finding
 
 /// Runs only the rules that stop a stack, on a report of Depth::stack, and honours allow comments.
 /// A finding about several stacks has an entry for each.
-std::vector<StoppingFinding> stopping_findings(const report::Report& report, const model::InputFiles& inputs);
+std::vector<StoppingFinding> stopping_findings(const report::Report& report);
 
 }  // namespace planner::pipeline

@@ -38,7 +38,7 @@ Settings stopped(const std::string& tables, const Files& files = {}, const model
   REQUIRE(assessed.report);
   REQUIRE(assessed.compose.empty());
   Settings settings;
-  for (const pipeline::StoppingFinding& stop : pipeline::stopping_findings(*assessed.report, inputs))
+  for (const pipeline::StoppingFinding& stop : pipeline::stopping_findings(*assessed.report))
     for (const pipeline::StoppedSetting& each : stop.settings)
       settings.insert(stop.stack + " " + each.service + " " + each.setting);
   return settings;
@@ -83,7 +83,7 @@ TEST_CASE("the bad example of a rule that stops a stack stops plan, stack and a 
     const pipeline::Assessed assessed =
         pipeline::assess(rule->page.bad.front().text, "cluster.toml", inputs, {.depth = pipeline::Depth::stack});
     REQUIRE(assessed.report);
-    const std::vector<pipeline::StoppingFinding> stops = pipeline::stopping_findings(*assessed.report, inputs);
+    const std::vector<pipeline::StoppingFinding> stops = pipeline::stopping_findings(*assessed.report);
     REQUIRE(stops.size() == 1);
     CHECK(stops.front().finding.rule == rule->name);
   }
