@@ -83,7 +83,7 @@ ExitCode print_with_values(const PrintArguments& arguments, Streams& streams) {
                                                    : file_of_hosts(*assessed.report, arguments.file);
   if (!stack.errors.empty()) return report_invalid(stack.errors, read, streams);
   std::vector<planner::text::Finding> stops;
-  for (const planner::pipeline::StoppingFinding& each : planner::pipeline::stopping_findings(*assessed.report, inputs))
+  for (const planner::pipeline::StoppingFinding& each : planner::pipeline::stopping_findings(*assessed.report))
     if (each.stack == stack.name || !arguments.file.empty()) stops.push_back(each.finding);
   if (!stops.empty()) return report_stops(stops, read, streams);
   refuse_defaults(stack);
@@ -91,8 +91,10 @@ ExitCode print_with_values(const PrintArguments& arguments, Streams& streams) {
   streams.out.flush();
   for (const std::string& name : stack.hidden)
     if (shell.contains(name) && !shell.at(name).empty())
-      tell(streams, "note: {0} is empty in a service, and Docker would give it the value of your shell. Run Docker "
-                    "with env -u {0}.\n", name);
+      tell(streams,
+           "note: {0} is empty in a service, and Docker would give it the value of your shell. Run Docker "
+           "with env -u {0}.\n",
+           name);
   return ExitCode::done;
 }
 

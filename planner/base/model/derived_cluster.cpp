@@ -42,8 +42,7 @@ Cluster with_one_stack(const Cluster& cluster, const StackSource& stack) {
   std::map<std::string, Service*, std::less<>> by_name;
   for (Service& service : derived.services) by_name.emplace(stack.name + "_" + service.name, &service);
   for (const Service& joined : cluster.services)
-    if (const auto own = by_name.find(joined.name); own != by_name.end())
-      own->second->preferences = joined.preferences;
+    if (const auto own = by_name.find(joined.name); own != by_name.end()) own->second->preferences = joined.preferences;
   return derived;
 }
 

@@ -74,7 +74,8 @@ model::Artifact file_of_services(const model::Cluster& cluster, std::string path
           file.passwords.insert(*name);
   };
   for (const model::StackSource& stack : cluster.stacks)
-    if (!stack.as_written) add_passwords(stack.input && stack.input->open ? stack.input->open->services : cluster.services);
+    if (!stack.as_written)
+      add_passwords(stack.input && stack.input->open ? stack.input->open->services : cluster.services);
   file.secret = !file.passwords.empty();
   return file;
 }

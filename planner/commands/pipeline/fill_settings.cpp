@@ -33,7 +33,8 @@ struct SettingFiller {
     docker::Template parts;
     for (const docker::TemplatePart& part : written) {
       const auto stand_in = input.outside.stand_ins.find(part.name);
-      const docker::Template meant = stand_in == input.outside.stand_ins.end() ? docker::Template{part} : meaning_of(stand_in->second);
+      const docker::Template meant =
+          stand_in == input.outside.stand_ins.end() ? docker::Template{part} : meaning_of(stand_in->second);
       parts.insert(parts.end(), meant.begin(), meant.end());
     }
     return parts;

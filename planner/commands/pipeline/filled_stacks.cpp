@@ -95,7 +95,8 @@ void check_variables(const deployment::StackSetting& setting, const model::Stack
   const std::vector<std::string> required = docker::variables_without_default(text);
   std::vector<std::string> names;
   for (const docker::VariableUse& use : docker::variables_of(text).found) names.emplace_back(use.name);
-  if (const std::string name = deployment::name_of_entry(text); setting.is_in_environment() && text.size() <= name.size() + 1)
+  if (const std::string name = deployment::name_of_entry(text);
+      setting.is_in_environment() && text.size() <= name.size() + 1)
     names.push_back(name);
   for (const std::string& name : names) {
     const bool is_set = deployment::values_of(input).contains(name);
@@ -113,7 +114,8 @@ void check_variables(const deployment::StackSetting& setting, const model::Stack
 
 void check_env_file(const deployment::StackSetting& setting, const model::StackInput& input, const std::string& folder,
                     const model::FileLookup& read, UnsetVariables& unset) {
-  const std::optional<docker::Substituted> filled = docker::substitute(setting.value->text, deployment::values_of(input));
+  const std::optional<docker::Substituted> filled =
+      docker::substitute(setting.value->text, deployment::values_of(input));
   if (!filled || !filled->unset.empty()) return;
   const std::string path = text::path_from(folder, docker::literal_of(filled->text));
   if (read(path).absent)
@@ -182,7 +184,8 @@ FilledStack filled_files(const std::string& name, const model::InputFiles& input
   model::StackInput input;
   model::EnvValues values{inputs.variables.value_or(shell)};
   if (inputs.lacks_values)
-    for (const model::GivenEnvFile& file : inputs.env_files) compose::add_variables(file.text, values, shell, file.name);
+    for (const model::GivenEnvFile& file : inputs.env_files)
+      compose::add_variables(file.text, values, shell, file.name);
   input.variables = std::move(values.known);
   input.unresolved = std::move(values.unresolved);
   for (const model::GivenStack& file : inputs.stacks) {

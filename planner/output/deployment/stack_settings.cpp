@@ -18,7 +18,8 @@ void make_list_of_entries(yaml::YamlValue& environment) {
 /// `place` has the service and the path of `value`.
 void add_texts(yaml::YamlValue& value, const docker::KeyBranch* branch, const StackSetting& place,
                std::vector<StackSetting>& settings) {
-  if (value.is_scalar()) settings.push_back({&value, place.service, place.path, branch == nullptr ? nullptr : branch->key});
+  if (value.is_scalar())
+    settings.push_back({&value, place.service, place.path, branch == nullptr ? nullptr : branch->key});
   for (yaml::YamlValue& item : value.items)
     add_texts(item, branch == nullptr ? nullptr : branch->items(), place, settings);
   for (yaml::YamlField& entry : value.entries) {

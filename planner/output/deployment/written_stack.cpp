@@ -37,7 +37,8 @@ class StackWriter {
     for (const std::string& name : required_)
       if (!asked_.contains(name)) others.items.push_back(yaml::new_text("${" + name + "?}"));
     if (!others.items.empty())
-      yaml::add(tree, "x-required", std::move(others), {"Docker would not insist on these variables where they are used."});
+      yaml::add(tree, "x-required", std::move(others),
+                {"Docker would not insist on these variables where they are used."});
     const bool has_stand_ins = std::erase_if(required_, is_stand_in) > 0;
     return {std::move(tree), std::move(required_), has_stand_ins};
   }

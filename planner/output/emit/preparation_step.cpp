@@ -56,9 +56,9 @@ Markdown mount_items(const stackfile::Stack& stack) {
   return items_of(needs.shared_roots, "Mount the shared storage at", "before Docker starts, on") +
          items_of(needs.network_paths, "Mount the network storage that has", "before Docker starts, on") +
          items_of(needs.paths, "The path", "must exist on") +
-         (needs.paths.empty()
-              ? Markdown()
-              : "   - `swarmplan deploy --check` prints the commands that copy or create these paths on their nodes.\n") +
+         (needs.paths.empty() ? Markdown()
+                              : "   - `swarmplan deploy --check` prints the commands that copy or create these paths "
+                                "on their nodes.\n") +
          items_of(needs.servers, "The file server", "must export its folder to") +
          items_of(needs.drivers, "Install the volume driver", "on") +
          items_of(needs.external_volumes, "Create the external volume", "on");
@@ -97,8 +97,8 @@ Markdown condition_items(const rules::Facts& facts) {
 }  // namespace
 
 Markdown preparation_step(const rules::Facts& facts, int number) {
-  const Markdown items = image_items(facts.stack) + mount_items(facts.stack) + network_items(facts.stack) +
-                         condition_items(facts);
+  const Markdown items =
+      image_items(facts.stack) + mount_items(facts.stack) + network_items(facts.stack) + condition_items(facts);
   if (items.empty()) return "";
   return Markdown("{}. Prepare these by hand:\n\n{}\n", number, items);
 }

@@ -27,12 +27,14 @@ Markdown stacks_step(const report::Report& report, int number, const Shell& vari
                                              : Markdown(" It takes variables from your shell, or else from {}.",
                                                         text::enumerate({env_files.begin(), env_files.end()}));
   return Markdown(
-      "{}. Deploy the {}:\n\n{}\n   This runs `swarmplan deploy`, which reads the spec, checks that nothing is missing, "
+      "{}. Deploy the {}:\n\n{}\n   This runs `swarmplan deploy`, which reads the spec, checks that nothing is "
+      "missing, "
       "deploys, and waits until every service runs.{}{}\n",
       number, report.facts.cluster.stacks.size() > 1 ? "stacks" : "stack",
       markdown_commands(variables + deploy_command(report) + "\n", 1), sources,
       report.facts.cluster.swarm_id.empty()
-          ? Markdown(" The first deploy prints a line with `swarm_id`. Add it to the spec, because later changes need it.")
+          ? Markdown(
+                " The first deploy prints a line with `swarm_id`. Add it to the spec, because later changes need it.")
           : Markdown());
 }
 
@@ -46,7 +48,8 @@ Markdown running_swarm_section(const report::Report& report) {
       "Destroy a machine only "
       "after it has left the Swarm. Terraform destroys it as soon as you apply the new variables.\n"
       "- Run `./labels.sh`, also after a node has joined. It refuses to move a service away from its data.\n"
-      "- Run {}. It refuses a deploy that leaves the data of a service behind, and it changes a running service only if "
+      "- Run {}. It refuses a deploy that leaves the data of a service behind, and it changes a running service only "
+      "if "
       "the spec has the `swarm_id` of this Swarm. To remove old services, add `--prune`.\n"
       "- {} lists what still differs, such as old labels.\n\n",
       markdown_code(Shell("swarmplan migrate --live {}", spec).text()),

@@ -160,7 +160,7 @@ class BeforeAnyLoss(WithStack):
                 self.judge(**{"init": self.JOB, "web": self.WEB, **services})
                 self.assertEqual(self.rules["volume-users-apart"], "warning")
 
-    def test_deploy_demands_one_node_only_if_the_report_does(self):
+    def test_the_values_of_variables_decide_whether_files_are_passed(self):
         web = {"image": SHOP, "volumes": ["files:/app/uploads"]}
         self.judge({"volumes": {"files": {"driver": "${DRIVER:-local}"}}},
                    web=web, worker={**web, "deploy": {"replicas": "${COUNT:-1}"}})
@@ -168,7 +168,6 @@ class BeforeAnyLoss(WithStack):
         for line, is_passed in ("COUNT=2", True), ("COUNT=0", False), ("DRIVER=glusterfs", False):
             write(".env", line + "\n")
             self.assertEqual("BEFORE A LOSS" in one_line(swarmplan("plan").stdout), is_passed)
-            self.assertEqual("needs_files writes files" in read("plan/deploy.sh"), is_passed)
 
     def test_a_folder_may_be_shared(self):
         self.judge(init={**self.JOB, "volumes": ["/srv/site:/out"]}, web={**self.WEB, "volumes": ["/srv/site:/www:ro"]})

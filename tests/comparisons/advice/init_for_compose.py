@@ -275,7 +275,7 @@ class Jobs(InOwnFolder):
                      "depends_on": {"writer": {"condition": "service_completed_successfully"}}})
         init()
         self.assertNotIn("replica-not-replaced", rules() | {rule for _, rule, _ in findings("compose.yml", code=1)})
-        self.assertIn("has_service writer shop once", read("plan/deploy.sh"))
+        self.assertIn("swarmplan.once", str(stack("plan/stack.yml")["services"]["writer"]["deploy"]["labels"]))
         os.remove("cluster.toml")
         return stack("plan/stack.yml")["services"]["writer"]["deploy"].get("restart_policy", {}).get("condition")
 

@@ -67,7 +67,7 @@ class RecipeFiles(InOwnFolder):
         fix("cluster.toml")
         self.assertTrue(is_green(application_of("cluster.toml")))
         swarmplan("plan")
-        self.assertIn("has_service db-member1", read("plan/deploy.sh"))
+        self.assertIn('"db-member1"', read("plan/deploy.json"))
 
     def test_a_spec_that_lacks_the_recipe_gets_no_plan(self):
         write("stack.yml", WITH_DATABASE.replace(", swarmplan.uses=db", ""))

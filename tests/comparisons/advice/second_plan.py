@@ -1,5 +1,4 @@
-"""second_plan.py SWARMPLAN: checks what `plan` says over an earlier plan, and the parts of deploy.sh that need no
-Swarm."""
+"""second_plan.py SWARMPLAN: checks what `plan` says over an earlier plan, and the order of its stacks."""
 import json
 import pathlib
 import shutil
@@ -76,7 +75,7 @@ class Changes(InOwnFolder):
         output = said(pools(3).replace("first-secret", "second-secret"), "--diff")
         self.assertIn("changes in the variable POSTGRES_PASSWORD", output)
         self.assertIn("plan/diagram.svg differs", output)
-        self.assertNotRegex(output + read("plan/deploy.sh"), "first-secret|second-secret|<rect")
+        self.assertNotRegex(output + read("plan/deploy.json"), "first-secret|second-secret|<rect")
 
     def test_many_changes_fit_on_one_screen(self):
         def services(tag):
@@ -165,26 +164,23 @@ class Changes(InOwnFolder):
             self.assertNotIn(b"release", swarmplan(*words, "--check").stderr)
 
 
-class Script(InOwnFolder):
+class Order(InOwnFolder):
+    def order(self):
+        return " ".join(stack["name"] for stack in json.loads(read("plan/deploy.json"))["stacks"])
+
     def test_a_stack_follows_those_that_it_uses(self):
         stack_file("app/stack.yml", web={"image": "a:1", "networks": ["n"], "environment": {"DB_HOST": "data_db"}})
         stack_file("data/stack.yml", db=database(networks=["n"]))
         for after, order in [("", "data app"), ('after = ["app"]\n', "app data")]:
             plan(NODES + listed("app", "data") + after)
-            self.assertIn(f"stacks=({order})", read("plan/deploy.sh"))
+            self.assertEqual(self.order(), order)
 
     def test_a_cycle_leaves_the_order_of_the_others(self):
         for name, host in [("app", "data_db"), ("orders", "users_web"), ("users", "orders_web")]:
             stack_file(f"{name}/stack.yml", web={"image": "a:1", "networks": ["n"], "environment": {"A_HOST": host}})
         stack_file("data/stack.yml", db=database(networks=["n"]))
         plan(NODES + listed("app", "data", "orders", "users"))
-        self.assertIn("stacks=(data app orders users)", read("plan/deploy.sh"))
-
-    def test_wrong_arguments(self):
-        plan(pools())
-        for words in ("--check --wait", "--timeout", "--timeout 1m", "--allow db", "--force", "other"):
-            done = subprocess.run(["plan/deploy.sh", *words.split()], capture_output=True, check=False)
-            self.assertEqual(done.returncode, 2, words)
+        self.assertEqual(self.order(), "data app orders users")
 
 
 unittest.main(argv=sys.argv[:1] + sys.argv[2:])

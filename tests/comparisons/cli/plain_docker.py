@@ -65,21 +65,18 @@ class Variables(InFolder):
         return printed.stderr
 
     def test_those_of_an_env_file(self):
-        note = self.note_of(["X=${A}", "Y=${B:-9}", "C"], "env_file = 'prod.env'\nvariables = 'deploy'\n")
-        self.assertIn("would be empty: A.", note)
-        self.assertIn("would get no value: C.", note)
-        self.assertIn("would take their defaults: B.", note)
-        self.assertIn("Deploy with deploy.sh", note)
+        note = self.note_of(["X=${A}", "Y=${B:-9}", "C", "Z=${D:-9}", "E"], "env_file = 'prod.env'\n")
+        self.assertIn("refuses this stack unless you export A, B, C.", note)
+        self.assertIn("swarmplan stack --values", note)
 
-    def test_one_that_only_the_script_computes(self):
-        self.assertRegex(self.note_of(["X=${A:-${B}}"], "variables = 'deploy'\n"), r"would be empty: SWARMPLAN_1_A\.")
+    def test_one_that_only_swarmplan_computes(self):
+        self.assertIn("cannot compute the variables SWARMPLAN_*", self.note_of(["X=${A:-${B}}"]))
 
     def test_those_without_a_value(self):
-        self.assertRegex(self.note_of(["X=${A}", "Y=${B:-9}"]), r"would be empty: A\.\nExport .* deploy\.sh")
+        self.assertIn("unless you export A.", self.note_of(["X=${A}", "Y=${B:-9}"]))
 
     def test_no_note_if_plain_docker_lacks_nothing(self):
-        self.assertEqual(self.note_of(["X=$$A", "Y=${B:-9}"]), "")
-        self.assertEqual(self.note_of(["X=${A}"], "env_file = 'prod.env'\n"), "")
+        self.assertEqual(self.note_of(["X=$$A", "Y=${B:-9}", "C"]), "")
 
 
 class Plans(InFolder):
@@ -107,7 +104,7 @@ class Plans(InFolder):
         for number, spec in enumerate(["examples/edge/network.toml", "tests/engines/network/whole_plan.toml",
                                        "examples/appwrite/decentralized/cluster.toml", "examples/three-zones.toml"]):
             swarmplan("plan", str(TOP / spec), "-o", str(number))
-            for script in Path(str(number)).glob("*.sh"):
+            for script in set(Path(str(number)).glob("*.sh")) - {Path(str(number), "deploy.sh")}:
                 scripts.setdefault(script.name, []).append(script.read_text())
         Path("stack.yml").write_text("services: {web: {image: 'a:1', deploy: {replicas: 2}}}\n")
         dump = str(sorted((TOP / "tests/data/golden/live").glob("*.json"))[0])
@@ -118,7 +115,7 @@ class Plans(InFolder):
                           ["drift", "old.toml", dump]):
                 printed = subprocess.run([SWARMPLAN, *words, "--format", "sh"], capture_output=True, text=True)
                 scripts.setdefault(words[0], []).append(printed.stdout)
-        self.assertEqual(len(scripts), 10)
+        self.assertEqual(len(scripts), 9)
         for name, texts in scripts.items():
             with self.subTest(name):
                 self.assertEqual({text.count(END_OF_PLAN) for text in texts}, {1})

@@ -179,7 +179,7 @@ def observe(binary, line, folder):
     if words[0].endswith(".sh"):
         assert words[-1] == "--help", line
         command = ["bash", *words]
-        environment["PATH"] += ":" + os.environ["PATH"]
+        environment["PATH"] += f":{os.path.dirname(binary)}:{os.environ['PATH']}"
     before = files_in(folder)
     run = subprocess.run(command, cwd=folder, env=environment, stdin=subprocess.DEVNULL, capture_output=True,
                          encoding="utf-8", timeout=300, check=False)

@@ -1,4 +1,4 @@
-// These tests cover what `plan` prepares for deploy.sh: the order of the stacks, their spread, the env files and
+// These tests cover what `plan` prepares for the deploy: the order of the stacks, their spread, the env files and
 // deploy.json.
 #include <doctest/doctest.h>
 
@@ -119,7 +119,7 @@ TEST_CASE("deploy.json belongs to the plan, however it is formatted") {
   CHECK(read_file("plan/deploy.json") == own);
 }
 
-TEST_CASE("plan names an env file that deploy.sh cannot read, and succeeds") {
+TEST_CASE("the deploy gets the same values from an env file in any encoding") {
   const Shop shop;
   shop.folder.write("own.yml", "services:\n  web: {image: 'shop:1', env_file: a.env}\n");
   SavedForms forms = encoded_forms("TAG=2\nMODE=fast\n");
@@ -129,14 +129,12 @@ TEST_CASE("plan names an env file that deploy.sh cannot read, and succeeds") {
       const std::string called = tables + form;
       CAPTURE(called);
       shop.folder.write("a.env", bytes);
-      const Outcome planned = shop.plan(tables);
-      CHECK(planned.code == 0);
-      CHECK(has(planned.err, "deploy.sh cannot read a.env, because it is UTF-16") == form.starts_with("UTF-16"));
-      CHECK(has(planned.err, "deploy.sh cannot read a.env, because its lines end with CR") == (form == "CR"));
+      CHECK(shop.plan(tables).code == 0);
+      CHECK(has(run({"stack", "cluster.toml", "--values"}).out, has(tables, "own.yml") ? "TAG=2\"" : "shop:2\""));
     }
 }
 
-TEST_CASE("plan refuses a value that is not UTF-8, so that no digest is made of other bytes than deploy.sh reads") {
+TEST_CASE("plan refuses a value that is not UTF-8") {
   const Shop shop;
   shop.folder.write("a.env", "TAG=2\nCITY=K\xF6ln\n");
   const Outcome planned = shop.plan(kShop + "env_file = \"a.env\"\n");
