@@ -134,6 +134,15 @@ std::string fix_for_unpinned(const RequestedStack& stack, const RequestedService
          "\nIf its data may be lost, add swarmplan.data=disposable to its deploy.labels.";
 }
 
+std::string fix_for_mounts(const left_data::StoredData& before, const left_data::StoredData& after) {
+  for (const left_data::StoredMount& old : before.mounts)
+    for (const left_data::StoredMount& now : after.mounts)
+      if (old.target == now.target && old.source.volume != now.source.volume && old.source.location.empty() &&
+          now.source.location.empty())
+        return "To keep the data in use, write this under that volume in the stack's file: name: " + old.source.volume;
+  return "To keep the data in use, undo that change.";
+}
+
 void check_service(const Check& check, const RequestedStack& stack, const ServiceChange& change) {
   if ((change.restarts || change.is_off()) && has_unsaved_data(check, stack, change))
     return refuse_unsaved_data(check, change);
@@ -152,11 +161,11 @@ void check_kept_mounts(const Check& check, const RunningService& running, const 
       stackfile::needs_same_postgres_major(service))
     check.note(fmt::format("{} has the data of PostgreSQL {}, and the tag of {} does not show its version.",
                            running.name(), before.postgres_major, shown_image(*service.image)));
-  for (const left_data::DataChange& found : left_data::mount_changes(change.name(), before, after.stored, {})) {
-    if (!found.is_harmful || found.stays_in_reach)
+  for (const left_data::DataChange& found : left_data::mount_changes(running.name(), before, after.stored, {})) {
+    if (found.stays_in_reach)
       check.note(found.why);
     else
-      refuse_for_data(check, change, found.why, "To keep the data in use, undo that change.");
+      refuse_for_data(check, change, found.why, fix_for_mounts(before, after.stored));
   }
 }
 

@@ -155,6 +155,9 @@ class ServiceComparer {
 
   bool has_task_to_replace() const {
     const bool replaces_all = differs(&Difference::is_in_task) || differs(&Difference::is_in_endpoint);
+    const bool is_off = !requested_.service.is_global() && requested_.service.count() == 0;
+    if (!is_off && (replaces_all || tally_.abandoned > 0))
+      return true;  // An update also starts what Swarm has given up.
     const Nodes fitting = differs(&Difference::is_in_placement) ? fitting_nodes(swarm_, requested_.service) : Nodes();
     return has_live_task([&](const Task& task) {
       const bool must_leave =
@@ -165,7 +168,8 @@ class ServiceComparer {
 
   void compare_server() {
     const RunningService& running = *change_.running;
-    const bool resumes = running.is_paused() && !has_finished(running, tally_);
+    const bool resumes =
+        running.is_paused() && !has_finished(running, tally_) && !model::is_scheduled(requested_.service);
     if (differences_.empty() && resumes) change_.remarks.emplace_back("its paused update continues");
     if (differences_.empty() && running.is_rolling()) change_.remarks.emplace_back("its update is in progress");
     if (!differences_.empty() || resumes) update();

@@ -3,8 +3,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <map>
 
+#include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/commands/deploy/tally.hpp"
 
@@ -51,6 +53,13 @@ bool is_harmed_by(const StackChanges& stack, const Doubt& doubt) {
   return std::ranges::any_of(stack.services, is_concerned);
 }
 
+/// The engine passes on the error code of a registry only in words.
+bool is_denied(const std::string& failure) {
+  return std::ranges::any_of(std::array{"unauthorized", "denied", "no basic auth credentials"}, [&](const char* words) {
+    return text::lower_case(failure).find(words) != std::string::npos;
+  });
+}
+
 void check_image(const Check& check, const ServiceChange& service) {
   const Request& request = check.request;
   const ImageChoice& choice = service.image;
@@ -58,7 +67,12 @@ void check_image(const Check& check, const ServiceChange& service) {
   const char* login_hint = request.with_registry_auth || service.requested->login.empty()
                                ? "If the registry needs a login, run docker login, and add --with-registry-auth."
                                : "If the nodes need your login, add --with-registry-auth.";
-  if (!choice.failure.empty() && !choice.is_known)
+  const bool is_created = service.action == Action::create || service.action == Action::run;
+  if (is_created && choice.is_known && is_denied(choice.failure))
+    check.refuse({name,
+                  fmt::format("The nodes would have no valid login to pull {} for {}: {}", image, name, choice.failure),
+                  "Run docker login, and add --with-registry-auth"});
+  else if (!choice.failure.empty() && !choice.is_known)
     check.refuse(
         {name, fmt::format("The registry does not confirm {}, so {} may not start: {}", image, name, choice.failure),
          fmt::format("Check the name and the registry. {}\nIf you have built or loaded the image on the nodes, "
@@ -72,7 +86,6 @@ void check_image(const Check& check, const ServiceChange& service) {
              "confirm it: {}",
              name, image, choice.failure),
          fmt::format("{}\nTo keep unchanged tags without a lookup, add --resolve-image changed", login_hint)});
-  const bool is_created = service.action == Action::create || service.action == Action::run;
   const bool has_stored_login = !is_created && has_same_registry(*service.running->service.image, image);
   if (choice.needs_login && !request.with_registry_auth && service.is_sent() && !has_stored_login)
     check.refuse({name, fmt::format("The nodes cannot pull {} for {} without your registry login.", image, name),

@@ -21,7 +21,10 @@ class TaskCounter {
     if (task.desired == "remove") return;
     const std::string slot = service_.service.is_global() ? task.node : std::to_string(task.slot);
     const bool is_newest = seen_.insert(slot).second;
-    if (task.has_ended())
+    // Its node was drained or lost, and nothing takes its place.
+    const bool is_stopped =
+        !task.is_live() && is_current && is_newest && has_condition("none") && !service_.service.is_global();
+    if (task.has_ended() || is_stopped)
       add_ended(task, is_current, is_newest, is_current && ended_.insert(slot).second);
     else if (!task.is_live())
       return;
@@ -57,6 +60,7 @@ class TaskCounter {
   }
 
   std::string error_of(const Task& task) const {
+    if (!task.has_ended()) return "Swarm has stopped the task, as it does if a node is drained or lost";
     if (task.state != "complete") return task.error.empty() ? "the task has " + task.state : task.error;
     return has_health_check(service_.service)
                ? "the task ended with exit code 0, probably because Swarm stopped it when its health check failed"

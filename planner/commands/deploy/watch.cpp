@@ -9,13 +9,15 @@
 
 #include "planner/base/text/wording.hpp"
 #include "planner/commands/deploy/differences.hpp"
+#include "planner/input/live/moment.hpp"
 
 namespace planner::deploy {
 namespace {
 
-constexpr int kMostFailures = 10;     // for each replica; then the deploy does not wait for the timeout
-constexpr int kMostLateFailures = 2;  // Swarm does not roll back for these.
-constexpr double kStuckAfter = 10;    // seconds for which a task may stay pending although a node can take it
+constexpr int kMostFailures = 10;           // for each replica; then the deploy does not wait for the timeout
+constexpr int kMostLateFailures = 2;        // Swarm does not roll back for these.
+constexpr double kBeyondLongestLife = 1.5;  // A task is watched for longer than those lived that failed late.
+constexpr double kStuckAfter = 10;          // seconds for which a task may stay pending although a node can take it
 
 double seconds_of_update(const RunningService& service, const std::string& key) {
   return static_cast<double>(number_at(*service.comparable, "UpdateConfig/" + key)) / 1e9;
@@ -55,14 +57,28 @@ std::set<std::string> tasks_to_replace(const ServiceChange& change, const Runnin
 }  // namespace
 
 Watch::Watch(const Swarm& before, double now, int patience) : patience_(patience) {
-  for (const auto& [name, service] : before.services)
+  for (const auto& [name, service] : before.services) {
+    note_earlier_crashes(service);
     for (const Task& task : service.tasks) {
       old_tasks_.insert(task.id);
       if (task.has_ended()) seen_failures_.insert(task.id);
       const std::int64_t age = std::max({before.clock, service.changed, task.changed}) - task.changed;
       if (task.state == "running") running_since_[task.id] = now - static_cast<double>(age);
     }
+  }
   begin(now);
+}
+
+/// If this version has failed late again and again, a task that is younger than those shows nothing yet.
+void Watch::note_earlier_crashes(const RunningService& service) {
+  std::vector<double> lives;
+  for (const Task& task : service.tasks)
+    if (const auto life = static_cast<double>(task.changed - live::moment_of(task.created + "Z"));
+        task.is_current && task.state == "failed" && life >= kLongWatch && kBeyondLongestLife * life <= patience_)
+      lives.push_back(life);
+  if (lives.size() < kMostLateFailures) return;
+  history_[service.name()] = {
+      .has_started = true, .late_failures = kMostLateFailures - 1, .longest_life = std::ranges::max(lives)};
 }
 
 void Watch::begin(double now) {
@@ -71,7 +87,6 @@ void Watch::begin(double now) {
 }
 
 double Watch::watch_time(const Look& look) const {
-  constexpr double kBeyondLongestLife = 1.5;
   const double monitor = seconds_of_update(look.service, "Monitor");
   const double usual =
       std::clamp<double>(look.history.failures > 0 ? kLongWatch : monitor, kShortWatch, look.longest_watch);
@@ -92,14 +107,15 @@ void Watch::note_tasks(const Look& look) {
     if (!seen_failures_.insert(task->id).second) continue;
     ++history.failures;
     const auto since = running_since_.find(task->id);
-    if (since == running_since_.end() || old_tasks_.contains(task->id) || look.now - since->second < kLongWatch)
-      continue;
+    if (since == running_since_.end() || look.now - since->second < kLongWatch) continue;
+    if (old_tasks_.contains(task->id) && history.longest_life == 0) continue;  // It may have run for weeks.
     ++history.late_failures;
     history.longest_life = std::max(history.longest_life, look.now - since->second);
   }
   if (look.tally.up() == 0 || std::exchange(history.has_started, true)) return;
+  const bool has_run_before = !look.tally.running.empty() && old_tasks_.contains(look.tally.running.back()->id);
   for (auto& [name, other] : history_)  // A service may fail until another one has started.
-    if (&other != &history) other.failures = other.late_failures = 0;
+    if (&other != &history && !has_run_before) other.failures = other.late_failures = 0;
 }
 
 /// Swarm no longer tries to place a pending task once its service has been updated.

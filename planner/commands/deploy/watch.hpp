@@ -73,6 +73,7 @@ class Watch {
     int longest_watch;
   };
 
+  void note_earlier_crashes(const RunningService& service);
   void note_tasks(const Look& look);
   double watch_time(const Look& look) const;
   double youngest_age(const Look& look) const;
