@@ -27,7 +27,7 @@ extern "C" void stop_deploy(int /*signal*/) {
   _exit(number_of(ExitCode::check_failed));
 }
 
-planner::deploy::LocalMachine this_machine() {
+planner::deploy::LocalMachine machine_of_operator() {
   using planner::deploy::LocalPath;
   const auto look_at = [](const std::string& path) {
     std::error_code ignored;
@@ -100,7 +100,7 @@ class DeployCommand {
 
   void name_what_is_unchecked() {
     for (const planner::deploy::StackChanges& stack : changes_.stacks) {
-      if (!is_json()) print(streams_, planner::deploy::needed_paths(stack, request_, swarm_, this_machine()));
+      if (!is_json()) print(streams_, planner::deploy::needed_paths(stack, request_, swarm_, machine_of_operator()));
       for (const planner::deploy::ObjectChange& object : stack.objects)
         if (object.is_uncompared)
           changes_.notes.push_back(fmt::format(
