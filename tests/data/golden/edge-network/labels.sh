@@ -251,9 +251,7 @@ inspect() {
 
 # ---- The running services. A value that is a list has one entry on each line.
 
-gap=$'\x1f'                     # stands between the fields of a line
-lookup_prefix=swarmplan-lookup- # deploy.sh looks up images through services with such a name
-old_lookups=()
+gap=$'\x1f' # stands between the fields of a line
 
 # rows TEMPLATE ARGUMENT...: runs docker with a template in which | ends a field and ; ends a line.
 rows() {
@@ -274,69 +272,42 @@ names_of() {
 
 running_template='{{$name := .Spec.Name}}service|{{$name}}|{{.ID}}|{{with .Spec.Mode.Replicated}}{{.Replicas}}{{end}};'
 running_template+='labels|{{$name}}|{{index .Spec.Labels "com.docker.stack.namespace"}}|'
-running_template+='{{index .Spec.Labels "com.docker.stack.image"}}|{{index .Spec.Labels "swarmplan.data"}};'
-running_template+='mode|{{$name}}|{{with .Spec.Mode}}{{if .Global}}global{{else if .GlobalJob}}global-job'
-running_template+='{{else if .ReplicatedJob}}replicated-job{{else}}replicated{{end}}{{end}};'
-running_template+='{{range .Endpoint.Ports}}port|{{$name}}|{{.PublishedPort}}/{{.Protocol}}|{{.PublishMode}};{{end}}'
+running_template+='{{index .Spec.Labels "swarmplan.data"}};'
 running_template+='{{with .Spec.TaskTemplate.Placement}}{{range .Constraints}}constraint|{{$name}}|{{.}};{{end}}{{end}}'
-running_template+='{{with .Spec.TaskTemplate.ContainerSpec}}image|{{$name}}|{{.Image}};'
-running_template+='{{range .Env}}{{if eq (index (split . "=") 0) "PGDATA"}}pgdata|{{$name}}|{{.}};{{end}}{{end}}'
-running_template+='{{range .Mounts}}target|{{$name}}|{{.Target}};{{if not .ReadOnly}}'
+running_template+='{{with .Spec.TaskTemplate.ContainerSpec}}{{range .Mounts}}{{if not .ReadOnly}}'
 running_template+='{{.Type}}|{{$name}}|{{.Target}}|{{.Source}}|{{json .VolumeOptions}};{{end}}{{end}}{{end}}'
 
-# `image_of` has an image as its stack file names it, and `exact_image_of` as it runs, often with a digest.
-# shellcheck disable=SC2034  # not every script uses all of them
 read_running_services() {
-  declare -gA service_named=() stack_of=() services_in=() image_of=() exact_image_of=() constraints_of=()
-  declare -gA replicas_of=() mode_of=() ports_of=() pgdata_of=() stated_reach=()
-  declare -gA targets_of=() saved_targets_of=() mounts_of=() data_of=() reach_of=()
+  declare -gA service_named=() stack_of=() constraints_of=() replicas_of=() stated_reach=() data_of=() reach_of=()
   local list kind name first second third names=()
-  old_lookups=() service_rows=''
   list=$(swarm service ls --format '{{.Name}}') || return 1
-  for name in $list; do
-    if [[ $name == "$lookup_prefix"* ]]; then old_lookups+=("$name"); else names+=("$name"); fi
-  done
+  for name in $list; do names+=("$name"); done
   ((${#names[@]})) || return 0
-  service_rows=$(rows "$running_template" service inspect "${names[@]}") || return 1
+  list=$(rows "$running_template" service inspect "${names[@]}") || return 1
   while IFS=$gap read -r kind name first second third; do
     case $kind in
       service) service_named[$first]=$name replicas_of[$name]=$second ;;
-      labels)
-        stack_of[$name]=$first image_of[$name]=$second stated_reach[$name]=${third,,}
-        if [[ $first ]]; then services_in[$first]+=$name$'\n'; fi
-        ;;
-      mode) mode_of[$name]=$first ;;
-      port) ports_of[$name]+="$first $second"$'\n' ;;
+      labels) stack_of[$name]=$first stated_reach[$name]=${second,,} ;;
       constraint) constraints_of[$name]+=$first$'\n' ;;
-      image) exact_image_of[$name]=$first ;;
-      pgdata) pgdata_of[$name]=${first#*=} ;;
-      target) targets_of[$name]+=${first%/}$'\n' ;;
-      volume | bind | cluster)
-        if [[ $second ]]; then saved_targets_of[$name]+=${first%/}$'\n'; fi
-        [[ $kind == cluster ]] || note_mount "$name" "$first" "$second" "$third"
-        ;;
+      volume | bind) note_mount "$name" "$first" "$second" "$third" ;;
     esac
-  done <<<"$service_rows"
+  done <<<"$list"
 }
 
 # has_run STATE ERROR: the task has been started on its node.
 has_run() { [[ $1 == *' '@(Running|Shutdown|Failed|Complete|Orphaned)* || $2 == *'no longer meets'* ]]; }
 
 # read_tasks SERVICE...: sets `runs_on` to their nodes, and `ran_on` to those of ended tasks, the latest first.
-# shellcheck disable=SC2034  # not every script uses all of them
 read_tasks() {
-  declare -gA runs_on=() ran_on=() errors_of=() has_pending_task=() tasks_of=()
-  local list task node state error id name
+  declare -gA runs_on=() ran_on=()
+  local list task node state error name
   (($#)) || return 0
-  list=$(rows '{{.Name}}|{{.Node}}|{{.DesiredState}} {{.CurrentState}}|{{.Error}}|{{.ID}}' \
+  list=$(rows '{{.Name}}|{{.Node}}|{{.DesiredState}} {{.CurrentState}}|{{.Error}}' \
     service ps --no-resolve --no-trunc "$@") || return 1
-  while IFS=$gap read -r task node state error id; do
+  while IFS=$gap read -r task node state error; do
     [[ $task ]] || continue
     name=${service_named[${task%%.*}]}
-    tasks_of[$name]+=" $id"
-    if [[ $state == @(Running|Complete)' Pending'* ]]; then has_pending_task[$name]=yes; fi
     [[ $node && ${host_name[$node]-} ]] || continue
-    errors_of[$name]+=$error$'\n'
     if [[ $state == 'Running Running'* ]]; then
       runs_on[$name]+=$node$'\n'
     elif has_run "$state" "$error" && ! has_line "${ran_on[$name]-}" "$node"; then
@@ -386,7 +357,7 @@ meets() {
 
 takes_tasks() { [[ ${availability[$1]} == active && ${ready_list[${host_name[$1]}]-} == *" $1"* ]]; }
 
-# find_nodes CONSTRAINTS: sets `fitting` to the nodes that meet them, and `usable` to those that take tasks now.
+# find_nodes CONSTRAINTS: sets `fitting` to the nodes that meet them.
 find_nodes() {
   local id constraint key sign value left=${!host_name[*]}
   if [[ ${1,,} == *node.platform.* ]]; then read_platforms; fi
@@ -398,11 +369,8 @@ find_nodes() {
     done
     left=$fitting
   done <<<"$1"
-  fitting='' usable=''
-  for id in $left; do
-    fitting+=$id$'\n'
-    if takes_tasks "$id"; then usable+=$id$'\n'; fi
-  done
+  fitting=''
+  for id in $left; do fitting+=$id$'\n'; done
 }
 
 # ---- What the options and the paths of a mount say about its data
@@ -417,13 +385,12 @@ no_data_target='^/var/log(/|$)'
 
 # ---- Local data. The reach of a mount says which nodes have its data: local, zone, region, shared or no-data.
 
-declare -A accepted=()      # the values of --allow
-declare -A meant_by=()      # the service for which each short name among them was taken
-declare -A planned_reach=() # of the mounts that the plan has judged, by service, target and source
+declare -A accepted=() # the values of --allow
+declare -A meant_by=() # the service for which each short name among them was taken
 
 # is_allowed KIND SERVICE: the user may leave out the name of the stack, but only one service may lose its data so.
 is_allowed() {
-  local short=$1:${2#"${stack_of[$2]-${stack-}}"_}
+  local short=$1:${2#"${stack_of[$2]-}"_}
   [[ -z ${accepted[$1:$2]-} ]] || return 0
   [[ ${accepted[$short]-} ]] || return 1
   [[ $1 != down && ${meant_by[$short]:=$2} != "$2" ]] || return 0
@@ -473,8 +440,8 @@ find_reach() {
   fi
 }
 
-# note_mount SERVICE TARGET SOURCE OPTIONS: adds a mount with data to `mounts_of`. Unless all nodes reach it, it is also
-# added to `data_of`, and `reach_of` has the narrowest reach of these.
+# note_mount SERVICE TARGET SOURCE OPTIONS: adds a mount with data to `data_of`, unless all nodes reach it.
+# `reach_of` has the narrowest reach of these.
 note_mount() {
   local target=${2%/} source=$3 options=$4 path='' driver type reach value
   [[ $source ]] || return 0
@@ -489,9 +456,7 @@ note_mount() {
   source=${source%/}${value:+/${value%/}}
 
   find_reach "$1" "$target" "$path" "$driver" "$type"
-  reach=${planned_reach[$1$gap$target$gap$source]-$reach}
   [[ $reach != no-data ]] || return 0
-  mounts_of[$1]+=$target$gap$source$'\n'
   [[ " shared ${whole_swarm[*]} " != *" $reach "* ]] || return 0
   data_of[$1]+=$target$gap$source$'\n'
   if [[ ${reach_of[$1]-region} == region || $reach == local ]]; then reach_of[$1]=$reach; fi
@@ -529,28 +494,6 @@ judge_placement() {
     find_place "$1" "$id"
     [[ ${is_reached[$place]-} ]] || left_behind+=$id$'\n'
   done
-}
-
-# find_earlier_homes SERVICE: after `judge_placement`, sets `earlier` to the other nodes that its single task had.
-find_earlier_homes() {
-  local id place home_place
-  earlier=''
-  [[ $homes && ${replicas_of[$1]} == 1 ]] || return 0
-  find_place "$1" "${homes%%$'\n'*}"
-  home_place=$place
-  for id in ${ran_on[$1]-}; do
-    find_place "$1" "$id"
-    [[ $place == "$home_place" ]] || earlier+=$id$'\n'
-  done
-}
-
-# data_sentence SERVICE: prints where its data is. Only the owner knows which of two copies counts.
-data_sentence() {
-  if [[ $earlier ]]; then
-    say "$1 has run on $(names_of "$earlier") and then on $(names_of "$homes"), so each of them may have data."
-  else
-    say "$1 has its data on $(names_of "$homes")."
-  fi
 }
 
 # ---- Labels that pin a service to its data

@@ -28,6 +28,8 @@ plan() {
   hosts_with edge.yml blr-2=10.99.14.2
   hosts_with edge.yml nrt-2=10.99.15.2
 }
+spec_folder=..
+spec_arguments=("$spec_folder"/network.toml)
 
 # ==== The plan ends here. The rest of this script is the same in every plan of this swarmplan release. ====
 
@@ -46,12 +48,15 @@ The files are those in the folder of this script, and with them .env, secrets an
 in a folder in the home directory, which has the name of the plan. Configs, secrets and read-only mounts of a compose file
 are copied from the folder of the spec into `files` there.
 
+If compose.yml or edge.yml has variables, swarmplan fills in the values of the env files and of this shell before the file
+is copied. Compose takes the remaining ones from .env on the host.
+
 Set SWARMPLAN_ON=PROGRAM to run remote commands as `PROGRAM HOST COMMAND...` instead of through ssh. The remote user
 must be allowed to run docker.
 
 It may be run again at any time: Docker replaces only containers whose configuration or image changed.
 
-Exit code: 0 done, 1 a host was not reached or failed, 2 invalid arguments.
+Exit code: 0 done, 1 a host was not reached or failed, 2 invalid arguments, 3 swarmplan is needed and not in PATH.
 END
 }
 
@@ -605,16 +610,30 @@ if cmp -s - "$HOME/$1/$2"; then echo "has this $2"; else echo "would get this $2
 
 # send_files FILE
 send_files() {
-  local file files=("$1")
+  local file files=()
   for file in .env secrets configs; do [[ ! -e $file ]] || files+=("$file"); done
-  [[ ! $staged ]] || files+=(-C "$staged" "${copies[@]}")
-  COPYFILE_DISABLE=1 tar -cf - "${files[@]}" # Otherwise macOS adds a file ._NAME for extended attributes.
+  COPYFILE_DISABLE=1 tar -cf - "${files[@]}" -C "$staged" "$1" "${copies[@]}" # Otherwise macOS adds a file ._NAME for extended attributes.
+}
+
+# Prints the paths in the folder `files` that a Compose file names.
+copies_in() { grep -o '\./files/[^":]*' "$1" | sort -u || true; }
+
+# stage_compose_file FILE: puts the file with its values beside the other copies, unless it is there.
+stage_compose_file() {
+  [[ ! -e $staged/$1 ]] || return 0
+  [[ -e $1 ]] || die "there is no $1 in $PWD"
+  if ! grep -Eq '(^|[^$])(\$\$)*\$\{' "$1"; then
+    cp -p -- "$1" "$staged/$1"
+    return
+  fi
+  command -v swarmplan >/dev/null || { complain "$1 has variables, and swarmplan, which fills them in, is not in PATH" && exit 3; }
+  (umask 077 && swarmplan stack "${spec_arguments[@]}" --values --file "$1" >"$staged/$1") || exit
+  [[ $(copies_in "$1") == "$(copies_in "$staged/$1")" ]] || die "the services now read other files than $1 says: run swarmplan plan"
 }
 
 # Puts the files of the spec's folder together as the hosts get them. Stops before any host is changed if one is missing.
 stage_files() {
   local i copy
-  ((${#sources[@]})) || return 0
   staged=$(mktemp -d)
   trap 'close_connections; chmod -R u+w "$staged" && rm -rf -- "$staged"' EXIT
   for i in "${!sources[@]}"; do
@@ -650,14 +669,12 @@ main() {
   find_ways address_of replace "${chosen[@]}"
   refuse_wrong
   cd -- "$(dirname -- "$0")"
-  for name in "${chosen[@]}"; do
-    [[ -e ${file_of[$name]} ]] || die "there is no ${file_of[$name]} in $PWD"
-  done
   stage_files
+  for name in "${chosen[@]}"; do stage_compose_file "${file_of[$name]}"; done
   for name in "${chosen[@]}"; do
     at=$((at + 1)) code=0 file=${file_of[$name]}
     if [[ $dry_run ]]; then
-      answer=$(on "${way_of[$name]}" sh -c "$look" services.sh "$folder" "$file" 2>&1 <"./$file") || code=$?
+      answer=$(on "${way_of[$name]}" sh -c "$look" services.sh "$folder" "$file" 2>&1 <"$staged/$file") || code=$?
     else
       answer=$(send_files "$file" | on "${way_of[$name]}" sh -c "$start" services.sh "$folder" "$file" "$profiles" 2>&1) ||
         code=$?
