@@ -32,6 +32,9 @@ std::vector<std::string> settings_apart(const ServiceChange& change, const Runni
   for (const Difference& difference : differences_of(*service.comparable, *change.target.comparable))
     if (!is_scheduled || (difference.setting != "deploy.replicas" && difference.setting != "deploy.labels"))
       settings.push_back(difference.setting);
+  settings.erase(std::unique(settings.begin(), settings.end()), settings.end());
+  if (!settings.empty() && settings.front() == "image")
+    std::erase(settings, "deploy.labels");  // One repeats the image.
   return settings;
 }
 
@@ -162,13 +165,14 @@ Watch::Verdict Watch::judge_left_down(const Look& look) const {
 Watch::Verdict Watch::judge_missing_tasks(const Look& look) const {
   const Tally& tally = look.tally;
   const int wanted = wanted_tasks(look.service, tally);
-  std::string reason = tally.own_error;
-  if (const Task* task = tally.starting.empty() ? nullptr : tally.starting.front(); task != nullptr) {
-    const std::string state = "a task is " + (task->state == "ready" ? "starting" : task->state);
-    if (!task->error.empty() || reason.empty()) reason = task->error.empty() ? state : state + ": " + task->error;
-  }
+  const Task* newest = tally.starting.empty() ? nullptr : tally.starting.front();
+  const std::string state =
+      newest == nullptr ? "" : "a task is " + (newest->state == "ready" ? "starting" : newest->state);
+  const std::string reason =
+      newest == nullptr || newest->error.empty() ? tally.own_error : state + ": " + newest->error;
   Verdict verdict{look.history.failures >= kMostFailures * std::max(wanted, 1) ? Health::failed : Health::waiting,
                   fmt::format("{} of {} tasks are ready{}{}", tally.up(), wanted, reason.empty() ? "" : "; ", reason)};
+  if (reason.empty() && !state.empty()) verdict.detail = "; " + state;
   if (reason.ends_with("exit code 0"))
     verdict.advice = "If it should run only once, set deploy.restart_policy.condition to none.";
   if (const Task* task = tally.pending(); task != nullptr && old_tasks_.contains(task->id))
@@ -247,7 +251,8 @@ void Watch::add_verdict(const Look& look, const Verdict& verdict, Progress& prog
                                  old_tasks_.contains(tally.failed.back()->id) && look.change.settings.empty();
   progress.problems.push_back(
       {name,
-       fmt::format("{}: {}{}", name, has_failed_before ? "it failed earlier, and has not changed: " : "", verdict.why),
+       fmt::format("{}: {}{}{}", name, has_failed_before ? "it failed earlier, and has not changed: " : "", verdict.why,
+                   verdict.detail),
        fmt::format("docker service logs --tail 50 {}{}{}", name, verdict.advice.empty() ? "" : "\n", verdict.advice)});
   const bool is_retried =
       !tally.failed.empty() && tally.abandoned == 0 && settings_apart(look.change, look.service).empty();

@@ -49,6 +49,7 @@ class Watch {
   struct Verdict {
     Health health = Health::ready;
     std::string why = {}, advice = {};
+    std::string detail = {};  // It follows `why` in a problem, and changes too often to be news.
   };
 
   /// What the earlier looks at a service have shown.
