@@ -723,6 +723,7 @@ constexpr OptionGroup kFailures{
     "Failures", "--fail --stop --drain --cut --one-way --slow --lossy --flap --update --all --max --seeds"};
 
 constexpr OptionGroup kInitGroups[] = {kInput, {"Recipes", "--recipe --replace --in"}, kSwarm};
+constexpr OptionGroup kStackGroups[] = {{"Variables", "--values --file --env-file --interpolate"}};
 constexpr OptionGroup kPlanGroups[] = {kOutput, kChecks, kInput};
 constexpr OptionGroup kDeployGroups[] = {
     kInput, {"Deploy", "--check --wait --prune --with-registry-auth --resolve-image --allow --timeout --detach --context"},
@@ -776,7 +777,7 @@ constexpr std::array<CommandEntry, 24> kCommands{{
     {kOperate, "snapshot", "Print the state of a Swarm as JSON that other commands can read", start<SnapshotArguments>,
      add_snapshot, kSnapshot},
     {kOperate, "import", "Generate a spec from a running Swarm", start<ImportArguments>, add_import, kImport},
-    {kParts, "stack", "Print the stack file for docker stack deploy", start_stack, add_stack, kStack},
+    {kParts, "stack", "Print the stack file for docker stack deploy", start_stack, add_stack, kStack, kStackGroups},
     {kParts, "machines", "Print the machines to create, and their user data", start_machines, add_machines, kMachines},
     {kParts, "bootstrap", "Print the script that creates the Swarm", start_bootstrap, add_bootstrap, kBootstrap},
     {kParts, "labels", "Print a script or commands that label the nodes", start_labels, add_labels, kLabels},

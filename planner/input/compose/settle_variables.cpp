@@ -37,9 +37,10 @@ struct TemplateSettler {
     fix_variables(conversion, setting, docker::print_template({part}), path);
   }
 
-  /// Returns true if Docker and the conversion do the same with any value of a variable that is not set now.
+  /// Returns true if a variable that is not set now may keep its default open, although its setting decides.
   bool may_leave_default(const docker::Template& parts) const {
     if (conversion.hosts_fill_defaults) return true;
+    if (path.ends_with(".restart") || path.ends_with(".deploy.mode")) return true;  // Later steps check the default.
     const bool is_source = path.ends_with(".volumes") || path.ends_with(".volumes.source");
     return conversion.keeps_variables() &&
            (path.ends_with(".constraints") ||

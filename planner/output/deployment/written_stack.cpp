@@ -21,11 +21,6 @@ bool may_be_in_env_file(const model::StackInput& input, const std::string& name)
   return input.lacks_env_file || values_of(input).contains(name) || input.unresolved.contains(name);
 }
 
-bool docker_misreads(const docker::TemplatePart& part) {
-  return docker::print_template(part.word).find_first_of("${\n") != std::string::npos ||
-         !docker::for_deploy({part}).why.empty();
-}
-
 /// Rewrites the texts of an open stack for a reader that has only the variables of its environment.
 class StackWriter {
  public:
@@ -34,13 +29,17 @@ class StackWriter {
   WrittenStack write(yaml::YamlValue tree) {
     for (const StackSetting& setting : settings_of(tree)) rewrite(setting, input_of(cluster_, setting.service));
     yaml::YamlValue others = yaml::new_sequence();
-    for (const std::string& name : required_)
-      if (!asked_.contains(name)) others.items.push_back(yaml::new_text("${" + name + "?}"));
+    model::VariableNames required;
+    for (const auto& [name, operation] : required_) {
+      required.insert(name);
+      if (!asked_.contains(name + operation) && !asked_.contains(name + ":?"))
+        others.items.push_back(yaml::new_text(fmt::format("${{{}{}}}", name, operation)));
+    }
     if (!others.items.empty())
       yaml::add(tree, "x-required", std::move(others),
                 {"Docker would not insist on these variables where they are used."});
-    const bool has_stand_ins = std::erase_if(required_, is_stand_in) > 0;
-    return {std::move(tree), std::move(required_), has_stand_ins};
+    const bool has_stand_ins = std::erase_if(required, is_stand_in) > 0;
+    return {std::move(tree), std::move(required), has_stand_ins};
   }
 
  private:
@@ -55,15 +54,19 @@ class StackWriter {
     if (text.find('$') == std::string::npos) return;
     docker::Template parts = parts_in(text);
     if (!docker::holds_variable(parts)) return;
-    std::string last;
+    const docker::TemplatePart* last = nullptr;
+    for (const docker::TemplatePart& part : parts)
+      if (!part.name.empty()) last = &part;
     for (docker::TemplatePart& part : parts) {
       if (part.name.empty()) continue;
-      if (!for_compose_ && docker_misreads(part)) part = stand_in_for(docker::print_template({part}));
+      if (!for_compose_ && !docker::for_deploy({part}).why.empty()) part = stand_in_for(docker::print_template({part}));
       require(part, input);
-      last = part.operation.ends_with('?') ? part.name : "";
-      if (for_compose_) asked_.insert(last);
+      // The Docker client forgets a missing variable if another one follows in the same text.
+      if (for_compose_ || &part == last)
+        asked_.insert(part.name + part.operation);
+      else if (part.operation.ends_with('?') && part.word.empty())
+        part.operation.clear();
     }
-    asked_.insert(last);  // The Docker client forgets a missing variable if another one follows in the same text.
     text = for_compose_ ? docker::print_template(parts) : docker::for_deploy(parts).text;
   }
 
@@ -97,14 +100,15 @@ class StackWriter {
       part.operation = "?";
     else if (part.operation.ends_with('-') && may_be_in_env_file(input, part.name) && !takes_default)
       part = {{}, part.name, part.operation == "-" ? "?" : ":?", {}};
-    if (part.operation.ends_with('?')) required_.insert(part.name);
+    if (part.operation.ends_with('?') && required_[part.name] != ":?") required_[part.name] = part.operation;
     for (const std::string& name : docker::names_in({part}))
-      if (may_be_in_env_file(input, name)) required_.insert(name);
+      if (may_be_in_env_file(input, name)) required_.emplace(name, "?");
   }
 
   const model::Cluster& cluster_;
   bool for_compose_;
-  model::VariableNames required_, asked_;
+  model::Variables required_;   // Each name has the operation ? or :?.
+  model::VariableNames asked_;  // The reader insists on these names, each with its operation.
   std::map<std::string, std::string> stand_ins_;
 };
 

@@ -154,6 +154,12 @@ class DeployScript(WithValues):
         self.assertRegex(done.stderr, "swarmplan is not in PATH.* Install")
 
     @without_client
+    def test_it_stores_the_login_for_a_registry_that_is_known_to_need_one(self):
+        self.project(image="shop.azurecr.io/web:1")
+        swarmplan("plan")
+        self.assertEqual(self.call_of("plan/deploy.sh")[-1], "--with-registry-auth")
+
+    @without_client
     def test_a_spec_from_a_pipe_cannot_be_read_again(self):
         swarmplan("plan", "-", input=read("cluster.toml"))
         done = run(["plan/deploy.sh"], self.shell)

@@ -129,15 +129,15 @@ TEST_CASE("a folder and a loop of links are reported as such") {
   }
 }
 
-TEST_CASE("paths in NEXT.md lead from the plan to the spec's folder") {
+TEST_CASE("deploy.sh leads from the plan to the spec's folder") {
   const TemporaryFolder folder;
   folder.write("note.txt", "x");
   folder.write("docker-compose.yml", "services: {a: {image: x, configs: [c]}}\nconfigs: {c: {file: note.txt}}\n");
   const std::string spec = folder.write(
       "cluster.toml", "[fra]\na = { managers = 1, workers = 1 }\n[stack]\ncompose = \"docker-compose.yml\"\n");
-  for (const auto& [plan, way] : {std::pair("plan", "(cd .. &&"), std::pair("deep/er/plan", "(cd ../../.. &&")}) {
+  for (const auto& [plan, way] : {std::pair("plan", "way=..\n"), std::pair("deep/er/plan", "way=../../..\n")}) {
     REQUIRE(run({"plan", spec, "-o", folder.file(plan)}).code == 0);
-    CHECK(read_file(folder.file(std::string(plan) + "/NEXT.md")).find(way) != std::string::npos);
+    CHECK(read_file(folder.file(std::string(plan) + "/deploy.sh")).find(way) != std::string::npos);
   }
 }
 

@@ -99,7 +99,7 @@ TEST_CASE("the method of loading .env that init and lint advise passes --fail-on
   CHECK(has(without.out, "write `env_file = \".env\"`"));
   const Outcome with = run({"lint", "--fail-on", "warning", "--env-file", ".env"});
   CHECK(with.code == 0);
-  CHECK(has(with.out, "[password-in-plan]\n  fix: write variables ="));
+  CHECK_FALSE(has(with.out, "[password-in-plan]"));
 }
 
 TEST_CASE("a spread with a value, and a constraint with one equals sign, are told what to write") {

@@ -387,16 +387,14 @@ TEST_CASE("neither a planted manifest nor a planted journal takes a file of the 
   }
 }
 
-TEST_CASE("a stack with a password, or with any value of an env file, is for its owner alone and in no diff") {
-  const auto is_secret = [](const std::string& in_spec, const std::string& in_compose, bool variables = false) {
+TEST_CASE("a stack with a password of its sources is for its owner alone and in no diff") {
+  const auto is_secret = [](const std::string& in_spec, const std::string& in_compose) {
     const TemporaryFolder folder;
-    const std::string values = folder.write("a.env", "ANY_NAME=hidden\n");
     folder.write("c.yml", "services:\n  api:\n    image: box:1\n    " + in_compose + "\n");
     const std::string spec =
         folder.write("cluster.toml", "[fra]\na = { managers = 1, workers = 1 }\n" +
                                          (in_spec.empty() ? "[stack]\ncompose = \"c.yml\"\n" : in_spec));
     std::vector<std::string> plan{"plan", spec, "-o", folder.file("plan")};
-    if (variables) plan.insert(plan.end(), {"--env-file", values});
     REQUIRE(run(plan).code == 0);
     const bool secret =
         (fs::status(folder.path / "plan/stack.yml").permissions() & fs::perms::group_read) == fs::perms::none;
@@ -406,8 +404,6 @@ TEST_CASE("a stack with a password, or with any value of an env file, is for its
     return secret;
   };
   const mode_t mask = umask(022);
-  CHECK(is_secret("", "env_file: a.env"));
-  CHECK(is_secret("", "command: [\"${ANY_NAME}\"]", true));
   CHECK(is_secret("[services.api]\nimage = \"box:1\"\nreplicas = 1\nenv = { DB_PASSWORD = \"hidden$1\" }\n", ""));
   for (const std::string entry :
        {"DB_PASSWORD=hidden", "SECRET_KEY=hidden", "DB_PASS=hidden", "URL=postgres://u:hidden@db/x"})

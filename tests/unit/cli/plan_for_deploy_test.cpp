@@ -130,7 +130,7 @@ TEST_CASE("the deploy gets the same values from an env file in any encoding") {
       CAPTURE(called);
       shop.folder.write("a.env", bytes);
       CHECK(shop.plan(tables).code == 0);
-      CHECK(has(run({"stack", "cluster.toml", "--values"}).out, has(tables, "own.yml") ? "TAG=2\"" : "shop:2\""));
+      CHECK(has(run({"stack", "cluster.toml", "--values"}).out, has(tables, "own.yml") ? "TAG=2" : "shop:2"));
     }
 }
 

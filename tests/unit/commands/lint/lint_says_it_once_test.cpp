@@ -109,8 +109,9 @@ TEST_CASE("a required variable that several services lack is one error") {
       "  one: {image: x, environment: {A: '${TOKEN?set it}'}}\n  two: {image: x, environment: {A: '${TOKEN?set "
       "it}'}}\n");
   given.folder.write("other.env", "OTHER=1\n");
-  for (const char* file : {"stack.yml", "cluster.toml"})
-    CHECK(GivenStack::json_of({"lint", file, "--env-file", "other.env"})["summary"]["error"] == 1);
+  CHECK(GivenStack::json_of({"lint", "stack.yml", "--env-file", "other.env"})["summary"]["error"] == 1);
+  // With a spec, the shell that deploys may still set it.
+  CHECK(GivenStack::json_of({"lint", "cluster.toml", "--env-file", "other.env"})["summary"]["error"] == 0);
 }
 
 TEST_CASE("a comment allows one of the joined services, wherever it stands") {

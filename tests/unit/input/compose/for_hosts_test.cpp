@@ -105,9 +105,12 @@ configs: {conf: {file: app.conf}}
   CHECK(has(before, "./files/__/shared:/shared:ro"));
   CHECK(has(hosts.file("compose.yml"), "./files/app.conf"));
   CHECK(has(run({"lint", hosts.folder.file("cluster.toml")}).out, "data is writable, so services.sh does not copy it"));
+  const auto sent = [&] {
+    return run({"stack", hosts.folder.file("cluster.toml"), "--values", "--file", "compose.yml"}).out;
+  };
+  const std::string first = sent();
   hosts.folder.write("app.conf", "two\n");
-  hosts.plan();
-  CHECK(hosts.service("app") != before);
+  CHECK(sent() != first);
 }
 
 TEST_CASE("what the hosts could not run is an error at its line, for plan and for lint") {

@@ -212,7 +212,7 @@ TEST_CASE("over a compose file, the keys merge as in an override file, and paths
       {"base/own.env", "C=c\n"}};
   const std::string spec = kSwarm + "[stack]\ncompose = 'app/compose.yml'\n[services.web]\nenvironment = ['B=new']\n";
   const Planned extended = plan("extends = 'base/base.toml'\n" + spec, files);
-  CHECK(extended.at("services.web.environment") == "C=c | A=a | B=new");
+  CHECK(extended.at("services.web.environment") == "C=${SWARMPLAN_WEB_C?} | A=a | B=new");
   CHECK(extended.at("services.web.volumes.0.source") == "./app/a");
   CHECK(extended.at("services.web.volumes.1.source") == "./base/c");
   CHECK(plan(spec + "volumes = ['./c:/b']\n", files).at("services.web.volumes.1.source") == "./c");

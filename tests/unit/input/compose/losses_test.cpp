@@ -148,7 +148,7 @@ TEST_CASE("numbers with a variable use its default and are reported") {
   CHECK(wrong(result) == "");
   CHECK(value_at(result, "services.a.deploy.replicas") == "${R:-5}");
   CHECK(value_at(result, "services.a.deploy.placement.max_replicas_per_node") == "${M:-2}");
-  CHECK(value_at(result, "services.a.deploy.resources.reservations") == "{cpus: ${C:-9}, memory: ${B}}");
+  CHECK(value_at(result, "services.a.deploy.resources.reservations") == "{cpus: ${C:-9}, memory: ${B?}}");
   REQUIRE(result.services.size() == 1);
   const model::Service& judged = result.services[0];
   CHECK(judged.count() == 5);
@@ -162,7 +162,7 @@ TEST_CASE("numbers with a variable use its default and are reported") {
   const ComposeResult said = run({service(deploy), "[services.a]\nreplicas = 3\nreserve = { cpus = 1 }\n"});
   CHECK(stackfile::deploy_time_values(said.services[0]).size() == 1);  // max_replicas_per_node
   const ComposeResult given = run({.compose = service(deploy), .variables = model::Variables{{"B", "64m"}}});
-  CHECK(stackfile::deploy_time_values(given.services[0]).empty());
+  CHECK(stackfile::deploy_time_values(given.services[0]).size() == 3);  // The shell may set the others.
   CHECK(*given.services[0].reserve->memory == 64 << 20);
 }
 

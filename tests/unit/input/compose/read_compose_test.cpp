@@ -96,26 +96,26 @@ volumes: {data: }
   CHECK(value_at(result, "services.a.volumes.2") == "{type: bind, source: ./app/conf, target: /etc/a}");
   CHECK(value_at(result, "services.a.volumes.3") ==
         "{type: bind, source: ./up, target: /up, bind: {propagation: rshared}}");
-  CHECK(value_at(result, "services.a.volumes.4") == "{type: volume, source: data, target: /y, volume: {nocopy: true}}");
-  CHECK(value_at(result, "services.a.volumes.5") == "${DIR:-data}:/x");
+  CHECK(value_at(result, "services.a.volumes.4") == "{type: volume, source: data, target: /x}");
+  CHECK(value_at(result, "services.a.volumes.5") == "{type: volume, source: data, target: /y, volume: {nocopy: true}}");
 }
 
-TEST_CASE("variables stay until deploy time unless values are given") {
+TEST_CASE("the verdict has the values that are given, and the other variables stay until deploy time") {
   const std::string text =
       service("    hostname: $H-1\n    read_only: ${R:-true}\n    user: a$$b\n    deploy: {replicas: \"${N:-3}\"}\n");
   const ComposeResult kept = run({text});
-  CHECK(value_at(kept, "services.a.hostname") == "${H}-1");
+  CHECK(value_at(kept, "services.a.hostname") == "${H?}-1");
   CHECK(value_at(kept, "services.a.read_only") == "${R:-true}");
   CHECK(value_at(kept, "services.a.user") == "a$$b");
   CHECK(value_at(kept, "services.a.deploy.replicas") == "${N:-3}");
   CHECK(reported(kept, "services.a.deploy.replicas").find("known only at deploy time") != std::string::npos);
   const ComposeResult valued = run({.compose = text, .variables = model::Variables{{"H", "h$"}, {"N", "7"}}});
   CHECK(value_at(valued, "services.a.hostname") == "h$$-1");
-  CHECK(value_at(valued, "services.a.read_only") == "true");
+  CHECK(value_at(valued, "services.a.read_only") == "${R:-true}");
   CHECK(value_at(valued, "services.a.deploy.replicas") == "7");
-  CHECK(wrong(run({service("    user: ${U:+x}\n")})).find("cannot read") != std::string::npos);
+  CHECK(wrong(run({service("    user: ${U:+x}\n")})) == "");
   CHECK(wrong(run({service("    user: a${\n")})).find("starts no variable") != std::string::npos);
-  CHECK(wrong(run({.compose = service("    user: ${U:?say who}\n"), .variables = model::Variables{}})) ==
+  CHECK(wrong(run({.compose = service("    user: ${U:?say who}\n"), .variables = model::Variables{{"U", ""}}})) ==
         "services.a.user: U must be set: say who");
 }
 
@@ -139,10 +139,7 @@ TEST_CASE("values of an env file may use earlier lines and the service's environ
   CHECK(reported(result, "services.a.env_file").find("deploy would keep them literally") != std::string::npos);
 
   given.variables = model::Variables{{"HOST", "given"}};  // takes precedence in Compose
-  CHECK(value_at(run(given), "services.a.environment.1") == "URL=http://given/1");
-  given.variables.reset();
-  given.files["a.env"] = "A=$X\nB=${A:-b}\n";
-  CHECK(wrong(run(given)).find("known only at deploy time") != std::string::npos);
+  CHECK(value_at(run(given), "services.a.environment.1") == "URL=http://given/${TAG:-1}");
 }
 
 TEST_CASE("an env file in format raw is copied literally") {

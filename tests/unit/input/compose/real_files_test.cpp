@@ -39,7 +39,7 @@ TEST_CASE("names in lists may hold variables, as docker replaces them there; key
 )yaml")});
   CHECK(wrong(list) == "");
   CHECK(value_at(list, "services.a.deploy.labels") ==
-        "plain=1 | traefik.http.routers.${STACK}-web.rule=Host(`a.example`)");
+        "plain=1 | traefik.http.routers.${STACK?}-web.rule=Host(`a.example`)");
   CHECK(value_at(list, "services.a.environment") == "${PREFIX:-APP}_HOST=db | PLAIN=1");
   const ComposeResult map = run({service("    deploy: {labels: {'a.${B}': 1}}\n")});
   CHECK(value_at(map, "services.a.deploy.labels") == "a.$${B}=1");
@@ -121,11 +121,10 @@ TEST_CASE("a variable counts as its default where deploy takes none, or where it
   CHECK(converted("ports: ['${P:-8080:80}']", "ports.0") ==
         "{target: 80, published: 8080, protocol: tcp, mode: ingress}");
   CHECK(converted("ports: ['${P:-8000-8001}:8000-8001']", "ports.1.published") == "8001");
-  CHECK(converted("tmpfs: ['${T:-/run}']", "volumes.0.target") == "${T:-/run}");
+  CHECK(converted("tmpfs: ['${T:-/run}']", "volumes.0.target") == "/run");
   CHECK(converted("tmpfs: ['${T:-/run}:size=${S:-1m}']", "volumes.0.tmpfs.size") == "1048576");
   const ComposeResult env = run({.compose = service("    env_file: ['${E:-a.env}']\n"), .files = {{"a.env", "A=1\n"}}});
   CHECK(value_at(env, "services.a.environment") == "A=1");
-  CHECK(says(reported(env, "services.a.env_file"), "counts as its default, a.env"));
   CHECK(says(wrong(run({service("    shm_size: ${S}\n")})), "is not a size"));
 }
 

@@ -44,10 +44,10 @@ TEST_CASE("syntax that lint and Docker accept is converted, and the resulting st
 }
 
 TEST_CASE("a config named by a variable is not defined by an entry of that name") {
-  const ComposeResult result = run({.compose = "services: { web: { image: box:1, configs: [\"${WHICH:-conf}\"] } }\n"
+  const ComposeResult result = run({.compose = "services: { web: { image: box:1, configs: [\"${WHICH}\"] } }\n"
                                                "configs: { conf: { external: true } }\n"});
   CHECK(wrong(result).empty());
-  CHECK(value_at(result, "services.web.configs.0.source") == "${WHICH:-conf}");
+  CHECK(value_at(result, "services.web.configs.0.source") == "${WHICH?}");
   CHECK(errors_of(result.stack) == 0);
 }
 

@@ -46,9 +46,10 @@ TEST_CASE_FIXTURE(InFolder, "specs, dumps and the files beside them are read in 
   check_same({"stack", "c.toml"}, "app.yml", kStack, all_forms(kStack), "München 🚢");
   const std::string variables = "CITY=München\nLEVEL=2\n";
   folder.write("app.yml", "services:\n  web: {image: 'a:1', env_file: a.env}\n");
-  check_same({"stack", "c.toml"}, "a.env", variables, all_forms(variables), "München");
+  check_same({"stack", "c.toml", "--values"}, "a.env", variables, all_forms(variables), "München");
   folder.write("app.yml", "services:\n  web: {image: 'a:1', command: '${CITY}'}\n");
-  check_same({"stack", "c.toml", "--env-file", "a.env"}, "a.env", variables, all_forms(variables), "München");
+  check_same({"stack", "c.toml", "--values", "--env-file", "a.env"}, "a.env", variables, all_forms(variables),
+             "München");
 }
 
 TEST_CASE_FIXTURE(InFolder, "lint reads stack files, baselines and settings in every encoding") {

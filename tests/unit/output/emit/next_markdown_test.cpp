@@ -52,7 +52,7 @@ TEST_CASE("the deploy step passes the login on for every registry that lint warn
   for (const char* image : {"1.dkr.ecr.eu-west-1.amazonaws.com/app:${TAG:-1}", "shop.azurecr.io/app:1",
                             "${ACCOUNT}.dkr.ecr.eu-west-1.amazonaws.com/app:${TAG}"}) {
     const std::string text = next_for_image(image), name = image;
-    CHECK(contains(text, "docker stack deploy --with-registry-auth -c stack.yml"));
+    CHECK(contains(text, "`--with-registry-auth` passes the login on"));
     CHECK(contains(text, "`docker login` for `" + name.substr(0, name.find('/')) + "`"));
     CHECK(contains(text, "ends after 12 hours") == contains(name, ".ecr."));
   }
@@ -78,7 +78,7 @@ TEST_CASE("NEXT.md lists the files in the order of use") {
        {"1. Create the machines", "2. Create the Swarm", "./bootstrap.sh --dry-run --hosts hosts.txt",
         "3. Point `docker`", "docker secret create db-password FILE",
         "docker config create app.conf FILE", "5. Set up your database and file storage", "6. Deploy the stack",
-        "APP_IMAGE=YOUR-IMAGE:TAG docker stack deploy -c stack.yml test", "7. Verify", "docker stack services test",
+        "APP_IMAGE=YOUR-IMAGE:TAG ./deploy.sh", "7. Verify", "docker stack services test",
         "8. Publish the load balancers with GeoDNS", "`RUNBOOK.md`"}) {
     INFO(step);
     const std::size_t at = text.find(step);
@@ -152,11 +152,11 @@ TEST_CASE("without a manager there is no runbook, decentralized there is no Swar
 
 TEST_CASE("hostile names are quoted in NEXT.md's commands") {
   report::Report report = documents();
-  report.facts.cluster.name = "x'; rm -rf /";
+  report.facts.file = "x'; rm -rf .toml";
   report.facts.stack.secrets = {"a b$(id)"};
   const std::string text = emit::emit_next_markdown(report);
   CHECK(contains(text, "docker secret create 'a b$(id)' FILE"));
-  CHECK(contains(text, "docker stack deploy -c stack.yml 'x'\\''; rm -rf /'"));
+  CHECK(contains(text, "swarmplan deploy 'x'\\''; rm -rf .toml'"));
 }
 
 TEST_CASE("variables without a default are requested before the deploy, each once") {
@@ -166,7 +166,7 @@ TEST_CASE("variables without a default are requested before the deploy, each onc
   report.facts.cluster.services.front().placeholder = false;
   CHECK(
       contains(emit::emit_next_markdown(report), "First export `TAG`, because `stack.yml` has no default for it."));
-  CHECK(contains(deployment::emit_stack_yaml(report), "# If not exported, these would be empty: TAG.\n"));
+  CHECK(contains(deployment::emit_stack_yaml(report), "refuses this stack unless you export TAG.\n"));
   report.facts.cluster.dot_env = {".env", {"TAG"}};
   const std::string text = emit::emit_next_markdown(report);
   CHECK(contains(text, "First export `TAG`. Compose takes it from `.env`"));
