@@ -42,6 +42,8 @@ jobs:
         with:
           name: packages
           path: build/packages
+      - name: Install an emulator, because the image for arm64 installs packages
+        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends qemu-user-static
       - run: release/images build/packages
         env:
           IMAGE: ${{ vars.IMAGE }}

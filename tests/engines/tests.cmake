@@ -49,5 +49,5 @@ foreach(case beside_docker without_docker on_nfs)
 endforeach()
 
 if(SWARMPLAN_STATIC)
-  add_script_test(images_on_engine PART engines COMMAND engines/release/images_on_engine ${SWARMPLAN})
+  add_script_test(images_on_engine PART engines MINUTES 5 COMMAND engines/release/images_on_engine ${SWARMPLAN})
 endif()
