@@ -4,8 +4,10 @@
 #include "cli/console/colours.hpp"
 #include "cli/input_files.hpp"
 #include "cli/input_text.hpp"
+#include "cli/print_values.hpp"
 #include "planner/commands/pipeline/import_swarm.hpp"
 #include "planner/commands/pipeline/plan.hpp"
+#include "planner/commands/pipeline/stopping_findings.hpp"
 
 namespace cli {
 
@@ -26,6 +28,7 @@ ExitCode print_live_stack(const PrintArguments& arguments, Streams& streams) {
 
 ExitCode command(const PrintArguments& arguments, Streams& streams) {
   if (!arguments.from_live.empty()) return print_live_stack(arguments, streams);
+  if (arguments.values) return print_with_values(arguments, streams);
   const std::string file = shown_name(arguments.spec);
   const std::string text = read_text(arguments.spec, streams);
   planner::text::Sources read;
@@ -39,6 +42,8 @@ ExitCode command(const PrintArguments& arguments, Streams& streams) {
     tell(streams, "swarmplan: {}\n", printed.refusal);
     return ExitCode::bad_input;
   }
+  if (const auto stops = planner::pipeline::stops_among(printed.errors); !stops.empty())
+    return report_stops(stops, read, streams);
   if (arguments.explain)
     print(streams, printed.content, Look::headings);
   else if (arguments.format == "json" || (arguments.what == "machines" && arguments.format != "cloud-init"))
