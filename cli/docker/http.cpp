@@ -24,24 +24,6 @@ constexpr std::uint32_t kLargestHeader = 1'000'000;  // Go's limit is about the 
 constexpr std::uint64_t kLargestBody = 1'000'000'000;
 constexpr const char* kNotHttp = "the answer is not HTTP";
 
-template <bool kIsRequest>
-struct MessageParser : http::parser<kIsRequest, http::string_body> {
-  MessageParser() {
-    this->header_limit(kLargestHeader);
-    this->body_limit(kLargestBody);
-  }
-
-  /// Parses and removes as many bytes as it can. Returns false if they are not HTTP.
-  bool consume(std::string& bytes) {
-    boost::beast::error_code error;
-    std::size_t used = 0;
-    while (!error && used < bytes.size() && !this->is_done())
-      used += this->put(boost::asio::const_buffer(bytes.data() + used, bytes.size() - used), error);
-    bytes.erase(0, used);
-    return !error || error == http::error::need_more;
-  }
-};
-
 HttpHeaders headers_of(const http::fields& fields) {
   HttpHeaders headers;
   for (const auto& field : fields) headers.emplace_back(std::string(field.name_string()), std::string(field.value()));
@@ -86,6 +68,24 @@ std::string serialized(http::message<kIsRequest, http::string_body> message, con
 }
 
 }  // namespace
+
+template <bool kIsRequest>
+struct MessageParser : http::parser<kIsRequest, http::string_body> {
+  MessageParser() {
+    this->header_limit(kLargestHeader);
+    this->body_limit(kLargestBody);
+  }
+
+  /// Parses and removes as many bytes as it can. Returns false if they are not HTTP.
+  bool consume(std::string& bytes) {
+    boost::beast::error_code error;
+    std::size_t used = 0;
+    while (!error && used < bytes.size() && !this->is_done())
+      used += this->put(boost::asio::const_buffer(bytes.data() + used, bytes.size() - used), error);
+    bytes.erase(0, used);
+    return !error || error == http::error::need_more;
+  }
+};
 
 std::string header_value(const HttpHeaders& headers, std::string_view name) {
   for (const auto& [key, value] : headers)

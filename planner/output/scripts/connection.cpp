@@ -6,13 +6,9 @@
 
 namespace planner::scripts {
 
-std::string_view ssh_wrapper() { return embedded::shared_ssh_sh::wrapper; }
-
 Shell connection_functions() {
   Shell functions = embedded::remote_sh::messages;
-  functions += embedded::shared_ssh_sh::before;
-  functions += embedded::shared_ssh_sh::wrapper;
-  functions += embedded::shared_ssh_sh::after;
+  functions += embedded::shared_ssh_sh::functions;
   return functions;
 }
 

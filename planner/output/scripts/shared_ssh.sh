@@ -1,7 +1,7 @@
-## The scripts and `--live` log in once to each host. The Docker client takes no options for ssh, so a program with
+## The scripts log in once to each host. The Docker client takes no options for ssh, so a program with
 ## that name stands first on the PATH while they run.
 # shellcheck shell=bash
-## [before]
+## [functions]
 
 # ---- One login for each host
 
@@ -9,7 +9,7 @@ ssh_folder=''
 
 print_ssh_wrapper() {
   cat <<'END'
-## [wrapper] is the only file in a new, private folder.
+## This program is the only file in a new, private folder.
 #!/bin/sh
 # Runs ssh over one connection for each host. With --close, it ends these connections and removes its folder.
 folder=${0%/*}
@@ -43,7 +43,6 @@ if [ "$*" = "$kept" ] || is_sharing_allowed "$@"; then
   set -- -o ControlMaster=auto -o ControlPath="$folder/$socket-%C" -o ControlPersist=600 -o ServerAliveInterval=10 "$@"
 fi
 exec "$ssh" "$@"
-## [after]
 END
 }
 

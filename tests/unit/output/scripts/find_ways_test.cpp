@@ -210,7 +210,8 @@ case $* in
   *) echo "$4" ;;
 esac
 )");
-  for (const std::string& program : {ssh, shared.write("ssh", std::string(scripts::ssh_wrapper()))})
+  const std::string wrapper = FakeSwarm().run(scripts::connection_functions().text() + "\nprint_ssh_wrapper").output;
+  for (const std::string& program : {ssh, shared.write("ssh", wrapper)})
     std::filesystem::permissions(program, std::filesystem::perms::owner_all);
   const auto socket_of = [&](const std::string& call) {
     return FakeSwarm()
