@@ -1,4 +1,4 @@
-"""Runs `plan`, and then deploy.sh with the real Docker client against the mock in support/mock_engine."""
+"""Runs `swarmplan deploy` with the real Docker client against the mock in support/mock_engine."""
 import contextlib
 import dataclasses
 import os
@@ -69,20 +69,27 @@ class Service:
 @dataclasses.dataclass
 class Deploy:
     code: int
-    output: str
-    last_line: str
+    stdout: str
+    output: str  # stdout, and then stderr
     writes: list  # of this run
     services: dict  # that the Swarm has afterwards, by their names
 
+    @property
+    def last_line(self):
+        return self.stdout.rstrip().rpartition("\n")[2]
 
-def deploy(*options, shell=None, script="plan/deploy.sh", swarm=None):
-    """Without `swarm`, the script gets an empty one of its own."""
+
+def deploy(*options, shell=None, script=None, swarm=None, **keys):
+    """Runs `swarmplan deploy`, or a script of a plan. Without `swarm`, it gets an empty one of its own. `keys` are
+    those of subprocess.run, such as `input`."""
     with contextlib.nullcontext(swarm) if swarm else empty_swarm() as swarm:
         earlier = len(swarm.writes)
-        done = run([script, *options], {**swarm.environment, **(shell or {})})
+        if script:
+            swarm.add_program("swarmplan", f'exec {shlex.quote(SWARMPLAN)} "$@"')
+        command = [script] if script else [SWARMPLAN, "deploy"]
+        done = run([*command, *options], {**swarm.environment, **(shell or {})}, **keys)
         services = {name: Service.of(each["Spec"]) for name, each in swarm.services().items()}
-        return Deploy(done.returncode, done.stdout + done.stderr, done.stdout.rstrip().rpartition("\n")[2],
-                      swarm.writes[earlier:], services)
+        return Deploy(done.returncode, done.stdout, done.stdout + done.stderr, swarm.writes[earlier:], services)
 
 
 def record_variables_of_client(swarm, file):
@@ -123,7 +130,7 @@ class InProject(unittest.TestCase):
     def assert_deploys(self, *options, **keys):
         """Returns the service web of the stack shop."""
         done = deploy(*options, **keys)
-        self.assertEqual((done.code, done.last_line), (0, SUCCESS), done.output)
+        self.assertEqual(done.code, 0, done.output)
         return done.services["shop_web"]
 
     def assert_refuses(self, words, *options, **keys):
