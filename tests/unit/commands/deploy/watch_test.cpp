@@ -1,0 +1,307 @@
+// The wait after a deploy. The tests move the clock and the tasks themselves.
+#include "planner/commands/deploy/watch.hpp"
+
+#include <doctest/doctest.h>
+
+#include <array>
+
+#include "planner/commands/deploy/change_list.hpp"
+#include "tests/unit/commands/deploy/deploy_case.hpp"
+
+namespace planner::deploy::test::watch_test {
+namespace {
+
+constexpr int kPatience = 300;
+
+struct Waiting : DeployCase {
+  /// Plans the deploy, stores the services that it sends, and begins to wait.
+  void deploy(const std::vector<Service>& wanted) {
+    ask(wanted);
+    watched.clear();
+    for (const ServiceChange& each : plan().stacks.at(0).services) watched.push_back(&each);
+    watch.emplace(swarm, clock, kPatience);
+    for (const ServiceChange* each : watched) {
+      if (!each->is_sent()) continue;
+      Service service = web();
+      service.body = *each->target.json;
+      if (each->action == Action::run) remove(each->name());
+      store(service);
+    }
+  }
+
+  /// Looks at the Swarm so many seconds after the last look, and returns the state in a word.
+  std::string after(int seconds, int longest_watch = kLongWatch) {
+    constexpr std::array kWords{"ready", "watched", "waiting", "failed"};
+    clock += seconds;
+    progress = watch->judge(watched, read(), clock, longest_watch);
+    return progress.has_timed_out ? "timed out" : kWords.at(static_cast<std::size_t>(progress.health));
+  }
+
+  /// The task of the service fails, and Swarm starts the next one.
+  void crash(const std::string& service, const std::string& next_state = "ready") {
+    end_tasks(service, "failed");
+    add_task(service, next_state);
+  }
+
+  std::string problems() const { return list_of_problems(progress.problems); }
+
+  std::vector<const ServiceChange*> watched;
+  std::optional<Watch> watch;
+  Progress progress;
+};
+
+Service monitored_for(int seconds) {
+  return web().with("UpdateConfig", {{"Parallelism", 1}, {"Monitor", seconds * kNanosecondsPerSecond}});
+}
+
+}  // namespace
+
+TEST_CASE_FIXTURE(Waiting, "a new task must run for the monitor time, at least 10 seconds and at most 30") {
+  for (const auto& [monitor, seconds] : {std::pair{1, 10}, {20, 20}, {90, 30}}) {
+    remove("shop_web");
+    deploy({monitored_for(monitor)});
+    CHECK(after(0) == "waiting");
+    add_task("shop_web", "running");
+    CHECK(after(1) == "watched");
+    CHECK(after(seconds - 1) == "watched");
+    CHECK(after(1) == "ready");
+  }
+}
+
+TEST_CASE_FIXTURE(Waiting, "the next stack follows after the shorter time") {
+  deploy({monitored_for(20)});
+  add_task("shop_web", "running");
+  CHECK(after(0, kShortWatch) == "watched");
+  CHECK(after(10, kShortWatch) == "ready");
+  CHECK(after(0) == "watched");
+}
+
+TEST_CASE_FIXTURE(Waiting, "an unchanged service is ready at once, unless its task has just started") {
+  start(web());
+  clock += 4;
+  deploy({web()});
+  CHECK(after(0) == "watched");
+  CHECK(after(6) == "ready");
+  deploy({web()});
+  CHECK(after(0) == "ready");
+  CHECK(progress.news.empty());
+}
+
+TEST_CASE_FIXTURE(Waiting, "tasks of the old version do not count") {
+  start(web());
+  clock += 100;
+  SUBCASE("with another image") { deploy({web().image("web:2")}); }
+  SUBCASE("with other ports") { deploy({web().port(80)}); }
+  SUBCASE("on a node that the service must leave") { deploy({web().on("n2")}); }
+  CHECK(after(60) == "waiting");
+  end_tasks("shop_web", "shutdown");
+  add_task("shop_web", "running", "n2");
+  CHECK(after(1) == "watched");
+  CHECK(after(10) == "ready");
+}
+
+TEST_CASE_FIXTURE(Waiting, "the wait ends after the timeout, which begins anew with each progress") {
+  deploy({web().replicas(2)});
+  add_task("shop_web", "pending", "", 2);
+  CHECK(after(kPatience - 1) == "waiting");
+  add_task("shop_web", "running");
+  CHECK(after(0) == "waiting");
+  CHECK(progress.news.size() == 1);
+  CHECK(after(kPatience - 1) == "waiting");
+  CHECK(progress.news.empty());
+  CHECK(after(1) == "timed out");
+  CHECK(problems() == Has{"1 of 2 tasks are ready; a task is pending: no suitable node"});
+}
+
+TEST_CASE_FIXTURE(Waiting, "a rollback fails the deploy when it has ended") {
+  start(web());
+  deploy({web().image("web:2")});
+  add_task("shop_web", "failed");
+  store(web());
+  set_update("shop_web", "rollback_started");
+  CHECK(after(1) == "waiting");
+  set_update("shop_web", "rollback_completed");
+  CHECK(after(1) == "failed");
+  CHECK(problems() == Has{"it was rolled back: task: non-zero exit (1)"});
+  clock += 100;
+  deploy({web()});
+  CHECK(after(0) == "ready");
+}
+
+TEST_CASE_FIXTURE(Waiting, "a paused update or rollback fails the deploy") {
+  start(web());
+  deploy({web().image("web:2")});
+  crash("shop_web");
+  set_update("shop_web", "paused");
+  CHECK(after(1) == "failed");
+  CHECK(problems() == Has{"docker service rollback --detach shop_web"});
+  set_update("shop_web", "rollback_paused");
+  CHECK(after(1) == "failed");
+}
+
+TEST_CASE_FIXTURE(Waiting, "a service that someone else overwrites or removes fails the deploy") {
+  deploy({web().env("PASSWORD=our-hush")});
+  start(web().env("PASSWORD=their-hush"));
+  CHECK(after(60) == "failed");
+  CHECK(problems() == Has{"environment.PASSWORD"});
+  CHECK(problems() != Has{"hush"});
+  remove("shop_web");
+  CHECK(after(1) == "failed");
+}
+
+TEST_CASE_FIXTURE(Waiting, "ten failures of a replica end the wait, but count anew when another service has started") {
+  deploy({web(), Service("shop_gate", "nginx:1")});
+  add_task("shop_gate", "ready");
+  const auto fail_nine_times = [&] {
+    for (int failure = 0; failure < 9; ++failure) {
+      crash("shop_gate");
+      REQUIRE(after(5) == "waiting");
+    }
+  };
+  fail_nine_times();
+  add_task("shop_web", "running");
+  CHECK(after(1) == "waiting");
+  fail_nine_times();
+  crash("shop_gate");
+  CHECK(after(5) == "failed");
+  CHECK(problems() == Has{"docker service logs --tail 50 shop_gate"});
+  CHECK(progress.working == Names{"shop_web"});
+}
+
+TEST_CASE_FIXTURE(Waiting, "after a failure, a task must run for 30 seconds") {
+  deploy({web()});
+  add_task("shop_web", "failed");
+  add_task("shop_web", "running");
+  CHECK(after(0) == "watched");
+  CHECK(after(29) == "watched");
+  CHECK(after(1) == "ready");
+}
+
+// A rolling update of several replicas takes long enough to see such a crash.
+TEST_CASE_FIXTURE(Waiting, "a version that crashes every 45 seconds gets a verdict before the timeout") {
+  start(web());
+  deploy({web().image("web:2")});
+  start(web().image("web:2"));
+  set_update("shop_web", "updating");
+  std::string state = after(0);
+  while (state == "watched" || state == "waiting") {
+    REQUIRE(clock < kPatience / 2);
+    if (clock % 45 == 44) crash("shop_web", "running");
+    if (clock == 60) set_update("shop_web", "completed");
+    state = after(1);
+  }
+  CHECK(state == "failed");
+  CHECK(problems() == Has{"docker service rollback --detach shop_web"});
+}
+
+TEST_CASE_FIXTURE(Waiting, "a second deploy does not call a version ready that has crashed every 45 seconds") {
+  start(web());
+  for (int round = 0; round < 3; ++round) {
+    clock += 45;
+    crash("shop_web", "running");
+  }
+  clock += 20;
+  deploy({web()});
+  CHECK(after(0) != "ready");
+}
+
+TEST_CASE_FIXTURE(Waiting, "a failure from before the deploy is called that") {
+  const Service broken = Service("shop_broken", "broken:1").restart("none");
+  deploy({broken});
+  add_task("shop_broken", "failed");
+  CHECK(after(1) == "failed");
+  CHECK(problems() == Has{"allows no further attempt"});
+  CHECK(problems() != Has{"failed earlier"});
+  deploy({broken});
+  CHECK(after(1) == "failed");
+  CHECK(problems() == Has{"shop_broken: it failed earlier"});
+}
+
+TEST_CASE_FIXTURE(Waiting, "a service that runs once must finish with 0") {
+  for (const Service& job : {web().once(), web().mode("ReplicatedJob").restart("none")}) {
+    remove("shop_web");
+    deploy({job});
+    add_task("shop_web", "running");
+    CHECK(after(0) == "waiting");
+    CHECK(after(100) == "waiting");
+    end_tasks("shop_web", "complete");
+    CHECK(after(1) == "ready");
+    deploy({job.image("web:2")});
+    add_task("shop_web", "failed");
+    CHECK(after(1) == "failed");
+  }
+}
+
+TEST_CASE_FIXTURE(Waiting, "a job that Swarm would try again for ever is reported for removal") {
+  deploy({web().once().restart("on-failure")});
+  add_task("shop_web", "running");
+  for (int failure = 0; failure < 10; ++failure) crash("shop_web");
+  CHECK(after(1) == "failed");
+  CHECK(progress.retried_jobs == std::map<std::string, std::string>{{"shop_web", "id-shop_web"}});
+}
+
+TEST_CASE_FIXTURE(Waiting,
+                  "another service may run or end with 0, unless it restarts or has a port or a health check") {
+  const auto after_its_end = [&](const Service& service) {
+    remove("shop_web");
+    deploy({service});
+    add_task("shop_web", "running");
+    after(0);
+    CHECK(after(10) == "ready");
+    end_tasks("shop_web", "complete");
+    return after(1);
+  };
+  for (const std::string condition : {"none", "on-failure"}) {
+    CAPTURE(condition);
+    const Service service = web().restart(condition);
+    CHECK(after_its_end(service) == "ready");
+    CHECK(after_its_end(service.port(80)) == "failed");
+    CHECK(after_its_end(service.container("Healthcheck/Test", {"CMD", "check"})) == "failed");
+    CHECK(problems() == Has{"its health check failed"});
+  }
+  CHECK(after_its_end(web()) == "waiting");
+}
+
+TEST_CASE_FIXTURE(Waiting, "a scheduler may scale its service during the wait") {
+  const Service scheduled = web().replicas(0).restart("none");
+  deploy({scheduled});
+  CHECK(after(0) == "ready");
+  start(scheduled.replicas(1).task("ForceUpdate", 1));
+  CHECK(after(1) == "ready");
+}
+
+TEST_CASE_FIXTURE(Waiting, "a global service needs its tasks, and may lack a node only if it has no port") {
+  const Service agent = web().mode("Global");
+  deploy({agent});
+  CHECK(after(0) == "waiting");
+  deploy({agent.on("gone")});
+  CHECK(after(0) == "ready");
+  deploy({agent.on("gone").port(80)});
+  CHECK(after(0) == "failed");
+}
+
+TEST_CASE_FIXTURE(Waiting, "a pending task that Swarm has forgotten fails the deploy") {
+  store(web().on("n1"));
+  add_task("shop_web", "pending", "");
+  deploy({web().on("n1")});
+  CHECK(after(0) == "waiting");
+  CHECK(after(10) == "failed");
+  CHECK(problems() == Has{"docker service update --force --detach shop_web"});
+}
+
+TEST_CASE_FIXTURE(Waiting, "with --allow down, missing tasks pass, but tasks of the old version do not") {
+  const Service service = web().replicas(3).task("Placement/MaxReplicas", 1);
+  start(service, {"n1", "n2"});
+  add_task("shop_web", "pending", "", 3);
+  node("n3")["Status"]["State"] = "down";
+  request.allowed = {"down:web"};
+  deploy({service});
+  CHECK(after(0) == "ready");
+  deploy({service.image("web:2")});
+  add_task("shop_web", "pending", "", 3);
+  CHECK(after(0) == "waiting");
+  CHECK(after(10) == "failed");
+  CHECK(problems() == Has{"2 of its tasks keep the old version"});
+}
+
+}  // namespace planner::deploy::test::watch_test
