@@ -4,7 +4,6 @@ import dataclasses
 import os
 import pathlib
 import shlex
-import shutil
 import subprocess
 import sys
 import tempfile
@@ -18,7 +17,6 @@ from mock_engine import MockSwarm, Node  # noqa: E402
 SWARMPLAN = os.path.abspath(sys.argv[1])
 LAYOUT = '[cluster]\nname = "shop"\n[fra]\n' + "".join(f"{zone} = {{ managers = 1, workers = 1 }}\n" for zone in "abc")
 AT_DEPLOY = 'variables = "deploy"\n'
-SUCCESS = "Deployed. All services are running."
 
 
 def write(name, content):
@@ -74,10 +72,6 @@ class Deploy:
     writes: list  # of this run
     services: dict  # that the Swarm has afterwards, by their names
 
-    @property
-    def last_line(self):
-        return self.stdout.rstrip().rpartition("\n")[2]
-
 
 def deploy(*options, shell=None, script=None, swarm=None, **keys):
     """Runs `swarmplan deploy`, or a script of a plan. Without `swarm`, it gets an empty one of its own. `keys` are
@@ -90,12 +84,6 @@ def deploy(*options, shell=None, script=None, swarm=None, **keys):
         done = run([*command, *options], {**swarm.environment, **(shell or {})}, **keys)
         services = {name: Service.of(each["Spec"]) for name, each in swarm.services().items()}
         return Deploy(done.returncode, done.stdout, done.stdout + done.stderr, swarm.writes[earlier:], services)
-
-
-def record_variables_of_client(swarm, file):
-    """Makes each `docker stack deploy` append its environment to the file."""
-    swarm.add_program("docker", f'[ "$1 $2" != "stack deploy" ] || env >>{shlex.quote(os.path.abspath(file))}\n'
-                                f'exec {shlex.quote(shutil.which("docker"))} "$@"')
 
 
 def without_client(test):
@@ -138,11 +126,6 @@ class InProject(unittest.TestCase):
         self.assertEqual((done.code, done.writes), (1, []), done.output)
         self.assertRegex(done.output, words)
         self.assertNotIn("-secret", done.output)
-
-    def assert_names(self, words, *options, **keys):
-        done = deploy(*options, **keys)
-        self.assertEqual(done.code, 0, done.output)
-        self.assertRegex(done.last_line, words)
 
 
 def edit(name, old, new):

@@ -2,6 +2,7 @@
 
 #include "tests/support/fuzz/command_properties.hpp"
 #include "tests/support/fuzz/compose_text_properties.hpp"
+#include "tests/support/fuzz/engine_answer_properties.hpp"
 #include "tests/support/fuzz/made_compose.hpp"
 #include "tests/support/fuzz/made_folder.hpp"
 #include "tests/support/fuzz/made_inputs.hpp"
@@ -32,6 +33,7 @@ constexpr Fuzzer kFuzzers[] = {
     {"fixes", "*.yml", same_bytes, broken_by_fixes},
     {"dump", "*/live/*.json", same_bytes, broken_dump},
     {"pieces", "*/live/*.json", same_bytes, broken_by_pieces},
+    {"engine", "*/live/*.json", same_bytes, broken_by_engine_answer},
     {"tables", "*/docker_output/*.txt", same_bytes, broken_by_tables},
     {"judged-stack", "*.yml", same_bytes, broken_by_judged_stack},
     {"saved", "*/fuzz/examples/*", same_bytes, broken_by_saved_bytes},

@@ -2,6 +2,7 @@
 import dataclasses
 import json
 import re
+import time
 from collections.abc import Callable
 from typing import Any
 
@@ -185,7 +186,7 @@ class Api:
     def _info(self) -> Json:
         nodes = list(self.store.nodes.values())
         return {"Name": name_of(nodes[0]), "ServerVersion": ENGINE_VERSION, "OSType": "linux",
-                "IndexServerAddress": "https://index.docker.io/v1/",
+                "SystemTime": timestamp(time.time()), "IndexServerAddress": "https://index.docker.io/v1/",
                 "Swarm": {"NodeID": nodes[0]["ID"], "NodeAddr": nodes[0]["Status"]["Addr"], "LocalNodeState": "active",
                           "ControlAvailable": True, "Nodes": len(nodes), "Cluster": {"ID": self.store.swarm_id},
                           "Managers": sum("ManagerStatus" in node for node in nodes)}}

@@ -15,7 +15,7 @@ from .api import ENGINE_VERSION, Api, service_json
 from .control import Control
 from .registry import Registry, credentials
 from .scheduler import OUTCOMES, Behaviour
-from .server import Server
+from .server import HangUp, Server
 from .store import Json, Store, name_of
 
 
@@ -223,6 +223,16 @@ class MockSwarm:
     def accept(self, action: str, kind: str) -> None:
         del self._server.refusals[action, kind]
 
+    def touch(self, service: str) -> None:
+        """Gives the service a new version with the same spec, as Swarm does when the status of an update changes."""
+        with self._lock:
+            self._store.touch(self._store.service(service).meta)
+
+    @staticmethod
+    def hang_up() -> None:
+        """As a hook, or called in one, it closes the connection without an answer."""
+        raise HangUp
+
     def before_update(self, service: str, hook: Callable[[], object]) -> None:
         """Calls the hook once, when the next request to create or update the service arrives. It may use the client."""
         self._server.hooks["before", service] = hook
@@ -232,7 +242,7 @@ class MockSwarm:
         self._server.hooks["after", service] = hook
 
     def after_task_lists(self, count: int, hook: Callable[[], object]) -> None:
-        """Calls the hook once, when tasks have been listed `count` more times: while a script waits, for example."""
+        """Calls the hook once, when tasks have been listed `count` more times: while a deploy waits, for example."""
         with self._lock:
             self._server.lists_until_hook = count
             self._server.hooks["lists", ""] = hook

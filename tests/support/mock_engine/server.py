@@ -20,6 +20,10 @@ class Write(NamedTuple):
     name: str
 
 
+class HangUp(Exception):
+    """A hook raises this to close the connection without an answer."""
+
+
 class Server(socketserver.ThreadingUnixStreamServer):
     daemon_threads = True
     request_queue_size = 128
@@ -79,9 +83,12 @@ class Handler(http.server.BaseHTTPRequestHandler):
             request.query, request.body = dict(urllib.parse.parse_qsl(url.query)), json.loads(content or "{}")
             request.login = self.headers.get("X-Registry-Auth", "")
             status, body = self.server.answer(request)
+        except HangUp:
+            self.close_connection = True
+            return
         except ApiError as error:
             status, body = error.status, json.dumps({"message": str(error)}).encode()
-        except Exception as error:  # A script may ignore the answer, so the test gets the error when it ends.
+        except Exception as error:  # A client may ignore the answer, so the test gets the error when it ends.
             self.server.errors.append(error)
             status, body = 500, json.dumps({"message": repr(error)}).encode()
         self.send_response(status)

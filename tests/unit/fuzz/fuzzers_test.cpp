@@ -56,7 +56,8 @@ TEST_CASE("the examples that fuzzers begin with keep their properties") {
       {"pieces", "live/shop.json"},    {"tables", "../../docker_output/28.5/node-ls.txt"},
       {"saved", "pasted.toml"},        {"judged-stack", "../../../../examples/shop/stack.yml"},
       {"deploy-lines", "up.script"},   {"record", "../../golden/three-zones/deploy.json"},
-      {"saved", "powershell.txt"},     {"judged-stack", "stores.yml"}};
+      {"saved", "powershell.txt"},     {"judged-stack", "stores.yml"},
+      {"engine", "live/shop.json"}};
   for (const auto& [name, file] : examples) {
     const std::string path = repository("tests/data/fuzz/examples/") + file;
     CAPTURE(path);
