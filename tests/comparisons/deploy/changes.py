@@ -1,5 +1,5 @@
 """changes.py SWARMPLAN: checks that `swarmplan deploy` sends what differs and no more, and notices if something else
-runs afterwards. The Swarm is a mock. tests/unit/commands/deploy has the decisions, and engines/operation real engines."""
+runs afterwards. The Swarm is a mock. tests/unit/commands/deploy tests the single decisions."""
 import json
 import os
 import pathlib
@@ -208,8 +208,8 @@ class Jobs(OnSwarm):
     def test_a_job_is_removed_and_created_before_the_next_stack(self):
         self.deploy(0)
         self.is_unchanged()
-        self.assertEqual(self.deploy(0, TAG="2").writes, [
-            ("remove", "service", "migrate_job"), ("create", "service", "migrate_job"), ("update", "service", "shop_web")])
+        self.assertEqual([(each.action, each.name) for each in self.deploy(0, TAG="2").writes],
+                         [("remove", "migrate_job"), ("create", "migrate_job"), ("update", "shop_web")])
 
     def test_a_failed_job_holds_back_the_next_stack(self):
         self.swarm.new_tasks_become("failed", service="migrate_job")

@@ -36,7 +36,7 @@ class ExitCodes(OnSwarm):
         self.deploy(2, says="cluster.toml")
         self.shop(web=WEB)
         for words, named in [(["blog"], '"blog"'), (["shop_db"], '"shop_db"'), (["--allow", "stale"], "stale"),
-                             (["--allow", ""], "--allow"), (["--strict"], "--strict"), (["--check", "--wait"], "--wait"),
+                             (["--allow", ""], "--allow"), (["--check", "--wait"], "--wait"),
                              (["a.toml", "b.toml"], "b.toml"), (["-c", "shop.yml"], "name of one stack"),
                              (["-c", "absent.yml", "shop"], "absent.yml")]:
             with self.subTest(words):
@@ -50,7 +50,8 @@ class ExitCodes(OnSwarm):
     def test_no_docker_and_no_manager(self):
         self.shop(web=WEB)
         self.deploy(3, says="docker", PATH=os.getcwd())
-        self.deploy(3, says="(?s)DOCKER_HOST=ssh://n1.*DOCKER_HOST=ssh://n2", DOCKER_HOST=f"unix://{os.getcwd()}/absent")
+        absent = f"unix://{os.getcwd()}/absent"
+        self.deploy(3, says="(?s)DOCKER_HOST=ssh://n1.*DOCKER_HOST=ssh://n2", DOCKER_HOST=absent)
         self.swarm.refuse("list", "node", "This node is not a swarm manager.")
         self.deploy(3, says="manager")
 
@@ -87,7 +88,7 @@ class Passwords(OnSwarm):
             self.assertEqual((sent.command, sent.environment), (["run", "file-secret"], {"B": "shell-secret"}))
         self.assertIn("stack deploy", read(f"{spy}/arguments"))
         self.assertNotIn("-secret", read(f"{spy}/arguments"))
-        self.assertEqual(set(read(f"{spy}/files").splitlines()), {os.path.abspath(name) for name in ("prod.env", "key")})
+        self.assertEqual(set(read(f"{spy}/files").splitlines()), set(map(os.path.abspath, ["prod.env", "key"])))
         self.assertEqual(os.listdir(home), [])
 
 

@@ -33,7 +33,7 @@ class OnSwarm(InProject):
 
     def setUp(self):
         super().setUp()
-        nodes = [Node(host, {"region": "fra", "zone": f"fra.{zone}", "role": "manager"}) for host, zone in ZONES.items()]
+        nodes = [Node(host, {"region": "fra", "zone": f"fra.{ZONES[host]}", "role": "manager"}) for host in ZONES]
         self.swarm = self.enterContext(MockSwarm(nodes, SWARM_ID))
 
     def shop(self, spec="", sections=None, **services):

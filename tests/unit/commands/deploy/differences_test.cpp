@@ -47,8 +47,8 @@ TEST_CASE_FIXTURE(DeployCase, "the defaults of the engine are no difference") {
 }
 
 TEST_CASE_FIXTURE(DeployCase, "the defaults that docker service update stores are no difference") {
-  const Body policy = Body::parse(
-      R"({"Parallelism": 1, "FailureAction": "pause", "Monitor": 5000000000, "MaxFailureRatio": 0, "Order": "stop-first"})");
+  const Body policy = Body::parse(R"({"Parallelism": 1, "FailureAction": "pause", "Monitor": 5000000000,
+                                      "MaxFailureRatio": 0, "Order": "stop-first"})");
   start(web()
             .with("UpdateConfig", policy)
             .with("RollbackConfig", policy)
