@@ -9,7 +9,7 @@ import subprocess
 
 import jsonschema
 
-from deploy_runs import SWARMPLAN, deploy, main, read, swarmplan, write
+from deploy_runs import SWARMPLAN, deploy, empty_swarm, main, read, swarmplan, write
 from on_swarm import TIMEOUT, WEB, OnSwarm, database, write_stack
 
 SCHEMA = json.loads(read(pathlib.Path(__file__).resolve().parents[3] / "schemas/deploy.schema.json"))
@@ -179,6 +179,15 @@ class Registries(OnSwarm):
         self.assertEqual(self.swarm.running()["shop_web"][0].image, first)
         self.is_unchanged(*PLAIN, "--resolve-image", "changed")
 
+    def test_an_image_on_the_only_node_needs_no_registry(self):
+        self.swarm = self.enterContext(empty_swarm())
+        self.swarm.registry.is_down = True
+        write_stack("shop.yml", web=WEB)
+        self.refuses("does not confirm web:1", *PLAIN)
+        self.swarm.local_images.add("web:1")
+        self.deploy(0, *PLAIN)
+        self.is_unchanged(*PLAIN)
+
     def test_a_stored_login_is_replaced_only_by_one_that_works(self):
         def deploy_as(code, password, **shell):
             self.swarm.log_in("registry.example", "me", password)
@@ -219,7 +228,7 @@ class Jobs(OnSwarm):
     def test_a_failed_job_does_not_go_on_retrying(self):
         write_stack("migrate.yml", job=job("on-failure"))
         self.swarm.new_tasks_become("failed", service="migrate_job")
-        self.deploy(1, says="non-zero exit")
+        self.deploy(1, "-c", "migrate.yml", "migrate", says="non-zero exit")
         self.assertEqual(self.swarm.services(), {})
 
     def test_a_running_job_is_neither_stopped_nor_repeated(self):

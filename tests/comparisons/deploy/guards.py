@@ -95,7 +95,7 @@ class Passwords(OnSwarm):
 class LocalData(OnSwarm):
     kind = "files"
 
-    def test_deploy_and_labels_agree_on_each_volume(self):
+    def test_deploy_labels_and_report_agree_on_each_volume(self):
         self.swarm.docker("node", "update", "--label-add", "db=true", "n1")
         for volume, reach in VOLUMES:
             self.swarm.deploy("shop", {"db": database("node.labels.db == true")}, volumes={"data": volume})
@@ -105,8 +105,9 @@ class LocalData(OnSwarm):
                               {"volumes": {"data": volume}}, db=database(f"node.hostname == {node}"))
                     self.deploy(0 if is_safe else 1, "--check", says="." if is_safe else "--allow data:shop_db")
                     swarmplan("plan")
-                    mount = json.loads(read("plan/deploy.json"))["stacks"][0]["services"][0]["mounts"][0]
-                    self.assertEqual(mount["reach"], {"node": "local", "zone": "zone", "all": "shared"}[reach])
+                    parts = json.loads(read("plan/report.json"))["application"]["parts"]
+                    lost = next(part for part in parts if part["id"] == "shop_db")["data_lost"]
+                    self.assertEqual((lost["node"] == "all", lost["zone"] == "all"), (reach == "node", reach != "all"))
                     labels = deploy("--dry-run", script="plan/labels.sh", swarm=self.swarm)
                     self.assertEqual((labels.code, labels.writes), (0 if is_safe else 1, []), labels.output)
             self.swarm.docker("stack", "rm", "shop")
@@ -134,6 +135,14 @@ class LocalData(OnSwarm):
         self.refuses("node.hostname == n1", "-c", "shop.yml", "shop")
         write_stack("shop.yml", db=database("node.hostname == n2"))
         self.deploy(0, "--check", "-c", "shop.yml", "shop")
+
+    def test_a_finding_stops_a_stack_only_if_the_running_service_lacks_the_harm(self):
+        unmounted = database("node.hostname == n1", volumes=[])
+        write_stack("shop.yml", db=unmounted, web=WEB)
+        self.refuses(ROWS, "-c", "shop.yml", "shop")
+        self.swarm.deploy("shop", {"db": unmounted})
+        self.deploy(0, "-d", "-c", "shop.yml", "shop")
+        self.assertEqual(self.sent, {"shop_web"})
 
     @without_client
     def test_drift_leaves_the_data_to_the_operator(self):

@@ -7,6 +7,7 @@ from collections.abc import Callable
 from typing import Any
 
 from .control import Control
+from .orchestrator import HISTORY_LIMIT
 from .registry import Registry, full_name
 from .specs import with_defaults
 from .store import ApiError, Json, Service, Task, name_of, resolve, timestamp
@@ -185,10 +186,12 @@ class Api:
 
     def _info(self) -> Json:
         nodes = list(self.store.nodes.values())
+        cluster = {"ID": self.store.swarm_id, "RootRotationInProgress": False,
+                   "Spec": {"Name": "default", "Orchestration": {"TaskHistoryRetentionLimit": HISTORY_LIMIT}}}
         return {"Name": name_of(nodes[0]), "ServerVersion": ENGINE_VERSION, "OSType": "linux",
                 "SystemTime": timestamp(time.time()), "IndexServerAddress": "https://index.docker.io/v1/",
                 "Swarm": {"NodeID": nodes[0]["ID"], "NodeAddr": nodes[0]["Status"]["Addr"], "LocalNodeState": "active",
-                          "ControlAvailable": True, "Nodes": len(nodes), "Cluster": {"ID": self.store.swarm_id},
+                          "ControlAvailable": True, "Nodes": len(nodes), "Cluster": cluster,
                           "Managers": sum("ManagerStatus" in node for node in nodes)}}
 
     def _create(self, request: Request) -> Json:

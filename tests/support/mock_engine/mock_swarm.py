@@ -57,7 +57,6 @@ class MockSwarm:
         for node in nodes:
             self.add_node(node)
         (self._path / "bin").mkdir()
-        self.add_program("sleep", "")
 
     def __enter__(self) -> Self:
         threading.Thread(target=self._server.serve_forever, args=(0.01,), daemon=True).start()
@@ -74,7 +73,7 @@ class MockSwarm:
 
     @property
     def environment(self) -> dict[str, str]:
-        """With these variables, Docker reaches the mock and has only the logins from `log_in`. `sleep` ends at once."""
+        """With these variables, Docker reaches the mock and has only the logins from `log_in`."""
         return {"DOCKER_HOST": f"unix://{self._path}/socket", "DOCKER_CONFIG": str(self._path),
                 "PATH": f"{self._path}/bin:{os.environ['PATH']}"}
 
@@ -175,10 +174,6 @@ class MockSwarm:
         """The next task of the service goes to this node, if the node suits it."""
         with self._lock:
             self._orchestrator.scheduler.next_node[service] = self._store.find("node", hostname)["ID"]
-
-    def set_task_age(self, seconds: float) -> None:
-        """From now on, a task that starts seems to have run for so long. The default is 100 seconds."""
-        self._orchestrator.scheduler.task_age = seconds
 
     def new_tasks_become(self, state: str, *, service: str = "", image: str = "", variable: str = "",
                          error: str = "") -> None:

@@ -10,6 +10,7 @@ from .store import ENDED, Json, Revision, Service, Store, Task, name_of
 
 CONSTRAINT = re.compile(r"\s*([\w.-]+)\s*(==|!=)\s*(\S.*?)\s*")
 ARCHITECTURES = {"x86_64": "amd64", "aarch64": "arm64"}
+TASK_AGE = 100  # A task that starts seems to have run for so many seconds.
 OUTCOMES = ("running", "starting", "complete", "failed", "rejected")
 
 
@@ -76,13 +77,12 @@ class Scheduler:
         self.store = store
         self.behaviours: list[Behaviour] = []
         self.next_node: dict[str, str] = {}  # a node's ID by a service's name
-        self.task_age = 100.0
         self._last_creation = 0.0
 
     def create(self, service: Service, slot: int | str, replaced: Task | None = None, desired: str = "running") -> Task:
         """`slot` is the ID of a node in a global service."""
         now = time.time()
-        self._last_creation = max(now - self.task_age, self._last_creation + 0.001)  # Readers sort by this time.
+        self._last_creation = max(now - TASK_AGE, self._last_creation + 0.001)  # Readers sort by this time.
         task = Task(self.store.new_id(), service.current, slot if isinstance(slot, int) else 0,
                     slot if isinstance(slot, str) else "", "complete" if service.job_status else desired,
                     service.job_iteration, self._last_creation, now, avoided_node=replaced.node_id if replaced else "")
@@ -109,7 +109,7 @@ class Scheduler:
             exit_code = exit_code or 1
             error = error or f"task: non-zero exit ({exit_code})"
         task.state, task.error, task.exit_code = state, error, exit_code
-        task.updated_at = max(task.created_at, time.time() - (self.task_age if state == "running" else 0))
+        task.updated_at = max(task.created_at, time.time() - (TASK_AGE if state == "running" else 0))
 
     def _start(self, service: Service, task: Task) -> None:
         outcome, error = "complete" if service.job_status else "running", ""

@@ -202,7 +202,13 @@ TEST_CASE_FIXTURE(Waiting, "a second deploy does not call a version ready that h
   }
   clock += 20;
   deploy({web()});
-  CHECK(after(0) != "ready");
+  CHECK(after(0) == "watched");
+  SUBCASE("it fails with the next crash") {
+    clock += 25;
+    crash("shop_web", "running");
+    CHECK(after(0) == "failed");
+  }
+  SUBCASE("it passes once the task has outlived the others") { CHECK(after(60) == "ready"); }
 }
 
 TEST_CASE_FIXTURE(Waiting, "a failure from before the deploy is called that") {
@@ -228,6 +234,9 @@ TEST_CASE_FIXTURE(Waiting, "a service that runs once must finish with 0") {
     CHECK(after(1) == "ready");
     deploy({job.image("web:2")});
     add_task("shop_web", "failed");
+    CHECK(after(1) == "failed");
+    deploy({job.image("web:3")});
+    add_task("shop_web", "shutdown");
     CHECK(after(1) == "failed");
   }
 }
