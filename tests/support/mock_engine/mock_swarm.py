@@ -15,7 +15,7 @@ from .api import ENGINE_VERSION, Api, service_json
 from .control import Control
 from .registry import Registry, credentials
 from .scheduler import OUTCOMES, Behaviour
-from .server import Server
+from .server import HangUp, Server
 from .store import Json, Store, name_of
 
 
@@ -57,7 +57,6 @@ class MockSwarm:
         for node in nodes:
             self.add_node(node)
         (self._path / "bin").mkdir()
-        self.add_program("sleep", "")
 
     def __enter__(self) -> Self:
         threading.Thread(target=self._server.serve_forever, args=(0.01,), daemon=True).start()
@@ -74,7 +73,7 @@ class MockSwarm:
 
     @property
     def environment(self) -> dict[str, str]:
-        """With these variables, Docker reaches the mock and has only the logins from `log_in`. `sleep` ends at once."""
+        """With these variables, Docker reaches the mock and has only the logins from `log_in`."""
         return {"DOCKER_HOST": f"unix://{self._path}/socket", "DOCKER_CONFIG": str(self._path),
                 "PATH": f"{self._path}/bin:{os.environ['PATH']}"}
 
@@ -176,10 +175,6 @@ class MockSwarm:
         with self._lock:
             self._orchestrator.scheduler.next_node[service] = self._store.find("node", hostname)["ID"]
 
-    def set_task_age(self, seconds: float) -> None:
-        """From now on, a task that starts seems to have run for so long. The default is 100 seconds."""
-        self._orchestrator.scheduler.task_age = seconds
-
     def new_tasks_become(self, state: str, *, service: str = "", image: str = "", variable: str = "",
                          error: str = "") -> None:
         """Sets the state that tasks reach if they start from now on and meet all conditions. The latest call wins.
@@ -223,6 +218,16 @@ class MockSwarm:
     def accept(self, action: str, kind: str) -> None:
         del self._server.refusals[action, kind]
 
+    def touch(self, service: str) -> None:
+        """Gives the service a new version with the same spec, as Swarm does when the status of an update changes."""
+        with self._lock:
+            self._store.touch(self._store.service(service).meta)
+
+    @staticmethod
+    def hang_up() -> None:
+        """As a hook, or called in one, it closes the connection without an answer."""
+        raise HangUp
+
     def before_update(self, service: str, hook: Callable[[], object]) -> None:
         """Calls the hook once, when the next request to create or update the service arrives. It may use the client."""
         self._server.hooks["before", service] = hook
@@ -232,7 +237,7 @@ class MockSwarm:
         self._server.hooks["after", service] = hook
 
     def after_task_lists(self, count: int, hook: Callable[[], object]) -> None:
-        """Calls the hook once, when tasks have been listed `count` more times: while a script waits, for example."""
+        """Calls the hook once, when tasks have been listed `count` more times: while a deploy waits, for example."""
         with self._lock:
             self._server.lists_until_hook = count
             self._server.hooks["lists", ""] = hook
