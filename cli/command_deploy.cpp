@@ -102,9 +102,7 @@ class DeployCommand {
     for (const planner::deploy::StackChanges& stack : changes_.stacks) {
       if (!is_json()) print(streams_, planner::deploy::needed_paths(stack, request_, swarm_, machine_of_operator()));
       for (const planner::deploy::ObjectChange& object : stack.objects)
-        if (object.is_uncompared)
-          changes_.notes.push_back(fmt::format(
-              "the content of the secret {} was not compared, because Swarm does not show it.", object.object().name));
+        if (object.is_uncompared) changes_.notes.push_back(planner::deploy::uncompared_words(object));
     }
     for (const Problem& problem : changes_.unconfirmed) changes_.notes.push_back(problem.message);
   }

@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <sstream>
+#include <array>
 
 #include "cli/console/colours.hpp"
 #include "cli/input_files.hpp"
@@ -14,7 +14,7 @@
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/input/stackfile/read_stack.hpp"
+#include "planner/commands/deploy/change_list.hpp"
 
 namespace cli {
 namespace {
@@ -25,6 +25,11 @@ using planner::pipeline::FilledStack;
 planner::deploy::Problem problem_of(const planner::text::Finding& finding) {
   return {"", fmt::format("{}:{}: {}", finding.file, finding.where.line, finding.message),
           fmt::format("{}", finding.help)};
+}
+
+std::string without_last_newline(std::string lines) {
+  if (lines.ends_with('\n')) lines.pop_back();
+  return lines;
 }
 
 std::set<std::string> checked_allowances(const std::vector<std::string>& values) {
@@ -165,15 +170,11 @@ void read_spec_and_names(const DeployArguments& arguments, DeployInput& input, S
     throw Error(ExitCode::bad_input,
                 fmt::format("{} has no stack or service \"{}\". Name {}, or a service as STACK_SERVICE",
                             request.spec->file, unknown.front(), planner::text::join(stacks, " or ")));
-}
-
-/// Returns the lines that the client has printed about the stack, without its advice on its own options.
-std::string warnings_in(const std::string& errors) {
-  std::string warnings;
-  std::istringstream lines(errors);
-  for (std::string line; std::getline(lines, line);)
-    if (!line.empty() && line.find("--detach") == std::string::npos) warnings += line + "\n";
-  return warnings;
+  for (std::size_t i = 0; i < request.stacks.size(); ++i)
+    if (const RequestedStack& stack = request.stacks[i]; values.stacks[i].is_invalid && request.has_part_of(stack))
+      throw Error(ExitCode::bad_input,
+                  Message("nothing was changed, because the stack {} is invalid:\n{}", stack.name,
+                          Lines{without_last_newline(planner::deploy::list_of_problems(stack.problems))}));
 }
 
 }  // namespace
@@ -198,10 +199,15 @@ void convert_stacks(DeployInput& input, Engine& engine, Streams& streams) {
   const std::vector<Recording> recordings = record_stacks(runs, [&] { return engine.api_version(); });
   for (std::size_t i = 0; i < stacks.size(); ++i) {
     const Recording& recording = recordings[i];
-    const std::string warnings = warnings_in(recording.outcome.err);
+    const std::string& warnings = recording.outcome.err;
+    if (recording.outcome.timed_out)
+      throw Error(
+          ExitCode::machine,
+          fmt::format("the Docker client did not finish converting the stack {}. It may wait for a credential helper",
+                      stacks[i]->name));
     if (const bool is_deployed = input.request.has_part_of(*stacks[i]); is_deployed && !recording.outcome.ok())
       throw Error(ExitCode::bad_input, Message("nothing was changed, because Docker rejects the stack {}:\n{}",
-                                               stacks[i]->name, Lines{warnings.substr(0, warnings.size() - 1)}));
+                                               stacks[i]->name, Lines{without_last_newline(warnings)}));
     else if (is_deployed)
       tell(streams, "{}", Lines{warnings});
     if (!recording.outcome.ok()) continue;

@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <filesystem>
 #include <utility>
 
 #include "cli/commands.hpp"
@@ -33,7 +35,15 @@ SpecWithValues read_files_with_values(const std::vector<std::string>& files, con
                                       const std::vector<std::string>& env_files, Streams& streams) {
   planner::text::Sources read;
   planner::model::InputFiles inputs = input_files(read, {env_files, true});
-  for (const std::string& file : files) inputs.stacks.push_back({file, read_text(file, streams)});
+  for (const std::string& file : files) {
+    // A pipe can be read only once, so Docker gets its text as standard input.
+    const std::string text = read_text(file, streams);
+    std::error_code ignored;
+    inputs.stacks.push_back(
+        {file != "/dev/stdin" && std::filesystem::is_regular_file(file, ignored) ? file : "-", text});
+  }
+  if (std::ranges::count(inputs.stacks, "-", &planner::model::GivenStack::name) > 1)
+    throw Error(ExitCode::bad_input, "only one file of -c can be standard input or a pipe; save the others as files");
   return {{}, {planner::pipeline::filled_files(name, inputs, shell_variables())}};
 }
 

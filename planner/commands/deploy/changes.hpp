@@ -37,6 +37,7 @@ struct ServiceChange {
   std::set<std::string> replaced = {};
   /// The user has accepted that it has too few nodes, so the deploy does not wait for all tasks.
   bool is_left_down = false;
+  bool may_lose_data = false;  // The user has accepted that.
 
   const std::string& name() const { return requested != nullptr ? requested->name() : running->name(); }
   bool is_sent() const { return action != Action::none || !login.empty(); }

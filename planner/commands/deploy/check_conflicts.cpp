@@ -6,10 +6,8 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
-#include "planner/base/text/wording.hpp"
 #include "planner/commands/deploy/refusals.hpp"
-#include "planner/commands/deploy/sending.hpp"
-#include "planner/commands/deploy/tally.hpp"
+#include "planner/commands/deploy/watch.hpp"
 
 namespace planner::deploy {
 namespace {
@@ -17,11 +15,13 @@ namespace {
 void check_unfinished(const Check& check, const ServiceChange& service) {
   const RunningService& running = *service.running;
   const std::string& name = service.name();
-  const bool was_job = running.service.is_job() || running.service.restart_condition().value_or("any") != "any";
+
   const bool is_job = service.runs_once() || model::is_scheduled(service.requested->service);
   const Tally tally = tally_of(running, is_job);
-  // A job that has failed is only being retried.
-  if (is_job && was_job && service.restarts && tally.is_at_work() && (tally.failed.empty() || !service.runs_once()))
+  const auto has_lasted = [&](const Task* task) { return check.swarm.clock - task->changed >= kShortWatch; };
+  const bool is_only_retried =
+      service.runs_once() && !tally.failed.empty() && std::ranges::none_of(tally.running, has_lasted);
+  if (is_job && running.may_end() && service.restarts && tally.is_at_work() && !is_only_retried)
     check.refuse({name, fmt::format("The job {} is still running, and this deploy would stop it.", name),
                   fmt::format("Deploy when it has finished, or stop it:\ndocker service rm {}", name)});
   if (service.action != Action::update) return;
@@ -164,61 +164,23 @@ class PortHolders {
   std::multimap<std::string, Holder> holders_;  // by port, such as "80/tcp"
 };
 
-/// Returns the settings of a network in words. The engine adds options and a subnet of its own to a running one.
-std::set<std::string> settings_of_network(const Spec& network) {
-  const std::string driver = text_at(network, "Driver");
-  std::set<std::string> settings{"driver=" + (driver.empty() ? "overlay" : driver)};
-  if (at(network, "Internal") == true) settings.emplace("internal");
-  if (at(network, "Attachable") == true) settings.emplace("attachable");
-  for (const Spec& range : list_at(network, "IPAM/Config"))
-    if (const std::string subnet = text_at(range, "Subnet"); !subnet.empty()) settings.insert("subnet=" + subnet);
-  if (const Spec& options = at(network, "Options"); options.is_object())
-    for (const auto& option : options.items())  // Docker encrypts whatever the value is.
-      settings.insert(option.key() == "encrypted" ? option.key() : option.key() + "=" + text_at(option.value(), ""));
-  return settings;
-}
-
-void check_network(const Check& check, const ObjectChange& network) {
-  const std::set<std::string> wanted = settings_of_network(*network.requested->json);
-  const std::set<std::string> present = settings_of_network(*network.running->json);
-  std::vector<std::string> clauses;
-  for (const std::string& setting : wanted)
-    if (const std::size_t equals = setting.find('='); !present.contains(setting))
-      clauses.push_back(equals == std::string::npos ? "is not " + setting
-                                                    : "lacks the requested " + setting.substr(0, equals));
-  for (const std::string flag : {"encrypted", "internal", "attachable"})
-    if (present.contains(flag) && !wanted.contains(flag)) clauses.push_back("is still " + flag);
-  if (clauses.empty()) return;
-  const std::string& name = network.object().name;
-  check.refuse({"",
-                fmt::format("The network {} {}, and Docker cannot change a network.", name, text::enumerate(clauses)),
-                fmt::format("To move the services to a new network, add this under the network in the stack's file:\n"
-                            "  name: {}-2\nIt needs another subnet too, if the file sets one.",
-                            name),
-                {"network:" + name}});
-}
-
-void check_object(const Check& check, const RequestedStack& stack, const ObjectChange& object) {
-  if (object.requested == nullptr || object.running == nullptr) return;
-  if (object.object().kind == "network") return check_network(check, object);
-  const auto differs = [&](const char* keys) {
-    return text_at(*object.requested->json, keys) != text_at(*object.running->json, keys);
-  };
-  if ((object.object().kind == "config" && differs("Data")) || differs("Templating/Name") || differs("Driver/Name"))
-    check.refuse(other_content(stack, object.object()));
-}
-
 }  // namespace
 
 void check_conflicts(const Check& check) {
   PortHolders ports(check);
   for (const StackChanges& stack : check.changes.stacks) {
     ports.check(stack);
-    for (const ObjectChange& object : stack.objects) check_object(check, *stack.stack, object);
+
     for (const ServiceChange& service : stack.services) {
       if (service.requested == nullptr) continue;
       check_dropped_settings(check, *stack.stack, *service.requested);
-      if (service.running != nullptr) check_unfinished(check, service);
+      if (service.running == nullptr) continue;
+      check_unfinished(check, service);
+      if (service.running->stack() != stack.stack->name)
+        check.refuse({service.name(),
+                      fmt::format("A service {} exists already, and is not part of the stack {}.", service.name(),
+                                  stack.stack->name),
+                      "Rename the service in your file, or remove the other one: docker service rm " + service.name()});
     }
   }
 }

@@ -107,16 +107,18 @@ std::string fix_for_excluded(const RequestedStack& stack, const RequestedService
 }
 
 /// Swarm deletes the tasks of a service that is scaled to 0, and keeps only the last few of the others.
-void check_unknown_home(const Check& check, const RunningService& running, const ServiceChange& change) {
+void check_unknown_home(const Check& check, const RequestedStack& stack, const RunningService& running,
+                        const ServiceData& data, const ServiceChange& change) {
   const auto placed = std::ranges::count_if(running.tasks, [](const Task& task) { return !task.node.empty(); });
   if (placed == 1 || (placed == 0 && !running.tasks.empty() && !running.previous)) return;
   const std::vector<std::string> constraints = model::values_of(change.target.service.constraints);
   const Nodes usable = usable_nodes(fitting_nodes(check.swarm, change.target.service));
   const bool is_pinned =
       std::ranges::any_of(constraints, [](const auto& each) { return stackfile::picks_nodes(each); });
-  if (std::ranges::is_permutation(constraints, model::values_of(running.service.constraints)) &&
-      (!is_pinned || usable.size() < 2))
-    return;
+  if (std::ranges::is_permutation(constraints, model::values_of(running.service.constraints))) {
+    if (change.is_off() || data.places_of(usable).size() < 2) return;
+    if (!is_pinned) return refuse_unpinned_start(check, stack, change, usable);
+  }
   refuse_for_data(check, change,
                   fmt::format("Swarm no longer shows where {} has its data, and it may now start on {}.",
                               running.name(), usable.empty() ? "another node" : names_of(usable)),
@@ -152,6 +154,20 @@ void check_service(const Check& check, const RequestedStack& stack, const Servic
 
 }  // namespace
 
+void refuse_unpinned_start(const Check& check, const RequestedStack& stack, const ServiceChange& change,
+                           const Nodes& usable) {
+  if (!is_single(change.target.service) || change.runs_once() || is_quorum_member(check, stack, *change.requested))
+    return;
+  check.refuse({change.name(),
+                fmt::format("{} keeps its data on its node, but may run on {}. It starts empty on each node that it "
+                            "has not run on.",
+                            change.name(), names_of(usable)),
+                pin_lines(stack, *change.requested, *usable.front()) +
+                    "\nIf it has run before, name the node that has its data."
+                    "\nIf its data may be lost, add swarmplan.data=disposable to its deploy.labels.",
+                {"unpinned:" + change.name(), "data:" + change.name()}});
+}
+
 void check_kept_mounts(const Check& check, const RunningService& running, const ServiceChange& change) {
   const model::Service& service = change.target.service;
   left_data::StoredData before = data_of_running(running, service, check.request).stored;
@@ -174,9 +190,14 @@ void check_kept_nodes(const Check& check, const RequestedStack& stack, const Run
   const model::Service& service = change.target.service;
   const ServiceData before = data_of_running(running, service, check.request),
                     after(change.target, service, check.request);
-  if (change.is_off() || !before.is_local() || !after.is_local()) return;
+  const auto is_local_before = [&](const left_data::StoredMount& mount) {  // It may have become read-only.
+    return std::ranges::any_of(before.stored.mounts, [&](const left_data::StoredMount& old) {
+      return old.is_local() && left_data::key_of(old.source) == left_data::key_of(mount.source);
+    });
+  };
+  if (!before.is_local() || (!after.is_local() && std::ranges::none_of(after.stored.mounts, is_local_before))) return;
   const Nodes homes = homes_of(running, check.swarm), fitting = fitting_nodes(check.swarm, service);
-  if (homes.empty()) return check_unknown_home(check, running, change);
+  if (homes.empty()) return check_unknown_home(check, stack, running, before, change);
   const Nodes earlier = earlier_homes(running, before, homes, check.swarm);
   const Nodes empty = before.without_data(usable_nodes(fitting), homes);
   const std::string where = where_data_is(running, homes, earlier);
@@ -192,7 +213,7 @@ void check_kept_nodes(const Check& check, const RequestedStack& stack, const Run
                     empty.empty() ? "" : ", and would start without that data on " + names_of(empty)),
         fix_for_excluded(stack, *change.requested, *left.front()));
   }
-  if (empty.empty() || !is_single(running.service) || change.runs_once()) return;
+  if (empty.empty() || !is_single(running.service) || change.runs_once() || change.is_off()) return;
   const std::string message = fmt::format("{} It is not pinned, so a new task may start {}.", where,
                                           earlier.empty() ? "empty on " + names_of(empty) : "on any node");
   if (!change.restarts && &running == change.running) return check.note(message);
@@ -234,7 +255,7 @@ std::vector<Problem> data_lost_in(const Check& check, const Swarm& after) {
       const std::string fix = away.empty() ? "Restore it from a backup."
                                            : pin_lines(*stack.stack, *change.requested, *homes.front()) +
                                                  "\nThen deploy with --allow data:" + change.name();
-      if (change.restarts)  // It would have been refused without an --allow.
+      if (change.may_lose_data)
         check.note(message);
       else
         problems.push_back({change.name(), message, fix});

@@ -62,19 +62,9 @@ class NewServiceCheck {
  private:
   /// The volumes of an earlier stack of this name may still be on some node, and a lost node moves the task too.
   void check_pin(const RequestedStack& stack, const ServiceChange& change, const ServiceData& data) const {
-    const model::Service& service = change.target.service;
-    if (!data.kept.must_last || !data.is_local() || service.is_global() || service.count() != 1 || change.runs_once())
-      return;
-    const Nodes usable = usable_nodes(fitting_nodes(check_.swarm, service));
-    if (data.places_of(usable).size() < 2 || is_quorum_member(check_, stack, *change.requested)) return;
-    check_.refuse({change.name(),
-                   fmt::format("{} keeps its data on its node, but may run on {}. It starts empty on each node that it "
-                               "has not run on.",
-                               change.name(), names_of(usable)),
-                   pin_lines(stack, *change.requested, *usable.front()) +
-                       "\nIf it has run before, name the node that has its data."
-                       "\nIf its data may be lost, add swarmplan.data=disposable to its deploy.labels.",
-                   {"unpinned:" + change.name(), "data:" + change.name()}});
+    const Nodes usable = usable_nodes(fitting_nodes(check_.swarm, change.target.service));
+    if (data.kept.must_last && data.is_local() && data.places_of(usable).size() > 1)
+      refuse_unpinned_start(check_, stack, change, usable);
   }
 
   /// Returns true if most services of this running stack are new in `stack`.

@@ -30,8 +30,8 @@ void keep_foreign_settings(Spec& wanted, const RequestedService& requested, cons
     return;
   }
   // How Swarm was made to run a job once is no reason to run it again.
-  const bool was_job = running.service.is_job() || running.service.restart_condition().value_or("any") != "any";
-  if (!model::is_run_once(requested.service) || !was_job) return;
+
+  if (!model::is_run_once(requested.service) || !running.may_end()) return;
   for (const char* keys : {"TaskTemplate/RestartPolicy", "UpdateConfig", "RollbackConfig"}) keep(path_of(keys));
   keep({"Labels", std::string(model::kOnceLabel)});
   if (completions_of(requested) != completions_of(running)) return;
@@ -77,7 +77,7 @@ class ServiceComparer {
   void keep_image_without_login() {
     const RunningService* running = change_.running;
     ImageChoice& image = change_.image;
-    if (running == nullptr || !image.needs_login || request_.with_registry_auth) return;
+    if (running == nullptr || change_.runs_once() || !image.needs_login || request_.with_registry_auth) return;
     const std::string& present = *running->service.image;
     if (present.find('@') != std::string::npos || !is_build_of(present, *requested_.service.image)) return;
     if (present == image.image) return;
@@ -174,7 +174,8 @@ class ServiceComparer {
     if (differences_.empty() && running.is_rolling()) change_.remarks.emplace_back("its update is in progress");
     if (!differences_.empty() || resumes) update();
     const bool is_at_rest = !running.is_rolling() && tally_.open() == 0 && tally_.finished + tally_.abandoned == 0;
-    const bool may_renew = change_.restarts || (is_at_rest && !has_task_of_other_placement());
+    const bool may_renew =
+        request_.may_change_services() && (change_.restarts || (is_at_rest && !has_task_of_other_placement()));
     if (request_.with_registry_auth && change_.image.accepts_login && may_renew) change_.login = requested_.login;
     // An earlier deploy may have renewed the login, which the tasks do not show.
     const bool may_have_older_login = running.previous && (request_.with_registry_auth || !requested_.login.empty());

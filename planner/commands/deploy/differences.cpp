@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 #include <set>
 
@@ -111,6 +112,12 @@ std::vector<Difference> differences_of(const Spec& running, const Spec& requeste
 Spec with_differences(Spec stored, const Spec& requested, std::span<const Difference> differences) {
   for (const Difference& difference : differences) set_at(stored, difference.path, at(requested, difference.path));
   return stored;
+}
+
+bool is_known_setting(std::string_view name) {
+  return !name.empty() && std::ranges::any_of(kKnownSettings, [&](const KnownSetting& each) {
+    return settings_overlap(each.name, name);
+  });
 }
 
 bool settings_overlap(std::string_view first, std::string_view second) {

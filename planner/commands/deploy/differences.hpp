@@ -27,6 +27,9 @@ std::vector<Difference> differences_of(const Spec& running, const Spec& requeste
 /// Returns the stored spec with only the differing settings of the requested one, so that nothing else restarts a task.
 Spec with_differences(Spec stored, const Spec& requested, std::span<const Difference> differences);
 
+/// Returns true if a Difference can have this name, or that of a setting above or below it.
+bool is_known_setting(std::string_view name);
+
 /// Returns true if the names are equal, or if one setting is a part of the other.
 bool settings_overlap(std::string_view first, std::string_view second);
 

@@ -6,8 +6,10 @@
 #include <array>
 #include <map>
 
+#include "planner/base/docker/image_name.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/commands/deploy/differences.hpp"
 #include "planner/commands/deploy/tally.hpp"
 
 namespace planner::deploy {
@@ -41,16 +43,14 @@ void check_swarm_id(const Check& check) {
     check.note(fmt::format("before you change a running service, write this under [cluster] in {}: {}", file, line));
 }
 
-bool is_harmed_by(const StackChanges& stack, const Doubt& doubt) {
-  const auto is_concerned = [&](const ServiceChange& service) {
-    if (service.requested == nullptr) return false;
-    const auto concerns = [&](const Doubt::Setting& each) {
-      return (each.key.empty() || each.key == service.requested->key) &&
-             (service.running == nullptr || service.changes(each.setting));
-    };
-    return doubt.settings.empty() ? concerns({}) : std::ranges::any_of(doubt.settings, concerns);
-  };
-  return std::ranges::any_of(stack.services, is_concerned);
+/// A key that only Compose has, such as `profiles` or `env_file`, may change any setting, or remove the service.
+bool is_harmed_by(const StackChanges& stack, const Doubt::Setting& doubted) {
+  const bool is_known = is_known_setting(doubted.setting);
+  return std::ranges::any_of(stack.services, [&](const ServiceChange& service) {
+    if (!doubted.key.empty() && service.name() != stack.stack->name + "_" + doubted.key) return false;
+    if (service.action == Action::remove) return !is_known;
+    return service.running == nullptr || service.changes(is_known ? doubted.setting : "");
+  });
 }
 
 /// The engine passes on the error code of a registry only in words.
@@ -64,6 +64,9 @@ void check_image(const Check& check, const ServiceChange& service) {
   const Request& request = check.request;
   const ImageChoice& choice = service.image;
   const std::string &name = service.name(), &image = *service.requested->service.image;
+  if (!docker::parse_image_name(image))
+    return check.refuse({name, fmt::format("{} has the image \"{}\", which is not a valid name.", name, image),
+                         "A name has no capitals. A tag has only letters, digits, dots, - and _."});
   const char* login_hint = request.with_registry_auth || service.requested->login.empty()
                                ? "If the registry needs a login, run docker login, and add --with-registry-auth."
                                : "If the nodes need your login, add --with-registry-auth.";
@@ -90,7 +93,8 @@ void check_image(const Check& check, const ServiceChange& service) {
   if (choice.needs_login && !request.with_registry_auth && service.is_sent() && !has_stored_login)
     check.refuse({name, fmt::format("The nodes cannot pull {} for {} without your registry login.", image, name),
                   "Add --with-registry-auth"});
-  if (request.with_registry_auth && choice.accepts_login && service.login.empty() && !service.runs_once())
+  if (request.with_registry_auth && request.may_change_services() && choice.accepts_login && service.login.empty() &&
+      !service.runs_once())
     check.note(
         fmt::format("the registry login of {} is not renewed, because that could restart its tasks. That matters "
                     "only if the stored login expires.",
@@ -124,7 +128,8 @@ void check_earlier_stack(const Check& check, const RequestedStack& earlier, Stac
 
 void check_stack(const Check& check, StackChanges& stack) {
   for (const Doubt& doubt : stack.stack->doubts)
-    if (is_harmed_by(stack, doubt)) check.refuse(doubt.problem);
+    for (const Doubt::Setting& setting : doubt.settings)
+      if (is_harmed_by(stack, setting)) check.refuse(doubt.problem);
   for (const ServiceChange& service : stack.services)
     if (service.requested != nullptr) check_image(check, service);
   for (const RequestedStack& earlier : check.request.stacks)
@@ -161,20 +166,30 @@ std::set<std::string> meant_allowances(const Check& check) {
 
 void drop_allowed(const Check& check) {
   const std::set<std::string> meant = meant_allowances(check);
-  std::set<std::string> seen, left_down;
+  std::set<std::string> seen, left_down, may_lose_data;
   std::erase_if(check.changes.refusals, [&](const Problem& problem) {
     const auto allow = std::ranges::find_if(problem.allow, [&](const auto& each) { return meant.contains(each); });
     if (allow != problem.allow.end() && allow->starts_with("down:")) left_down.insert(problem.service);
+    if (allow != problem.allow.end() && (allow->starts_with("data:") || allow->starts_with("unpinned:")))
+      may_lose_data.insert(problem.service);
     return allow != problem.allow.end() || !seen.insert(problem.message).second;
   });
   for (StackChanges& stack : check.changes.stacks)
-    for (ServiceChange& service : stack.services) service.is_left_down = left_down.contains(service.name());
+    for (ServiceChange& service : stack.services) {
+      service.is_left_down = left_down.contains(service.name());
+      service.may_lose_data = may_lose_data.contains(service.name());
+    }
   for (const std::string& name : left_down)
     check.note(fmt::format(
         "if {0} does not start when a node for it is back, run: docker service update --force --detach {0}", name));
 }
 
 }  // namespace
+
+std::string uncompared_words(const ObjectChange& secret) {
+  return fmt::format("the content of the secret {} was not compared, because Swarm does not show it.",
+                     secret.object().name);
+}
 
 std::optional<Problem> other_swarm(const Request& request, const Swarm& swarm) {
   if (!request.spec || request.spec->swarm_id.empty() || request.spec->swarm_id == swarm.id) return std::nullopt;
@@ -189,9 +204,13 @@ std::optional<Problem> other_swarm(const Request& request, const Swarm& swarm) {
 Changes plan_wait(const Request& request, const Swarm& swarm) {
   if (std::optional<Problem> problem = other_swarm(request, swarm)) return {{}, {std::move(*problem)}};
   Changes changes = compare_stacks(request, swarm, {});
-  check_readable({request, swarm, changes});
+  const Check check{request, swarm, changes};
+  check_readable(check);
+  check_existing_objects(check);
+  drop_allowed(check);
   for (StackChanges& stack : changes.stacks) {
-    stack.objects.clear();
+    for (const ObjectChange& object : std::exchange(stack.objects, {}))
+      if (object.is_uncompared) check.note(uncompared_words(object));
     std::erase_if(stack.services, [](const ServiceChange& service) { return service.action == Action::remove; });
     for (ServiceChange& service : stack.services) {
       if (service.running != nullptr && service.settings.empty()) service.target = *service.running;
@@ -213,6 +232,7 @@ Changes plan_deploy(const Request& request, const Swarm& swarm, const Lookups& l
   for (StackChanges& stack : changes.stacks) check_stack(check, stack);
   check_needs(check);
   check_conflicts(check);
+  check_existing_objects(check);
   check_data(check);
   check_new_services(check);
   drop_allowed(check);

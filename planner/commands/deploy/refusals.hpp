@@ -17,6 +17,9 @@ Changes plan_wait(const Request& request, const Swarm& swarm);
 /// Returns the refusal if the spec names another Swarm.
 std::optional<Problem> other_swarm(const Request& request, const Swarm& swarm);
 
+/// Returns the note for a secret that only a deploy can compare.
+std::string uncompared_words(const ObjectChange& secret);
+
 /// What each check gets. It adds refusals and notes to `changes`.
 struct Check {
   const Request& request;
@@ -32,6 +35,9 @@ void check_needs(const Check& check);
 
 /// Checks for changes that Docker would refuse halfway, ignore, or never finish.
 void check_conflicts(const Check& check);
+
+/// Checks that the networks, secrets and configs that exist already are as requested. Docker cannot change them.
+void check_existing_objects(const Check& check);
 
 /// Checks that no running service loses its data.
 void check_data(const Check& check);

@@ -92,6 +92,8 @@ struct Request {
   /// Messages begin a command with these words, to which they add a name.
   std::string command = "swarmplan deploy";
 
+  /// With a spec, that needs swarm_id.
+  bool may_change_services() const { return !spec || !spec->swarm_id.empty() || allowed.contains("swarm"); }
   bool has_whole(const RequestedStack& stack) const { return names.empty() || names.contains(stack.name); }
   bool has(const RequestedService& service) const;
   /// Returns true if the stack, or possibly one of its services, is to be deployed.

@@ -46,6 +46,10 @@ void check_kept_mounts(const Check& check, const RunningService& running, const 
 void check_kept_nodes(const Check& check, const RequestedStack& stack, const RunningService& running,
                       const ServiceChange& change);
 
+/// Refuses a single task that may start on any of these nodes, while Swarm does not show which has its data.
+void refuse_unpinned_start(const Check& check, const RequestedStack& stack, const ServiceChange& change,
+                           const Nodes& usable);
+
 /// Returns true if the other members of a data quorum keep the data of this service when its task is replaced.
 bool is_quorum_member(const Check& check, const RequestedStack& stack, const RequestedService& service);
 

@@ -53,6 +53,8 @@ struct RunningService : ServiceSpec {
   std::vector<Task> tasks;                    // The newest comes first.
 
   bool is_rolling() const { return update_state == "updating" || update_state == "rollback_started"; }
+  /// Returns true if Swarm leaves a task alone that has ended with exit code 0.
+  bool may_end() const { return service.is_job() || service.restart_condition().value_or("any") != "any"; }
   bool is_paused() const { return update_state.ends_with("paused"); }
 };
 

@@ -4,12 +4,10 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "planner/input/stackfile/update_policy.hpp"
+
 namespace planner::deploy {
 namespace {
-
-bool has_health_check(const model::Service& service) {
-  return service.healthcheck && !service.healthcheck->test.empty() && service.healthcheck->test.front() != "NONE";
-}
 
 class TaskCounter {
  public:
@@ -51,7 +49,7 @@ class TaskCounter {
   bool may_finish(bool is_newest) const {
     if (runs_once_) return is_newest;
     if (!service_.service.ports.empty()) return false;
-    return has_condition("any") ? is_periodic() : is_newest && !has_health_check(service_.service);
+    return has_condition("any") ? is_periodic() : is_newest && !stackfile::has_health_check(service_.service);
   }
 
   bool is_given_up_after(const Task& task) const {
@@ -62,7 +60,7 @@ class TaskCounter {
   std::string error_of(const Task& task) const {
     if (!task.has_ended()) return "Swarm has stopped the task, as it does if a node is drained or lost";
     if (task.state != "complete") return task.error.empty() ? "the task has " + task.state : task.error;
-    return has_health_check(service_.service)
+    return stackfile::has_health_check(service_.service)
                ? "the task ended with exit code 0, probably because Swarm stopped it when its health check failed"
                : "the task ended with exit code 0";
   }

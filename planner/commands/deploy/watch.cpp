@@ -256,7 +256,12 @@ void Watch::add_verdict(const Look& look, const Verdict& verdict, Progress& prog
        fmt::format("docker service logs --tail 50 {}{}{}", name, verdict.advice.empty() ? "" : "\n", verdict.advice)});
   const bool is_retried =
       !tally.failed.empty() && tally.abandoned == 0 && settings_apart(look.change, look.service).empty();
-  if (look.change.runs_once() && is_retried) progress.retried_jobs[name] = look.service.id;
+  if (!look.change.runs_once() || !is_retried) return;
+  if (tally.running.empty() || youngest_age(look) < kShortWatch)
+    progress.retried_jobs[name] = look.service.id;
+  else
+    progress.problems.back().fix +=
+        "\nAnother attempt is running. To stop it and all further ones: docker service rm " + name;
 }
 
 Progress Watch::judge(std::span<const ServiceChange* const> services, const Swarm& swarm, double now,

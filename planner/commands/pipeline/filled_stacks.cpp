@@ -147,7 +147,8 @@ FilledStack filled_stack(const report::Report& report, const model::StackSource&
   else
     stack.services_table = source.of_cluster ? "services" : fmt::format("stacks.{}.services", source.name);
   if (source.input) stack.errors = source.input->errors;
-  if (!stack.errors.empty()) return stack;
+  stack.is_invalid = !stack.errors.empty();
+  if (stack.is_invalid) return stack;
 
   UnsetVariables unset(report.facts, source.where);
   if (source.as_written)

@@ -37,6 +37,7 @@ struct FilledStack {
   std::vector<std::string> after;  // the stacks that the spec's `after` names
   /// These say why the stack cannot be deployed. They never show a value.
   std::vector<text::Finding> errors;
+  bool is_invalid = false;  // The errors are those of its files, and not of a missing value.
   std::vector<DefaultInUse> defaults;
   /// The stack as swarmplan reads it, unless its files have errors.
   std::optional<stackfile::StackFile> read;
