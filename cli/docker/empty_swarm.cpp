@@ -64,7 +64,6 @@ HttpReply answer_as_empty_swarm(const HttpRequest& request, const std::function<
     return json_reply(200, by_name ? objects_named_in(path.query) : nlohmann::json::array());
   }
   if (request.method == "GET" && path.collection == "networks") {
-    recording.external_networks.push_back(path.name);
     return json_reply(200, {{"Name", path.name}, {"Id", path.name}, {"Scope", "swarm"}});
   }
   return json_reply(404, {{"message", request.path + " not found"}});

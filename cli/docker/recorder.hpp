@@ -34,8 +34,6 @@ struct Recording {
   Outcome outcome;
   /// The client creates the objects of one kind in a random order.
   std::vector<RecordedRequest> requests;
-  /// The client has asked whether these networks exist.
-  std::vector<std::string> external_networks;
   /// The version that the client has used, such as "1.41".
   std::string api_version;
   /// If not empty, the client could not read the logins and said this. The stack was then converted without them.

@@ -72,7 +72,6 @@ configs: {site: {file: key}}
   CHECK(container["Configs"][0]["ConfigID"] == "shop_site");
   REQUIRE(container["Secrets"].size() == 2);
   for (nlohmann::json& secret : container["Secrets"]) CHECK(secret["SecretID"] == secret["SecretName"]);
-  CHECK(recording.external_networks == std::vector<std::string>{"the edge"});
   CHECK(recording.outcome.err == "");
 }
 
