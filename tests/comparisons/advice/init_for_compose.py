@@ -275,23 +275,25 @@ class Jobs(InOwnFolder):
                      "depends_on": {"writer": {"condition": "service_completed_successfully"}}})
         init()
         self.assertNotIn("replica-not-replaced", rules() | {rule for _, rule, _ in findings("compose.yml", code=1)})
-        self.assertIn("has_service writer shop once", read("plan/deploy.sh"))
         os.remove("cluster.toml")
-        return stack("plan/stack.yml")["services"]["writer"]["deploy"].get("restart_policy", {}).get("condition")
+        deploy = stack("plan/stack.yml")["services"]["writer"]["deploy"]
+        self.assertEqual(deploy["labels"]["swarmplan.once"], "true")
+        return deploy["restart_policy"]["condition"]
 
     def test_an_awaited_service_runs_once_whatever_its_name(self):
-        self.assertEqual(self.awaited(), "on-failure")
-        self.assertEqual(self.awaited(restart="on-failure"), "on-failure")
-        self.assertEqual(self.awaited(restart="always"), "on-failure")
-        self.assertEqual(self.awaited(restart="no"), "none")
-        self.assertEqual(self.awaited(deploy={"mode": "replicated-job"}), None)
+        self.assertEqual(self.awaited(), "none")
+        for restart in "on-failure", "always", "no":
+            self.assertEqual(self.awaited(restart=restart), "none")
+        self.assertEqual(self.awaited(restart="on-failure:3"), "on-failure")
+        self.assertEqual(self.awaited(deploy={"mode": "replicated-job"}), "none")
 
     def test_it_tries_again_because_swarm_does_not_wait_for_its_dependencies(self):
+        self.assertEqual(self.awaited(depends_on=["db"]), "on-failure")
         self.assertEqual(self.awaited(restart="no", depends_on=["db"]), "on-failure")
-        self.assertIn(b"repeats these jobs until they succeed: writer", swarmplan("init", "-").stderr)
+        self.assertIn(b"repeats these jobs up to 10 times if they fail: writer", swarmplan("init", "-").stderr)
         self.awaited(deploy={"restart_policy": {"condition": "none", "delay": "9s"}}, depends_on=["db"])
         self.assertEqual(stack("plan/stack.yml")["services"]["writer"]["deploy"]["restart_policy"],
-                         {"condition": "on-failure", "delay": "9s"})
+                         {"condition": "on-failure", "delay": "9s", "max_attempts": 10})
 
     def test_a_service_that_nobody_awaits_keeps_running(self):
         compose(writer={"image": "shop"}, web={"image": "shop", "depends_on": ["writer"], "restart": "on-failure"})

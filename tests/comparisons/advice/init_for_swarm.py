@@ -80,9 +80,9 @@ class DeployLines(InOwnFolder):
     def test_the_env_file_is_taken_only_if_the_script_reads_it(self):
         for name in "ops/.env", ".env", ".env.production", ".env.example", ".env.test":
             write(name, "TAG=1\n")
-        for before, env_file in [("", None), (". ops/.env\n", "ops/.env"), ("cp .env.example .env\n", ".env"),
-                                 ('. "$DIR/.env.production"\n', ".env.production"), ("cat .env ops/.env\n", None),
-                                 (". .env.test\n", None), ("cd ops; . ./.env\n", "ops/.env"),
+        for before, env_file in [("", []), (". ops/.env\n", "ops/.env"), ("cp .env.example .env\n", ".env"),
+                                 ('. "$DIR/.env.production"\n', ".env.production"), ("cat .env ops/.env\n", []),
+                                 (". .env.test\n", []), ("cd ops; . ./.env\n", "ops/.env"),
                                  ('. "${FILE:-./.env}"\n', ".env")]:
             write("up.sh", before + "docker stack deploy -c ops/base.yml shop\n")
             self.assertEqual(init()[1]["stacks"]["shop"].get("env_file"), env_file)

@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 
 #include "planner/analysis/application/part_hazards.hpp"
 #include "planner/base/docker/docker_values.hpp"
@@ -65,9 +66,12 @@ std::optional<text::Finding> given_up(const model::Service& service) {
 }
 
 std::vector<text::Finding> check(const FileAndLayout& in) {
+  std::set<std::string> awaited;  // In a converted stack, these have the label.
+  for (const model::Service& service : in.stack.services)
+    for (const model::Text& name : service.awaited) awaited.insert(*name);
   std::vector<text::Finding> findings;
   for (const model::Service& service : in.stack.services) {
-    if (service.replicas.value_or(1) == 0 || model::is_run_once(service)) continue;
+    if (service.replicas.value_or(1) == 0 || model::is_run_once(service) || awaited.contains(service.name)) continue;
     for (std::optional<text::Finding> finding : {never_replaced(service), lost_at_reboot(service), given_up(service)}) {
       if (!finding) continue;
       finding->severity = text::Severity::warning;
