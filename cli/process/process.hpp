@@ -9,6 +9,9 @@ namespace cli::inline process {
 /// Returns the environment of this process, as entries of the form "KEY=value".
 std::vector<std::string> own_environment();
 
+/// Returns the value of one of those variables, or an empty string.
+std::string own_variable(const char* name);
+
 /// An executable file of that name in the folders of `path`, "/usr/bin:/bin"; empty if there is none.
 std::string find_program(const std::string& path, const std::string& name);
 
@@ -18,7 +21,7 @@ constexpr int kCannotStart = 127;
 struct Command {
   std::vector<std::string> argv;         // argv[0] is a path
   std::vector<std::string> environment;  // the complete environment, "KEY=value"
-  std::string input = {};                // for its standard input; at most 4 KiB
+  std::string input = {};                // for its standard input
   double limit = 60;                     // seconds until the program and its children are killed
   std::string directory = {};            // working directory; empty: ours
   std::string input_file = {};           // in place of `input`; if unreadable, the program does not start
