@@ -191,7 +191,8 @@ const Field kStackFields[] = {
         "Files and folders whose bind mounts in the Compose files become configs, so that no node needs them.",
         {.grammar = &kNotEmpty}),
     field<&StackSpec::env_file>("env_file", Shape::text_or_texts,
-                                "Values for the variables of every stack. A stack's own env_file wins.",
+                                "Values for the variables of every stack. A stack's own env_file wins. [] says "
+                                "that a .env beside the Compose files is not meant.",
                                 {.grammar = &kNotEmpty}),
     field<&StackSpec::after>("after", Shape::text_or_texts,
                              "Stacks to deploy before the one that has the name of the cluster.",
@@ -199,7 +200,7 @@ const Field kStackFields[] = {
     field<&StackSpec::variables>("variables", Shape::text,
                                  "What a $ means in the services of the spec. plan: it is text. deploy: it starts a "
                                  "variable, which swarmplan deploy fills in.",
-                                 {.fallback = "plan", .choices = kVariableTimes}),
+                                 {.fallback = "required if a $ makes a difference", .choices = kVariableTimes}),
     field<&StackSpec::shared>(
         "shared", Shape::text_or_texts,
         "Paths under which all nodes see the same files, because you mount network storage there.",

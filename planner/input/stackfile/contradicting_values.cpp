@@ -48,7 +48,8 @@ std::optional<std::string> right_value(const model::Cluster& cluster, const mode
   return "";  // The spec replaces an empty value.
 }
 
-void add_values_of(const model::Cluster& cluster, const model::Service& service, std::vector<ContradictingValue>& found) {
+void add_values_of(const model::Cluster& cluster, const model::Service& service,
+                   std::vector<ContradictingValue>& found) {
   const model::Service of_spec = with_values_of_spec(cluster, service);
   model::Service converted = service;  // The spec replaces some values, such as the default of a variable.
   if (!service.as_written) add_appwrite_environment(cluster, converted);

@@ -37,8 +37,8 @@ worked example.
 - If a number that the plan depends on (replicas, reservations, `max_replicas_per_node`) is a variable, its default is checked;
   rule `value-known-at-deploy` reports it. A `deploy.mode` that is a variable without a default is an error, as are Compose files
   without any service: there is nothing to plan. For `deploy.mode` and `restart`, a default that Docker refuses counts as none.
-- Compose reads `.env` in the directory of the Compose files; deploy and swarmplan do not. Rule `dot-env-unread` names the variables
-  that it would set; `env_file = ".env"` sets them.
+- Compose reads `.env` in the directory of the Compose files; deploy and swarmplan do not. If it sets a variable of the stack,
+  rule `dot-env-unread` stops the stack until the spec has `env_file = ".env"` or `env_file = []`.
 - Paths in Compose files are relative to the directory of the first file; paths in the stack are relative to the directory of the
   spec.
 - A service's `env_file` becomes `environment`, in Compose's syntax: quotes are removed; `\n` and `\$` in double quotes are
@@ -54,7 +54,11 @@ worked example.
   files. They are read-only, belong to root, and keep their executable bit. A folder becomes a read-only tmpfs with one config for each file, up
   to 200, so it still hides the files of the image. An empty file becomes a mount of `/dev/null`, because a config cannot be empty.
   Files that Git, editors and file managers add, such as `.gitkeep`, `.DS_Store` and `*~`, are left out.
-- A service that another one waits for with `service_completed_successfully` runs once. Without a restart policy, it gets `on-failure`.
+- A service runs once if it has a job mode, if another one waits for it with `service_completed_successfully`, or if it has the label
+  `swarmplan.once=true`. It gets that label, `failure_action: continue`, and the restart condition `none`, or `on-failure` if you set
+  `max_attempts`. With several managers, a `replicated-job` with one replica becomes a replicated service, because
+  [Swarm may run a job twice](rules.md#job-may-run-twice).
+- Any other service with the restart condition `none` or `on-failure` gets no automatic rollback, unless it has a port or a health check.
 - Several files: mappings are merged, lists are appended; for scalars, `command`, `entrypoint` and the `test` of a healthcheck the
   later file wins. `KEY: !reset null` removes the value from earlier files, `KEY: !override VALUE` replaces it. A second YAML
   document in a file is an error: Compose merges it, deploy reads only the first.
@@ -100,7 +104,8 @@ In a decentralized plan every service host runs Docker Compose, so nothing above
 ## Appwrite
 
 Services with Appwrite's image get `[storage]` as `_APP_STORAGE_…` and `[database]` as `_APP_DB_…`, in both layouts. A value of the
-spec replaces the default of a variable, such as `${_APP_DB_HOST:-mariadb}`. A fixed value in the file stays, with a note in the plan.
+spec replaces the default of a variable, such as `${_APP_DB_HOST:-mariadb}`. A value that contradicts the spec, also from an env file,
+[stops the stack](rules.md#value-contradicts-spec).
 
 - Keys and passwords are required at deploy time, as is a host or user that neither the spec nor a usable default gives.
 - With `r2` or `s3-compatible`, put `{bucket}` into the host name of the `endpoint`, as in `https://{bucket}.example`. Otherwise, Appwrite 1.9

@@ -154,7 +154,8 @@ TEST_CASE("a .env stops a compose stack until an env file or the shell is chosen
 }
 
 TEST_CASE("a .env stops only its own stack") {
-  const std::string tables = "[stacks.a]\ncompose = 'compose.yml'\nenv_file = []\n[stacks.b]\ncompose = 'compose.yml'\n";
+  const std::string tables =
+      "[stacks.a]\ncompose = 'compose.yml'\nenv_file = []\n[stacks.b]\ncompose = 'compose.yml'\n";
   const Files files{{"compose.yml", kWebWithKey}, {".env", "SECRET_KEY=x\n"}};
   CHECK(stopped(tables, files) == Settings{"b web environment.SECRET_KEY"});
   const Project project(tables, files);

@@ -8,7 +8,8 @@ namespace planner::rules::variable_in_spec {
 namespace {
 
 constexpr const char* kBothLines =
-    "under [stack], write `variables = \"deploy\"` for variables, with $$ for one dollar sign, or `variables = \"plan\"` "
+    "under [stack], write `variables = \"deploy\"` for variables, with $$ for one dollar sign, or `variables = "
+    "\"plan\"` "
     "for text. A service that runs already has the text, and a database may have kept it as its password";
 
 /// It stands at the table and quotes no value, because the text may be a password.
@@ -31,7 +32,8 @@ text::Finding finding_of(const model::StackSource& stack, const model::Undecided
 std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
   for (const model::StackSource& stack : facts.cluster.stacks)
-    for (const model::UndecidedDollars& dollars : stack.undecided_dollars) findings.push_back(finding_of(stack, dollars));
+    for (const model::UndecidedDollars& dollars : stack.undecided_dollars)
+      findings.push_back(finding_of(stack, dollars));
   return findings;
 }
 
