@@ -162,7 +162,8 @@ std::int64_t steps_with_services(const model::Topology& topology) {
 StopRisks stop_risks(const model::Cluster& cluster, const ServiceNeeds& needs) {
   StopRisks risks;
   for (const model::Service& service : needs.stack().services)
-    if (!service.is_global() && !model::is_run_once(service) && service.count() > 0 && service.restart_condition() == "none")
+    if (!service.is_global() && !model::is_run_once(service) && service.count() > 0 &&
+        service.restart_condition() == "none")
       risks.not_replaced.push_back(service.name);
   for (const ApprovedService& service : approved_state(cluster, needs.stack(), needs.application()).services)
     if (service.has_data && service.may_be_misplaced()) risks.data_left.push_back(service.name);

@@ -23,7 +23,8 @@ constexpr ComposeKey kObjectKeys[] = {
      "the whole file, as docker compose config --no-interpolate --no-env-resolution --no-path-resolution prints it; or "
      "each file by itself, with -c or in [stack] compose, if all are in one folder"},
     {"jobs", kNever, kAny, Treatment::refused, Outcome::left_out,
-     "a service with the label swarmplan.once=true and the restart condition none; Swarm does not run jobs on a schedule"},
+     "a service with the label swarmplan.once=true and the restart condition none; Swarm does not run jobs on a "
+     "schedule"},
     {"models", kNever, kAny, Treatment::refused, Outcome::refused},
     {"name", kNever, kAny, Treatment::refused, Outcome::left_out,
      "the stack name that you give to docker stack deploy, or cluster.name in a spec"},

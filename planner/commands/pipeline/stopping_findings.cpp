@@ -7,6 +7,19 @@
 #include "planner/rules/run_rules.hpp"
 
 namespace planner::pipeline {
+namespace {
+
+/// A service that is split into zones is deployed under the keys of its parts.
+std::vector<std::string> deployed_keys(const stackfile::Stack& stack, const text::HarmfulSetting& setting) {
+  std::vector<std::string> keys;
+  for (const model::Service& service : stack.services)
+    if ((service.stack.empty() || service.stack == setting.stack) && service.declared_key() == setting.service)
+      keys.push_back(service.key());
+  if (keys.empty()) keys.push_back(setting.service);
+  return keys;
+}
+
+}  // namespace
 
 std::vector<text::Finding> stops_among(const std::vector<text::Finding>& findings) {
   std::vector<text::Finding> stops;
@@ -28,7 +41,9 @@ std::vector<StoppingFinding> stopping_findings(const report::Report& report) {
   std::vector<StoppingFinding> stopping;
   for (const text::Finding& finding : findings) {
     std::map<std::string, std::vector<StoppedSetting>> of_stack;
-    for (const text::HarmfulSetting& each : finding.settings) of_stack[each.stack].push_back({each.service, each.path});
+    for (const text::HarmfulSetting& each : finding.settings)
+      for (std::string& key : deployed_keys(facts.stack, each))
+        of_stack[each.stack].push_back({std::move(key), each.path});
     for (auto& [stack, settings] : of_stack) stopping.push_back({finding, stack, std::move(settings)});
   }
   return stopping;

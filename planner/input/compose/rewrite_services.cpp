@@ -132,8 +132,9 @@ void Rewriter::rewrite_restart() {
 void Rewriter::run_once() {
   yaml::YamlValue& labels = yaml::mapping_in(yaml::mapping_in(service, "deploy"), "labels");
   yaml::set(labels, model::kOnceLabel, yaml::new_text("true", service));
-  conversion.rewritten(service, path,
-                       fmt::format("gets the label {}=true, because a service waits for it to finish", model::kOnceLabel));
+  conversion.rewritten(
+      service, path,
+      fmt::format("gets the label {}=true, because a service waits for it to finish", model::kOnceLabel));
 }
 
 /// cpu_quota is the CPU time in microseconds per cpu_period, which is 100 ms by default.

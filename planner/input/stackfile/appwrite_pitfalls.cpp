@@ -30,7 +30,8 @@ bool may_create_tables(const model::Cluster& cluster, const model::Service& serv
   const auto waits = [&](const model::Service& other) {
     return std::ranges::any_of(other.awaited, [&](const model::Text& name) { return *name == service.name; });
   };
-  return program_of(service) != "migrate" && (model::is_run_once(service) || std::ranges::any_of(cluster.services, waits));
+  return program_of(service) != "migrate" &&
+         (model::is_run_once(service) || std::ranges::any_of(cluster.services, waits));
 }
 
 bool has_several_apis(const model::Cluster& cluster, const model::Service& service) {

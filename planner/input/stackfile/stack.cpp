@@ -97,7 +97,8 @@ void add_services(const model::Cluster& cluster, Stack& stack) {
 }
 
 void settle_single_runs(const model::Cluster& cluster, Stack& stack) {
-  if (cluster.control != model::Control::centralized || std::ranges::none_of(stack.services, model::is_run_once)) return;
+  if (cluster.control != model::Control::centralized || std::ranges::none_of(stack.services, model::is_run_once))
+    return;
   const std::size_t managers = model::managers_of(cluster.topology).size();
   for (model::Service& service : stack.services)
     if (cluster.plans(service))

@@ -37,7 +37,8 @@ struct Shop : GivenStack {
       { "ID": "m1", "Spec": { "Role": "manager", "Availability": "active" }, "Description": { "Hostname": "m1" },
         "Status": { "State": "ready" }, "ManagerStatus": { "Leader": true, "Reachability": "reachable" } },
       { "ID": "s1", "Spec": { "Name": "shop_task", "Labels": { "com.docker.stack.namespace": "shop" },
-        "TaskTemplate": { "ContainerSpec": { "Image": "shop:1" } } } }])");
+        "TaskTemplate": { "ContainerSpec": { "Image": "shop:1" }, "Networks": [{ "Target": "n1" }] } } },
+      { "Name": "shop_default", "Id": "n1", "Driver": "overlay", "IPAM": {} }])");
     swarm[1]["Spec"]["Mode"] = json::parse(mode);
     swarm[1]["Spec"]["TaskTemplate"]["RestartPolicy"]["Condition"] = condition;
     folder.write("swarm.json", swarm.dump());

@@ -120,6 +120,11 @@ TEST_CASE("a dollar sign stops the stack only if the key variables is absent and
   CHECK(stopped(kCompose, {{"compose.yml", kWebWithKey}}).empty());
 }
 
+TEST_CASE("a deploy is told the parts of a service that is split into zones") {
+  CHECK(stopped(kAdmin + "replicas = 3\nstrict_zone = true\ncommand = '$A'\n") ==
+        Settings{"shop admin-fra-a command", "shop admin-fra-b command", "shop admin-fra-c command"});
+}
+
 TEST_CASE("a dollar sign that starts no variable is text, whatever the key variables says") {
   for (const std::string key : {"", "[stack]\nvariables = 'plan'\n", "[stack]\nvariables = 'deploy'\n"}) {
     const Project project(key + kAdmin + "env = { PRICE = 'costs $5' }\n");

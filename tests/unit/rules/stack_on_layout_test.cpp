@@ -68,7 +68,8 @@ TEST_CASE("variables count with their defaults, limits never, jobs wait for each
   CHECK(reported(three_zones(), reserving("${N}", "cpus: '2'")).empty());
   CHECK(reported(three_zones(), reserving("100", "cpus: '${C}'")).empty());
   CHECK(reported(three_zones(), api("      replicas: 100\n      resources: {limits: {cpus: '2'}}\n")).empty());
-  const std::string job = api("      mode: replicated-job\n      replicas: 100\n      resources: {reservations: {cpus: '2'}}\n");
+  const std::string job =
+      api("      mode: replicated-job\n      replicas: 100\n      resources: {reservations: {cpus: '2'}}\n");
   const std::vector<text::Finding> on_job = findings_of(three_zones(), job);
   REQUIRE(on_job.size() == 1);
   CHECK(on_job.front().rule == "job-may-run-twice");

@@ -54,7 +54,8 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
                        fmt::format("{} does not know this mode and refuses the file", client_of(no_jobs, in.layout))},
            .where = service.mode.where,
            .place = service.name,
-           .help = fmt::format("deploy with a client of {} or later, or use {}", docker::over_since(no_jobs), no_jobs.cure)});
+           .help = fmt::format("deploy with a client of {} or later, or use {}", docker::over_since(no_jobs),
+                               no_jobs.cure)});
   return findings;
 }
 

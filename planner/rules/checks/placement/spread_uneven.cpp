@@ -66,7 +66,8 @@ std::vector<Branches> with_closed_branch(const Facts& facts) {
   std::map<std::tuple<std::string, Names, std::vector<model::Role>, Names>, std::pair<std::size_t, std::size_t>> known;
   std::vector<Branches> found;
   for (const model::Service& service : facts.stack.services) {
-    if (service.is_global() || service.placeholder || model::is_run_once(service) || service.preferences.empty()) continue;
+    if (service.is_global() || service.placeholder || model::is_run_once(service) || service.preferences.empty())
+      continue;
     const std::string key(node_label_key(*service.preferences.front()));
     const model::Service& declared = stackfile::declared_service(facts.cluster, service);
     const auto [counted, fresh] =

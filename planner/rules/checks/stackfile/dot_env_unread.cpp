@@ -31,13 +31,14 @@ std::vector<text::Finding> check_file(const stackfile::StackFile& stack) {
 text::Finding finding_of(const model::Cluster& cluster, const model::StackSource& stack, const model::DotEnv& env) {
   const model::ComposeFile& first = cluster.compose[stack.files.front()];
   const std::string path = text::path_from(text::folder_of(first.name), ".env");
-  return {.message = {fmt::format("{} sets {}, and the spec names no env file", env.file, text::enumerate(env.names)),
-                      "Compose reads that file, but the stack would be deployed without its values"},
-          .where = first.where,
-          .help = fmt::format("under [{}], write `env_file = {}` to use its values, or `env_file = []` if the file is "
-                              "not meant for the Swarm",
-                              stack.of_cluster ? "stack" : "stacks." + stack.name, toml_text::TomlLanguage::quote(path)),
-          .settings = env.settings};
+  return {
+      .message = {fmt::format("{} sets {}, and the spec names no env file", env.file, text::enumerate(env.names)),
+                  "Compose reads that file, but the stack would be deployed without its values"},
+      .where = first.where,
+      .help = fmt::format("under [{}], write `env_file = {}` to use its values, or `env_file = []` if the file is "
+                          "not meant for the Swarm",
+                          stack.of_cluster ? "stack" : "stacks." + stack.name, toml_text::TomlLanguage::quote(path)),
+      .settings = env.settings};
 }
 
 std::vector<text::Finding> check(const Facts& facts) {
