@@ -14,6 +14,7 @@
 #include "planner/base/text/wording.hpp"
 #include "planner/commands/pipeline/filled_stacks.hpp"
 #include "planner/commands/pipeline/plan.hpp"
+#include "planner/commands/pipeline/stopping_findings.hpp"
 #include "planner/output/deployment/service_files.hpp"
 
 namespace cli {
@@ -81,13 +82,19 @@ ExitCode print_with_values(const PrintArguments& arguments, Streams& streams) {
   const FilledStack stack = arguments.file.empty() ? stack_of_swarm(*assessed.report, inputs.read, shell)
                                                    : file_of_hosts(*assessed.report, arguments.file);
   if (!stack.errors.empty()) return report_invalid(stack.errors, read, streams);
+  std::vector<planner::text::Finding> stops;
+  for (const planner::pipeline::StoppingFinding& each : planner::pipeline::stopping_findings(*assessed.report))
+    if (each.stack == stack.name || !arguments.file.empty()) stops.push_back(each.finding);
+  if (!stops.empty()) return report_stops(stops, read, streams);
   refuse_defaults(stack);
   print(streams, stack.text);
   streams.out.flush();
   for (const std::string& name : stack.hidden)
     if (shell.contains(name) && !shell.at(name).empty())
-      tell(streams, "note: {0} is empty in a service, and Docker would give it the value of your shell. Run Docker "
-                    "with env -u {0}.\n", name);
+      tell(streams,
+           "note: {0} is empty in a service, and Docker would give it the value of your shell. Run Docker "
+           "with env -u {0}.\n",
+           name);
   return ExitCode::done;
 }
 
