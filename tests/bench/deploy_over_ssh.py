@@ -1,5 +1,5 @@
-"""deploy_over_ssh.py SWARMPLAN: times an unchanged deploy of 3 stacks with 12 services against the three plain
-commands. Run it with tests/engines/operation/in_lab."""
+"""deploy_over_ssh.py SWARMPLAN: times an unchanged deploy against plain `docker stack deploy -d`, in turns. Run it with
+tests/engines/operation/in_lab."""
 import os
 import pathlib
 import statistics
@@ -11,36 +11,41 @@ import yaml
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "engines/operation"))
 import lab  # noqa: E402
 
-STACKS = "shop", "blog", "wiki"
-RUNS = 7
+RUNS = 9
+SIZES = (3, 3, 1.25), (50, 10, 0.5)  # services, images, and the highest ratio that meets the goal
 
 
-def timed(*commands):
-    """Returns the seconds and the logins."""
-    logins, began = lab.logins(), time.perf_counter()
-    for words in commands:
-        code, output = lab.run(*words)
-        assert code == 0, output
-    return time.perf_counter() - began, lab.logins() - logins
+def timed(*words):
+    began = time.perf_counter()
+    code, output = lab.run(*words)
+    assert code == 0, output
+    return time.perf_counter() - began
+
+
+def measure(count, images, goal):
+    stack = f"of{count}"
+    services = {f"s{number}": {"image": images[number % len(images)]} for number in range(count)}
+    pathlib.Path("stack.yml").write_text(yaml.safe_dump({"version": "3.8", "services": services}))
+    pathlib.Path("cluster.toml").write_text(f'stacks.{stack}.files = "stack.yml"\n{lab.layout()}')
+    timed("swarmplan", "deploy")
+    detach = [] if lab.has_old_client() else ["-d"]  # Client 20.10 never waits.
+    commands = [["docker", "stack", "deploy", *detach, "-c", "stack.yml", stack],
+                ["swarmplan", "deploy", "-c", "stack.yml", stack], ["swarmplan", "deploy"]]
+    plain, *ours = zip(*([timed(*words) for words in commands] for _ in range(RUNS)))
+    print(f"unchanged deploy over ssh of {count} services with {len(images)} images; "
+          f"docker stack deploy: {statistics.median(plain):.2f} s")
+    for what, seconds in zip(("-c", "with a spec"), ours):
+        ratio = statistics.median(own / other for own, other in zip(seconds, plain))
+        print(f"  swarmplan deploy {what}: {statistics.median(seconds):.2f} s, {ratio:.2f} times as long "
+              f"(goal: at most {goal})", flush=True)
 
 
 def main():
-    program, registry = os.path.abspath(sys.argv[1]), lab.Registry()
+    lab.install(sys.argv[1])
+    registry = lab.Registry()
     os.chdir(lab.HOME)
-    images = [registry.push(f"app{number}:1") for number in range(6)]
-    spec = [f'stacks.{stack}.files = "{stack}.yml"' for stack in STACKS]
-    pathlib.Path("cluster.toml").write_text("\n".join([*spec, "fra.a = { managers = 1, workers = 3 }\n"]))
-    for number, stack in enumerate(STACKS):
-        services = {f"s{key}": {"image": images[2 * number + key % 2]} for key in range(4)}
-        pathlib.Path(f"{stack}.yml").write_text(yaml.safe_dump({"version": "3.8", "services": services}))
-    timed([program, "plan"], ["plan/deploy.sh"])
-    plain = [["docker", "stack", "deploy", "-c", f"{stack}.yml", stack] for stack in STACKS]
-    pairs = [(timed(["plan/deploy.sh"]), timed(*plain)) for _ in range(RUNS)]
-    for what, runs in zip(("deploy.sh", "docker stack deploy"), zip(*pairs)):
-        seconds = statistics.median(each for each, _ in runs)
-        print(f"{what}, 3 unchanged stacks over ssh: {seconds:.2f} s; logins: {runs[-1][1]}")
-    ratio = statistics.median(ours[0] / theirs[0] for ours, theirs in pairs)
-    print(f"  {ratio:.1f} times as long (goal: at most 1)")
+    for count, images, goal in SIZES:
+        measure(count, [registry.push(f"app{count}-{number}:1") for number in range(images)], goal)
 
 
 if __name__ == "__main__":

@@ -12,7 +12,7 @@ import yaml
 
 import lab
 
-PROGRAM = os.path.abspath(sys.argv[1])
+lab.install(sys.argv[1])
 REGISTRY = lab.Registry()
 IMAGE = REGISTRY.push("web:1")
 DATA = "/var/lib/postgresql/data"
@@ -40,14 +40,17 @@ class FirstDeploy(unittest.TestCase):
         """Runs init, and types in the nodes."""
         self.addCleanup(lab.docker, "stack", "rm", name, check=False)
         write("compose.yml", yaml.safe_dump({"name": name, **content}))
-        self.run_ok(PROGRAM, "init")
+        self.run_ok("swarmplan", "init")
         spec = re.sub(r"\[fra\..\]\nmanagers = 1\nworkers = 1\n", "", pathlib.Path("cluster.toml").read_text())
         write("cluster.toml", spec.replace("fra-a-worker-1", "b").replace("survive =", "# ") + NODES)
 
     def deploy(self):
-        self.run_ok(PROGRAM, "plan")
+        self.run_ok("swarmplan", "plan")
         self.run_ok("plan/labels.sh")
-        self.run_ok("plan/deploy.sh")
+        output = self.run_ok("plan/deploy.sh")
+        spec = pathlib.Path("cluster.toml")
+        if line := re.search('swarm_id = "[a-z0-9]+"', output):
+            spec.write_text(spec.read_text().replace("[cluster]\n", f"[cluster]\n{line[0]}\n"))
         return {name: tasks[0] for name, tasks in lab.containers().items()}
 
     def test_configs_and_data_after_an_update(self):
@@ -82,7 +85,7 @@ class FirstDeploy(unittest.TestCase):
 
         self.init_for_compose("slow", services={"db": store}, volumes={"db": None})
         self.assertIn("slow_db", self.deploy())
-        self.assertEqual(len(lab.docker("service", "ps", "-q", "slow_db").split()), 1)
+        self.assertEqual(len(lab.task_ids("slow_db")), 1)
 
     def test_init_live_reproduces_the_deploy(self):
         lab.docker("node", "update", "--label-add", "disk=ssd", "c")
@@ -99,16 +102,15 @@ class FirstDeploy(unittest.TestCase):
         lab.wait_for("the tasks", lambda: [len(lab.containers().get(name, [])) for name in names] == [2, 1, 1])
         before = {name: lab.containers()[name] for name in names}
 
-        self.assertIn("2 stacks: blog and files", self.run_ok(PROGRAM, "init", "--live"))
+        self.assertIn("2 stacks: blog and files", self.run_ok("swarmplan", "init", "--live"))
         spec = pathlib.Path("cluster.toml").read_text()
-        self.assertIn(lab.docker("info", "--format", "{{.Swarm.Cluster.ID}}"), spec)
+        self.assertIn(lab.swarm_id(), spec)
         self.assertNotIn("where", spec.replace("says where", ""))
-        self.run_ok(PROGRAM, "drift", "--live")
-        self.run_ok(PROGRAM, "plan")
-        self.run_ok("plan/deploy.sh", "--check")
-        self.run_ok("plan/deploy.sh")
+        self.run_ok("swarmplan", "drift", "--live")
+        self.run_ok("swarmplan", "deploy", "--check")
+        self.run_ok("swarmplan", "deploy")
         self.assertEqual({name: lab.containers()[name] for name in names}, before)
-        self.run_ok(PROGRAM, "drift", "--live")
+        self.run_ok("swarmplan", "drift", "--live")
 
 
 unittest.main(argv=sys.argv[:1] + sys.argv[2:])

@@ -1,4 +1,4 @@
-"""Controls and observes the machines of in_lab. It reaches the engines by their sockets, and not as the scripts do."""
+"""Controls and observes the machines of in_lab. It reaches the engines by their sockets, and not as swarmplan does."""
 import io
 import json
 import os
@@ -11,9 +11,17 @@ import time
 
 HOME = pathlib.Path(os.environ["HOME"])
 REGISTRY = os.environ["LAB_REGISTRY"]
+MANAGERS = os.environ["LAB_MANAGERS"].split()
 WORKERS = "abc"
 ENGINES = pathlib.Path(__file__).resolve().parents[1] / "swarm/engines.sh"
 SERVER = "trap 'exit 0' TERM; sleep 99999 & wait"
+
+
+def install(program):
+    """Puts the program on the PATH as swarmplan, where plan/deploy.sh looks for it."""
+    (HOME / "bin").mkdir()
+    (HOME / "bin/swarmplan").symlink_to(os.path.abspath(program))
+    os.environ["PATH"] = f"{HOME}/bin:{os.environ['PATH']}"
 
 
 def docker(*words, on="m", check=True, data=None):
@@ -35,8 +43,17 @@ def logins():
 
 
 def open_connections():
-    """Returns the number of processes of ssh that keep a connection for others."""
-    return subprocess.run(["pgrep", "-f", r"^ssh: .*\[mux\]"], capture_output=True, check=False).stdout.count(b"\n")
+    return subprocess.run(["pgrep", "-x", "ssh"], capture_output=True, check=False).stdout.count(b"\n")
+
+
+def swarm_id():
+    return docker("info", "--format", "{{.Swarm.Cluster.ID}}")
+
+
+def layout():
+    """Returns the lab's nodes as the tables of a spec."""
+    roles = {node: '"manager", availability = "drain"' for node in MANAGERS} | {node: '"worker"' for node in WORKERS}
+    return "".join(f'[fra.{node}]\nnodes = [{{ hostname = "{node}", role = {role} }}]\n' for node, role in roles.items())
 
 
 class Registry:
@@ -44,12 +61,13 @@ class Registry:
         self.process, self.versions, self.pushes = None, {}, 0
         self.start()
 
-    def start(self, login=False):
+    def start(self, users=()):
+        """With users, it asks for a login. Their password is `lab`."""
         settings = {"version": "0.1", "storage": {"filesystem": {"rootdirectory": str(HOME / "images")}},
                     "http": {"addr": REGISTRY}}
-        if login:
-            subprocess.run(["htpasswd", "-Bbc", HOME / "users", "lab", "lab"], capture_output=True, check=True)
-            subprocess.run(["htpasswd", "-Bb", HOME / "users", "second", "lab"], capture_output=True, check=True)
+        if users:
+            (HOME / "users").write_bytes(b"".join(
+                subprocess.check_output(["htpasswd", "-Bbn", user, "lab"]).strip() + b"\n" for user in users))
             settings["auth"] = {"htpasswd": {"realm": "lab", "path": str(HOME / "users")}}
         (HOME / "registry.yml").write_text(json.dumps(settings))
         self.process = subprocess.Popen(["docker-registry", "serve", HOME / "registry.yml"],
@@ -59,6 +77,10 @@ class Registry:
     def stop(self):
         self.process.kill()
         self.process.wait()
+
+    def restart(self, users=()):
+        self.stop()
+        self.start(users)
 
     @staticmethod
     def answers():
@@ -107,6 +129,32 @@ def set_power(node, on):
     wait_for(f"the state of {node}", lambda: node_is(node, "ready" if on else "down"))
 
 
+def leader(asked="m"):
+    """Returns nothing while that manager knows of none."""
+    lines = docker("node", "ls", "--format", "{{.ManagerStatus}} {{.Hostname}}", on=asked, check=False).splitlines()
+    return next((line.split()[1] for line in lines if line.startswith("Leader")), "")
+
+
+def set_link(node, state):
+    subprocess.run(["bash", "-c", f'. "$0"; ip -n switch link set "p$(engine_number {node})" {state}', ENGINES],
+                   check=True)
+
+
+def change_leader():
+    """Cuts the leader off until another manager leads, and returns that one. No engine restarts."""
+    def is_whole():
+        states = docker("node", "ls", "--format", "{{.Status}}{{.ManagerStatus}}", check=False).split()
+        return "ReadyLeader" in states and set(states) <= {"Ready", "ReadyLeader", "ReadyReachable"}
+
+    old = leader()
+    witness = next(node for node in MANAGERS if node != old)
+    set_link(old, "down")
+    wait_for("another leader", lambda: leader(witness) not in ("", old))
+    set_link(old, "up")
+    wait_for("all nodes", is_whole)
+    return leader()
+
+
 def containers(nodes=WORKERS):
     """Returns the node and the container of each running task, by service."""
     found = {}
@@ -121,6 +169,11 @@ def containers(nodes=WORKERS):
 def inside(task, script):
     node, container = task
     return docker("exec", container, "sh", "-c", script, on=node, check=False)
+
+
+def task_ids(service):
+    """Returns all tasks that Swarm remembers, also those that have ended."""
+    return docker("service", "ps", "-q", service).split()
 
 
 def run(*words, shell=None):

@@ -1,5 +1,6 @@
 """months.py SWARMPLAN SEED COUNT|STEP...: operates a Swarm through a seeded sequence of steps, or through those that
-are named. After each, operator_desk.py checks what the scripts promise. Run it with in_lab."""
+are named. After each, operator_desk.py checks what a deploy promises. Run it with in_lab. The step new_leader needs
+three managers."""
 import collections
 import concurrent.futures
 import os
@@ -12,14 +13,15 @@ import sys
 import time
 
 import lab
-from operator_desk import REFUSAL, Operator, listed_services
-from project import Service
+from operator_desk import DEPLOY, REFUSAL, Operator, listed_services
+from project import Service, job
 
 
 class Steps(Operator):
-    def __init__(self, program, seed):
-        super().__init__(program)
+    def __init__(self, seed):
+        super().__init__()
         self.chance, self.number = random.Random(seed), 0
+        self.leaders = [lab.leader()]
 
     def first_day(self):
         for name in "web:1", "postgres:17", "app:latest", "mongo:8", "files:latest":
@@ -50,46 +52,61 @@ class Steps(Operator):
         self.deploy()
 
     def step_tag_pushed_again(self):
-        self.registry.push(self.chance.choice(["app:latest", "postgres:17", "mongo:8", "files:latest"]))
+        self.registry.push(self.chance.choice(["app:latest", "files:latest"]))
         self.deploy()
+
+    def step_new_build_of_database(self):
+        """It keeps its build, also through another change, until it is named."""
+        service = self.chance.choice([self.project.db, self.project.store])
+        self.kept_builds[service.name] = self.wanted(service)[0]
+        self.registry.push(service.image)
+        if self.chance.random() < 0.5:
+            service.mode = self.new_name("mode")
+        else:
+            assert f"`swarmplan deploy {service.name}`" in self.deploy("--check")
+        self.deploy()
+        del self.kept_builds[service.name]
+        self.deploy(service.name)
+
+    def step_migration(self):
+        self.project.schema = self.new_name("schema")
+        self.deploy()
+
+    def step_migration_by_name(self):
+        self.repeats[self.project.schema] += 1
+        self.deploy(self.chance.choice(["schema", "schema_migrate"]))
+
+    def step_new_leader(self):
+        """Swarm starts the tasks of a job twice once a manager leads for the second time."""
+        self.leaders.append(lab.change_leader())
+        while self.leaders[-1] not in self.leaders[:-1]:
+            self.leaders.append(lab.change_leader())
+        print("The leaders so far:", *self.leaders, flush=True)
+        self.wait_for_tasks(self.project.services)
+        self.step_migration()
 
     def step_bad_image(self):
         """The tag is absent, or its program crashes. Afterwards the operator goes back."""
         good, is_absent = self.project.tag, self.chance.random() < 0.5
         self.release("" if is_absent else "exit 3")
         code, output = self.try_deploy()
-        assert code == 1 and ("cannot find" if is_absent else "rolled back") in output
+        assert code == 1 and (REFUSAL if is_absent else "rolled back") in output
         assert not is_absent or len(self.seen["shop_web"]) == 2, "a task was stopped for a tag that does not exist"
         self.project.tag = good
-        self.project.write()
         self.deploy()
 
-    def edit(self):
+    def step_edit(self):
         self.chance.choice(self.project.services).mode = self.new_name("mode")
-
-    def step_edit_with_plan(self):
-        self.edit()
-        self.plan()
-        self.deploy()
-
-    def step_edit_without_plan(self):
-        self.edit()
-        self.project.write()
-        code, output = self.try_deploy()
-        assert code == 0 or "Run swarmplan plan again" in output
-        self.plan()  # The script does not trust a stale plan, so only now can it ask for a pin.
         self.deploy()
 
     def step_moved_constraint(self):
         service = self.chance.choice([self.project.db, self.project.store, self.project.uploads])
         service.constraint, service.where = f"node.hostname == {self.other_node(service)}", ""
-        self.plan()
         assert REFUSAL in self.deploy()
 
     def step_moved_label(self):
         db, home = self.project.db, self.node_of(self.project.db)
         db.constraint, db.where = "node.labels.db == true", ""
-        self.plan()
         self.deploy()
         self.project.labelled = self.other_node(db)
         self.plan()
@@ -104,30 +121,29 @@ class Steps(Operator):
         db = self.project.db
         db.stack = "data" if db.stack == "shop" else "shop"
         self.seen.pop(db.name, None)
-        self.plan()
         assert REFUSAL in self.deploy()
 
     def step_new_stores(self):
-        """They have no pins, as on the first day."""
+        """They have no pins. Only the database needs one at once."""
         for service in self.project.store, self.project.uploads:
             lab.docker("service", "rm", service.name)
             lab.wait_for("the removal", lambda name=service.name: name not in lab.containers())
             service.volume, service.constraint, service.mark = self.new_name(service.key), "", ""
             self.seen.pop(service.name)
-        self.plan()
-        self.deploy()
+        assert "--allow unpinned:blog_store" in self.deploy()
         self.mark_new_data()
 
     def step_registry_down(self):
+        """The known digests are deployed, but a newer build may exist."""
         self.registry.stop()
         if self.chance.random() < 0.5:
             self.project.app.mode = self.new_name("mode")
             self.project.app.constraint = f"node.hostname == {self.node_of(self.project.app)}"  # That has its image.
-            self.plan()
-        assert "not confirmed by a registry" in self.deploy()
+        code, output = self.try_deploy()
+        assert code == 1 and "confirm" in output and REFUSAL not in output
+        assert not listed_services(self.deploy("--resolve-image", "changed"))
         self.registry.start()
         self.project.app.constraint = ""
-        self.plan()
         self.deploy()
 
     def step_node_down(self):
@@ -156,7 +172,7 @@ class Steps(Operator):
         self.deploy()
 
     def check_that_the_forced_update_is_named(self, service):
-        report = self.command(self.program, "report", "--live")[1]
+        report = self.command("swarmplan", "report", "--live")[1]
         assert re.search(f"(docker service update --force|Do the same for.*) {service.name}", report), report
         code, output = self.try_deploy(service.stack)
         assert code == 1 and f"docker service update --force --detach {service.name}" in output
@@ -168,25 +184,47 @@ class Steps(Operator):
         lab.wait_for("the tasks", all_run)
         self.seen = self.look()
 
-    def step_interrupted_run(self):
-        """The signal reaches the whole group of processes, as from a terminal, during the lookups or the update."""
-        self.release()
-        during_lookups = self.chance.random() < 0.5
-        with subprocess.Popen(["plan/deploy.sh"], start_new_session=True, stdout=subprocess.PIPE, text=True) as script:
-            if during_lookups:
-                while script.poll() is None and "swarmplan" not in lab.docker("service", "ls"):
-                    pass
-            else:
-                next(line for line in script.stdout if line.startswith("shop: deploying"))
-            os.killpg(script.pid, self.chance.choice([signal.SIGINT, signal.SIGTERM]))
-            script.communicate()
-        assert script.returncode != 0, "an interrupted run has succeeded"
+    def start_deploy(self, *names):
+        return subprocess.Popen([*DEPLOY, *names], start_new_session=True, stdout=subprocess.PIPE,
+                                stderr=subprocess.STDOUT, text=True)
+
+    def stop_at_random(self, stop):
+        """The moment follows one of the lines up to the update of shop, at once or after a while."""
+        lines, pause = self.chance.randint(1, 10), self.chance.choice([0.01, 0.1, 2]) * self.chance.random()
+        with self.start_deploy() as program:
+            for _, line in zip(range(lines), program.stdout):
+                print(line, end="")
+                if line.startswith("shop: deploying"):
+                    break
+            time.sleep(pause)
+            stop(program)
+            print(program.communicate()[0], f"# stopped after {pause:.3f} s: {program.returncode}", flush=True)
         self.check_nothing_is_left()
+        return program.returncode
+
+    def release_with_stops(self, stops):
+        """The next run finishes the release, and sends nothing twice. Returns the exit codes of the stopped runs."""
+        self.project.schema = self.new_name("schema")
+        self.release()
+        codes = [self.stop_at_random(stop) for stop in stops]
         self.deploy()
+        images = lab.docker("service", "ps", "--format", "{{.Image}}", "shop_web").split()
+        assert images.count(self.project.image_of(self.project.web)) == self.project.web.replicas, images
+        return codes
+
+    def step_interrupted_run(self):
+        """The signal reaches the whole group of processes, as from a terminal."""
+        number = self.chance.choice([signal.SIGINT, signal.SIGTERM])
+        assert self.release_with_stops([lambda program: os.killpg(program.pid, number)]) == [1]
+
+    def step_killed_run(self):
+        """Only the program is killed, so the processes that it has started must end by themselves."""
+        codes = self.release_with_stops([subprocess.Popen.kill] * self.chance.randint(1, 3))
+        assert codes[0] == -signal.SIGKILL
 
     def step_retry(self):
         versions = self.versions()
-        output = self.deploy("--strict")
+        output = self.deploy()
         assert "it has started" not in output, "an unchanged service is watched again"
         assert not listed_services(output) and self.versions() == versions, "an unchanged service was sent"
 
@@ -197,8 +235,9 @@ class Steps(Operator):
 
     def step_change_by_hand(self):
         service = self.chance.choice([self.project.web, self.project.app, self.project.cache])
-        change = self.chance.choice([("--replicas", "3"), ("--env-add", "MODE=by-hand"), ("--label-add", "by=hand"),
-                                     ("--image", self.registry.push(f"web:{self.new_name('hand')}"))])
+        *change, words = self.chance.choice([
+            ("--replicas", "3", "replicas: 3 ->"), ("--env-add", "MODE=by-hand", "MODE"),
+            ("--label-add", "by=hand", "label"), ("--image", self.registry.push(f"web:{self.new_name('hand')}"), "image")])
         lab.docker("service", "update", "--detach", *change, service.name)
         count = 3 if change[0] == "--replicas" else service.replicas
         lab.wait_for("the change", lambda: len(lab.containers().get(service.name, [])) == count
@@ -206,23 +245,24 @@ class Steps(Operator):
         self.seen = self.look()
         if count != service.replicas:
             self.seen.pop(service.name)  # Swarm chooses the task that goes.
-        assert re.search(rf"~ {service.key} .*changed by hand", self.deploy())
+        assert re.search(rf"~ {service.key} .*{words}", self.deploy())
 
     def step_second_clone(self):
+        self.plan()
         shutil.copytree(".", "../second clone", dirs_exist_ok=True)
-        self.script = "../second clone/plan/deploy.sh"
+        self.deployer = ("../second clone/plan/deploy.sh",)
         assert not listed_services(self.deploy())
         self.release()
         shutil.copy("prod.env", "../second clone")
         assert listed_services(self.deploy()) == {"shop_web"}
-        self.script = "plan/deploy.sh"
+        self.deployer = DEPLOY
         assert not listed_services(self.deploy())
 
     def step_two_deploys(self):
         tags = [self.new_name("v") for _ in range(2)]
         images = [self.registry.push(f"web:{tag}") for tag in tags]
         with concurrent.futures.ThreadPoolExecutor() as pool:
-            results = list(pool.map(lambda tag: lab.run("plan/deploy.sh", "shop", shell={"TAG": tag}), tags))
+            results = list(pool.map(lambda tag: lab.run(*DEPLOY, "shop", shell={"TAG": tag}), tags))
         print(*(f"# {code}\n{output}" for code, output in results), sep="", flush=True)
         versions = {answer[0] for answer in self.look()["shop_web"].values()}
         for (code, _), image in zip(results, images):
@@ -233,56 +273,50 @@ class Steps(Operator):
     def step_rollback_during_rollout(self):
         """The faulty version must not reach the second task."""
         good, self.project.web.delay = self.project.tag, "600s"
-        self.plan()
         self.release()
         faulty = self.wanted(self.project.web)[0]
-        with subprocess.Popen(["plan/deploy.sh", "shop"], start_new_session=True) as script:
+        with self.start_deploy("shop") as program:
             lab.wait_for("the first task", lambda: faulty in [each[0] for each in self.look()["shop_web"].values()])
-            os.killpg(script.pid, signal.SIGINT)
+            os.killpg(program.pid, signal.SIGINT)
+            program.communicate()
         untouched = {task: answer for task, answer in self.look()["shop_web"].items() if answer[0] != faulty}
         self.project.tag, self.project.web.delay = good, "0s"
-        self.plan()
         self.seen["shop_web"] = untouched
         assert len(untouched) == 1 and "interrupts an update" in self.deploy()
 
     def step_slow_job(self):
-        """It outlasts the first deploy. Client 20.10 deploys no job, so it gets a service that runs once."""
-        def plan(mode):
-            job = {} if lab.has_old_client() else {"mode": "replicated-job"}
-            command = ["sh", "-c", "until cat /done; do sleep 0.2; done 2>/dev/null", mode]
-            self.project.jobs = {"migrate": {"image": f"{lab.REGISTRY}/web:1", "command": command,
-                                             "deploy": {"restart_policy": {"condition": "none"}, **job}}}
-            self.plan()
+        """It outlasts the first deploy."""
+        def write(mode):
+            self.project.jobs = {"import": job(["sh", "-c", "until cat /done; do sleep 0.2; done 2>/dev/null", mode])}
+            self.project.write()
 
-        plan("first")
+        write("first")
         assert "it has not finished" in self.try_deploy("--timeout", "8", "data")[1]
-        (task,) = lab.containers()["data_migrate"]
-        plan("second")
-        assert "docker service rm data_migrate" in self.try_deploy("data")[1]
-        plan("first")
-        with subprocess.Popen(["plan/deploy.sh", "data"], stdout=subprocess.PIPE, text=True) as script:
-            next(line for line in script.stdout if "it has not finished" in line)
+        (task,) = lab.containers()["data_import"]
+        runs = lab.task_ids("data_import")
+        write("second")
+        assert "docker service rm data_import" in self.try_deploy("data")[1]
+        write("first")
+        with self.start_deploy("data") as program:
+            next(line for line in program.stdout if "it has not finished" in line)
             lab.inside(task, "echo >/done")
-            assert "it has finished" in script.stdout.read()
-        assert script.returncode == 0
-        assert len(lab.docker("service", "ps", "-q", "data_migrate").split()) == 1, "the job was restarted"
+            assert "it has finished" in program.stdout.read()
+        assert program.returncode == 0
+        assert len(runs) == 1 and lab.task_ids("data_import") == runs, "the job was restarted"
         self.project.jobs = {}
-        self.plan()
         self.deploy("--prune")
 
     def step_prune(self):
         extra = Service(self.chance.choice(["shop", "blog"]), "extra", "app:latest")
         self.project.services.append(extra)
-        self.plan()
         self.deploy()
         self.project.services.remove(extra)
-        self.plan()
         assert re.search("- extra +removed", self.deploy("--prune"))
         assert extra.name not in lab.docker("service", "ls")
         lab.wait_for("the removal", lambda: extra.name not in lab.containers())
 
     def mend(self):
-        script = self.command(self.program, "drift", "cluster.toml", "--live", "--format", "sh", codes=(0, 1))[1]
+        script = self.command("swarmplan", "drift", "cluster.toml", "--live", "--format", "sh", codes=(0, 1))[1]
         with open("mend.sh", "w", encoding="utf-8") as file:
             file.write(script)
         output = self.command("bash", "mend.sh")[1]
@@ -291,10 +325,10 @@ class Steps(Operator):
 
     def step_drift(self):
         """The files ask for another image of a store, which the script of drift must leave alone."""
-        self.command(self.program, "drift", "cluster.toml", "--live")
+        self.command("swarmplan", "drift", "cluster.toml", "--live")
         self.project.store.image = f"mongo:8.{self.new_name('')}"
         self.registry.push(self.project.store.image)
-        self.plan()
+        self.project.write()
         before = self.seen["blog_store"].keys()
         assert "by hand: blog_store: it has local data" in self.mend()
         assert self.seen["blog_store"].keys() == before
@@ -302,9 +336,12 @@ class Steps(Operator):
 
 
 def main():
-    signal.signal(signal.SIGINT, signal.default_int_handler)  # In the background, the scripts would ignore it.
-    steps = Steps(os.path.abspath(sys.argv[1]), sys.argv[2])
+    signal.signal(signal.SIGINT, signal.default_int_handler)  # In the background, a deploy would ignore it.
+    lab.install(sys.argv[1])
+    steps = Steps(sys.argv[2])
     kinds = [name.removeprefix("step_") for name in dir(steps) if name.startswith("step_")]
+    if len(lab.MANAGERS) == 1:
+        kinds.remove("new_leader")
     names = steps.chance.choices(kinds, k=int(sys.argv[3])) if sys.argv[3].isdigit() else sys.argv[3:]
     os.makedirs(lab.HOME / "my project")
     os.chdir(lab.HOME / "my project")

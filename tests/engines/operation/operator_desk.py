@@ -1,4 +1,5 @@
-"""Runs the scripts as an operator would, follows their advice, and checks their three promises from outside."""
+"""Deploys as an operator would, follows the advice, and checks the three promises of a deploy from outside."""
+import collections
 import re
 import shlex
 
@@ -6,6 +7,7 @@ import lab
 from project import Project
 
 SUCCESS = "Deployed. All services are running.", "Deployed. All services with enough available nodes are running."
+DEPLOY = "swarmplan", "deploy"
 REFUSAL = "nothing was changed. Fix this first"
 
 
@@ -14,23 +16,27 @@ def listed_services(output):
     for line in output.splitlines():
         if re.fullmatch(r"\w+", line):
             stack = line
-        elif found := re.match(r"  [-+~?] (\S+)", line):
+        elif found := re.match(r"  [-+~] (\S+)", line):
             listed.add(f"{stack}_{found[1]}")
     return listed
 
 
 class Operator:
-    def __init__(self, program):
-        self.program, self.project, self.registry = program, Project(), lab.Registry()
+    def __init__(self):
+        self.project, self.registry = Project(), lab.Registry()
         self.nodes_up = list(lab.WORKERS)
         self.seen = {}  # for each service, its tasks and their answers at the last look
-        self.refusals, self.script = 0, "plan/deploy.sh"
+        self.kept_builds = {}  # of the databases whose tags have newer ones
+        self.repeats = collections.Counter()  # how often the operator has asked for each migration again
+        self.allowed_down = set()  # by the last deploy
+        self.refusals, self.deployer = 0, DEPLOY
 
     def command(self, *words, codes=(0,)):
-        """Each command may log in once, and must leave no connection and no temporary service behind."""
+        """Each command may log in once, and must leave no connection behind."""
         before = lab.logins()
         code, output = lab.run(*words)
-        print(f"$ {shlex.join(words)}  # {code}\n{output if words[0] != self.program else ''}", end="", flush=True)
+        is_shown = words[0] != "swarmplan" or words[:2] == DEPLOY
+        print(f"$ {shlex.join(words)}  # {code}\n{output if is_shown else ''}", end="", flush=True)
         assert code in codes, output
         if words[0] != "docker":
             assert lab.logins() - before <= 1, f"{lab.logins() - before} logins"
@@ -40,11 +46,10 @@ class Operator:
     @staticmethod
     def check_nothing_is_left():
         lab.wait_for("the connections to be closed", lambda: lab.open_connections() == 0, 20)
-        assert "swarmplan" not in lab.docker("service", "ls", "--format", "{{.Name}}"), "a temporary service is left"
 
     def plan(self):
         self.project.write()
-        self.command(self.program, "plan", "cluster.toml")
+        self.command("swarmplan", "plan", "cluster.toml")
 
     def look(self):
         """Asks each task for its version, its variable and the mark in its data."""
@@ -57,7 +62,8 @@ class Operator:
         return answers
 
     def wanted(self, service):
-        return [self.registry.versions.get(self.project.image_of(service)), service.mode]
+        newest = self.registry.versions.get(self.project.image_of(service))
+        return [self.kept_builds.get(service.name, newest), service.mode]
 
     def check_list(self, before, output):
         """The list names every service whose tasks were replaced. `before` has the containers of each service."""
@@ -65,13 +71,19 @@ class Operator:
         for name in before.keys() & now.keys():
             assert name in listed or set(before[name]) <= set(now[name]), f"{name} was restarted, but is not listed"
 
+    def check_migrations(self):
+        for version, runs in collections.Counter(self.project.migrations()).items():
+            assert runs == 1 + self.repeats[version], f"the migration {version} has run {runs} times"
+
     def check_promises(self, code, output):
+        """With exit code 0, only a service that was allowed to be down may lack its tasks."""
         now = self.look()
         last_line = output.rstrip().rpartition("\n")[2]
+        self.check_migrations()
+        assert code != 0 or self.project.schema in self.project.migrations(), "the migration has not run"
         for service in self.project.services:
             tasks, before = now[service.name], self.seen.get(service.name, {})
-            is_named = f"{service.name} " in last_line or self.project.image_of(service) in last_line
-            if code == 0 and not is_named:
+            if code == 0 and service.name not in self.allowed_down:
                 assert last_line.startswith(SUCCESS), last_line
                 assert [answer[:2] for answer in tasks.values()] == [self.wanted(service)] * service.replicas, \
                     f"exit code 0, but {service.name} has {tasks} in place of {self.wanted(service)}"
@@ -90,8 +102,10 @@ class Operator:
                 lab.inside(next(iter(self.seen[service.name])), f"echo {service.mark} >{service.folder}/mark")
 
     def try_deploy(self, *options):
+        self.project.write()
+        self.allowed_down = {word.removeprefix("down:") for word in options if word.startswith("down:")}
         before = lab.containers(self.nodes_up)
-        code, output = self.command(self.script, "--timeout", "90", *options, codes=(0, 1))
+        code, output = self.command(*self.deployer, "--timeout", "90", *options, codes=(0, 1))
         self.check_list(before, output)
         self.check_promises(code, output)
         return code, output
@@ -117,7 +131,6 @@ class Operator:
                 commands.append(found[1].split())
             else:
                 self.edit_as_advised(problem)
-        self.plan()
         for words in commands:
             self.command(*words)
         if commands:
@@ -126,14 +139,12 @@ class Operator:
         return options
 
     def edit_as_advised(self, problem):
-        if "Run swarmplan plan again" in problem:
-            return
         service = self.project.named(re.findall(r"--allow \w+:(\S+)", problem)[-1])
         if found := re.search(r"under \[stacks\.(\w+)\.services\.(\w+)\].*\n +where = \"(.*)\"", problem):
             self.project.named(f"{found[1]}_{found[2]}").where = found[3]
-        elif found := re.search(r"placement\.constraints in .*/blog\.yml.*\n +- (.*)", problem):
+        elif found := re.search(r"placement\.constraints in .*blog\.yml.*\n +- (.*)", problem):
             service.constraint = found[1]
-        elif found := re.search(r"Replace the constraint .* with this one, and plan again: (.*)", problem):
+        elif found := re.search(r"Replace the constraint .* with this one: (.*)", problem):
             service.constraint, service.where = found[1], ""
         elif found := re.search(r"under that volume.*: name: (\S+)", problem):
             service.volume_name = found[1]

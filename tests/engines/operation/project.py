@@ -1,12 +1,15 @@
-"""The operator's files: a spec, the converted stacks shop and data, and blog, which is deployed as written."""
+"""The operator's files: a spec, the converted stacks schema, shop and data, and blog, which is deployed as
+written."""
 import dataclasses
 import pathlib
 
 import yaml
 
-from lab import REGISTRY, WORKERS
+import lab
+from lab import REGISTRY
 
 FOLDERS = {"postgres": "/var/lib/postgresql/data", "mongo": "/data/db", "files": "/srv/uploads"}
+RUNS = lab.HOME / "runs"  # All nodes see this folder.
 
 
 @dataclasses.dataclass
@@ -42,17 +45,33 @@ class Service:
         return {**service, "volumes": [f"{self.volume}:{self.folder}"]} if self.volume else service
 
 
+def job(command, **keys):
+    """Client 20.10 deploys no job. With several managers, the conversion makes it a service that runs once."""
+    has_jobs = len(lab.MANAGERS) > 1 or not lab.has_old_client()
+    once = {"mode": "replicated-job"} if has_jobs else {"labels": {"swarmplan.once": "true"}}
+    return {"image": f"{REGISTRY}/web:1", "command": command,
+            "deploy": {"restart_policy": {"condition": "none"}, **once}, **keys}
+
+
 class Project:
     def __init__(self):
         self.tag, self.labelled = "1", "a"
         self.web = Service("shop", "web", "web:${TAG}", replicas=2)
         self.db = Service("shop", "db", "postgres:17", volume="rows", constraint="node.labels.db == true")
         self.app = Service("blog", "app", "app:latest")
-        self.store = Service("blog", "store", "mongo:8", volume="posts")
+        self.store = Service("blog", "store", "mongo:8", volume="posts", constraint="node.hostname == b")
         self.uploads = Service("blog", "uploads", "files:latest", volume="uploads")
         self.cache = Service("data", "cache", "app:latest")
         self.services = [self.web, self.db, self.app, self.store, self.uploads, self.cache]
         self.jobs = {}  # of the stack data, as they are written
+        self.schema = "first"  # Each run of the migration adds this to the log in RUNS.
+        self.swarm_id = lab.swarm_id()
+        RUNS.mkdir()
+        (RUNS / "log").touch()
+
+    @staticmethod
+    def migrations():
+        return (RUNS / "log").read_text().split()
 
     def image_of(self, service):
         return f"{REGISTRY}/{service.image}".replace("${TAG}", self.tag)
@@ -68,14 +87,14 @@ class Project:
             services = {each.key: each.written() for each in own} | (self.jobs if stack == "data" else {})
             content = {"version": "3.8", "services": services, "volumes": volumes}
             pathlib.Path(f"{stack}.yml").write_text(yaml.safe_dump(content))
+        migration = job(["sh", "-c", f"echo {self.schema} >>/runs/log; sleep 2"], volumes=[f"{RUNS}:/runs"])
+        pathlib.Path("schema.yml").write_text(yaml.safe_dump({"services": {"migrate": migration}}))
         pathlib.Path("prod.env").write_text(f"TAG={self.tag}\n")
-        lines = ["[cluster.labels]", f'"db=true" = ["{self.labelled}"]',
-                 "[stack]", 'env_file = "prod.env"', 'variables = "deploy"',
-                 "[stacks]", 'data.compose = "data.yml"', 'shop.compose = "shop.yml"', 'blog.files = "blog.yml"']
+        lines = ["[cluster]", f'swarm_id = "{self.swarm_id}"', "[cluster.labels]", f'"db=true" = ["{self.labelled}"]',
+                 "[stack]", 'env_file = "prod.env"', f'shared = "{RUNS}"',
+                 "[stacks]", 'schema.compose = "schema.yml"', 'data.compose = "data.yml"', 'shop.compose = "shop.yml"',
+                 'blog.files = "blog.yml"']
         for service in self.services:
             if service.where:
                 lines += [f"[stacks.{service.stack}.services.{service.key}]", f'where = "{service.where}"']
-        lines += ["[fra.m]", 'nodes = [{ hostname = "m", role = "manager", availability = "drain" }]']
-        for node in WORKERS:
-            lines += [f"[fra.{node}]", f'nodes = [{{ hostname = "{node}", role = "worker" }}]']
-        pathlib.Path("cluster.toml").write_text("\n".join(lines) + "\n")
+        pathlib.Path("cluster.toml").write_text("\n".join([*lines, lab.layout()]))

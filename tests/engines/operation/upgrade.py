@@ -1,16 +1,19 @@
-"""upgrade.py SWARMPLAN RELEASE TASKS: deploys the plan that a release wrote with its own scripts, plans again with this
-build, and deploys. No task may restart. Run it with in_lab. Every image is BusyBox."""
+"""upgrade.py SWARMPLAN RELEASE: deploys the plan that a release wrote with its own scripts, and then the same files with
+this build. No task may restart, and no finished job may run again. Run it with in_lab, for 0.9.0 with three managers.
+Every image is BusyBox."""
 import os
 import pathlib
+import shutil
 import sys
 
 import lab
 
-TESTS = pathlib.Path(__file__).resolve().parents[2]
-sys.path.append(str(TESTS / "comparisons/compatibility"))
-from observe import copy_of  # noqa: E402
-
-PROGRAM = os.path.abspath(sys.argv[1])
+DATA = pathlib.Path(__file__).resolve().parents[2] / "data"
+RELEASES = {  # the archive, which has `files` beside it, and the services that use TAG
+    "0.7.0": ("releases/526428cc/plan.tar.gz", {"shop_web", "shop_worker", "edge_agent"}),
+    "0.8.0": ("releases/14a2ae35/plan.tar.gz", {"shop_web", "shop_worker", "edge_agent"}),
+    "0.9.0-plan": ("upgrades/0.9.0-plan.tar.gz", {"shop_web", "shop_worker"}),
+    "0.9.0-deploy": ("upgrades/0.9.0-deploy.tar.gz", {"shop_web", "shop_worker"})}
 
 
 def run(*words):
@@ -20,34 +23,52 @@ def run(*words):
     return output
 
 
-def deploy():
-    """Returns every task that the Swarm has had, and the containers that run."""
-    run("plan/labels.sh")
-    run("plan/deploy.sh")
-    return set(lab.docker("service", "ps", "-q", *lab.docker("service", "ls", "-q").split()).split()), lab.containers()
+def tasks():
+    """Returns, by service, every task that the Swarm has had, and the containers that run."""
+    running = lab.containers()
+    return {name: {*lab.task_ids(name), *running.get(name, [])}
+            for name in lab.docker("service", "ls", "--format", "{{.Name}}").split()}
+
+
+def restarted_by(*command):
+    before = tasks()
+    run(*command)
+    after = tasks()
+    assert before.keys() == after.keys(), after.keys()
+    return {name for name in after if after[name] != before[name]}
+
+
+def unpack(archive):
+    os.chdir(shutil.copytree(archive.parent / "files", lab.HOME / "repository"))
+    run("tar", "-xf", archive)
 
 
 def main():
+    lab.install(sys.argv[1])
+    archive, users_of_tag = RELEASES[sys.argv[2]]
     registry = lab.Registry()
     for name in ("web:1.0", "web:1.1", "postgres:17"):
         registry.push(name)
-    with copy_of(TESTS / "data/releases" / sys.argv[2]) as folder:
-        os.chdir(folder)
-        before = deploy()
-        assert len(before[0]) == int(sys.argv[3]), before
-        run(PROGRAM, "plan")
-        assert deploy() == before
-        assert "no record" not in run("plan/deploy.sh", "--check")
-        assert deploy() == before
-        run(PROGRAM, "drift", "cluster.toml", "--live")
+    unpack(DATA / archive)
+    has_jobs = sys.argv[2].startswith("0.9.0")
+    stacks = ["db", "shop", "wiki"] if has_jobs and lab.has_old_client() else []  # That client deploys no job.
+    run("plan/labels.sh")
+    run("plan/deploy.sh", *stacks)
+    if stacks:
+        spec = pathlib.Path("cluster.toml")
+        spec.write_text(spec.read_text().replace('[stacks.schema]\ncompose = "schema.yml"\n', ""))
+    assert users_of_tag < lab.containers().keys()
 
-        # A real change must show in the same comparison.
-        values = pathlib.Path("production.env")
-        values.write_text(values.read_text().replace("TAG=1.0", "TAG=1.1"))
-        run(PROGRAM, "plan")
-        after = deploy()[1]
-        kept = {name for name in after if after[name] == before[1][name]}
-        assert kept == {"db_postgres"} | {name for name in after if name.startswith("wiki_")}, after
+    with open("cluster.toml", "a", encoding="utf-8") as spec:
+        spec.write(f'[cluster]\nswarm_id = "{lab.swarm_id()}"\n')
+    assert not (restarted := restarted_by("swarmplan", "deploy")), restarted
+    assert "~" not in run("swarmplan", "deploy", "--check")
+    run("swarmplan", "drift", "cluster.toml", "--live")
+
+    # A real change must show in the same comparison.
+    values = pathlib.Path("production.env")
+    values.write_text(values.read_text().replace("TAG=1.0", "TAG=1.1"))
+    assert (restarted := restarted_by("swarmplan", "deploy")) == users_of_tag, restarted
 
 
 main()

@@ -28,60 +28,62 @@ case_stacks() {
   echo one >page
   printf '%s\r\n' 'export A="hidden $(touch ran) `touch ran`" # a note' UID=1234 >app.env
   spec '[stacks.app]' 'files = "app.yml"' 'env_file = "app.env"' '[stacks.proxy]' 'compose = "proxy.yml"'
-  run 1 deploy.sh
-  says 'variable B' 'network mail' 'secret key' 'config outer' 'label disk=ssd' labels.sh
+  deploy 1
+  says 'variable B'
+  export B=given
+  deploy 1
+  says 'network mail' 'secret key' 'config outer' 'label disk=ssd' labels.sh
   [[ -z $(docker service ls -q) ]] || fail 'a refused deploy has changed the Swarm'
   follow 'docker|labels.sh'
-  export B=given
-  run 1 deploy.sh app
-  says 'The network edge does not exist' 'deploy.sh proxy'
-  run 0 deploy.sh
-  ! grep -q hidden said plan/deploy.sh || fail 'a value was printed'
+  deploy 1 app
+  says 'The network edge does not exist' 'deploy proxy'
+  run 0 deploy.sh --resolve-image never
+  ! grep -rq hidden said plan || fail 'a value was printed or written'
   [[ $(inside b app_web sh -c 'echo "$A|$B|$U"') == 'hidden $(touch ran) `touch ran`|given|1234' ]] || fail 'other values'
   passed 'a first deploy of several stacks'
 
   before=$(tasks)
-  run 0 deploy.sh
+  deploy 0
   [[ $(tasks) == "$before" ]] || fail 'the second deploy has restarted a task'
   passed 'a second deploy restarts nothing'
 
   echo two >page
-  run 1 deploy.sh
+  deploy 1
   says 'The config app_page in the Swarm differs from the file' 'nothing was changed'
-  sed -i 's|file: ./page|&, name: page-2|' app.yml && plan
-  run 0 deploy.sh app
+  sed -i 's|file: ./page|&, name: page-2|' app.yml
+  deploy 0 app
   [[ $(inside b app_web cat /page) == two ]] || fail 'the task has the old config'
   passed 'a changed config'
 }
 
 case_failures() {
   web 'sleep 1; exit 7'
-  run 1 deploy.sh --timeout 15
+  deploy 1 --timeout 15
   says app_web 'non-zero exit (7)' 'docker service logs'
   follow logs
   passed 'a crash loop'
   web 'sleep 9999'
-  run 0 deploy.sh
+  deploy 0
   web 'exit 3'
-  run 1 deploy.sh
+  deploy 1
   says 'app_web: it was rolled back' 'non-zero exit (3)'
-  run 1 deploy.sh --wait
+  deploy 1 --wait
   passed 'a rollback'
   web 'sleep 9999'
-  run 0 deploy.sh
+  deploy 0
   passed 'a good deploy after a rollback'
   web 'exit 4' pause
-  run 1 deploy.sh
+  deploy 1
   says 'its update is paused' 'non-zero exit (4)'
   passed 'a paused update'
   web 'sleep 9999' pause 'resources: {reservations: {memory: 900G}}'
-  run 1 deploy.sh --timeout 15
+  deploy 1 --timeout 15
   says 'no suitable node' 'insufficient resources'
   web 'sleep 9998'
-  run 0 deploy.sh
+  deploy 0
   passed 'a task that stays pending'
-  stack app.yml "$(service web true 'restart_policy: {condition: on-failure}')" && plan
-  run 1 deploy.sh
+  stack app.yml "$(service web true 'restart_policy: {condition: on-failure}' 'ports: [{target: 80, mode: host}]')"
+  deploy 1
   says 'exit code 0'
   passed 'a server that ends with exit code 0'
 }
@@ -93,45 +95,50 @@ job() {
 }
 
 case_jobs() {
-  job 'sleep 2'
+  local once='labels: [swarmplan.once=true]'
+  job 'sleep 2' "$once"
   run 0 labels.sh
-  run 0 deploy.sh
-  TAG=2 run 0 deploy.sh
-  run 0 deploy.sh --wait
+  deploy 0
+  export TAG=2
+  deploy 0
+  deploy 0 --wait
   says 'app_migrate: it has finished'
-  job 'sleep 12; exit 5'
-  run 1 deploy.sh
+  job 'sleep 12; exit 5' "$once"
+  deploy 1
   says 'non-zero exit (5)'
-  follow 'update --force'
-  run 1 deploy.sh --wait
-  says 'it has not finished'
-  job 'sleep 1' 'update_config: {failure_action: rollback, monitor: 30s}'
-  run 1 deploy.sh
-  says 'rolled back'
-  passed 'a service that runs once, which Swarm rolls back if it may'
+  deploy 1 --wait
+  says 'non-zero exit (5)'
+  job 'sleep 1' "$once, update_config: {failure_action: rollback, monitor: 30s}"
+  deploy 0
+  [[ $(tasks | wc -l) == 1 ]] || fail 'another version has run'
+  passed 'a service that runs once, which Swarm must not roll back'
 
+  job 'sleep 9999' "$once"
+  deploy 1 --timeout 15
+  says 'it has not finished'
+  docker service rm app_migrate
   job 'sleep 9999'
-  run 1 deploy.sh --timeout 15
-  says 'swarmplan.optional=false'
-  job 'sleep 9999' 'labels: [swarmplan.optional=false], update_config: {monitor: 1s}'
-  run 0 deploy.sh
+  deploy 0
   passed 'a server with the name of a job'
 
   docker service rm app_migrate
+  job 'sleep 2' 'mode: replicated-job'
+  deploy 0
+  says 'it has finished'
+  passed 'a job with one completion, which several managers run as a service'
+
   job 'sleep 2' 'mode: replicated-job, replicas: 2'
   if [[ $(docker version --format '{{.Client.Version}}') == 20.* ]]; then
-    run 1 deploy.sh # This client deploys no job, but its engine runs one.
-    docker service create -d --name app_migrate -l com.docker.stack.namespace=app --mode replicated-job box:1 sleep 2
-    run 0 deploy.sh --wait
-    docker service update -d --restart-condition none --args 'sh -c "exit 6"' app_migrate
-    run 1 deploy.sh --wait
+    deploy 1
+    says 'nothing was changed'
+    passed 'a job, which this client cannot deploy'
   else
-    run 0 deploy.sh
+    deploy 0
     job 'exit 6' 'mode: replicated-job, replicas: 2'
-    run 1 deploy.sh
+    deploy 1
+    says 'non-zero exit (6)'
+    passed 'a job that succeeds, and one that fails'
   fi
-  says 'non-zero exit (6)'
-  passed 'a job that succeeds, and one that fails'
 }
 
 runs_only() {
@@ -142,33 +149,33 @@ runs_only() {
 
 case_interruptions() {
   web 'sleep 9999'
-  run 0 deploy.sh
+  deploy 0
   web 'sleep 9998'
-  plan/deploy.sh >said 2>&1 &
+  plan/deploy.sh --resolve-image never >said 2>&1 &
   wait_for 120 update_is app_web updating
   kill "$!"
   ! wait "$!" || fail 'an interrupted run has succeeded'
   says interrupted
-  run 0 deploy.sh
+  deploy 0
   runs_only 'sleep 9998'
   passed 'an interrupted run'
 
   web 'sleep 9998' 'pause, order: start-first'
-  TAG=absent run 1 deploy.sh
-  TAG=absent run 1 deploy.sh
+  TAG=absent deploy 1
+  TAG=absent deploy 1
   says 'nothing was changed'
   follow rollback
-  run 0 deploy.sh
+  deploy 0
   runs_only 'sleep 9998'
   passed 'a paused update that starts its task first is not repeated'
 
   web 'sleep 9997'
   [[ $(docker node inspect --format '{{.ManagerStatus.Leader}}' a) == true ]] || fail 'a is not the leader'
-  run 0 deploy.sh &
-  local script=$!
+  deploy 0 &
+  local program=$!
   wait_for 120 update_is app_web updating
   engine_power_off a
-  wait "$script"
+  wait "$program"
   runs_only 'sleep 9997'
   passed 'the loss of the leader'
 }
@@ -177,7 +184,7 @@ case_interruptions() {
 store() {
   stack db.yml "$(service "${5-db}" 'sleep 9999' "placement: {constraints: [${4-node.labels.db == true}]}, \
 update_config: {monitor: 1s, delay: 0s}" "volumes: ['$2:/data']")" "volumes: {$2: {}}"
-  spec '[cluster]' "name = \"$1\"" "labels = { \"db=true\" = [$3] }" '[stack]' 'compose = "db.yml"'
+  spec "name = \"$1\"" "labels = { \"db=true\" = [$3] }" '[stack]' 'compose = "db.yml"'
 }
 
 has_no_task() { [[ -z $(tasks) ]]; }
@@ -186,35 +193,30 @@ case_data() {
   local before
   store shop rows '"b"'
   run 0 labels.sh
-  run 0 deploy.sh
+  deploy 0
   before=$(tasks)
   store shop other '"b"'
-  run 1 deploy.sh
+  deploy 1
   says 'the volume shop_rows' 'the volume shop_other' '--allow data:shop_db'
   store shop rows '"b"' 'node.hostname == c'
-  run 1 deploy.sh
+  deploy 1
   says 'has its data on b' 'without that data on c'
   store shop rows '"b"' ''
-  run 0 deploy.sh --check
+  deploy 0 --check
   says 'It is not pinned'
-  TAG=2 run 1 deploy.sh
+  TAG=2 deploy 1
   store shop rows '"b"' 'node.labels.db == true' renamed
-  run 1 deploy.sh
+  deploy 1
   says 'would both write'
-  run 0 deploy.sh --check --prune
+  deploy 0 --check --prune
   store shop other '"b"' 'node.labels.db == true' renamed
-  run 1 deploy.sh --prune
+  deploy 1 --prune
   says 'the volume shop_rows'
   store wrong rows '"b"'
-  run 1 deploy.sh
+  deploy 1
   says 'shop runs with the same services' '--allow new:wrong'
-  run 0 deploy.sh --check --allow new:wrong
-  store shop rows '"b"'
-  sed -i s/rows/edited/ plan/stack.yml
-  run 1 deploy.sh
-  says 'has data, and its files have changed since the plan'
-  rm plan/stack.yml
-  passed 'deploy.sh stops before data is left behind'
+  deploy 0 --check --allow new:wrong
+  passed 'a deploy stops before data is left behind'
 
   spec '[cluster.labels]' '"db=false" = ["b"]'
   run 1 labels.sh
@@ -224,13 +226,13 @@ case_data() {
   says 'may start empty on c' 'labels.sh --allow data:shop_db'
   [[ $(docker node ls -f node.label=db=true --format '{{.Hostname}}') == b ]] || fail 'a label has changed'
   run 0 labels.sh --allow data:shop_db
-  TAG=2 run 1 deploy.sh
+  TAG=2 deploy 1
   [[ $(tasks) == "$before" ]] || fail 'a task has changed'
   passed 'labels.sh stops before it moves or repeats a pin'
 
-  store shop rows '"c"' 'node.hostname == c' && run 0 deploy.sh --allow data:db
+  store shop rows '"c"' 'node.hostname == c' && deploy 0 --allow data:db
   inside c shop_db sh -c 'echo kept >/data/row'
-  store shop rows '"c"' 'node.hostname == c' renamed && run 0 deploy.sh --prune
+  store shop rows '"c"' 'node.hostname == c' renamed && deploy 0 --prune
   [[ $(docker service ls --format '{{.Name}}') == shop_renamed && $(inside c shop_renamed cat /data/row) == kept ]] ||
     fail 'the renamed service lacks the data'
   passed '--allow and --prune'
@@ -243,7 +245,7 @@ case_data() {
   engine_change b service scale -d shop_renamed=0
   wait_for 120 has_no_task
   store shop rows '"c"' 'node.hostname == a' renamed
-  run 1 deploy.sh
+  deploy 1
   says 'no longer shows where'
   passed 'a service without replicas'
 }

@@ -13,6 +13,7 @@
 #   engine_power_on NAME...    after engine_power_off; returns when they answer
 #   engine_join NAME TOKEN ADDRESS [OPTION...]  joins the Swarm of the manager at ADDRESS; returns when it is a member
 #   engine_change NAME ARGUMENT...  runs docker there, for changes of nodes and services; says nothing if they succeed
+#   swarmplan_on_path PROGRAM  makes it the `swarmplan` that plan/deploy.sh and printed commands find
 #   wait_for SECONDS COMMAND...  until COMMAND succeeds
 #   engine_options=(...)       further options of dockerd, for engines that start from then on
 #
@@ -196,6 +197,12 @@ engine_change() {
   until said=$(docker -H "$(engine_socket "$1")" "${@:2}" 2>&1); do
     [[ $said == *'out of sequence'* ]] || { printf '%s\n' "$said" >&2 && return 1; }
   done
+}
+
+swarmplan_on_path() {
+  mkdir /run/programs
+  ln -s "$(realpath "$1")" /run/programs/swarmplan
+  PATH=/run/programs:$PATH
 }
 
 # The longer it takes the less often it asks: each docker client that asks costs time that the engines need.

@@ -43,6 +43,7 @@ add_test_on_both_engines(plain_commands_on_engines PART engines COMMAND engines/
 add_script_test(appwrite_on_hosts PART engines
   COMMAND engines/swarm/appwrite_on_hosts ${SWARMPLAN} ${TOP}/examples/appwrite ${NEWER_ENGINE})
 add_test_on_both_engines(deploy_on_engine PART deploy MINUTES 5 COMMAND engines/swarm/deploy_on_engine)
+add_test_on_both_engines(deploy_like_docker PART engines MINUTES 4 COMMAND engines/swarm/deploy_like_docker ${SWARMPLAN})
 add_script_test(deploy_differs_on_engine PART engines COMMAND engines/swarm/deploy_on_engine system differing)
 
 # The model of the scheduler predicts fixed and random cases. The fixed ones include a hang that only old engines have.
