@@ -8,7 +8,7 @@ other-value: {names: environment.B, old: {environment: [A=1, B=1, C=1]}, new: {e
 empty-value: {names: environment.A, old: {environment: [A=1]}, new: {environment: [A=]}}
 labels: {names: labels, new: {labels: {a: b}}}
 hostname: {names: hostname, new: {hostname: other}}
-user: {names: user, new: {user: "1000"}}
+user: {names: user, new: {user: "0:1000"}}
 working-dir: {names: working_dir, new: {working_dir: /bin}}
 init: {names: init, new: {init: false}}
 tty: {names: tty, new: {tty: true}}

@@ -16,6 +16,7 @@ lab.install(sys.argv[1])
 REGISTRY = lab.Registry()
 IMAGE = REGISTRY.push("web:latest")
 REFUSED = "nothing was changed"
+VERSION = "3.8" if lab.has_old_client() else "3.13"
 
 
 def service(image=IMAGE, deploy=None, **keys):
@@ -37,7 +38,7 @@ class StackCase(unittest.TestCase):
 
     def write(self, top=None, **services):
         """Writes the stack and its spec. `top` has the keys beside `services`."""
-        content = {"version": "3.8", "services": services, "volumes": {"data": {}}, **(top or {})}
+        content = {"version": VERSION, "services": services, "volumes": {"data": {}}, **(top or {})}
         pathlib.Path("stack.yml").write_text(yaml.safe_dump(content))
         lines = [f'stacks.{self.stack}.{self.source} = "stack.yml"', lab.layout()]
         if self.swarm_id:

@@ -69,7 +69,7 @@ def stored():
 def variables_of(path):
     """They come from the env files beside it. Any other that has no default gets a value that suits most keys."""
     values = dict.fromkeys(re.findall(r"\$\{?([A-Za-z_]\w*)\b(?!:?-)", path.read_text(errors="replace")), "1")
-    for env_file in sorted(path.parent.glob("*.env")):
+    for env_file in sorted(filter(pathlib.Path.is_file, path.parent.glob("*.env"))):
         values.update(re.findall(r"^(\w+)=(.*)$", env_file.read_text(errors="replace"), re.MULTILINE))
     return {**values, **os.environ}
 
@@ -89,8 +89,8 @@ def deploy_with_docker(path, copy):
     if Docker refuses the stack."""
     external = []
     while (done := run(path, "docker", "stack", "deploy")).returncode != 0:
-        missing = re.search(r'(network) "(\S+)" is declared as external, but could not', done.stderr) or \
-            re.search(r"(secret|config) not found: (\S+)", done.stderr)
+        missing = re.search(r'(network) "([\w-]+)" is declared as external, but could not', done.stderr) or \
+            re.search(r"(secret|config) not found: ([\w.-]+)$", done.stderr)
         file = re.search(r"open (\S+): no such file", done.stderr)
         file = file and (path.parent / file[1]).resolve()
         if missing and missing.groups() not in external:
