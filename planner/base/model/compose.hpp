@@ -50,14 +50,7 @@ struct ComposeSource {
 struct DotEnv {
   std::string file;                // name for messages; empty: there is none
   std::vector<std::string> names;  // of variables in the compose files; sorted
-};
-
-/// A password in an env file, which conversion writes into the stack.
-struct EnvPassword {
-  std::string service, name;
-  std::string env_file;     // as the compose file names it
-  std::string file;         // the compose file, as messages show it
-  text::SourceRange where;  // of env_file there
+  std::vector<text::HarmfulSetting> settings = {};  // These use the variables. A stack file does not list them.
 };
 
 /// A difference between a compose file and the resulting stack.

@@ -16,8 +16,6 @@ void set_content(StackContent content, Cluster& cluster) {
   cluster.compose_source.tree = std::move(content.tree);
   cluster.compose_source.left_out = std::move(content.left_out);
   cluster.dot_env = std::move(content.dot_env);
-  cluster.env_passwords = std::move(content.env_passwords);
-  cluster.has_env_values = content.has_env_values;
   cluster.changes = std::move(content.changes);
 }
 
@@ -40,14 +38,12 @@ Cluster with_one_stack(const Cluster& cluster, const StackSource& stack) {
   }
   set_content(*stack.content, derived);
 
-  // The labels over which services spread, and their roles, are found for the whole cluster.
+  // The labels over which services spread are found for the whole cluster.
   std::map<std::string, Service*, std::less<>> by_name;
   for (Service& service : derived.services) by_name.emplace(stack.name + "_" + service.name, &service);
   for (const Service& joined : cluster.services)
-    if (const auto own = by_name.find(joined.name); own != by_name.end()) {
+    if (const auto own = by_name.find(joined.name); own != by_name.end())
       own->second->preferences = joined.preferences;
-      own->second->runs_once = joined.runs_once;
-    }
   return derived;
 }
 

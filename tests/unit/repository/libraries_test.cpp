@@ -24,11 +24,13 @@ struct Library {
 const std::vector<Library> kLibraries{
     {"toml++/", {"planner/base/toml_text/", "planner/input/layout/decode.hpp"}},
     {"boost/graph/", {"planner/base/graph/"}},
+    {"boost/asio", {}},
+    {"boost/beast", {"cli/docker/http.cpp"}},
     {"boost/multiprecision/", {"planner/analysis/quorum/counting.cpp"}},
     {"yaml.h", {"planner/base/yaml/yaml_nodes.cpp"}},
     {"CLI/", {"cli/arguments.cpp"}},
     {"nettle/",
-     {"planner/base/text/sha1.cpp", "planner/base/text/sha256.cpp", "planner/base/text/x509.cpp",
+     {"planner/base/text/base64.cpp", "planner/base/text/sha1.cpp", "planner/base/text/sha256.cpp", "planner/base/text/x509.cpp",
       "planner/base/text/ssh_key.cpp"}},
     {"nlohmann/",
      {"planner/output/languages/json_text.", "planner/output/report/", "planner/output/findings/",
@@ -38,9 +40,10 @@ const std::vector<Library> kLibraries{
       "planner/output/reference/schema_typos.", "planner/commands/drills/rehearsal_json.cpp", "planner/input/live/",
       "cli/rehearse/messages.cpp",
       // These read what Docker writes, or speak to its API.
-      "planner/commands/drills/balancer_rules.cpp", "planner/commands/drills/saved_images.cpp",
-      "planner/commands/drills/service_spec.cpp", "planner/commands/drills/task_census.cpp",
-      "cli/rehearse/application_deploy.cpp", "cli/rehearse/balancer.cpp", "cli/rehearse/forced_update.cpp"}},
+      "planner/commands/deploy/", "planner/commands/drills/balancer_rules.cpp", "planner/commands/drills/saved_images.cpp",
+      "planner/commands/drills/service_spec.cpp", "planner/commands/drills/task_census.cpp", "cli/ask_swarm.cpp",
+      "cli/docker/", "cli/rehearse/application_deploy.cpp", "cli/rehearse/balancer.cpp",
+      "cli/rehearse/forced_update.cpp"}},
 };
 
 }  // namespace
