@@ -13,11 +13,6 @@ OBJECTS = {"networks": {"front": {}, "back": {}}, "volumes": {"data": {}},
            "configs": {name: {"file": "text"} for name in ("one", "two")}}
 
 
-def read_rows():
-    rows = yaml.safe_load(ROWS.read_text().replace("REGISTRY", lab.REGISTRY))
-    return {key: row for key, row in rows.items() if not (row.get("needs_new_client") and lab.has_old_client())}
-
-
 class EachSetting(StackCase):
     def write_rows(self, rows, side):
         def written(row):
@@ -45,7 +40,8 @@ class EachSetting(StackCase):
     def test_settings(self):
         pathlib.Path("text").write_text("text")
         REGISTRY.push("web:2")
-        rows = read_rows()
+        lab.docker("node", "update", "--label-add", "zone=a", "a")
+        rows = yaml.safe_load(ROWS.read_text().replace("REGISTRY", lab.REGISTRY))
         self.write_rows(rows, "old")
         self.deploy_with_docker()
         self.assertEqual({key for key, entry in self.deploy_as_json().items() if entry["action"] != "none"}, set())

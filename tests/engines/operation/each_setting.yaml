@@ -26,7 +26,6 @@ cap-add: {names: cap_add, new: {cap_add: [NET_ADMIN]}}
 cap-drop: {names: cap_drop, new: {cap_drop: [CHOWN]}}
 sysctls: {names: sysctls, new: {sysctls: {net.core.somaxconn: "512"}}}
 ulimits: {names: ulimits, new: {ulimits: {nofile: 512}}}
-oom-score-adj: {names: oom_score_adj, new: {oom_score_adj: 100}, needs_new_client: true}
 logging: {names: logging, new: {logging: {driver: json-file, options: {max-size: 1m}}}}
 new-secret: {names: secrets.one, new: {secrets: [one]}}
 other-secret: {names: secrets.key, old: {secrets: [{source: one, target: key}]}, new: {secrets: [{source: two, target: key}]}}

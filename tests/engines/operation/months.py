@@ -189,12 +189,12 @@ class Steps(Operator):
                                 stderr=subprocess.STDOUT, text=True)
 
     def stop_at_random(self, stop):
-        """The moment follows one of the lines up to the update of shop, at once or after a while."""
-        lines, pause = self.chance.randint(1, 10), self.chance.choice([0.01, 0.1, 2]) * self.chance.random()
+        """The moment follows one of the lines up to the update of shop_web, at once or after a while."""
+        lines, pause = self.chance.randint(1, 20), self.chance.choice([0.01, 0.1, 2]) * self.chance.random()
         with self.start_deploy() as program:
             for _, line in zip(range(lines), program.stdout):
                 print(line, end="")
-                if line.startswith("shop: deploying"):
+                if "Updating service shop_web" in line:
                     break
             time.sleep(pause)
             stop(program)
