@@ -38,6 +38,8 @@ std::string checksum_of_source(std::string_view bytes, text::ImageLines images) 
 Settings settings_in(const yaml::YamlValue& mapping) {
   Settings settings;
   add_settings(mapping, settings);
+  for (auto& [name, text] : settings)  // ${NAME?} means the same as ${NAME} to the deploy.
+    for (std::size_t at = text.find("?}"); at != std::string::npos; at = text.find("?}", at + 1)) text.erase(at, 1);
   return settings;
 }
 

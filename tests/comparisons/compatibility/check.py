@@ -46,7 +46,7 @@ def main():
             for line, recorded in read_promises(promises):
                 promised = without_corrected(recorded)
                 if code := NEW_CODES.get(f"{promises.parent.name} $ {line}"):
-                    promised["exit"] = {code}
+                    promised = {**({} if code == "2" else promised), "exit": {code}}
                 if subject := EMPTY_LISTS.get(f"{promises.parent.name} $ {line}"):
                     del promised[subject]
                 broken = broken_promises(binary, line, promised, folder)

@@ -96,7 +96,7 @@ def add_help(facts, text):
     """Adds each option with whether it takes a value, its choices, its default and its environment variable."""
     first_names = {"SNAPSHOT": "DUMP", "FILE": "PART"}  # Users do not type the name of an argument.
     text = re.sub(r"\n {10,}", "  ", text.split("\nExamples:")[0])
-    for names, value, details in re.findall(r"(?m)^ +((?:-\w, )?--[\w-]+|[A-Z]+)( \S+)?  +(.*)", text):
+    for names, value, details in re.findall(r"(?m)^ +((?:-[\w-]+, )?--[\w-]+|[A-Z]+)( \S+)?  +(.*)", text):
         details = " ".join(details.split())
         words = {"flag" if names.startswith("-") and not value else "takes-value"}
         for choices in re.findall(r"Choices: (.*?)\.", details):
@@ -123,7 +123,7 @@ def add_file(facts, path, name):
     elif path.suffix == ".sh" and SWARM_ID in text:
         facts["swarm_id"].add(name)
     elif path.suffix == ".yml":
-        text = re.sub(r"(?m)^ *#.*", "", text)
+        text = re.sub(r"(?m)^ *#.*", "", text).replace("?}", "}")  # A required variable is still left to the deploy.
         facts[name].update(re.findall(r"\$\$|\$\{(?!SWARMPLAN_)[^\s}]+\}", text))  # Users do not set generated ones.
         facts[name].update("name=" + each for each in re.findall(r"(?m)^    name: (\S+)$", text))
 
