@@ -105,9 +105,9 @@ class Conversion(InOwnFolder):
 
     def test_only_a_hash_that_begins_a_word_is_escaped(self):
         for written, planned in (("run #a b #c", r"run \#a b \#c"), ("#a", r"\#a"), ("a\n#b", "a\n\\#b"),
-                                 ("a ${B:-#b}", 'a ""${B:-#b}'), ("a ${B}#b", 'a ""${B}#b'),
+                                 ("a ${B:-#b}", 'a ""${B:-#b}'), ("a ${B}#b", 'a ""${B?}#b'),
                                  ("a 'b c' #", r"a 'b c' \#"),
-                                 *((same, same) for same in ("a#b", "a '#b #c'", 'a "b \\" #c"', r"a\ #b", "a ${B}",
+                                 *((same, same) for same in ("a#b", "a '#b #c'", 'a "b \\" #c"', r"a\ #b", "a ${B?}",
                                                              "a # don't", ["a", "#b"]))):
             for key in "command", "entrypoint":
                 with self.subTest(written=written, key=key):

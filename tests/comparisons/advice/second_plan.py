@@ -87,10 +87,9 @@ class Changes(InOwnFolder):
         self.assertLessEqual(max(map(len, lines)), 80)
 
     def test_a_stack_that_is_deployed_as_written(self):
-        stack_file("a/stack.yml", web={"image": "web:${TAG}", "deploy": {"replicas": "${TAG}"}})
         for tag in (2, 3):
-            write("a.env", f"TAG={tag}\n")
-            output = said(NODES + listed("a") + 'env_file = "a.env"\n')
+            stack_file("a/stack.yml", web={"image": f"web:{tag}", "deploy": {"replicas": tag}})
+            output = said(NODES + listed("a"))
         self.assertIn("image: web:2 -> web:3; replicas: 2 -> 3", output)
 
     def test_a_renamed_stack(self):

@@ -203,8 +203,8 @@ class Plans(InOwnFolder):
         write("given.env", "C=given\nD=d\n")
         write("cluster.toml", NODES + '[stack]\nenv_file = "all.env"\n' + listed("a", key="compose")
               + 'env_file = "own.env"\n')
-        self.assertIn(b"all own own ${D}", swarmplan("stack").stdout)
-        self.assertIn(b"all own given d", swarmplan("stack", "--env-file", "given.env").stdout)
+        self.assertIn(b"needs the variable D,", swarmplan("stack", "--values", codes=(2,)).stderr)
+        self.assertIn(b"all own given d", swarmplan("stack", "--values", "--env-file", "given.env").stdout)
 
     def test_every_command_takes_the_section(self):
         swarm()

@@ -14,7 +14,7 @@ import sys
 import tempfile
 
 import yaml
-from deploy_runs import SWARMPLAN, deploy, run, swarmplan, write
+from deploy_runs import SWARMPLAN, deploy, run, write
 from random_projects import Project
 from typed_env_files import VALUES
 from with_values import plain_deploy
@@ -78,8 +78,7 @@ def check_as_written(project):
     done = run([DOCKER, "stack", "config", *(word for name in project.files for word in ("-c", name))],
                values_of(project))
     assert done.returncode == 0, done.stderr
-    swarmplan("plan", *project.options())
-    deployed = deploy(shell=project.shell)
+    deployed = deploy(*project.options(), shell=project.shell)
     assert deployed.code == 0, deployed.output
     assert_same(deployed.services, essentials(yaml.safe_load(done.stdout)))
     return ["as written: equal"]

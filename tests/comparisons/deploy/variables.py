@@ -3,7 +3,8 @@ import json
 import os
 
 import typed_env_files
-from deploy_runs import AT_DEPLOY, LAYOUT, SWARMPLAN, edit, main, planned_web, read, run, swarmplan, without_client, write
+from deploy_runs import (AT_DEPLOY, LAYOUT, SWARMPLAN, edit, main, planned_web, read, run, swarmplan, without_client,
+                         write)
 from with_values import WithValues, filled, filled_web
 
 
@@ -212,6 +213,35 @@ class EnvFiles(WithValues):
         self.assert_lacks("line 2 has bytes that are not UTF-8")
 
 
+class AsWritten(WithValues):
+    def setUp(self):
+        super().setUp()
+        self.project(env="TAG=1.0\nM=/srv/a:/data\nPORT=80\nMODE=live\n", volumes=["${M}"], ports=["${PORT}:80"],
+                     environment={"MODE": "${MODE}", "TAG": None})
+        write("compose.yml", 'version: "3.9"\n' + read("compose.yml"))  # A client before 23 needs it.
+        write("cluster.toml", LAYOUT + '[stacks.shop]\nfiles = "compose.yml"\n')
+
+    def test_docker_gets_the_values_of_the_env_files_and_the_shell(self):
+        self.assert_refuses("M, MODE and PORT")
+        web = self.assert_deploys("--env-file", "prod.env", shell={"MODE": "test"})
+        self.assertEqual((web.image, web.ports, web.environment),
+                         ("web:1.0", [(80, 80)], {"MODE": "test", "TAG": "1.0"}))
+
+    def test_no_default_replaces_the_value_of_an_absent_file(self):
+        write("cluster.toml", read("cluster.toml") + 'env_file = "absent.env"\n')
+        self.assert_refuses("TAG is not set, and absent.env", shell={"M": "/srv/a:/data", "PORT": "80", "MODE": ""})
+
+    def test_an_env_file_does_not_configure_the_client(self):
+        write("prod.env", read("prod.env") + "DOCKER_CONFIG=elsewhere\n")
+        self.assert_deploys("--env-file", "prod.env")
+        edit("compose.yml", "${MODE}", "${DOCKER_CONFIG}")
+        self.assert_refuses("DOCKER_CONFIG is not taken from an env file", "--env-file", "prod.env")
+
+    def test_the_env_file_of_a_service_must_exist(self):
+        edit("compose.yml", "    image:", "    env_file: web.env\n    image:")
+        self.assert_refuses("env file web.env of the service web does not exist", "--env-file", "prod.env")
+
+
 class ThroughDocker(WithValues):
     def test_the_service_gets_the_words_of_compose(self):
         self.project(env="DB_PASSWORD='#a-secret'\n",
@@ -223,6 +253,10 @@ class ThroughDocker(WithValues):
     def test_a_value_does_not_cut_a_command_of_the_spec(self):
         write("cluster.toml", f'{LAYOUT}[stack]\n{AT_DEPLOY}[services.web]\nimage = "web:1"\ncommand = "run $A -q"\n')
         self.assertEqual(self.deployed_web({"A": "#a"}).command, ["run", "#a", "-q"])
+
+    def test_a_deploy_leaves_an_empty_entry_empty(self):
+        self.project(environment=["MODE=", "TAG=${NONE:-}"])
+        self.assertEqual(self.assert_deploys(shell={"MODE": "a", "TAG": "2"}).environment, {"MODE": "", "TAG": ""})
 
     def test_numbers_booleans_and_braces(self):
         self.project(env="N=03\nYES=yes\nTEXT='{{ title }}$'\n", read_only="${YES}", deploy={"replicas": "${N}"},
