@@ -80,8 +80,8 @@ add_client_test(same_reading docker_client/same_reading.py ${SWARMPLAN} 100)
 add_client_test(same_report_on_client docker_client/same_report.py ${SWARMPLAN} client 500)
 add_script_test(same_report_in_any_order COMMAND comparisons/docker_client/same_report.py ${SWARMPLAN} order 100)
 
-# deploy.sh runs with Docker's client against a mock of the engine. A client before 23 takes other paths through the
-# script, so each test is repeated with the system's client, which is 20.10 on Debian 12.
+# `swarmplan deploy` runs with Docker's client against a mock of the engine. The client converts the stacks, so each
+# test is repeated with the system's client, which is 20.10 on Debian 12.
 function(add_mock_test name)
   add_script_test(deploy_on_mock_${name} PART engines CLIENT PROGRAM git COMMAND ${ARGN})
   add_script_test(deploy_on_mock_${name}_with_system_client PART engines PROGRAM docker COMMAND ${ARGN})

@@ -71,6 +71,21 @@ class RightSwarm(OnSwarm):
         self.deploy(0, "--check", MODE="staging")
 
 
+class Findings(OnSwarm):
+    def test_a_finding_refuses_only_a_harm_that_the_running_service_lacks(self):
+        write(".env", "MODE=prod\n")  # The spec does not name this file, so MODE would get its default.
+        self.shop(web=WEB)
+        self.refuses(r"\.env")
+        self.shop('stack.env_file = ".env"', web=WEB)
+        self.deploy(0)
+        self.shop(web=WEB)
+        self.refuses(r"\.env")
+        self.shop("stack.env_file = []", web=WEB)
+        self.deploy(0)
+        self.shop(web={**WEB, "user": "70"})
+        self.deploy(0, "--check", says="~ web +user")
+
+
 class Passwords(OnSwarm):
     def test_no_value_reaches_a_command_line_or_the_disk(self):
         """The wrapper notes the arguments of each client. The disk is searched then, and while the service is sent."""
@@ -107,7 +122,8 @@ class LocalData(OnSwarm):
                     swarmplan("plan")
                     parts = json.loads(read("plan/report.json"))["application"]["parts"]
                     lost = next(part for part in parts if part["id"] == "shop_db")["data_lost"]
-                    self.assertEqual((lost["node"] == "all", lost["zone"] == "all"), (reach == "node", reach != "all"))
+                    self.assertEqual((lost["node"] != "none", lost["zone"] != "none"),
+                                     (reach == "node", reach != "all"))
                     labels = deploy("--dry-run", script="plan/labels.sh", swarm=self.swarm)
                     self.assertEqual((labels.code, labels.writes), (0 if is_safe else 1, []), labels.output)
             self.swarm.docker("stack", "rm", "shop")
@@ -135,14 +151,6 @@ class LocalData(OnSwarm):
         self.refuses("node.hostname == n1", "-c", "shop.yml", "shop")
         write_stack("shop.yml", db=database("node.hostname == n2"))
         self.deploy(0, "--check", "-c", "shop.yml", "shop")
-
-    def test_a_finding_stops_a_stack_only_if_the_running_service_lacks_the_harm(self):
-        unmounted = database("node.hostname == n1", volumes=[])
-        write_stack("shop.yml", db=unmounted, web=WEB)
-        self.refuses(ROWS, "-c", "shop.yml", "shop")
-        self.swarm.deploy("shop", {"db": unmounted})
-        self.deploy(0, "-d", "-c", "shop.yml", "shop")
-        self.assertEqual(self.sent, {"shop_web"})
 
     @without_client
     def test_drift_leaves_the_data_to_the_operator(self):
