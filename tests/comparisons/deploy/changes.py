@@ -9,7 +9,7 @@ import subprocess
 
 import jsonschema
 
-from deploy_runs import SWARMPLAN, deploy, empty_swarm, main, read, swarmplan, write
+from deploy_runs import SWARMPLAN, deploy, empty_swarm, main, read, run, swarmplan, write
 from on_swarm import TIMEOUT, WEB, OnSwarm, database, write_stack
 
 SCHEMA = json.loads(read(pathlib.Path(__file__).resolve().parents[3] / "schemas/deploy.schema.json"))
@@ -133,6 +133,12 @@ class WithoutSpec(OnSwarm):
         web = self.deploy(0, "-c", "shop.yml", "-c", "-", "shop", input=read("prod.yml")).services["shop_web"]
         self.assertEqual((web.image, web.environment), ("web:1", {"MODE": "prod"}))
         self.is_unchanged("-c", "-", "shop", input=read("shop.yml"), MODE="prod")
+
+    def test_a_file_that_can_be_read_only_once(self):
+        write_stack("shop.yml", web=WEB)
+        done = run(["bash", "-c", '"$0" deploy -d -c <(cat shop.yml) shop', SWARMPLAN], self.swarm.environment)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.is_unchanged(*PLAIN)
 
     def test_it_stores_what_plain_docker_stores(self):
         write("site.conf", "a\n")

@@ -113,6 +113,15 @@ TEST_CASE_FIXTURE(DeployCase, "any other new or changed image that is not confir
   }
 }
 
+TEST_CASE_FIXTURE(DeployCase, "an invalid name of an image is refused, also without lookups") {
+  request.resolve = Resolve::never;
+  for (const std::string image : {"Web:1", "web:", "web:feature/x"}) {
+    CAPTURE(image);
+    ask({web().image(image)});
+    CHECK(refusals() == Has{"not a valid name"});
+  }
+}
+
 TEST_CASE_FIXTURE(DeployCase, "an unchanged image without a digest is kept if it is not confirmed") {
   start(web(), {"n1"}, false);
   absent_images = {"web:1"};
@@ -211,6 +220,16 @@ TEST_CASE_FIXTURE(WithLogin, "a login is never renewed at the cost of a restart"
   CHECK(notes() == Has{"login of shop_web is not renewed"});
   ask({service.on("n1").env("A=1")});
   CHECK(change().login == valid_login);
+}
+
+TEST_CASE_FIXTURE(WithLogin, "without swarm_id, an unchanged deploy passes and renews no login") {
+  request.with_registry_auth = true;
+  request.spec = {"cluster.toml", ""};
+  start(service);
+  ask({service});
+  CHECK(actions() + refusals() == "");
+  request.allowed = {"swarm"};
+  CHECK(actions() == "log in shop_web");
 }
 
 TEST_CASE_FIXTURE(WithLogin, "a job that needs its stored login is not removed if it would get none") {

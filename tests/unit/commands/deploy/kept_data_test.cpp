@@ -94,6 +94,27 @@ TEST_CASE_FIXTURE(DeployCase, "a service without tasks keeps its constraints, be
   CHECK(way_out() == "data:shop_db");
 }
 
+TEST_CASE_FIXTURE(DeployCase, "scaling to 0 and back is no way around the pin") {
+  start(database().on("n1"));
+  ask({database().on("n1").replicas(0)});
+  CHECK(refusals() == "");
+  ask({database().on("n2").replicas(0)});
+  CHECK(way_out() == "data:shop_db");
+
+  store(uploads().replicas(0));
+  ask({uploads()});
+  CHECK(way_out() == "unpinned:shop_web");
+}
+
+TEST_CASE_FIXTURE(DeployCase, "a mount that becomes read-only still keeps the service on its node") {
+  const Service reader = uploads().container("Mounts/0/ReadOnly", true);
+  start(uploads().on("n1"));
+  ask({reader.on("n1")});
+  CHECK(refusals() == "");
+  ask({reader.on("n2")});
+  CHECK(way_out() == "data:shop_web");
+}
+
 TEST_CASE_FIXTURE(DeployCase, "a service may move as far as its volume reaches") {
   const std::pair<const char*, std::string> volumes[] = {
       {"null", "node"},

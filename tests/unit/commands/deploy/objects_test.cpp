@@ -73,6 +73,22 @@ TEST_CASE_FIXTURE(DeployCase, "a secret that keeps its name is sent with its old
         Body::parse(object("secret", "shop_key", {{"Data", "dHdv"}}).body));
 }
 
+TEST_CASE_FIXTURE(DeployCase, "--wait refuses a config or network that differs") {
+  const auto refusals_of_wait = [&](const Recorded& wanted) {
+    ask({web()}, {wanted});
+    swarm = read();
+    return plan_wait(request, swarm).refusals.size();
+  };
+  start(web());
+  create(object("config", "shop_site"));
+  create(object("network", "shop_back"));
+  CHECK(refusals_of_wait(object("config", "shop_site")) == 0);
+  CHECK(refusals_of_wait(object("config", "shop_site", {{"Data", "dHdv"}})) == 1);
+  CHECK(refusals_of_wait(object("network", "shop_back", {{"Internal", true}})) == 1);
+  request.allowed = {"network:shop_back"};
+  CHECK(refusals_of_wait(object("network", "shop_back", {{"Internal", true}})) == 0);
+}
+
 TEST_CASE_FIXTURE(DeployCase, "a return to an older secret is named") {
   for (const char version : {'1', '2'}) create(object("secret", key(version)));
   start(web().secret(key('2'), "api_key"));

@@ -64,6 +64,30 @@ TEST_CASE_FIXTURE(DeployCase, "a finding refuses only a harm that the running se
   CHECK(refusals() == "");
 }
 
+TEST_CASE_FIXTURE(DeployCase, "a doubt about a key that only Compose has refuses any change of the service") {
+  const Doubt doubt{{"", "The variable PROFILE is not set."}, {{"web", "profiles"}}};
+  const Service other("shop_other", "web:1");
+  start(web());
+  ask({web(), other}).doubts = {doubt};
+  CHECK(refusals() == "");
+  ask({web().env("A=1"), other}).doubts = {doubt};
+  CHECK(refusals() == Has{"PROFILE"});
+  ask({other}).doubts = {doubt};
+  CHECK(refusals() == "");
+  request.prune = true;
+  CHECK(refusals() == Has{"PROFILE"});
+}
+
+TEST_CASE_FIXTURE(DeployCase, "a service of the same name outside the stack is not taken over") {
+  Service stranger = web();
+  SUBCASE("in another stack") { stranger = web().label("com.docker.stack.namespace", "other"); }
+  SUBCASE("in no stack") { stranger = web().with("Labels", Body::object()); }
+  start(stranger);
+  ask({web()});
+  CHECK(way_out() == "refused");
+  CHECK(refusals() == Has{"is not part of the stack shop"});
+}
+
 TEST_CASE_FIXTURE(DeployCase, "a service needs a node that meets its constraints") {
   ask({web().on("gone")});
   CHECK(refusals() == Has{"No node meets the constraints of shop_web"});

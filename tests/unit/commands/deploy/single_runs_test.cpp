@@ -111,6 +111,17 @@ TEST_CASE_FIXTURE(DeployCase, "a job that only waits for a node or for its next 
   CHECK(refusals() == "");
 }
 
+TEST_CASE_FIXTURE(DeployCase, "a second attempt of a job is not replaced once it has run for 10 seconds") {
+  store(job().restart("on-failure"));
+  add_task("migrate_job", "failed");
+  add_task("migrate_job", "running");
+  ask({job().restart("on-failure").image("web:2")});
+  clock += 9;
+  CHECK(refusals() == "");
+  clock += 1;
+  CHECK(refusals() == Has{"migrate_job is still running"});
+}
+
 TEST_CASE_FIXTURE(DeployCase, "a name does not make a service run once") {
   ask({Service("shop_migrate", "web:1").restart("on-failure")});
   CHECK(actions() == "create shop_migrate");

@@ -1,54 +1,10 @@
-// The wait after a deploy. The tests move the clock and the tasks themselves.
-#include "planner/commands/deploy/watch.hpp"
-
+// The wait for services that must keep running.
 #include <doctest/doctest.h>
 
-#include <array>
-
-#include "planner/commands/deploy/change_list.hpp"
-#include "tests/unit/commands/deploy/deploy_case.hpp"
+#include "tests/unit/commands/deploy/waiting.hpp"
 
 namespace planner::deploy::test::watch_test {
 namespace {
-
-constexpr int kPatience = 300;
-
-struct Waiting : DeployCase {
-  /// Plans the deploy, stores the services that it sends, and begins to wait.
-  void deploy(const std::vector<Service>& wanted) {
-    ask(wanted);
-    watched.clear();
-    for (const ServiceChange& each : plan().stacks.at(0).services) watched.push_back(&each);
-    watch.emplace(swarm, clock, kPatience);
-    for (const ServiceChange* each : watched) {
-      if (!each->is_sent()) continue;
-      Service service = web();
-      service.body = *each->target.json;
-      if (each->action == Action::run) remove(each->name());
-      store(service);
-    }
-  }
-
-  /// Looks at the Swarm so many seconds after the last look, and returns the state in a word.
-  std::string after(int seconds, int longest_watch = kLongWatch) {
-    constexpr std::array kWords{"ready", "watched", "waiting", "failed"};
-    clock += seconds;
-    progress = watch->judge(watched, read(), clock, longest_watch);
-    return progress.has_timed_out ? "timed out" : kWords.at(static_cast<std::size_t>(progress.health));
-  }
-
-  /// The task of the service fails, and Swarm starts the next one.
-  void crash(const std::string& service, const std::string& next_state = "ready") {
-    end_tasks(service, "failed");
-    add_task(service, next_state);
-  }
-
-  std::string problems() const { return list_of_problems(progress.problems); }
-
-  std::vector<const ServiceChange*> watched;
-  std::optional<Watch> watch;
-  Progress progress;
-};
 
 Service monitored_for(int seconds) {
   return web().with("UpdateConfig", {{"Parallelism", 1}, {"Monitor", seconds * kNanosecondsPerSecond}});
@@ -221,62 +177,6 @@ TEST_CASE_FIXTURE(Waiting, "a failure from before the deploy is called that") {
   deploy({broken});
   CHECK(after(1) == "failed");
   CHECK(problems() == Has{"shop_broken: it failed earlier"});
-}
-
-TEST_CASE_FIXTURE(Waiting, "a service that runs once must finish with 0") {
-  for (const Service& job : {web().once(), web().mode("ReplicatedJob").restart("none")}) {
-    remove("shop_web");
-    deploy({job});
-    add_task("shop_web", "running");
-    CHECK(after(0) == "waiting");
-    CHECK(after(100) == "waiting");
-    end_tasks("shop_web", "complete");
-    CHECK(after(1) == "ready");
-    deploy({job.image("web:2")});
-    add_task("shop_web", "failed");
-    CHECK(after(1) == "failed");
-    deploy({job.image("web:3")});
-    add_task("shop_web", "shutdown");
-    CHECK(after(1) == "failed");
-  }
-}
-
-TEST_CASE_FIXTURE(Waiting, "a job that Swarm would try again for ever is reported for removal") {
-  deploy({web().once().restart("on-failure")});
-  add_task("shop_web", "running");
-  for (int failure = 0; failure < 10; ++failure) crash("shop_web");
-  CHECK(after(1) == "failed");
-  CHECK(progress.retried_jobs == std::map<std::string, std::string>{{"shop_web", "id-shop_web"}});
-}
-
-TEST_CASE_FIXTURE(Waiting,
-                  "another service may run or end with 0, unless it restarts or has a port or a health check") {
-  const auto after_its_end = [&](const Service& service) {
-    remove("shop_web");
-    deploy({service});
-    add_task("shop_web", "running");
-    after(0);
-    CHECK(after(10) == "ready");
-    end_tasks("shop_web", "complete");
-    return after(1);
-  };
-  for (const std::string condition : {"none", "on-failure"}) {
-    CAPTURE(condition);
-    const Service service = web().restart(condition);
-    CHECK(after_its_end(service) == "ready");
-    CHECK(after_its_end(service.port(80)) == "failed");
-    CHECK(after_its_end(service.container("Healthcheck/Test", {"CMD", "check"})) == "failed");
-    CHECK(problems() == Has{"its health check failed"});
-  }
-  CHECK(after_its_end(web()) == "waiting");
-}
-
-TEST_CASE_FIXTURE(Waiting, "a scheduler may scale its service during the wait") {
-  const Service scheduled = web().replicas(0).restart("none");
-  deploy({scheduled});
-  CHECK(after(0) == "ready");
-  start(scheduled.replicas(1).task("ForceUpdate", 1));
-  CHECK(after(1) == "ready");
 }
 
 TEST_CASE_FIXTURE(Waiting, "a global service needs its tasks, and may lack a node only if it has no port") {
