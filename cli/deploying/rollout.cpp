@@ -71,14 +71,22 @@ std::optional<Problem> Rollout::send_stack(const deploy::StackChanges& stack) {
     show(fmt::format("{} {} {}", verb_of(object.action), object.object().kind, object.object().name));
     if (std::optional<Problem> problem = sender_.send(object)) return problem;
   }
-  for (const bool removes : {true, false})
-    for (const deploy::ServiceChange& service : stack.services) {
-      if (!service.is_sent() || (service.action == Action::remove) != removes) continue;
-      is_first_state_fresh_ = false;
-      show(fmt::format("{} service {}", verb_of(service.action), service.name()));
-      if (std::optional<Problem> problem = sender_.send(service)) return problem;
-    }
+  for (const deploy::ServiceChange& service : stack.services)
+    if (service.action == Action::remove)
+      if (std::optional<Problem> problem = send_service(service)) return problem;
+  for (const deploy::ServiceChange& service : stack.services)
+    if (service.action == Action::remove)
+      if (std::optional<Problem> problem = sender_.await_removal(*service.running, options_.timeout)) return problem;
+  for (const deploy::ServiceChange& service : stack.services)
+    if (service.action != Action::remove && service.is_sent())
+      if (std::optional<Problem> problem = send_service(service)) return problem;
   return std::nullopt;
+}
+
+std::optional<Problem> Rollout::send_service(const deploy::ServiceChange& service) {
+  is_first_state_fresh_ = false;
+  show(fmt::format("{} service {}", verb_of(service.action), service.name()));
+  return sender_.send(service);
 }
 
 /// An update would run a job again, so only its removal ends the retries.

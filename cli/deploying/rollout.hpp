@@ -45,6 +45,7 @@ class Rollout {
   using Stacks = std::span<const planner::deploy::StackChanges>;
 
   std::optional<Problem> send_stack(const planner::deploy::StackChanges& stack);
+  std::optional<Problem> send_service(const planner::deploy::ServiceChange& service);
   std::optional<RolloutFailure> wait_for(Stacks stacks, int longest_watch);
   RolloutFailure failure_of(Stacks stacks, const planner::deploy::Progress& progress);
   void stop_retries(const planner::deploy::Progress& progress, RolloutFailure& failure);

@@ -4,6 +4,11 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <utility>
+
+#include "cli/process/process.hpp"
+
 namespace cli::inline deploying {
 namespace {
 
@@ -87,6 +92,18 @@ std::optional<Problem> Sender::remove_service(const std::string& name, const std
   if (reply.status == kNotFound) return changed_meanwhile(name);
   if (!reply.ok()) return failure_to("remove", name, reply, name);
   return std::nullopt;
+}
+
+std::optional<Problem> Sender::await_removal(const planner::deploy::RunningService& removed, double limit) {
+  const auto has_stopped = [&](const planner::deploy::Task& task) {
+    if (!planner::deploy::is_seen_running(task, swarm_)) return true;
+    const HttpReply reply = engine_.ask({"/tasks/" + url_encoded(task.id)});
+    return reply.status == kNotFound || (reply.ok() && !planner::deploy::has_running_state(reply.body));
+  };
+  if (wait_until(limit, [&] { return std::ranges::all_of(removed.tasks, has_stopped); })) return std::nullopt;
+  return Problem{removed.name(),
+                 fmt::format("{} is removed, but its tasks still run after {} seconds.", removed.name(), limit),
+                 "Run the same command again when they have stopped."};
 }
 
 std::optional<Problem> Sender::create_service(const planner::deploy::ServiceChange& change) {

@@ -25,6 +25,9 @@ class Sender {
   std::optional<Problem> send(const planner::deploy::ServiceChange& change);
   std::optional<Problem> remove_service(const std::string& name, const std::string& id);
 
+  /// Waits for at most `limit` seconds until the tasks of a removed service have stopped.
+  std::optional<Problem> await_removal(const planner::deploy::RunningService& removed, double limit);
+
  private:
   HttpReply update_object(const planner::deploy::Object& running, const std::string& body);
   HttpRequest request_for(const planner::deploy::ServiceChange& change, std::string path) const;

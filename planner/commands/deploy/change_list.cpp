@@ -96,6 +96,8 @@ std::string list_of_problems(std::span<const Problem> problems) {
   std::string list;
   for (const Problem& problem : problems) {
     list += "- " + text::visible_text(problem.message) + "\n";
+    const Problem* next = &problem == &problems.back() ? nullptr : std::next(&problem);
+    if (next != nullptr && next->fix == problem.fix && next->allow == problem.allow) continue;  // They share their fix.
     for (std::string_view rest = problem.fix; !rest.empty();) {
       const std::string_view line = rest.substr(0, rest.find('\n'));
       list += "    " + text::visible_text(line) + "\n";

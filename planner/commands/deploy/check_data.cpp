@@ -177,11 +177,14 @@ void check_kept_mounts(const Check& check, const RunningService& running, const 
       stackfile::needs_same_postgres_major(service))
     check.note(fmt::format("{} has the data of PostgreSQL {}, and the tag of {} does not show its version.",
                            running.name(), before.postgres_major, shown_image(*service.image)));
-  for (const left_data::DataChange& found : left_data::mount_changes(running.name(), before, after.stored, {})) {
+  const std::string start = &running == change.running
+                                ? ""
+                                : fmt::format("{} seems to take the place of {}. ", change.name(), running.name());
+  for (const left_data::DataChange& found : left_data::mount_changes(change.name(), before, after.stored, {})) {
     if (found.stays_in_reach)
       check.note(found.why);
     else
-      refuse_for_data(check, change, found.why, fix_for_mounts(before, after.stored));
+      refuse_for_data(check, change, start + found.why, fix_for_mounts(before, after.stored));
   }
 }
 

@@ -79,10 +79,10 @@ Problem missing_label(const Check& check, const ServiceChange& service, const st
 }
 
 /// Returns false if a label is missing. A global service may wait for one, unless it serves requests now.
-bool check_labels(const Check& check, const ServiceChange& change) {
+bool check_labels(const Check& check, const RequestedStack& stack, const ServiceChange& change) {
   const model::Service& service = change.target.service;
   for (const std::string& key : service.spread())
-    if (is_label_of_spec(check, key) && !some_node_has(check.swarm, key, "")) {
+    if (stack.is_converted() && is_label_of_spec(check, key) && !some_node_has(check.swarm, key, "")) {
       Problem problem = missing_label(check, change, key, "");
       check.refuse({"", fmt::format("No node has the label {}, over which services are spread.", key), problem.fix});
     }
@@ -144,7 +144,8 @@ void check_needs(const Check& check) {
       if (service.is_off() || model::is_scheduled(service.requested->service)) continue;
       const bool needs_node = needs_new_task(service);
       if (!needs_node && !service.changes("deploy.placement")) continue;
-      if (check_labels(check, service) && needs_node && !service.target.service.is_global()) check_room(check, service);
+      if (check_labels(check, *stack.stack, service) && needs_node && !service.target.service.is_global())
+        check_room(check, service);
     }
   }
 }

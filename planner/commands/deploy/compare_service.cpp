@@ -83,7 +83,7 @@ class ServiceComparer {
     if (present == image.image) return;
     image = {.image = present,
              .platforms = share(at(*running->json, kPlatformsPath)),
-             .failure = "the nodes would need your registry login for it",
+             .failure = "the nodes would be denied access without your login",
              .is_known = true};
   }
 

@@ -67,20 +67,22 @@ void check_image(const Check& check, const ServiceChange& service) {
   if (!docker::parse_image_name(image))
     return check.refuse({name, fmt::format("{} has the image \"{}\", which is not a valid name.", name, image),
                          "A name has no capitals. A tag has only letters, digits, dots, - and _."});
-  const char* login_hint = request.with_registry_auth || service.requested->login.empty()
-                               ? "If the registry needs a login, run docker login, and add --with-registry-auth."
-                               : "If the nodes need your login, add --with-registry-auth.";
+  const char* login_hint =
+      !is_denied(choice.failure) ? "Check the name and the registry."
+      : request.with_registry_auth || service.requested->login.empty()
+          ? "Check the name. If it is a private image, run docker login, and add --with-registry-auth."
+          : "Check the name and your login, and add --with-registry-auth.";
   const bool is_created = service.action == Action::create || service.action == Action::run;
   if (is_created && choice.is_known && is_denied(choice.failure))
     check.refuse({name,
                   fmt::format("The nodes would have no valid login to pull {} for {}: {}", image, name, choice.failure),
                   "Run docker login, and add --with-registry-auth"});
   else if (!choice.failure.empty() && !choice.is_known)
-    check.refuse(
-        {name, fmt::format("The registry does not confirm {}, so {} may not start: {}", image, name, choice.failure),
-         fmt::format("Check the name and the registry. {}\nIf you have built or loaded the image on the nodes, "
-                     "add --resolve-image never",
-                     login_hint)});
+    check.refuse({name,
+                  fmt::format("The registry does not confirm {}, so {} may not start: {}", image, name, choice.failure),
+                  fmt::format("{}\nIf you have built or loaded the image on the nodes, "
+                              "add --resolve-image never",
+                              login_hint)});
   else if (!choice.failure.empty())
     check.changes.unconfirmed.push_back(
         {name,

@@ -63,6 +63,8 @@ Reread reread_service(const ServiceChange& change, const std::string& answer, co
   return reread;
 }
 
+bool has_running_state(const std::string& answer) { return text_at(parse_spec(answer), "Status/State") == "running"; }
+
 std::int64_t version_in_answer(const std::string& answer) { return number_at(parse_spec(answer), "Version/Index"); }
 
 }  // namespace planner::deploy

@@ -37,6 +37,9 @@ struct Reread {
 /// `answer` has the service as Swarm holds it now.
 Reread reread_service(const ServiceChange& change, const std::string& answer, const NetworkNames& networks);
 
+/// Returns true if the answer has a task that runs.
+bool has_running_state(const std::string& answer);
+
 /// Reads the version from the answer that has a secret or config.
 std::int64_t version_in_answer(const std::string& answer);
 

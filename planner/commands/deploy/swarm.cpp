@@ -180,6 +180,11 @@ Nodes usable_nodes(Nodes nodes) {
   return nodes;
 }
 
+bool is_seen_running(const Task& task, const Swarm& swarm) {
+  const Node* node = task.state == "running" ? swarm.find_node(task.node) : nullptr;
+  return node != nullptr && node->takes_tasks;
+}
+
 std::string names_of(const Nodes& nodes) {
   constexpr std::size_t kMostNames = 8;
   std::vector<std::string> names;

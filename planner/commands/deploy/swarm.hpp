@@ -106,6 +106,9 @@ std::optional<Swarm> read_swarm(const SwarmAnswers& answers);
 Nodes fitting_nodes(const Swarm& swarm, const model::Service& service);
 Nodes usable_nodes(Nodes nodes);
 
+/// Returns true if the task still runs, on a node that can say when it has stopped.
+bool is_seen_running(const Task& task, const Swarm& swarm);
+
 /// Returns "a", "a or b" and so on.
 std::string names_of(const Nodes& nodes);
 

@@ -182,6 +182,9 @@ Watch::Verdict Watch::judge_missing_tasks(const Look& look) const {
 
 Watch::Verdict Watch::judge_running_tasks(const Look& look) const {
   const Tally& tally = look.tally;
+  const auto is_stopping = [&](const Task& task) { return !task.is_live() && is_seen_running(task, look.swarm); };
+  if (look.change.action != Action::none && std::ranges::any_of(look.service.tasks, is_stopping))
+    return {Health::waiting, "its earlier tasks are stopping"};
   if (tally.running.empty()) return {};
   if (look.change.runs_once())
     return {Health::waiting, "it has not finished" + (tally.own_error.empty() ? "" : "; " + tally.own_error)};
