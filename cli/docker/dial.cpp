@@ -8,7 +8,8 @@
 #include "cli/console/error.hpp"
 #include "planner/base/text/ascii.hpp"
 
-namespace cli::inline docker_api {
+namespace cli {
+inline namespace docker_api {
 namespace {
 
 std::string program_in_path(const std::string& name) { return find_program(own_variable("PATH"), name); }
@@ -72,4 +73,5 @@ Command dial_command(const std::string& context) {
   return {std::move(client), own_environment()};
 }
 
-}  // namespace cli::inline docker_api
+}  // namespace docker_api
+}  // namespace cli

@@ -6,7 +6,8 @@
 
 #include "cli/process/process.hpp"
 
-namespace cli::inline docker_api {
+namespace cli {
+inline namespace docker_api {
 
 /// Returns the path of the Docker client. Throws Error with exit code 3 if it is not in PATH.
 std::string find_docker();
@@ -18,4 +19,5 @@ std::optional<std::vector<std::string>> ssh_arguments(const std::string& host);
 /// An empty `context` means the client's current one. Throws Error with exit code 3 if docker is not in PATH.
 Command dial_command(const std::string& context);
 
-}  // namespace cli::inline docker_api
+}  // namespace docker_api
+}  // namespace cli

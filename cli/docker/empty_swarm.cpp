@@ -2,7 +2,8 @@
 
 #include <nlohmann/json.hpp>
 
-namespace cli::inline docker_api {
+namespace cli {
+inline namespace docker_api {
 namespace {
 
 /// These are the parts of /vVERSION/COLLECTION/NAME?QUERY. Only the collection is always there.
@@ -70,4 +71,5 @@ HttpReply answer_as_empty_swarm(const HttpRequest& request, const std::function<
   return json_reply(404, {{"message", request.path + " not found"}});
 }
 
-}  // namespace cli::inline docker_api
+}  // namespace docker_api
+}  // namespace cli

@@ -7,10 +7,12 @@
 #include "cli/docker/http.hpp"
 #include "cli/docker/recorder.hpp"
 
-namespace cli::inline docker_api {
+namespace cli {
+inline namespace docker_api {
 
 /// Adds what the request creates or asks for to the recording.
 HttpReply answer_as_empty_swarm(const HttpRequest& request, const std::function<std::string()>& api_version,
                                 Recording& recording);
 
-}  // namespace cli::inline docker_api
+}  // namespace docker_api
+}  // namespace cli

@@ -15,7 +15,8 @@
 #include "planner/input/live/read_dump.hpp"
 #include "planner/output/runbook/no_leader.hpp"
 
-namespace cli::inline docker_api {
+namespace cli {
+inline namespace docker_api {
 namespace {
 
 struct KnownCause {
@@ -195,4 +196,5 @@ std::string message_of(const HttpReply& reply) {
   return message.empty() ? as_one_line(reply.body.substr(0, kLongestOtherText)) : message;
 }
 
-}  // namespace cli::inline docker_api
+}  // namespace docker_api
+}  // namespace cli

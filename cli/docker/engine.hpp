@@ -12,7 +12,8 @@
 #include "cli/docker/http.hpp"
 #include "cli/process/child.hpp"
 
-namespace cli::inline docker_api {
+namespace cli {
+inline namespace docker_api {
 
 /// The manager that was asked has no leader. The message has the steps that bring it back.
 struct QuorumLost : Error {
@@ -62,4 +63,5 @@ class Engine {
 /// Returns the engine's own message in a failed reply, or the reason why there was no reply.
 std::string message_of(const HttpReply& reply);
 
-}  // namespace cli::inline docker_api
+}  // namespace docker_api
+}  // namespace cli

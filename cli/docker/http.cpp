@@ -14,7 +14,8 @@
 
 #include "planner/base/text/ascii.hpp"
 
-namespace cli::inline docker_api {
+namespace cli {
+inline namespace docker_api {
 namespace {
 
 namespace http = boost::beast::http;
@@ -181,4 +182,5 @@ std::optional<HttpRequest> RequestReader::read(std::string& bytes) {
                      .headers = headers_of(message)};
 }
 
-}  // namespace cli::inline docker_api
+}  // namespace docker_api
+}  // namespace cli

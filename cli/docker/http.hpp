@@ -8,7 +8,8 @@
 #include <utility>
 #include <vector>
 
-namespace cli::inline docker_api {
+namespace cli {
+inline namespace docker_api {
 
 using HttpHeaders = std::vector<std::pair<std::string, std::string>>;
 
@@ -93,4 +94,5 @@ class RequestReader {
   std::unique_ptr<Parser> parser_;
 };
 
-}  // namespace cli::inline docker_api
+}  // namespace docker_api
+}  // namespace cli

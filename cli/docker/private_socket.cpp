@@ -14,7 +14,8 @@
 
 #include "cli/console/error.hpp"
 
-namespace cli::inline docker_api {
+namespace cli {
+inline namespace docker_api {
 namespace {
 
 /// The whole path of a socket has at most 103 bytes on macOS.
@@ -95,4 +96,5 @@ bool PrivateSocket::Peer::serve(const Answer& answer) {
   return true;
 }
 
-}  // namespace cli::inline docker_api
+}  // namespace docker_api
+}  // namespace cli

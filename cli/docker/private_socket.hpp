@@ -11,7 +11,8 @@
 #include "cli/docker/http.hpp"
 #include "cli/process/child.hpp"
 
-namespace cli::inline docker_api {
+namespace cli {
+inline namespace docker_api {
 
 /// A new folder with the mode 700, whose path is short enough for sockets. It is removed even if this process is
 /// killed.
@@ -59,4 +60,5 @@ class PrivateSocket {
   std::list<Peer> peers_;
 };
 
-}  // namespace cli::inline docker_api
+}  // namespace docker_api
+}  // namespace cli

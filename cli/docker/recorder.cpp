@@ -16,7 +16,8 @@
 #include "cli/docker/private_socket.hpp"
 #include "cli/process/child.hpp"
 
-namespace cli::inline docker_api {
+namespace cli {
+inline namespace docker_api {
 namespace {
 
 constexpr std::size_t kClientsAtOnce = 8;
@@ -173,4 +174,5 @@ std::vector<Recording> record_stacks(std::span<const ClientRun> runs,
   return recordings;
 }
 
-}  // namespace cli::inline docker_api
+}  // namespace docker_api
+}  // namespace cli

@@ -8,7 +8,8 @@
 
 #include "cli/process/process.hpp"
 
-namespace cli::inline docker_api {
+namespace cli {
+inline namespace docker_api {
 
 struct ClientRun {
   std::string stack;
@@ -48,4 +49,5 @@ struct Recording {
 std::vector<Recording> record_stacks(std::span<const ClientRun> runs,
                                      const std::function<std::string()>& engine_api_version);
 
-}  // namespace cli::inline docker_api
+}  // namespace docker_api
+}  // namespace cli

@@ -14,7 +14,8 @@
 #include "cli/platform/platform.hpp"
 #include "cli/process/memory_limit.hpp"
 
-namespace cli::inline process {
+namespace cli {
+inline namespace process {
 namespace {
 
 std::vector<char*> pointers(const std::vector<std::string>& words) {
@@ -143,4 +144,5 @@ void wait_for_news(std::vector<pollfd> watched) {
   poll(watched.data(), static_cast<nfds_t>(watched.size()), ending ? 2 : 20);
 }
 
-}  // namespace cli::inline process
+}  // namespace process
+}  // namespace cli

@@ -10,7 +10,8 @@
 
 #include "cli/process/process.hpp"
 
-namespace cli::inline process {
+namespace cli {
+inline namespace process {
 
 struct ChildOptions {
   /// If true, the system does not kill the program when this process is killed. Its input ends then in any case.
@@ -64,4 +65,5 @@ class Child {
 /// Waits until one of the pipes or sockets is ready, but only for a moment, because the end of a program is no event.
 void wait_for_news(std::vector<pollfd> watched);
 
-}  // namespace cli::inline process
+}  // namespace process
+}  // namespace cli
