@@ -191,8 +191,8 @@ KINDS = {
                         100, [10_000]),
     "places": (REPORT + " --places in.csv", lambda n: {"in.json": f"[{MANAGER}}}]", "in.csv": "host,zone\nm,a\n"
                                                        + each(n, lambda i: f"{i:x},a\n")}, 3_500_000, []),
-    "snapshot-tasks": ("snapshot", lambda n: {"docker": FAKE_DOCKER, "nodes": f"[{MANAGER}}}]", "services": '[{"ID":"s"}]',
-                                              "tasks": listed_tasks(n)}, 100_000, []),
+    "snapshot-tasks": ("snapshot", lambda n: {"docker": FAKE_DOCKER, "nodes": f"[{MANAGER}}}]",
+                                              "services": '[{"ID":"s"}]', "tasks": listed_tasks(n)}, 100_000, []),
     "snapshot": ("snapshot", lambda n: {"docker": FAKE_DOCKER, "nodes": listed_ids(n)}, 100_000, [12_000_000]),
 }
 SLOW_KINDS = {
