@@ -291,7 +291,7 @@ class Steps(Operator):
             self.project.write()
 
         write("first")
-        assert "it has not finished" in self.try_deploy("--timeout", "8", "data")[1]
+        assert "it has not finished" in self.try_deploy("data", timeout="8")[1]
         (task,) = lab.containers()["data_import"]
         runs = lab.task_ids("data_import")
         write("second")

@@ -101,11 +101,11 @@ class Operator:
                 service.mark = f"{service.volume}-kept"
                 lab.inside(next(iter(self.seen[service.name])), f"echo {service.mark} >{service.folder}/mark")
 
-    def try_deploy(self, *options):
+    def try_deploy(self, *options, timeout="90"):
         self.project.write()
         self.allowed_down = {word.removeprefix("down:") for word in options if word.startswith("down:")}
         before = lab.containers(self.nodes_up)
-        code, output = self.command(*self.deployer, "--timeout", "90", *options, codes=(0, 1))
+        code, output = self.command(*self.deployer, "--timeout", timeout, *options, codes=(0, 1))
         self.check_list(before, output)
         self.check_promises(code, output)
         return code, output
