@@ -53,6 +53,8 @@ struct RunningService : ServiceSpec {
   std::vector<Task> tasks;                    // The newest comes first.
 
   bool is_rolling() const { return update_state == "updating" || update_state == "rollback_started"; }
+  /// Returns true if Swarm leaves a task alone that has ended with exit code 0.
+  bool may_end() const { return service.is_job() || service.restart_condition().value_or("any") != "any"; }
   bool is_paused() const { return update_state.ends_with("paused"); }
 };
 
@@ -103,6 +105,9 @@ std::optional<Swarm> read_swarm(const SwarmAnswers& answers);
 /// Returns the nodes that meet the constraints of the service, whether or not they take tasks now.
 Nodes fitting_nodes(const Swarm& swarm, const model::Service& service);
 Nodes usable_nodes(Nodes nodes);
+
+/// Returns true if the task still runs, on a node that can say when it has stopped.
+bool is_seen_running(const Task& task, const Swarm& swarm);
 
 /// Returns "a", "a or b" and so on.
 std::string names_of(const Nodes& nodes);

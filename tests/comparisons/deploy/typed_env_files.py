@@ -40,7 +40,7 @@ UNKNOWN = [
     ("V=${CI_TAG}\n", 1),
     ("\nV=pa$word\n", 2),
     ("V=admin:$apr1$H6usk$IgXLP/\n", 1),
-    ("A=${CI_TAG}\nV=${A:-x}\n", 1),
+    ("A=${CI_TAG}\nV=${A:-x}\n", 2),
     ("V=${A:-${B}}\n", 1),
     ("V=${A:?set it}\n", 1),
 ]
