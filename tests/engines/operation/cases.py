@@ -26,17 +26,13 @@ class Refusals(StackCase):
         image = REGISTRY.push("postgres:17", volume=ROWS)
         for mounts in [], ["data:/var/lib/postgresql"]:
             self.write(db=service(image, on("a"), volumes=mounts))
-            self.deploy(1, says=REFUSED)
-            self.deploy_with_docker()
-            self.deploy(0)
+            self.deploy(0, "--allow", "data:db")
             lab.inside(self.tasks("db")[0], f"echo kept >{ROWS}/row")
             self.write(db=service(image, on("a"), volumes=mounts, environment=["A=1"]))
             self.deploy(1, says="only in its container on a")
             self.assertEqual(lab.inside(self.tasks("db")[0], f"cat {ROWS}/row"), "kept")
             self.deploy(0, "--allow", "data:db")
             self.assertEqual(lab.inside(self.tasks("db")[0], f"cat {ROWS}/row"), "")
-            lab.docker("service", "rm", f"{self.stack}_db")
-            lab.wait_for("the removal", lambda: not self.tasks("db"))
 
     def test_database_that_is_created_again(self):
         """Its volume stays after `docker stack rm`, but Swarm no longer knows where."""

@@ -38,7 +38,7 @@ class FirstDeploy(unittest.TestCase):
 
     def init_for_compose(self, name, **content):
         """Runs init, and types in the nodes."""
-        self.addCleanup(lab.docker, "stack", "rm", name, check=False)
+        self.addCleanup(lab.remove_stack, name)
         write("compose.yml", yaml.safe_dump({"name": name, **content}))
         self.run_ok("swarmplan", "init")
         spec = re.sub(r"\[fra\..\]\nmanagers = 1\nworkers = 1\n", "", pathlib.Path("cluster.toml").read_text())
@@ -80,7 +80,7 @@ class FirstDeploy(unittest.TestCase):
         lab.docker("stack", "deploy", "-c", "plain.yml", "plain")
         lab.wait_for("two killed tasks", lambda: lab.docker(
             "service", "ps", "--no-trunc", "--format", "{{.Error}}", "plain_db").count("unhealthy") >= 2)
-        lab.docker("stack", "rm", "plain")
+        lab.remove_stack("plain")
         os.remove("plain.yml")
 
         self.init_for_compose("slow", services={"db": store}, volumes={"db": None})
@@ -97,7 +97,7 @@ class FirstDeploy(unittest.TestCase):
                   "index": {"image": IMAGE, "environment": ["A=1"]}})]:
             write(path, yaml.safe_dump({"version": "3.8", "services": services, "volumes": {"data": None}}))
             self.run_ok("docker", "stack", "deploy", "-c", path, name)
-            self.addCleanup(lab.docker, "stack", "rm", name)
+            self.addCleanup(lab.remove_stack, name)
         names = ("blog_web", "files_disk", "files_index")
         lab.wait_for("the tasks", lambda: [len(lab.containers().get(name, [])) for name in names] == [2, 1, 1])
         before = {name: lab.containers()[name] for name in names}

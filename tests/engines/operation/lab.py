@@ -166,6 +166,13 @@ def containers(nodes=WORKERS):
     return found
 
 
+def remove_stack(name):
+    """Swarm gives a subnet to the next network at once, while a node may still have the old one."""
+    docker("stack", "rm", name, check=False)
+    networks = "network", "ls", "-q", "-f", f"label=com.docker.stack.namespace={name}"
+    wait_for("the end of its networks", lambda: not any(docker(*networks, on=node) for node in WORKERS))
+
+
 def inside(task, script):
     node, container = task
     return docker("exec", container, "sh", "-c", script, on=node, check=False)

@@ -34,7 +34,7 @@ class StackCase(unittest.TestCase):
     def setUp(self):
         self.enterContext(contextlib.chdir(self.enterContext(tempfile.TemporaryDirectory())))
         self.stack, self.swarm_id = self._testMethodName[5:25].strip("_"), lab.swarm_id()
-        self.addCleanup(lab.docker, "stack", "rm", self.stack, check=False)
+        self.addCleanup(lab.remove_stack, self.stack)
 
     def write(self, top=None, **services):
         """Writes the stack and its spec. `top` has the keys beside `services`."""

@@ -14,8 +14,7 @@ import lab
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "comparisons/advice"))
 from manual_pages import DOCS, apply_block, blocks_of, commands_of, shows  # noqa: E402
 
-PROGRAM = os.path.abspath(sys.argv[1])
-FAILING = ("TAG=1.2 plan/deploy.sh shop", "swarmplan plan --check")
+FAILING = ("TAG=1.2 swarmplan deploy shop", "swarmplan plan --check")
 MARK = "/var/lib/postgresql/data/mark"
 
 
@@ -28,7 +27,7 @@ def in_terms_of_lab(page):
 
 
 def run(command):
-    code, output = lab.run("sh", "-c", command.replace("swarmplan ", PROGRAM + " "))
+    code, output = lab.run("sh", "-c", command)
     print(f"$ {command}\n{output}", flush=True)
     assert code == (1 if command in FAILING else 0), code
     return output
@@ -49,8 +48,12 @@ def follow_page():
                 lab.inside(task_of("db_postgres"), f"echo rows >{MARK}")
             if "tar" in command:
                 lab.wait_for("the database to stop", lambda: "db_postgres" not in lab.containers())
+            output = run(command)
+            if line := re.search('swarm_id = "[a-z0-9]+"', output):
+                spec = pathlib.Path("cluster.toml")
+                spec.write_text(f"[cluster]\n{line[0]}\n{spec.read_text()}")
             # The name of the lab's registry makes a line wrap.
-            if not shows(re.sub(r"->\s+", "-> ", run(command)), excerpt):
+            if not shows(re.sub(r"->\s+", "-> ", output), excerpt):
                 missing.append(excerpt)
     assert task_of("db_postgres")[0] == "b" and lab.inside(task_of("db_postgres"), f"cat {MARK}") == "rows"
     assert lab.inside(task_of("shop_web"), "cat /run/secrets/api_key") == "new-key"
@@ -72,11 +75,12 @@ def follow_runbook():
 
 
 def follow_ci_job(registry):
-    """Like the job's image, the PATH has only BusyBox, bash, ssh and the Docker client. The registry needs a login."""
+    """Like the job's image, the PATH has only BusyBox, swarmplan, ssh and the Docker client. The registry needs a
+    login."""
     tools = lab.HOME / "tools"
     tools.mkdir()
     run(f"busybox --install -s {tools}")
-    for program in ("bash", "ssh", "docker"):
+    for program in ("swarmplan", "ssh", "docker"):
         (tools / program).symlink_to(shutil.which(program))
     variables = {"PATH": str(tools), "CI_COMMIT_TAG": "1.1", "DOCKER_HOST": "",
                  "CI_REGISTRY": lab.REGISTRY, "CI_DEPLOY_USER": "lab", "CI_DEPLOY_PASSWORD": "lab",
@@ -85,8 +89,7 @@ def follow_ci_job(registry):
     section = (DOCS / "ci.md").read_text(encoding="utf-8").partition("## Deploy from CI")[2]
     script = "\n".join(yaml.safe_load(section.split("```")[1].removeprefix("yaml"))["deploy"]["script"])
     image = registry.push("web:1.1")
-    registry.stop()
-    registry.start(login=True)
+    registry.restart(["lab"])
     code, output = lab.run("sh", "-ec", script.replace("ssh://USER@MANAGER", os.environ["DOCKER_HOST"]),
                            shell=variables)
     assert code == 0, output
@@ -94,6 +97,7 @@ def follow_ci_job(registry):
 
 
 def main():
+    lab.install(sys.argv[1])
     registry = lab.Registry()
     for name in ("web:1.0", "web:1.1", "postgres:17"):
         registry.push(name)
