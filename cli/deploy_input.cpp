@@ -1,9 +1,11 @@
 #include "cli/deploy_input.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>
+#include <map>
 
 #include "cli/console/colours.hpp"
 #include "cli/input_files.hpp"
@@ -76,14 +78,20 @@ ClientRun client_run_of(const FilledStack& stack) {
 }
 
 void add_stacks(SpecWithValues& values, DeployInput& input) {
+  const planner::rules::Facts& facts = values.report.facts;
+  const std::string implied = planner::model::implied_stack(facts.cluster);
+  std::map<std::string, std::vector<const planner::model::Service*>> services;
+  for (const planner::model::Service& service : facts.stack.services)
+    services[service.stack.empty() ? implied : service.stack].push_back(&service);
   for (FilledStack& filled : values.stacks) {
     RequestedStack stack{filled.name, filled.services_table, filled.as_written ? filled.files.back() : "", filled.after,
                          std::move(filled.read)};
+    stack.stages = planner::deploy::stages_of(services[stack.name]);
     for (const planner::text::Finding& error : filled.errors) stack.problems.push_back(problem_of(error));
     for (const planner::pipeline::DefaultInUse& use : filled.defaults)
       stack.doubts.push_back({{"",
-                               fmt::format("The variable {} is not set, and {}, which may set it, does not exist. Its "
-                                           "default does not give what runs now.",
+                               fmt::format("The variable {} is not set, and {}, which may set it, does not exist. With "
+                                           "its default, the deploy would change what runs.",
                                            use.variable, use.env_file),
                                "Set the variable in your shell, or create the file."},
                               {{use.service, use.setting}}});
@@ -142,6 +150,17 @@ void read_stack_files(const DeployArguments& arguments, DeployInput& input, Stre
   input.request.command = command_with(words, arguments);
 }
 
+void refuse_unknown_names(const planner::deploy::Request& request) {
+  const std::vector<std::string> unknown = planner::deploy::unknown_names(request);
+  if (unknown.empty()) return;
+  std::vector<std::string> stacks;
+  for (const RequestedStack& stack : request.stacks) stacks.push_back(stack.name);
+  const std::string meant = planner::deploy::service_meant(request, unknown.front());
+  throw Error(ExitCode::bad_input, fmt::format("{} has no stack or service \"{}\". Name {}, or a service such as {}",
+                                               request.spec->file, unknown.front(), planner::text::join(stacks, " or "),
+                                               meant.empty() ? "STACK_SERVICE" : meant));
+}
+
 void read_spec_and_names(const DeployArguments& arguments, DeployInput& input, Streams& streams) {
   planner::deploy::Request& request = input.request;
   std::vector<std::string> specs;
@@ -150,6 +169,10 @@ void read_spec_and_names(const DeployArguments& arguments, DeployInput& input, S
       specs.push_back(word);
     else
       request.names.insert(word);
+  if (!specs.empty() && (specs.front().ends_with(".yml") || specs.front().ends_with(".yaml")))
+    throw Error(
+        ExitCode::bad_input,
+        fmt::format("{0} is not a spec. To deploy a stack file, run: swarmplan deploy -c {0} STACK", specs.front()));
   if (specs.size() > 1)
     throw Error(ExitCode::bad_input,
                 fmt::format("{} and {} both look like a spec, because they have a dot or a slash. Give one "
@@ -164,12 +187,7 @@ void read_spec_and_names(const DeployArguments& arguments, DeployInput& input, S
   request.command = command_with(specs, arguments);
   input.managers = hosts_of_managers(cluster);
 
-  std::vector<std::string> stacks;
-  for (const RequestedStack& stack : request.stacks) stacks.push_back(stack.name);
-  if (const std::vector<std::string> unknown = planner::deploy::unknown_names(request); !unknown.empty())
-    throw Error(ExitCode::bad_input,
-                fmt::format("{} has no stack or service \"{}\". Name {}, or a service as STACK_SERVICE",
-                            request.spec->file, unknown.front(), planner::text::join(stacks, " or ")));
+  refuse_unknown_names(request);
   for (std::size_t i = 0; i < request.stacks.size(); ++i)
     if (const RequestedStack& stack = request.stacks[i]; values.stacks[i].is_invalid && request.has_part_of(stack))
       throw Error(ExitCode::bad_input,
@@ -206,8 +224,10 @@ void convert_stacks(DeployInput& input, Engine& engine, Streams& streams) {
           fmt::format("the Docker client did not finish converting the stack {}. It may wait for a credential helper",
                       stacks[i]->name));
     if (const bool is_deployed = input.request.has_part_of(*stacks[i]); is_deployed && !recording.outcome.ok())
-      throw Error(ExitCode::bad_input, Message("nothing was changed, because Docker rejects the stack {}:\n{}",
-                                               stacks[i]->name, Lines{without_last_newline(warnings)}));
+      throw Error(ExitCode::bad_input,
+                  Message("nothing was changed, because Docker rejects the stack {}{}:\n{}", stacks[i]->name,
+                          stacks[i]->is_converted() ? "" : fmt::format(" in {}", fmt::join(runs[i].files, ", ")),
+                          Lines{without_last_newline(warnings)}));
     else if (is_deployed)
       tell(streams, "{}", Lines{warnings});
     if (!recording.outcome.ok()) continue;

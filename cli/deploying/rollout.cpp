@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 
 #include "cli/console/colours.hpp"
 #include "cli/console/patience.hpp"
@@ -33,6 +34,14 @@ std::vector<std::string> names_of_stacks(std::span<const deploy::StackChanges> s
   std::vector<std::string> names;
   for (const deploy::StackChanges& stack : stacks) names.push_back(stack.stack->name);
   return names;
+}
+
+std::string unsent_services(const std::map<int, std::vector<const deploy::ServiceChange*>>& stages) {
+  std::string line = "These services wait for the job, and were not deployed:";
+  for (const auto& [number, services] : stages)
+    for (const deploy::ServiceChange* service : services)
+      if (service->is_sent()) line += " " + service->name();
+  return line;
 }
 
 const char* verb_of(Action action) {
@@ -64,8 +73,8 @@ std::vector<Problem> Rollout::compare_secrets() {
   return problems;
 }
 
-/// A service that is removed frees its ports and its volumes for the others.
-std::optional<Problem> Rollout::send_stack(const deploy::StackChanges& stack) {
+/// Sends the objects, and removes services. That frees its ports and its volumes for the others.
+std::optional<Problem> Rollout::prepare_stack(const deploy::StackChanges& stack) {
   for (const deploy::ObjectChange& object : stack.objects) {
     if (object.action == Action::none || object.action == Action::remove) continue;
     show(fmt::format("{} {} {}", verb_of(object.action), object.object().kind, object.object().name));
@@ -77,9 +86,32 @@ std::optional<Problem> Rollout::send_stack(const deploy::StackChanges& stack) {
   for (const deploy::ServiceChange& service : stack.services)
     if (service.action == Action::remove)
       if (std::optional<Problem> problem = sender_.await_removal(*service.running, options_.timeout)) return problem;
-  for (const deploy::ServiceChange& service : stack.services)
-    if (service.action != Action::remove && service.is_sent())
-      if (std::optional<Problem> problem = send_service(service)) return problem;
+  return std::nullopt;
+}
+
+std::optional<RolloutFailure> Rollout::send_stack(const deploy::StackChanges& stack) {
+  const auto stopped_by = [&](const Problem& problem) {
+    return RolloutFailure{
+        fmt::format("the deploy of {} has stopped, and may have changed some of its services", stack.stack->name),
+        {problem}};
+  };
+  if (const std::optional<Problem> problem = prepare_stack(stack)) return stopped_by(*problem);
+  std::map<int, Services> stages;
+  for (const deploy::ServiceChange* service : services_of({&stack, 1}))
+    stages[stack.stack->stage_of(*service->requested).number].push_back(service);
+  Services jobs;
+  for (auto stage = stages.begin(); stage != stages.end(); ++stage) {
+    if (!jobs.empty() && std::ranges::any_of(stage->second, &deploy::ServiceChange::is_sent))
+      if (std::optional<RolloutFailure> failure = wait_for({&stack, 1}, jobs, deploy::kShortWatch)) {
+        failure->remarks.push_back(unsent_services({stage, stages.end()}));
+        return failure;
+      }
+    for (const deploy::ServiceChange* service : stage->second) {
+      if (service->is_sent())
+        if (const std::optional<Problem> problem = send_service(*service)) return stopped_by(*problem);
+      if (stack.stack->stage_of(*service->requested).is_awaited && service->runs_once()) jobs.push_back(service);
+    }
+  }
   return std::nullopt;
 }
 
@@ -116,8 +148,7 @@ RolloutFailure Rollout::failure_of(Stacks stacks, const deploy::Progress& progre
 }
 
 /// Swarm needs a moment to act on a change, so an outcome counts once it is seen twice.
-std::optional<RolloutFailure> Rollout::wait_for(Stacks stacks, int longest_watch) {
-  const std::vector<const deploy::ServiceChange*> services = services_of(stacks);
+std::optional<RolloutFailure> Rollout::wait_for(Stacks stacks, const Services& services, int longest_watch) {
   const std::string only_stack = stacks.size() == 1 ? stacks.front().stack->name : "";
   std::optional<Patience> patience;
   std::optional<Health> before;
@@ -148,7 +179,9 @@ std::optional<RolloutFailure> Rollout::wait_for(Stacks stacks, int longest_watch
 }
 
 /// A later stack can break an earlier one, and some tasks fail late.
-std::optional<RolloutFailure> Rollout::wait() { return wait_for(plan_.changes.stacks, deploy::kLongWatch); }
+std::optional<RolloutFailure> Rollout::wait() {
+  return wait_for(plan_.changes.stacks, services_of(plan_.changes.stacks), deploy::kLongWatch);
+}
 
 std::optional<RolloutFailure> Rollout::finish() {
   if (options_.waits)
@@ -168,13 +201,8 @@ std::optional<RolloutFailure> Rollout::finish() {
 std::optional<RolloutFailure> Rollout::deploy() {
   may_change_swarm_ = true;
   for (Stacks rest = plan_.changes.stacks; !rest.empty(); rest = rest.subspan(1)) {
-    std::optional<RolloutFailure> failure;
-    if (const std::optional<Problem> problem = send_stack(rest.front()))
-      failure = {fmt::format("the deploy of {} has stopped, and may have changed some of its services",
-                             rest.front().stack->name),
-                 {*problem}};
-    else if (rest.size() > 1)
-      failure = wait_for(rest.first(1), deploy::kShortWatch);
+    std::optional<RolloutFailure> failure = send_stack(rest.front());
+    if (!failure && rest.size() > 1) failure = wait_for(rest.first(1), services_of(rest.first(1)), deploy::kShortWatch);
     if (!failure) continue;
     if (rest.size() > 1)
       failure->remarks.push_back(

@@ -43,10 +43,12 @@ class Rollout {
 
  private:
   using Stacks = std::span<const planner::deploy::StackChanges>;
+  using Services = std::vector<const planner::deploy::ServiceChange*>;
 
-  std::optional<Problem> send_stack(const planner::deploy::StackChanges& stack);
+  std::optional<Problem> prepare_stack(const planner::deploy::StackChanges& stack);
+  std::optional<RolloutFailure> send_stack(const planner::deploy::StackChanges& stack);
   std::optional<Problem> send_service(const planner::deploy::ServiceChange& service);
-  std::optional<RolloutFailure> wait_for(Stacks stacks, int longest_watch);
+  std::optional<RolloutFailure> wait_for(Stacks stacks, const Services& services, int longest_watch);
   RolloutFailure failure_of(Stacks stacks, const planner::deploy::Progress& progress);
   void stop_retries(const planner::deploy::Progress& progress, RolloutFailure& failure);
   std::optional<RolloutFailure> finish();

@@ -8,6 +8,7 @@
 #include "planner/base/text/ascii.hpp"
 #include "planner/commands/deploy/service_data.hpp"
 #include "planner/input/stackfile/data_folder.hpp"
+#include "planner/input/stackfile/database_password.hpp"
 #include "planner/input/stackfile/placement_constraints.hpp"
 
 namespace planner::deploy {
@@ -145,9 +146,18 @@ std::string fix_for_mounts(const left_data::StoredData& before, const left_data:
   return "To keep the data in use, undo that change.";
 }
 
+/// The official images read such a variable only when they create the database.
+void note_new_password(const Check& check, const ServiceChange& change) {
+  for (const stackfile::PasswordVariable& variable : stackfile::password_variables_of(change.target.service))
+    if (change.changes(fmt::format("environment.{}", variable.name)))
+      check.note(fmt::format("{} gets another {}, but an existing database keeps its password. Change it there too.",
+                             change.name(), variable.name));
+}
+
 void check_service(const Check& check, const RequestedStack& stack, const ServiceChange& change) {
   if ((change.restarts || change.is_off()) && has_unsaved_data(check, stack, change))
     return refuse_unsaved_data(check, change);
+  note_new_password(check, change);
   check_kept_mounts(check, *change.running, change);
   check_kept_nodes(check, stack, *change.running, change);
 }

@@ -72,7 +72,9 @@ Problem missing_label(const Check& check, const ServiceChange& service, const st
                       const std::string& value) {
   const std::string label = value.empty() ? key : key + "=" + value;
   return {service.name(),
-          fmt::format("No node has the label {}, which {} needs.", label, service.name()),
+          is_label_of_spec(check, key)
+              ? fmt::format("No node has the label {}, which the spec gives to its nodes.", label)
+              : fmt::format("No node has the label {}, which {} needs.", label, service.name()),
           is_label_of_spec(check, key) ? "Label the nodes with labels.sh of the plan."
                                        : fmt::format("docker node update --label-add {} NODE", text::shell_word(label)),
           {"down:" + service.name()}};

@@ -8,7 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "planner/commands/deploy/changes.hpp"
-#include "planner/commands/deploy/differences.hpp"
+#include "planner/commands/deploy/spec_differences.hpp"
 #include "planner/commands/deploy/tally.hpp"
 
 namespace planner::deploy {

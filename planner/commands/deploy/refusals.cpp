@@ -9,7 +9,7 @@
 #include "planner/base/docker/image_name.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/commands/deploy/differences.hpp"
+#include "planner/commands/deploy/spec_differences.hpp"
 #include "planner/commands/deploy/tally.hpp"
 
 namespace planner::deploy {
@@ -95,6 +95,9 @@ void check_image(const Check& check, const ServiceChange& service) {
   if (choice.needs_login && !request.with_registry_auth && service.is_sent() && !has_stored_login)
     check.refuse({name, fmt::format("The nodes cannot pull {} for {} without your registry login.", image, name),
                   "Add --with-registry-auth"});
+  else if (choice.needs_login && !request.with_registry_auth && service.changes("image"))
+    check.note(fmt::format("{} needs a login. Unless an earlier deploy of {} has stored one, add --with-registry-auth",
+                           image, name));
   if (request.with_registry_auth && request.may_change_services() && choice.accepts_login && service.login.empty() &&
       !service.runs_once())
     check.note(
@@ -124,8 +127,9 @@ void check_earlier_stack(const Check& check, const RequestedStack& earlier, Stac
   if (!earlier.is_recorded)
     later.remarks.push_back(fmt::format("It comes after {}, which could not be compared.", earlier.name));
   if (!differing.empty())
-    later.remarks.push_back(fmt::format("It comes after {}, which is not deployed now and differs in {}.", earlier.name,
-                                        text::enumerate(differing)));
+    later.remarks.push_back(
+        fmt::format("It comes after {}, which is not deployed now and differs from its files in {}.", earlier.name,
+                    text::enumerate(differing)));
 }
 
 void check_stack(const Check& check, StackChanges& stack) {

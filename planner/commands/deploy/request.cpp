@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "planner/base/text/base64.hpp"
+#include "planner/base/text/nearest.hpp"
 
 namespace planner::deploy {
 namespace {
@@ -59,6 +60,17 @@ bool Request::needs(const RequestedStack& stack) const {
   return has_part_of(stack) || std::ranges::any_of(stacks, [&](const RequestedStack& later) {
            return std::ranges::count(later.after, stack.name) > 0 && has_part_of(later);
          });
+}
+
+std::string service_meant(const Request& request, const std::string& name) {
+  std::vector<std::string> names;
+  for (const RequestedStack& stack : request.stacks)
+    if (stack.written)
+      for (const model::Service& service : stack.written->services) {
+        names.push_back(stack.name + "_" + service.name);
+        if (service.name == name) return names.back();
+      }
+  return std::string(text::nearest(name, std::vector<std::string_view>(names.begin(), names.end())));
 }
 
 std::vector<std::string> unknown_names(const Request& request) {

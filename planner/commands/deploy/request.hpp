@@ -2,11 +2,13 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
+#include "planner/commands/deploy/stages.hpp"
 #include "planner/commands/deploy/swarm.hpp"
 #include "planner/input/stackfile/stack_file.hpp"
 
@@ -46,12 +48,17 @@ struct RequestedStack {
   /// These say why the stack was not converted, such as a variable without a value.
   std::vector<Problem> problems = {};
   std::vector<Doubt> doubts = {};
+  std::map<std::string, Stage> stages = {};  // by the key of the service; empty if there is only one
 
   // add_recorded fills the rest, only for the stacks that the deploy needs.
   bool is_recorded = false;
   std::vector<RequestedService> services = {};  // sorted by name
   std::vector<Object> objects = {};             // those that the stack creates
 
+  Stage stage_of(const RequestedService& service) const {
+    const auto found = stages.find(service.key);
+    return found == stages.end() ? Stage() : found->second;
+  }
   bool is_converted() const { return !services_table.empty(); }
 };
 
@@ -104,5 +111,8 @@ struct Request {
 
 /// Returns the names that are neither a stack nor a service.
 std::vector<std::string> unknown_names(const Request& request);
+
+/// Returns the service that an unknown name may mean, or nothing.
+std::string service_meant(const Request& request, const std::string& name);
 
 }  // namespace planner::deploy

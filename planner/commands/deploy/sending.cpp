@@ -4,7 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "planner/commands/deploy/differences.hpp"
+#include "planner/commands/deploy/spec_differences.hpp"
 
 namespace planner::deploy {
 namespace {

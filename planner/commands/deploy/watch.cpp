@@ -8,7 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "planner/base/text/wording.hpp"
-#include "planner/commands/deploy/differences.hpp"
+#include "planner/commands/deploy/spec_differences.hpp"
 #include "planner/input/live/moment.hpp"
 
 namespace planner::deploy {
@@ -24,6 +24,13 @@ double seconds_of_update(const RunningService& service, const std::string& key) 
 }
 
 std::string forced_update(const std::string& name) { return "docker service update --force --detach " + name; }
+
+/// A task that has never started has no logs.
+std::string first_step(const std::string& name, const std::string& why) {
+  if (why.find("No such image") == std::string::npos) return "docker service logs --tail 50 " + name;
+  return "A node lacks the image, and cannot pull it. Check the registry. If it needs a login, add "
+         "--with-registry-auth";
+}
 
 /// Returns the settings in which the service differs from what the deploy has sent or compared.
 std::vector<std::string> settings_apart(const ServiceChange& change, const RunningService& service) {
@@ -64,7 +71,7 @@ Watch::Watch(const Swarm& before, double now, int patience) : patience_(patience
     note_earlier_crashes(service);
     for (const Task& task : service.tasks) {
       old_tasks_.insert(task.id);
-      if (task.has_ended()) seen_failures_.insert(task.id);
+      if (task.has_ended()) old_failures_.insert(task.id);
       const std::int64_t age = std::max({before.clock, service.changed, task.changed}) - task.changed;
       if (task.state == "running") running_since_[task.id] = now - static_cast<double>(age);
     }
@@ -107,7 +114,7 @@ void Watch::note_tasks(const Look& look) {
   for (const Task* task : look.tally.running)
     if (running_since_.emplace(task->id, look.now).second && look.service.is_rolling()) ++replaced_tasks_;
   for (const Task* task : look.tally.failed) {
-    if (!seen_failures_.insert(task->id).second) continue;
+    if (old_failures_.contains(task->id) || !seen_failures_.insert(task->id).second) continue;
     ++history.failures;
     const auto since = running_since_.find(task->id);
     if (since == running_since_.end() || look.now - since->second < kLongWatch) continue;
@@ -251,12 +258,12 @@ void Watch::add_verdict(const Look& look, const Verdict& verdict, Progress& prog
     return;
   }
   const bool has_failed_before = look.change.action == Action::none && !tally.failed.empty() &&
-                                 old_tasks_.contains(tally.failed.back()->id) && look.change.settings.empty();
+                                 old_failures_.contains(tally.failed.back()->id) && look.change.settings.empty();
   progress.problems.push_back(
       {name,
        fmt::format("{}: {}{}{}", name, has_failed_before ? "it failed earlier, and has not changed: " : "", verdict.why,
                    verdict.detail),
-       fmt::format("docker service logs --tail 50 {}{}{}", name, verdict.advice.empty() ? "" : "\n", verdict.advice)});
+       first_step(name, verdict.why) + (verdict.advice.empty() ? "" : "\n") + verdict.advice});
   const bool is_retried =
       !tally.failed.empty() && tally.abandoned == 0 && settings_apart(look.change, look.service).empty();
   if (!look.change.runs_once() || !is_retried) return;

@@ -91,7 +91,7 @@ class Watch {
   int most_progress_ = 0, replaced_tasks_ = 0;
   std::map<std::string, History> history_;
   std::map<std::string, double> running_since_;  // by the ID of the task
-  std::set<std::string> old_tasks_, seen_failures_;
+  std::set<std::string> old_tasks_, old_failures_, seen_failures_;
 };
 
 }  // namespace planner::deploy

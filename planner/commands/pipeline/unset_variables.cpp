@@ -65,7 +65,7 @@ void UnsetVariables::finish(FilledStack& stack) {
     add_error(fmt::format("the stack {} needs the {} {}, which {} no value", stack.name,
                           is_one ? "variable" : "variables", text::join(names, " and "), is_one ? "has" : "have"),
               fmt::format("export {0}, or {1}. NAME= leaves a variable empty", is_one ? "it" : "them",
-                          absent_file_.empty() ? "add a line to an env file"
+                          absent_file_.empty() ? "add a line to an env file that the spec or --env-file names"
                                                : "put the missing env file " + absent_file_ + " in place"));
   std::ranges::move(errors_, std::back_inserter(stack.errors));
   stack.defaults = std::move(defaults_);

@@ -16,11 +16,12 @@ std::vector<text::Finding> check(const Facts& facts) {
       findings.push_back(
           {.severity = text::Severity::info,
            .message = {fmt::format("{} does not wait for {} to finish", service.key(), text::shortened(*job)),
-                       "Swarm starts all services of a stack at once, so the new version runs even if the job fails"},
+                       "with docker stack deploy, its new version runs even if the job fails"},
+           .file = job.where.file > 0 ? facts.cluster.compose_source.files[static_cast<std::size_t>(job.where.file)]
+                                      : facts.file,
            .where = job.where,
            .place = service.name,
-           .help = "move the job to a stack of its own, give it the label swarmplan.once=true, and name that stack in "
-                   "`after` of this one; swarmplan deploy then waits for the job, and stops if it fails",
+           .help = "use swarmplan deploy, which waits for the job, and stops if it fails",
            .guessed = true});  // The service may wait by itself.
   return findings;
 }

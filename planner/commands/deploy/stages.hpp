@@ -1,0 +1,21 @@
+// Orders the services of one stack by `service_completed_successfully`, which Swarm itself ignores.
+#pragma once
+
+#include <map>
+#include <span>
+#include <string>
+
+#include "planner/base/model/service.hpp"
+
+namespace planner::deploy {
+
+/// A service is sent only when the awaited jobs of all earlier stages have finished.
+struct Stage {
+  int number = 0;
+  bool is_awaited = false;
+};
+
+/// Returns the stage of each of the services, which are those of one stack, by its key.
+std::map<std::string, Stage> stages_of(std::span<const model::Service* const> services);
+
+}  // namespace planner::deploy
