@@ -8,6 +8,7 @@
 #include "planner/base/text/ascii.hpp"
 #include "planner/commands/deploy/service_data.hpp"
 #include "planner/input/stackfile/data_folder.hpp"
+#include "planner/input/stackfile/database_password.hpp"
 #include "planner/input/stackfile/placement_constraints.hpp"
 
 namespace planner::deploy {
@@ -145,9 +146,18 @@ std::string fix_for_mounts(const left_data::StoredData& before, const left_data:
   return "To keep the data in use, undo that change.";
 }
 
+/// The official images read such a variable only when they create the database.
+void note_new_password(const Check& check, const ServiceChange& change) {
+  for (const stackfile::PasswordVariable& variable : stackfile::password_variables_of(change.target.service))
+    if (change.changes(fmt::format("environment.{}", variable.name)))
+      check.note(fmt::format("{} gets another {}, but an existing database keeps its password. Change it there too.",
+                             change.name(), variable.name));
+}
+
 void check_service(const Check& check, const RequestedStack& stack, const ServiceChange& change) {
   if ((change.restarts || change.is_off()) && has_unsaved_data(check, stack, change))
     return refuse_unsaved_data(check, change);
+  note_new_password(check, change);
   check_kept_mounts(check, *change.running, change);
   check_kept_nodes(check, stack, *change.running, change);
 }
@@ -177,11 +187,14 @@ void check_kept_mounts(const Check& check, const RunningService& running, const 
       stackfile::needs_same_postgres_major(service))
     check.note(fmt::format("{} has the data of PostgreSQL {}, and the tag of {} does not show its version.",
                            running.name(), before.postgres_major, shown_image(*service.image)));
-  for (const left_data::DataChange& found : left_data::mount_changes(running.name(), before, after.stored, {})) {
+  const std::string start = &running == change.running
+                                ? ""
+                                : fmt::format("{} seems to take the place of {}. ", change.name(), running.name());
+  for (const left_data::DataChange& found : left_data::mount_changes(change.name(), before, after.stored, {})) {
     if (found.stays_in_reach)
       check.note(found.why);
     else
-      refuse_for_data(check, change, found.why, fix_for_mounts(before, after.stored));
+      refuse_for_data(check, change, start + found.why, fix_for_mounts(before, after.stored));
   }
 }
 

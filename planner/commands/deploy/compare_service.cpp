@@ -8,7 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "planner/commands/deploy/changes.hpp"
-#include "planner/commands/deploy/differences.hpp"
+#include "planner/commands/deploy/spec_differences.hpp"
 #include "planner/commands/deploy/tally.hpp"
 
 namespace planner::deploy {
@@ -83,7 +83,7 @@ class ServiceComparer {
     if (present == image.image) return;
     image = {.image = present,
              .platforms = share(at(*running->json, kPlatformsPath)),
-             .failure = "the nodes would need your registry login for it",
+             .failure = "the nodes would be denied access without your login",
              .is_known = true};
   }
 

@@ -4,7 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "planner/commands/deploy/differences.hpp"
+#include "planner/commands/deploy/spec_differences.hpp"
 
 namespace planner::deploy {
 namespace {
@@ -62,6 +62,8 @@ Reread reread_service(const ServiceChange& change, const std::string& answer, co
     reread.state = Reread::State::as_sent;
   return reread;
 }
+
+bool has_running_state(const std::string& answer) { return text_at(parse_spec(answer), "Status/State") == "running"; }
 
 std::int64_t version_in_answer(const std::string& answer) { return number_at(parse_spec(answer), "Version/Index"); }
 
