@@ -6,7 +6,7 @@ import yaml
 
 from deploy_runs import (LAYOUT, InProject, MockSwarm, Node, deploy, edit, main, planned_web, read, run, swarmplan,
                          without_client, write)
-from with_values import filled
+from with_values import WithValues, filled
 
 # Each node is a folder. Like the real ssh, this one lets a shell read the command again.
 NODES_AS_FOLDERS = r"""
@@ -26,7 +26,7 @@ def configs():
             for each in planned_web().get("configs", [])}
 
 
-class AsConfigs(InProject):
+class AsConfigs(WithValues):
     def test_a_file_becomes_a_config_that_is_named_after_its_content(self):
         self.project('as_configs = ["site.conf"]\n', volumes=["./site.conf:/etc/site.conf:z"])
         write("site.conf", "one\n")
@@ -38,7 +38,7 @@ class AsConfigs(InProject):
         self.assertNotEqual(filled()["configs"].popitem()[1]["name"], first["name"])
         swarmplan("plan")
         self.assertNotEqual(configs()["/etc/site.conf"]["name"], first["name"])
-        self.assert_deploys()
+        self.deployed_web()
 
     def test_a_folder_hides_the_files_of_the_image_and_keeps_the_run_bit(self):
         self.project('as_configs = ["./init/"]\n', volumes=["./init:/init", "/srv/b:/init/own"])
@@ -52,7 +52,7 @@ class AsConfigs(InProject):
         mounts = yaml.safe_dump(planned_web()["volumes"])
         for words in ("tmpfs", "/dev/null", "/srv/b"):
             self.assertIn(words, mounts)
-        self.assert_deploys()
+        self.deployed_web()
         write("init/later.sql", "select 1;")
         self.assertIn("/init/later.sql", [each["target"] for each in filled()["services"]["web"]["configs"]])
         swarmplan("plan", "--check", code=1)
@@ -67,11 +67,11 @@ class AsConfigs(InProject):
             write(name, "text")
         swarmplan("plan")
         self.assertEqual(set(configs()), {"/conf/a.conf", "/conf/.htaccess", "/conf/#"})
-        self.assert_deploys()
+        self.deployed_web()
         for name in dropped:
             os.remove(name)
         swarmplan("plan", "--check")
-        self.assert_deploys()
+        self.deployed_web()
 
     def test_all_of_a_file_counts_for_its_name(self):
         self.project('as_configs = ["page.md"]\n', volumes=["./page.md:/page.md"])
@@ -80,7 +80,7 @@ class AsConfigs(InProject):
                         b"\0\xff\1", b"\0\xfe\1"):
             write("page.md", content)
             swarmplan("plan")
-            self.assert_deploys()
+            self.deployed_web()
             names.add(configs()["/page.md"]["name"])
         self.assertEqual(len(names), 4)
 

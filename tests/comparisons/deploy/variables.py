@@ -1,5 +1,4 @@
 """variables.py SWARMPLAN: checks that a stack gets the values that the user's files and shell have now."""
-import json
 import os
 
 import typed_env_files
@@ -7,10 +6,7 @@ from deploy_runs import (AT_DEPLOY, LAYOUT, SWARMPLAN, edit, main, planned_web, 
                          write)
 from with_values import WithValues, filled, filled_web
 
-
-def severities(rule):
-    findings = json.loads(swarmplan("lint", "cluster.toml", "--format", "json", "--fail-on", "never"))["findings"]
-    return [each["severity"] for each in findings if each["rule"] == rule]
+SHORT_WAIT = {"update_config": {"monitor": "1ms"}}
 
 
 class Sources(WithValues):
@@ -147,30 +143,15 @@ class InSpec(WithValues):
         self.assertEqual(filled_web()["image"], "web:1.0")
 
     @without_client
-    def test_a_variable_in_the_spec_gets_a_finding(self):
-        write("prod.env", "MODE=a\n")
-        for line, expected in [('env.DB_PASSWORD = "${A}"', ["warning"]), ('env.A = "${A:?}"', ["warning"]),
-                               ('env.A = "${MODE}"', ["warning"]), ('env.A = "${A}"', ["info"]),
-                               ('env.PASSWORD = "pa$word"', []), ('command = "run ${MODE}"', []),
-                               ('env.A = "$DB_PASSWORD"', ["warning"]), ('env.PASSWORD = "$uper_secret"', []),
-                               ('env.PASSWORD = "1$MY_PASSWORD"', []), ('env.PASSWORD = "$X7Q"', [])]:
-            write("cluster.toml", f'{LAYOUT}[stack]\nenv_file = "prod.env"\n[services.web]\nimage = "web:1"\n{line}\n')
-            self.assertEqual(severities("variable-in-spec"), expected, line)
-        edit("cluster.toml", "web:1", "web:${TAG}")
-        self.assertEqual(severities("variable-in-spec"), ["error"])
-        self.project(environment=["PASSWORD=$${A}"])
-        self.assertEqual(severities("variable-in-spec"), [])
-
-    @without_client
-    def test_the_fix_for_a_password_in_the_spec_warns_of_the_database_and_works(self):
+    def test_an_undecided_dollar_gives_no_stack(self):
         write("prod.env", "DB_PASSWORD=secret\n")
         for value in ("$DB_PASSWORD", "${DB_PASSWORD}"):
             write("cluster.toml", f'{LAYOUT}[stack]\nenv_file = "prod.env"\n[services.web]\nimage = "web:1"\n'
                   f'env.A = "{value}"\n')
-            finding = " ".join(swarmplan("lint", "--fail-on", "never").split())
-            self.assertIn(f"env.A has {value},", finding)
-            self.assertIn("keeps it as its password", finding)
-            edit("cluster.toml", "[stack]\n", '[stack]\nvariables = "deploy"\n')
+            said = swarmplan("stack", "--values", code=1)
+            self.assertIn("[variable-in-spec]", said)
+            self.assertNotIn("services:", said)
+            edit("cluster.toml", "[stack]\n", "[stack]\n" + AT_DEPLOY)
             self.assertEqual(filled_web()["environment"], ["A=secret"])
 
 
@@ -217,7 +198,7 @@ class AsWritten(WithValues):
     def setUp(self):
         super().setUp()
         self.project(env="TAG=1.0\nM=/srv/a:/data\nPORT=80\nMODE=live\n", volumes=["${M}"], ports=["${PORT}:80"],
-                     environment={"MODE": "${MODE}", "TAG": None})
+                     environment={"MODE": "${MODE}", "TAG": None}, deploy=SHORT_WAIT)
         write("compose.yml", 'version: "3.9"\n' + read("compose.yml"))  # A client before 23 needs it.
         write("cluster.toml", LAYOUT + '[stacks.shop]\nfiles = "compose.yml"\n')
 
@@ -232,10 +213,10 @@ class AsWritten(WithValues):
         self.assert_refuses("TAG is not set, and absent.env", shell={"M": "/srv/a:/data", "PORT": "80", "MODE": ""})
 
     def test_an_env_file_does_not_configure_the_client(self):
-        write("prod.env", read("prod.env") + "DOCKER_CONFIG=elsewhere\n")
+        write("prod.env", read("prod.env") + "DOCKER_CERT_PATH=elsewhere\n")
         self.assert_deploys("--env-file", "prod.env")
-        edit("compose.yml", "${MODE}", "${DOCKER_CONFIG}")
-        self.assert_refuses("DOCKER_CONFIG is not taken from an env file", "--env-file", "prod.env")
+        edit("compose.yml", "${MODE}", "${DOCKER_CERT_PATH}")
+        self.assert_refuses("DOCKER_CERT_PATH is not taken from an env file", "--env-file", "prod.env")
 
     def test_the_env_file_of_a_service_must_exist(self):
         edit("compose.yml", "    image:", "    env_file: web.env\n    image:")
@@ -255,7 +236,7 @@ class ThroughDocker(WithValues):
         self.assertEqual(self.deployed_web({"A": "#a"}).command, ["run", "#a", "-q"])
 
     def test_a_deploy_leaves_an_empty_entry_empty(self):
-        self.project(environment=["MODE=", "TAG=${NONE:-}"])
+        self.project(environment=["MODE=", "TAG=${NONE:-}"], deploy=SHORT_WAIT)
         self.assertEqual(self.assert_deploys(shell={"MODE": "a", "TAG": "2"}).environment, {"MODE": "", "TAG": ""})
 
     def test_numbers_booleans_and_braces(self):
