@@ -2224,7 +2224,7 @@ services:
       - "OPR_EXECUTOR_IMAGES=openruntimes/node:v5-22,openruntimes/static:v5-1"
       - "_APP_STORAGE_S3_ACCESS_KEY=${_APP_STORAGE_S3_ACCESS_KEY:?set it before you deploy}"
       - "_APP_STORAGE_S3_SECRET=${_APP_STORAGE_S3_SECRET:?set it before you deploy}"
-      - "OPR_EXECUTOR_CONNECTION_STORAGE=s3://${_APP_STORAGE_S3_ACCESS_KEY?}:${_APP_STORAGE_S3_SECRET?}@localhost/?region=auto&url=https%3A%2F%2Fappwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
+      - "OPR_EXECUTOR_CONNECTION_STORAGE=s3://${_APP_STORAGE_S3_ACCESS_KEY}:${_APP_STORAGE_S3_SECRET?}@localhost/?region=auto&url=https%3A%2F%2Fappwrite-prod.0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com"
     networks:
       - appwrite
       - runtimes
