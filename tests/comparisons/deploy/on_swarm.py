@@ -1,4 +1,4 @@
-"""The fixture of changes.py and guards.py: a project and a mock Swarm with the same three managers."""
+"""The fixture of changes.py, rollouts.py and guards.py: a project and a mock Swarm with the same three managers."""
 import yaml
 
 from deploy_runs import InProject, MockSwarm, Node, deploy, write
@@ -9,6 +9,7 @@ WEB = {"image": "web:${TAG:-1}", "environment": ["MODE=${MODE:-a}"], "deploy": {
 ROWS = "/var/lib/postgresql/data"
 # The mock acts before it answers, so only a wait that cannot end times out. New tasks are watched for as long.
 TIMEOUT = "--timeout", "1"
+PLAIN = "-d", "-c", "shop.yml", "shop"  # This deploy does not wait.
 
 
 def database(*constraints, image="postgres:17", **keys):
