@@ -142,20 +142,29 @@ class Releases(StackCase):
         ports = [{"target": 53, "published": 53, "protocol": each, "mode": "host"} for each in ("udp", "tcp")]
         self.write(web=service(ports=ports))
         self.deploy(0)
-        reorder_ports(f"{self.stack}_web")
-        self.deploy(0, "--wait")
-        before = self.tasks()
-        self.write(web=service(ports=ports, deploy={"labels": {"note": "two"}}))
-        self.deploy(0, says=r"\(no restart\)")
-        self.assertEqual(self.tasks(), before)
+        for note, send in ("created", create_again), ("updated", update):
+            before = self.tasks()
+            with unittest.mock.patch.dict(os.environ, DOCKER_HOST="unix:///run/engines/m.sock"):
+                stored = engine("GET", f"/services/{self.stack}_web")
+                stored["Spec"]["EndpointSpec"]["Ports"].reverse()
+                send(stored)
+            lab.wait_for("the new task", lambda old=before: len(now := self.tasks()) == 1 and now != old)
+            self.deploy(0, "--wait")
+            before = self.tasks()
+            self.write(web=service(ports=ports, deploy={"labels": {"note": note}}))
+            self.deploy(0, says=r"\(no restart\)")
+            self.assertEqual(self.tasks(), before, f"another client has {note} it")
 
 
-def reorder_ports(name):
-    with unittest.mock.patch.dict(os.environ, DOCKER_HOST="unix:///run/engines/m.sock"):
-        stored = engine("GET", f"/services/{name}")
-        stored["Spec"]["EndpointSpec"]["Ports"].reverse()
-        engine("POST", f"/services/{name}/update?version={stored['Version']['Index']}", stored["Spec"])
-    lab.wait_for("the update", lambda: lab.update_state(name) == "completed")
+def create_again(stored):
+    engine("DELETE", f"/services/{stored['ID']}")
+    lab.wait_for("the removal", lambda: stored["Spec"]["Name"] not in lab.containers())
+    engine("POST", "/services/create", stored["Spec"])
+
+
+def update(stored):
+    """Swarm keeps the first order in the service's endpoint, and compares the tasks with that."""
+    engine("POST", f"/services/{stored['ID']}/update?version={stored['Version']['Index']}", stored["Spec"])
 
 
 if __name__ == "__main__":

@@ -34,7 +34,8 @@ case_stacks() {
   deploy 1
   says 'network mail' 'secret key' 'config outer' 'label disk=ssd' labels.sh
   [[ -z $(docker service ls -q) ]] || fail 'a refused deploy has changed the Swarm'
-  follow 'docker|labels.sh'
+  follow docker
+  run 0 labels.sh
   deploy 1 app
   says 'The network edge does not exist' 'deploy proxy'
   run 0 deploy.sh --resolve-image never
@@ -101,8 +102,8 @@ case_jobs() {
   deploy 0
   export TAG=2
   deploy 0
-  deploy 0 --wait
   says 'app_migrate: it has finished'
+  deploy 0 --wait
   job 'sleep 12; exit 5' "$once"
   deploy 1
   says 'non-zero exit (5)'
