@@ -16,7 +16,7 @@ def listed_services(output):
     for line in output.splitlines():
         if re.fullmatch(r"\w+", line):
             stack = line
-        elif found := re.match(r"  [-+~] (\S+)", line):
+        elif found := re.match(r"  [-+~] (\S+)", line) or re.match(r" +(\S+) .*its update is in progress", line):
             listed.add(f"{stack}_{found[1]}")
     return listed
 

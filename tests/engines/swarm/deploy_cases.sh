@@ -39,7 +39,7 @@ case_stacks() {
   deploy 1 app
   says 'The network edge does not exist' 'deploy proxy'
   run 0 deploy.sh --resolve-image never
-  ! grep -rq hidden said plan || fail 'a value was printed or written'
+  ! grep -rl 'touch ran' said plan || fail 'a value was printed or written'
   [[ $(inside b app_web sh -c 'echo "$A|$B|$U"') == 'hidden $(touch ran) `touch ran`|given|1234' ]] || fail 'other values'
   passed 'a first deploy of several stacks'
 
