@@ -177,12 +177,22 @@ class ServiceComparer {
     const bool may_renew =
         request_.may_change_services() && (change_.restarts || (is_at_rest && !has_task_of_other_placement()));
     if (request_.with_registry_auth && change_.image.accepts_login && may_renew) change_.login = requested_.login;
+    if (change_.is_sent()) keep_order_of_ports();
     // An earlier deploy may have renewed the login, which the tasks do not show.
     const bool may_have_older_login = running.previous && (request_.with_registry_auth || !requested_.login.empty());
     if (!change_.restarts && may_have_older_login && differs(&Difference::is_in_placement) && !tally_.running.empty()) {
       change_.restarts = true;
       change_.remarks.emplace_back("it may restart, because its tasks may have an older registry login");
     }
+  }
+
+  /// Swarm replaces a task that has the ports of its service in another order.
+  void keep_order_of_ports() {
+    const Spec &ports = list_at(*change_.target.json, "EndpointSpec/Ports"), &of_tasks = *change_.running->task_ports;
+    if (ports == of_tasks || !std::is_permutation(ports.begin(), ports.end(), of_tasks.begin(), of_tasks.end())) return;
+    Spec json = *change_.target.json;
+    set_at(json, "EndpointSpec/Ports", of_tasks);
+    change_.target.json = share(std::move(json));
   }
 
   void update() {

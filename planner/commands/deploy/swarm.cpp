@@ -88,6 +88,7 @@ class SwarmParser {
     running.version = number_at(json, "Version/Index");
     running.changed = live::moment_of(text_at(json, "UpdatedAt"));
     if (const Spec& previous = at(json, "PreviousSpec"); previous.is_object()) running.previous = share(previous);
+    running.task_ports = share(list_at(json, "Endpoint/Spec/Ports"));
     running.update_state = text_at(json, "UpdateStatus/State");
     running.update_message = text_at(json, "UpdateStatus/Message");
     for (const Spec& port : list_at(json, "Endpoint/Ports"))

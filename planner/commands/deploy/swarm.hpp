@@ -47,7 +47,8 @@ struct Task {
 struct RunningService : ServiceSpec {
   std::string id;
   std::int64_t version = 0, changed = 0;
-  SharedSpec previous;  // null without a previous spec
+  SharedSpec previous;    // null without a previous spec
+  SharedSpec task_ports;  // The tasks have the ports in this order, which an update that only reorders them leaves.
   std::string update_state, update_message;
   std::vector<model::PortMapping> published;  // also the ports that Swarm has chosen
   std::vector<Task> tasks;                    // The newest comes first.
