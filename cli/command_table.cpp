@@ -723,7 +723,9 @@ constexpr OptionGroup kFailures{
     "Failures", "--fail --stop --drain --cut --one-way --slow --lossy --flap --update --all --max --seeds"};
 
 constexpr OptionGroup kInitGroups[] = {kInput, {"Recipes", "--recipe --replace --in"}, kSwarm};
-constexpr OptionGroup kStackGroups[] = {{"Variables", "--values --file --env-file --interpolate"}};
+constexpr OptionGroup kStackGroups[] = {{"Output", "--stack --explain"},
+                                        {"Variables", "--values --file --env-file --interpolate"},
+                                        {"Running Swarm", "--from-live --context"}};
 constexpr OptionGroup kPlanGroups[] = {kOutput, kChecks, kInput};
 constexpr OptionGroup kDeployGroups[] = {
     kInput, {"Deploy", "--check --wait --prune --with-registry-auth --resolve-image --allow --timeout --detach --context"},

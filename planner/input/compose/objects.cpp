@@ -104,14 +104,13 @@ void name_after_content(Conversion& conversion, yaml::YamlField& object, const F
   }
   const yaml::YamlValue* name = object.value.get("name");
   const std::string base = name != nullptr ? name->text : conversion.stack + "_" + object.key;
-  const std::string hashed = docker::holds_variable(base) ? base + "-" + digest : docker::name_with_digest(base, digest);
+  const bool is_open = docker::holds_variable(base);
+  const std::string hashed = is_open ? base + "-" + digest : docker::name_with_digest(base, digest);
   const yaml::YamlValue at = *object.value.get("file");
   yaml::set(object.value, "name", yaml::new_text(hashed, at));
-  conversion.rewritten(at, path,
-                       kind.name == "secret"
-                           ? "swarmplan deploy names it after its content, because docker cannot change an existing secret"
-                           : fmt::format("is named {}, after its content, because docker cannot change an existing config",
-                                         hashed));
+  const std::string named = kind.name == "secret" ? "swarmplan deploy names it" : "is named " + hashed + ",";
+  conversion.rewritten(
+      at, path, fmt::format("{} after its content, because docker cannot change an existing {}", named, kind.name));
 }
 
 void settle_file(Conversion& conversion, yaml::YamlField& object, const FileKind& kind, const std::string& path) {

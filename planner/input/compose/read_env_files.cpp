@@ -68,9 +68,8 @@ EnvFiles::EnvFiles(Conversion& conversion, const yaml::YamlField& service, const
   if (const yaml::YamlValue* own = service.value.get("environment"))
     for (const yaml::YamlField& entry : own->entries) {
       overridden_.insert(entry.key);
-      if (std::optional<docker::Template> parts = docker::parse_template(entry.value.text, docker::WordEnd::matching_brace);
-          parts && entry.value.is_scalar())
-        first_[entry.key] = settled(std::move(*parts));
+      std::optional<docker::Template> parts = docker::parse_template(entry.value.text, docker::WordEnd::matching_brace);
+      if (parts && entry.value.is_scalar()) first_[entry.key] = settled(std::move(*parts));
     }
   if (conversion.inputs.variables)
     for (const auto& [name, value] : *conversion.inputs.variables) first_[name] = docker::Template{{value, {}, {}, {}}};

@@ -162,7 +162,8 @@ stackfile::Stack at_edges(const stackfile::Stack& stack) {
 Yaml written_file(const report::Report& report, HostFile file) {
   WrittenStack written = written_for_hosts(report.facts.cluster, std::move(file.tree));
   if (written.has_stand_ins || !written.required.empty())
-    file.head.emplace_back("services.sh takes the values of the variables to the hosts. Each host's .env may add others.");
+    file.head.emplace_back(
+        "services.sh takes the values of the variables to the hosts. Each host's .env may add others.");
   return comment_block(file.head) + yaml_document(written.tree);
 }
 

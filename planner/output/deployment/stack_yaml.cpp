@@ -41,7 +41,8 @@ std::vector<std::string> head(const rules::Facts& facts, const WrittenStack& wri
     lines.push_back(reads_files(facts.stack)
                         ? fmt::format("  docker stack deploy{} -c - {} < {}, with the path of this file",
                                       login_option(facts.stack), facts.stack.name, file)
-                        : fmt::format("  docker stack deploy{} -c {} {}", login_option(facts.stack), file, facts.stack.name));
+                        : fmt::format("  docker stack deploy{} -c {} {}", login_option(facts.stack), file,
+                                      facts.stack.name));
   }
   for (std::string& line : variables_note(facts, written)) lines.push_back(std::move(line));
   if (!facts.cluster.compose.empty())

@@ -1,9 +1,9 @@
 """against_compose.py SWARMPLAN COMPOSE COUNT [FIRST_SEED]: compares what a Swarm gets with what Compose makes of the
 same files in the same shell, also after edits.
 
-A converted stack goes through `stack --values`. Its written file must give Docker alone the same, or be refused. A stack
-with `files` goes through `deploy`, and is compared with `docker stack config`. The Swarm is a mock, and both clients are
-real."""
+A converted stack goes through `stack --values`. Its written file must give Docker alone the same, or be refused. A
+stack with `files` goes through `deploy`, and is compared with `docker stack config`. The Swarm is a mock, and both
+clients are real."""
 import collections
 import contextlib
 import json

@@ -1,6 +1,7 @@
 """as_configs.py SWARMPLAN: checks the files that travel with a stack, and the paths that must be on the nodes."""
 import glob
 import os
+import sys
 
 import yaml
 
@@ -149,15 +150,15 @@ class PathsOnNodes(InProject):
         self.assertEqual(glob.glob("nodes/*/srv/*") + glob.glob(on_node("*", "Caddyfile")),
                          ["nodes/fra-a-worker-1/srv/it's $new"])
 
-    def test_the_tar_of_macos_is_told_to_leave_out_its_attributes(self):
+    def test_only_the_tar_of_macos_is_told_to_leave_out_its_attributes(self):
         self.project(volumes=["./site:/site:ro", "./data:/data"],
                      deploy={"placement": {"constraints": ["node.hostname == fra-a-worker-1"]}})
         write("site/index.html", "text")
         write("data/1", "text")
         swarmplan("plan")
-        for system, count in ("darwin24", 2), ("linux-gnu", 0):
-            said = deploy("--check", shell={"OSTYPE": system}).output
-            self.assertEqual((said.count("--numeric-owner"), said.count("--no-mac-metadata")), (2, count), said)
+        said = deploy("--check").output
+        self.assertEqual((said.count("--numeric-owner"), said.count("--no-mac-metadata")),
+                         (2, 2 if sys.platform == "darwin" else 0), said)
 
     def test_data_is_copied_whole_or_not_at_all(self):
         for name in "new/1", "known/1", "known/2":

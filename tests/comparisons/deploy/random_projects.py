@@ -19,6 +19,7 @@ class Project:
         self.chance = chance
         self.names = list(CHOICES)
         self.at_deploy, self.as_written = chance.random() < 0.5, chance.random() < 0.25
+        self.is_plain = chance.random() < 0.4  # Docker alone can read most such projects.
         self.folder = chance.choice(["", "app/"])
         self.files = [self.folder + name for name in ["compose.yml", "prod.yml"][:chance.randint(1, 2)]]
         self.env_files = sorted(chance.sample(["1-all.env", "2-stack.env", "3-option.env"], chance.randint(1, 3)))
@@ -53,7 +54,7 @@ class Project:
         write(self.folder + "web.env", "".join(lines) + "COUNT\n")
 
     def environment(self):
-        forms = FORMS if self.as_written else FORMS + COMPOSE_FORMS
+        forms = FORMS if self.as_written or self.is_plain else FORMS + COMPOSE_FORMS
         pairs = {name: self.chance.choice(forms) for name in self.chance.sample(["ONE", "TWO", "API_KEY", "lower"], 2)}
         pairs[self.chance.choice(self.names)] = None
         if self.chance.random() < 0.5:
@@ -68,7 +69,7 @@ class Project:
                 "ports": [pick(ports) if name == "web" else "9000:${PORT:-90}"],
                 "volumes": [pick(["${DATA:-./rows}:/data", "${DATA:-rows}:/data:ro", "./logs:/logs"])],
                 "deploy": {"replicas": pick([2, "${COUNT:-3}"])},
-                "env_file": ["web.env"]}
+                "env_file": [] if self.is_plain else ["web.env"]}
         kept = {key: value for key, value in keys.items() if self.chance.random() < 0.7}
         return {"image": name + pick([":${TAG:-latest}", ":${TAG-1}-slim", ":7"]), **kept}
 

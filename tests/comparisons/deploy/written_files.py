@@ -176,7 +176,8 @@ class ServicesScript(WithValues):
         edit("cluster.toml", LAYOUT, HOSTS)
         swarmplan("plan")
         program("on", f"cat >{os.getcwd()}/sent.tar")
-        self.shell = {"PATH": f"{os.path.dirname(SWARMPLAN)}:{os.environ['PATH']}", "SWARMPLAN_ON": os.path.abspath("on")}
+        self.shell = {"PATH": f"{os.path.dirname(SWARMPLAN)}:{os.environ['PATH']}",
+                      "SWARMPLAN_ON": os.path.abspath("on")}
 
     def sent_web(self, **shell):
         done = run(["plan/services.sh"], {**self.shell, **shell})
@@ -189,7 +190,8 @@ class ServicesScript(WithValues):
     def test_the_hosts_get_the_values_and_fill_in_the_rest(self):
         web = self.sent_web(TAG="2")
         self.assertEqual((web["image"], web["environment"], web["command"]),
-                         ("web:2", ["API_TOKEN=third$$secret", "DB_PASSWORD=first-secret"], ["${ON_HOST?}", "${HOME?}"]))
+                         ("web:2", ["API_TOKEN=third$$secret", "DB_PASSWORD=first-secret"],
+                          ["${ON_HOST?}", "${HOME?}"]))
         write("site.conf", "two")
         self.assertNotEqual(self.sent_web()["labels"], web["labels"])
 
