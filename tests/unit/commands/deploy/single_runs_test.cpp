@@ -171,7 +171,7 @@ TEST_CASE_FIXTURE(AfterMigration, "only what is named is deployed, and the list 
   add_task("migrate_job", "complete");
   CHECK(actions() == "create shop_web");
   CHECK(refusals() == "");
-  CHECK(list() == Has{"It comes after migrate, which is not deployed now and differs in migrate_job."});
+  CHECK(list() == Has{"It comes after migrate, which is not deployed now and differs from its files in migrate_job."});
   request.names = {};
   CHECK(actions() == "run migrate_job: image\ncreate shop_web");
   CHECK(list() != Has{"comes after"});
