@@ -105,6 +105,16 @@ TEST_CASE_FIXTURE(DeployCase, "what is sent is the stored spec with only the dif
   CHECK(sent() == expected);
 }
 
+// After an update that only reorders the ports, new tasks still get them in the earlier order.
+TEST_CASE_FIXTURE(DeployCase, "unchanged ports are sent in the order that the tasks have") {
+  const Body of_tasks = as_stored(web().port(53, "udp").port(53).body)["EndpointSpec"];
+  start(web().port(53).port(53, "udp"));
+  stored("shop_web")["Endpoint"]["Spec"] = of_tasks;
+  ask({web().port(53).port(53, "udp").label("note", "two")});
+  CHECK(actions() == "update shop_web: deploy.labels");
+  CHECK(sent()["EndpointSpec"] == of_tasks);
+}
+
 TEST_CASE_FIXTURE(DeployCase, "a forced update is no difference, and its count is kept") {
   start(web().task("ForceUpdate", 3));
   ask({web()});
