@@ -50,7 +50,7 @@ case_stacks() {
 
   echo two >page
   deploy 1
-  says 'The config app_page in the Swarm differs from the file' 'nothing was changed'
+  says 'The config app_page in the Swarm differs from its file' 'nothing was changed'
   sed -i 's|file: ./page|&, name: page-2|' app.yml
   deploy 0 app
   [[ $(inside b app_web cat /page) == two ]] || fail 'the task has the old config'
