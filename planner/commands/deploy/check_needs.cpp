@@ -7,7 +7,7 @@
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/word_list.hpp"
 #include "planner/commands/deploy/refusals.hpp"
-#include "planner/commands/deploy/tally.hpp"
+#include "planner/commands/deploy/task_tally.hpp"
 
 namespace planner::deploy {
 namespace {

@@ -9,7 +9,7 @@
 
 #include "planner/commands/deploy/changes.hpp"
 #include "planner/commands/deploy/spec_differences.hpp"
-#include "planner/commands/deploy/tally.hpp"
+#include "planner/commands/deploy/task_tally.hpp"
 
 namespace planner::deploy {
 namespace {

@@ -10,7 +10,7 @@
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/commands/deploy/spec_differences.hpp"
-#include "planner/commands/deploy/tally.hpp"
+#include "planner/commands/deploy/task_tally.hpp"
 
 namespace planner::deploy {
 namespace {
@@ -36,11 +36,12 @@ void check_swarm_id(const Check& check) {
     check.refuse(
         {"",
          fmt::format("{} has no swarm_id, so this deploy might change the services of another environment.", file),
-         fmt::format("If {} is a manager of the right Swarm, write this under [cluster]:\n  {}", check.swarm.manager,
-                     line),
+         fmt::format("If {} is a manager of the right Swarm, add this line to the table [cluster]:\n  {}",
+                     check.swarm.manager, line),
          {"swarm"}});
   else if (!check.request.allowed.contains("swarm"))
-    check.note(fmt::format("before you change a running service, write this under [cluster] in {}: {}", file, line));
+    check.note(
+        fmt::format("before you change a running service, add this line to the table [cluster] of {}: {}", file, line));
 }
 
 /// A key that only Compose has, such as `profiles` or `env_file`, may change any setting, or remove the service.

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "planner/commands/deploy/changes.hpp"
-#include "planner/commands/deploy/tally.hpp"
+#include "planner/commands/deploy/task_tally.hpp"
 
 namespace planner::deploy {
 

@@ -136,7 +136,7 @@ std::vector<std::string> variables_note(const rules::Facts& facts, const Written
   if (!fixed.empty())
     lines.push_back(fmt::format("The conversion depends on {}, so Docker alone ignores {}.", fmt::join(fixed, ", "),
                                 fixed.size() == 1 ? "another value for it" : "other values for them"));
-  if (!lines.empty()) lines.emplace_back("swarmplan deploy and swarmplan stack --values fill in all values.");
+  if (!lines.empty()) lines.emplace_back("swarmplan deploy fills in all values, and so does swarmplan stack --values.");
   return lines;
 }
 

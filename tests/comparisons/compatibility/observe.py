@@ -7,6 +7,7 @@ import re
 import shlex
 import shutil
 import subprocess
+import sys
 import tarfile
 import tempfile
 from collections import defaultdict
@@ -15,12 +16,20 @@ from urllib.parse import quote
 
 # These fakes are the only programs in swarmplan's PATH, and come first in that of a script, so that no command reaches
 # an engine or a machine. docker answers with the file inspect.json.
-DOCKER = """#!/bin/sh
-case "$*" in
-  'node ls -q') echo node ;;
-  'node inspect node') while IFS= read -r line; do printf '%s\\n' "$line"; done <inspect.json ;;
-  info*) echo null ;;
-esac
+DOCKER = f"""#!{sys.executable}
+import json, sys
+if "dial-stdio" not in sys.argv:
+    sys.exit(1)
+KEYS = {{"nodes": "Description", "tasks": "ServiceID", "networks": "IPAM"}}
+for line in sys.stdin:
+    if not line.startswith("GET "):
+        continue
+    kind, _, name = line.split()[1].partition("?")[0].partition("/v1.41")[2].strip("/").partition("/")
+    objects = [each for each in json.load(open("inspect.json")) if KEYS.get(kind) in each
+               or (kind == "services" and "TaskTemplate" in each.get("Spec", {{}}))]
+    named = [each for each in objects if name in (each.get("ID"), each.get("Id"))]
+    body = json.dumps({{}} if kind == "info" else named[0] if name else objects)
+    print(f"HTTP/1.1 200 OK\\r\\nApi-Version: 1.41\\r\\nContent-Length: {{len(body)}}\\r\\n\\r\\n{{body}}", end="", flush=True)
 """
 SSH = "#!/bin/sh\nexit 255\n"
 JSON_TYPES = {dict: "object", list: "array", str: "string", int: "number", float: "number", bool: "boolean",

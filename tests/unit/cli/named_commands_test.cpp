@@ -67,7 +67,7 @@ std::vector<std::string> words_before(const std::string& text, std::size_t end) 
 /// program.
 std::string command_of(const ProgramDescription& program, const std::vector<std::string>& words) {
   for (std::size_t i = 0; i < words.size(); ++i) {
-    if (words[i] == "docker" || words[i].starts_with("--")) return "";
+    if (words[i] == "docker" || words[i] == "aws" || words[i].starts_with("--")) return "";
     if (std::ranges::find(program.commands, words[i], &CommandDescription::name) != program.commands.end())
       return words[i];
   }

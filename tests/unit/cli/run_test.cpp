@@ -43,7 +43,7 @@ TEST_CASE("--help and the manual page list every command under its job, and name
   CHECK(contains(help, "--live"));
   CHECK(contains(manual, "A running Swarm works in place of a spec"));
   CHECK(std::ranges::count(help, '\n') <= 50);
-  CHECK(describe_program().commands.size() == 23);
+  CHECK(describe_program().commands.size() == 24);
 }
 
 TEST_CASE("plan, report and lint read cluster.toml if no file is named") {
