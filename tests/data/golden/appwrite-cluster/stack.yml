@@ -3,7 +3,7 @@
 # To use Docker alone, run this in the folder of the spec, where relative paths begin:
 #   docker stack deploy -c - appwrite < stack.yml, with the path of this file
 # Docker alone reads no env file, and refuses this stack unless you export ZONE, _APP_DB_PASS, _APP_EMAIL_CERTIFICATES, _APP_EXECUTOR_SECRET, _APP_OPENSSL_KEY_V1, _APP_STORAGE_S3_ACCESS_KEY, _APP_STORAGE_S3_SECRET.
-# swarmplan deploy and swarmplan stack --values fill in all values.
+# swarmplan deploy fills in all values, and so does swarmplan stack --values.
 # Taken from docker-compose.yml, swarm.yml: 52 rewritten, 6 left out, 6 added; swarmplan stack cluster.toml --explain lists each.
 # By default an update replaces one task at a time, 10s apart, and stops the old task first. Swarm
 # watches each new task for 30s and rolls back if one fails.

@@ -3,7 +3,7 @@
 # Run labels.sh, and then swarmplan deploy.
 # Docker alone refuses this stack, because it cannot compute the variables SWARMPLAN_*.
 # The conversion depends on COMPOSE_PROFILES, so Docker alone ignores another value for it.
-# swarmplan deploy and swarmplan stack --values fill in all values.
+# swarmplan deploy fills in all values, and so does swarmplan stack --values.
 # Taken from docker-compose.yml, docker-compose.prod.yml: 11 rewritten, 6 left out, 9 added; swarmplan stack shop.toml --explain lists each.
 # By default an update replaces one task at a time, 10s apart, and stops the old task first. Swarm
 # watches each new task for 30s and rolls back if one fails.

@@ -3,7 +3,7 @@
 # To use Docker alone, run this on a manager:
 #   docker stack deploy -c stack.yml ledger
 # Docker alone reads no env file, and refuses this stack unless you export APP_IMAGE.
-# swarmplan deploy and swarmplan stack --values fill in all values.
+# swarmplan deploy fills in all values, and so does swarmplan stack --values.
 # By default an update replaces one task at a time, 10s apart, and stops the old task first. Swarm
 # watches each new task for 30s and rolls back if one fails.
 version: "3.8"

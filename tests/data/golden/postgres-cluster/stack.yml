@@ -3,7 +3,7 @@
 # To use Docker alone, run this in the folder of the spec, where relative paths begin:
 #   docker stack deploy -c - shop < stack.yml, with the path of this file
 # Docker alone reads no env file, and refuses this stack unless you export POSTGRES_PASSWORD.
-# swarmplan deploy and swarmplan stack --values fill in all values.
+# swarmplan deploy fills in all values, and so does swarmplan stack --values.
 # Taken from stack.yml, ../recipes/postgres/stack.yml: 2 rewritten, 8 left out, 3 added; swarmplan stack cluster.toml --explain lists each.
 # By default an update replaces one task at a time, 10s apart, and stops the old task first. Swarm
 # watches each new task for 30s and rolls back if one fails.

@@ -3,7 +3,7 @@
 # To use Docker alone, run this in the folder of the spec, where relative paths begin:
 #   docker stack deploy -c - schema < stacks/schema.yml, with the path of this file
 # Docker alone reads no env file, and refuses this stack unless you export _APP_DB_PASS, _APP_OPENSSL_KEY_V1, _APP_STORAGE_S3_ACCESS_KEY, _APP_STORAGE_S3_SECRET.
-# swarmplan deploy and swarmplan stack --values fill in all values.
+# swarmplan deploy fills in all values, and so does swarmplan stack --values.
 # Taken from schema.yml: 1 rewritten, 0 left out, 4 added; swarmplan stack cluster.toml --stack schema --explain lists each.
 # By default an update replaces one task at a time, 10s apart, and stops the old task first. Swarm
 # watches each new task for 30s and rolls back if one fails.
