@@ -48,8 +48,8 @@ struct FixedVariable {
 
 /// What a stand-in of the conversion means.
 struct StandIn {
-  std::string text;            // in the grammar of Compose
-  std::string variable = {};   // If it comes from the env file of a service, `origin` sets this variable.
+  std::string text;           // in the grammar of Compose
+  std::string variable = {};  // If it comes from the env file of a service, `origin` sets this variable.
   UnresolvedLine origin = {};
 };
 
