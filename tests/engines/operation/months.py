@@ -50,7 +50,7 @@ class Steps(UnfinishedRuns):
         if self.chance.random() < 0.5:
             service.mode = self.new_name("mode")
         else:
-            assert f"`swarmplan deploy {service.name}`" in self.deploy("--check")
+            assert f"`swarmplan deploy {service.name}`" in self.command(*DEPLOY, "--check")[1]
         self.deploy()
         del self.kept_builds[service.name]
         self.deploy(service.name)
