@@ -28,7 +28,6 @@ struct FilledStack {
   std::vector<std::string> files;  // from the working folder
   /// The converted stack with all values. Each $ is doubled, and the names of secrets follow their content.
   std::string text;
-  std::string folder;  // The relative paths in `text` begin here. It is empty for the working folder.
   /// For a stack as written, Docker gets these in addition to the variables of the shell.
   model::Variables variables;
   /// Docker must not find these in its environment, from which it fills an empty `NAME=` and a bare NAME.
