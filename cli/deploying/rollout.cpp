@@ -212,4 +212,4 @@ std::optional<RolloutFailure> Rollout::deploy() {
   return finish();
 }
 
-}  // namespace cli::inline deploying
+}  // namespace cli

@@ -65,4 +65,4 @@ class Rollout {
   std::optional<planner::deploy::Swarm> latest_;
 };
 
-}  // namespace cli::inline deploying
+}  // namespace cli

@@ -144,4 +144,4 @@ std::optional<Problem> Sender::send(const planner::deploy::ServiceChange& change
   return change.action == Action::remove ? std::nullopt : create_service(change);
 }
 
-}  // namespace cli::inline deploying
+}  // namespace cli

@@ -39,4 +39,4 @@ class Sender {
   planner::deploy::ObjectIds ids_;
 };
 
-}  // namespace cli::inline deploying
+}  // namespace cli

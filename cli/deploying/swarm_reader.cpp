@@ -71,4 +71,4 @@ void SwarmReader::look_up(planner::deploy::Lookups& lookups) {
   }
 }
 
-}  // namespace cli::inline deploying
+}  // namespace cli

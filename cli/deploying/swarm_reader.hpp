@@ -36,4 +36,4 @@ class SwarmReader {
   HttpReply failed_;
 };
 
-}  // namespace cli::inline deploying
+}  // namespace cli

@@ -198,8 +198,8 @@ void Surroundings::add(const StoredData& after) {
 }
 
 DataChange data_left_behind(const std::string& service, std::string from, std::string to, const std::string& words) {
-  return {std::move(from), std::move(to), true, fmt::format("The deploy leaves the data of {} behind{}", service, words),
-          words};
+  return {std::move(from), std::move(to), true,
+          fmt::format("The deploy leaves the data of {} behind{}", service, words), words};
 }
 
 std::vector<DataChange> mount_changes(const std::string& service, const StoredData& before, const StoredData& after,

@@ -63,9 +63,10 @@ std::string env_file_lines(const lint::StackFiles& stack, const lint::FoundStack
   if (paths.empty() && found.by_compose.contains(stack.files.front())) return beside;
   if (paths.empty())
     return beside.empty() ? ""
-                          : fmt::format("# {} does not name this file. If your deploy reads it, use the second line.\n"
-                                        "env_file = []\n# {}",
-                                        text::visible_text(script), beside);
+                          : fmt::format(
+                                "# {} does not name this file. If your deploy reads it, use the second line.\n"
+                                "env_file = []\n# {}",
+                                text::visible_text(script), beside);
   std::string comment = fmt::format("# {} names several env files. List those that this stack needs.\nenv_file = []\n",
                                     text::visible_text(script));
   for (const std::string& path : paths) comment += "# " + env_file_line(path, read);
