@@ -13,7 +13,8 @@
 #include "planner/base/text/wording.hpp"
 #include "planner/commands/deploy/service_data.hpp"
 
-namespace cli::inline deploying {
+namespace cli {
+inline namespace deploying {
 namespace {
 
 namespace deploy = planner::deploy;
@@ -212,4 +213,5 @@ std::optional<RolloutFailure> Rollout::deploy() {
   return finish();
 }
 
+}  // namespace deploying
 }  // namespace cli

@@ -11,7 +11,8 @@
 #include "planner/commands/deploy/refusals.hpp"
 #include "planner/commands/deploy/watch.hpp"
 
-namespace cli::inline deploying {
+namespace cli {
+inline namespace deploying {
 
 struct RolloutOptions {
   int timeout = 0;  // seconds without progress
@@ -65,4 +66,5 @@ class Rollout {
   std::optional<planner::deploy::Swarm> latest_;
 };
 
+}  // namespace deploying
 }  // namespace cli

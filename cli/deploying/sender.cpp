@@ -9,7 +9,8 @@
 
 #include "cli/process/process.hpp"
 
-namespace cli::inline deploying {
+namespace cli {
+inline namespace deploying {
 namespace {
 
 using planner::deploy::Action;
@@ -144,4 +145,5 @@ std::optional<Problem> Sender::send(const planner::deploy::ServiceChange& change
   return change.action == Action::remove ? std::nullopt : create_service(change);
 }
 
+}  // namespace deploying
 }  // namespace cli

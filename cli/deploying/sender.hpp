@@ -7,7 +7,8 @@
 #include "cli/docker/engine.hpp"
 #include "planner/commands/deploy/sending.hpp"
 
-namespace cli::inline deploying {
+namespace cli {
+inline namespace deploying {
 
 using planner::deploy::Problem;
 
@@ -39,4 +40,5 @@ class Sender {
   planner::deploy::ObjectIds ids_;
 };
 
+}  // namespace deploying
 }  // namespace cli

@@ -2,7 +2,8 @@
 
 #include <fmt/format.h>
 
-namespace cli::inline deploying {
+namespace cli {
+inline namespace deploying {
 
 using planner::deploy::SwarmAnswers;
 
@@ -71,4 +72,5 @@ void SwarmReader::look_up(planner::deploy::Lookups& lookups) {
   }
 }
 
+}  // namespace deploying
 }  // namespace cli

@@ -8,7 +8,8 @@
 #include "cli/docker/engine.hpp"
 #include "planner/commands/deploy/images.hpp"
 
-namespace cli::inline deploying {
+namespace cli {
+inline namespace deploying {
 
 class SwarmReader {
  public:
@@ -36,4 +37,5 @@ class SwarmReader {
   HttpReply failed_;
 };
 
+}  // namespace deploying
 }  // namespace cli

@@ -2,7 +2,6 @@
 import json
 import pathlib
 import shutil
-import subprocess
 import sys
 import tarfile
 import unittest

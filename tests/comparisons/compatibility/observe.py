@@ -29,7 +29,8 @@ for line in sys.stdin:
                or (kind == "services" and "TaskTemplate" in each.get("Spec", {{}}))]
     named = [each for each in objects if name in (each.get("ID"), each.get("Id"))]
     body = json.dumps({{}} if kind == "info" else named[0] if name else objects)
-    print(f"HTTP/1.1 200 OK\\r\\nApi-Version: 1.41\\r\\nContent-Length: {{len(body)}}\\r\\n\\r\\n{{body}}", end="", flush=True)
+    head = ["HTTP/1.1 200 OK", "Api-Version: 1.41", f"Content-Length: {{len(body)}}", ""]
+    print(*head, body, sep="\\r\\n", end="", flush=True)
 """
 SSH = "#!/bin/sh\nexit 255\n"
 JSON_TYPES = {dict: "object", list: "array", str: "string", int: "number", float: "number", bool: "boolean",
