@@ -11,7 +11,8 @@ std::optional<planner::deploy::Swarm> SwarmReader::read(const std::vector<Questi
   std::vector<HttpRequest> requests;
   for (const Question& question : questions) requests.push_back({question.first});
   std::vector<HttpReply> replies = engine_.ask(requests);
-  SwarmAnswers answers{.single_networks = single_networks_};
+  SwarmAnswers answers;
+  answers.single_networks = single_networks_;
   for (std::size_t i = 0; i < replies.size(); ++i) {
     failed_ = replies[i].ok() ? HttpReply{.failure = "its answer is not that of a Docker Engine"} : replies[i];
     if (!replies[i].ok() || replies[i].body.empty()) return std::nullopt;

@@ -25,21 +25,21 @@ struct FilledStack {
   std::string name;
   /// If true, `files` go to Docker as they are. `text` is its standard input.
   bool as_written = false;
-  std::vector<std::string> files;  // from the working folder
+  std::vector<std::string> files = {};  // from the working folder
   /// The converted stack with all values. Each $ is doubled, and the names of secrets follow their content.
-  std::string text;
+  std::string text = {};
   /// For a stack as written, Docker gets these in addition to the variables of the shell.
-  model::Variables variables;
+  model::Variables variables = {};
   /// Docker must not find these in its environment, from which it fills an empty `NAME=` and a bare NAME.
-  model::VariableNames hidden;
-  std::string services_table;      // "services" or "stacks.shop.services"; empty for a stack as written
-  std::vector<std::string> after;  // the stacks that the spec's `after` names
+  model::VariableNames hidden = {};
+  std::string services_table = {};      // "services" or "stacks.shop.services"; empty for a stack as written
+  std::vector<std::string> after = {};  // the stacks that the spec's `after` names
   /// These say why the stack cannot be deployed. They never show a value.
-  std::vector<text::Finding> errors;
+  std::vector<text::Finding> errors = {};
   bool is_invalid = false;  // The errors are those of its files, and not of a missing value.
-  std::vector<DefaultInUse> defaults;
+  std::vector<DefaultInUse> defaults = {};
   /// The stack as swarmplan reads it, unless its files have errors.
-  std::optional<stackfile::StackFile> read;
+  std::optional<stackfile::StackFile> read = {};
 };
 
 /// Runs as many stages as the next functions need. `inputs.variables` has the values of the shell and of --env-file.

@@ -10,8 +10,8 @@ namespace planner::deployment {
 
 struct StackSetting {
   yaml::YamlValue* value = nullptr;
-  std::string service;                      // empty in a top-level section
-  std::string path;                         // below the service: "image", "environment", "deploy.replicas", "ports"
+  std::string service = {};                 // empty in a top-level section
+  std::string path = {};                    // below the service: "image", "environment", "deploy.replicas", "ports"
   const docker::ComposeKey* key = nullptr;  // null if the table of keys ends above it
 
   bool is_in_environment() const { return path == "environment"; }
