@@ -199,14 +199,14 @@ class Waits(StackCase):
 
     def test_unhealthy_task_that_ends_with_exit_code_0(self):
         self.write(worker=service(healthcheck={"test": ["CMD", "cat", "/absent"], "interval": "1s", "retries": 1},
-                                 deploy={"restart_policy": {"condition": "on-failure"}}))
+                                  deploy={"restart_policy": {"condition": "on-failure"}}))
         self.deploy(1, says="health check failed")
 
     def test_tasks_that_keep_the_old_version(self):
         """Swarm updates the tasks in any order, so it may reach the pending one last."""
         def write(replicas, mode):
             self.write(web=service(environment=[f"MODE={mode}"],
-                                  deploy={"replicas": replicas, "placement": {"max_replicas_per_node": 1}}))
+                                   deploy={"replicas": replicas, "placement": {"max_replicas_per_node": 1}}))
 
         def modes():
             return [lab.inside(task, "echo $MODE") for task in self.tasks()]
@@ -234,8 +234,8 @@ class Waits(StackCase):
         self.addCleanup(lab.docker, "node", "update", "--availability", "active", "a")
         attempts = {"condition": "on-failure", "max_attempts": 3, "delay": "15s"}
         self.write(migrate={"image": IMAGE, "environment": {"NODE": "{{.Node.Hostname}}"},
-                           "command": ["sh", "-c", "sleep 8; [ $$NODE != a ]"],
-                           "deploy": {"mode": "replicated-job", "restart_policy": attempts}})
+                            "command": ["sh", "-c", "sleep 8; [ $$NODE != a ]"],
+                            "deploy": {"mode": "replicated-job", "restart_policy": attempts}})
         watch = f"until docker service ps {self.stack}_migrate | grep -q Running; do sleep 0.2; done"
         move = "docker node update --availability active b; docker node update --availability pause a"
         self.expect(0, "sh", "-c", f"({watch}; {move}) >/dev/null 2>&1 & exec swarmplan deploy",

@@ -1,5 +1,5 @@
-"""image_cases.py SWARMPLAN [UNITTEST-OPTION...]: shows what a deploy does if a registry is down, lacks an image, or asks
-for a login. Run it with in_lab."""
+"""image_cases.py SWARMPLAN [UNITTEST-OPTION...]: shows what a deploy does if a registry is down, lacks an image, or
+asks for a login. Run it with in_lab."""
 import os
 
 import lab

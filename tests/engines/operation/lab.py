@@ -53,7 +53,8 @@ def swarm_id():
 def layout():
     """Returns the lab's nodes as the tables of a spec."""
     roles = {node: '"manager", availability = "drain"' for node in MANAGERS} | {node: '"worker"' for node in WORKERS}
-    return "".join(f'[fra.{node}]\nnodes = [{{ hostname = "{node}", role = {role} }}]\n' for node, role in roles.items())
+    return "".join(f'[fra.{node}]\nnodes = [{{ hostname = "{node}", role = {role} }}]\n'
+                   for node, role in roles.items())
 
 
 class Registry:

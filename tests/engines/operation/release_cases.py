@@ -1,5 +1,5 @@
-"""release_cases.py SWARMPLAN [UNITTEST-OPTION...]: shows what a release of a converted stack does after an interruption,
-from an older clone, and beside jobs and helpers. Run it with in_lab."""
+"""release_cases.py SWARMPLAN [UNITTEST-OPTION...]: shows what a release of a converted stack does after an
+interruption, from an older clone, and beside jobs and helpers. Run it with in_lab."""
 import os
 import pathlib
 import re

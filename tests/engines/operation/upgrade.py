@@ -1,6 +1,6 @@
-"""upgrade.py SWARMPLAN RELEASE: deploys the plan that a release wrote with its own scripts, and then the same files with
-this build. No task may restart, and no finished job may run again. Run it with in_lab, for 0.9.0 with three managers.
-Every image is BusyBox."""
+"""upgrade.py SWARMPLAN RELEASE: deploys the plan that a release wrote with its own scripts, and then the same files
+with this build. No task may restart, and no finished job may run again. Run it with in_lab, for 0.9.0 with three
+managers. Every image is BusyBox."""
 import os
 import pathlib
 import shutil

@@ -1,6 +1,6 @@
 """like_docker.py FOLDER...: compares `swarmplan deploy -c` with `docker stack deploy`, for each stack file beneath the
-folders that Docker accepts. After Docker's deploy, ours must find no difference. On an empty Swarm, ours must store what
-Docker stores. Run it with deploy_like_docker."""
+folders that Docker accepts. After Docker's deploy, ours must find no difference. On an empty Swarm, ours must store
+what Docker stores. Run it with deploy_like_docker."""
 import collections
 import difflib
 import json
