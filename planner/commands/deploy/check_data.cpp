@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "planner/base/text/ascii.hpp"
+#include "planner/base/catalogue/served_product.hpp"
 #include "planner/commands/deploy/service_data.hpp"
 #include "planner/input/stackfile/data_folder.hpp"
 #include "planner/input/stackfile/database_password.hpp"
@@ -59,11 +59,24 @@ bool check_volume_options(const Check& check, const ServiceChange& change) {
   return is_fine;
 }
 
+/// A custom image may keep its data elsewhere, so the verdict leaves that open. A deploy that is unsure stops.
+bool may_miss_data_folder(const model::Service& service) {
+  const stackfile::DataFolder folder = stackfile::data_folder_of(service);
+  const auto is_covered = [&](const stackfile::PossibleFolder& needed) {
+    const bool is_in_volume = !needed.volume.empty() && catalogue::lies_under(needed.path, needed.volume);
+    return std::ranges::any_of(service.volumes, [&](const model::Mount& mount) {
+      return !mount.source->empty() && catalogue::lies_under(needed.path, *mount.target) &&
+             (!is_in_volume || catalogue::lies_under(*mount.target, needed.volume));
+    });
+  };
+  return folder.mounted == stackfile::DataFolder::Mounted::unknown && !std::ranges::all_of(folder.needed, is_covered);
+}
+
 /// Returns true if the service has data that must last, and only its container has it.
 bool has_unsaved_data(const Check& check, const RequestedStack& stack, const ServiceChange& change) {
   const ServiceData data(*change.running, change.requested->service, check.request);
-  return data.kept.must_last && data.kept.unmounted && has_running_task(*change.running) && !change.runs_once() &&
-         !is_quorum_member(check, stack, *change.requested);
+  return data.kept.must_last && (data.kept.unmounted || may_miss_data_folder(change.running->service)) &&
+         has_running_task(*change.running) && !change.runs_once() && !is_quorum_member(check, stack, *change.requested);
 }
 
 void refuse_unsaved_data(const Check& check, const ServiceChange& change) {
@@ -148,10 +161,11 @@ std::string fix_for_mounts(const left_data::StoredData& before, const left_data:
 
 /// The official images read such a variable only when they create the database.
 void note_new_password(const Check& check, const ServiceChange& change) {
-  for (const stackfile::PasswordVariable& variable : stackfile::password_variables_of(change.target.service))
-    if (change.changes(fmt::format("environment.{}", variable.name)))
+  if (catalogue::database_served(change.target.service).empty()) return;
+  for (const model::Pair& variable : change.target.service.env)
+    if (stackfile::is_password_variable(*variable.name) && change.changes("environment." + *variable.name))
       check.note(fmt::format("{} gets another {}, but an existing database keeps its password. Change it there too.",
-                             change.name(), variable.name));
+                             change.name(), *variable.name));
 }
 
 void check_service(const Check& check, const RequestedStack& stack, const ServiceChange& change) {
