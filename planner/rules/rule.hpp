@@ -98,8 +98,8 @@ struct Rule {
   std::string_view only_if = {};  // the condition of a verdict, if the harm is not certain; {} stands for the services
   bool judged = false;         // the rule reads the harm from the facts of the judge, which needs no finding to know it
   bool refused = false;        // an error means that `docker stack deploy` or the engine refuses it
-  /// An error of its check of Facts keeps `plan`, `stack` and `deploy` from going on, until a comment allows it. That
-  /// check sees all stacks, and sets Finding::settings.
+  /// Its errors keep `plan`, `stack` and `deploy` from going on, until a comment allows them. Each of them has
+  /// Finding::settings.
   bool stops_stack = false;
   bool in_story = false;       // the report's verdict, table or cure covers it completely
   bool in_advice = false;      // its warnings and hints are steps of the report too, as errors are
