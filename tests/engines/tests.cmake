@@ -17,6 +17,7 @@ include(${ENGINES}/operation/tests.cmake)
 
 # Firewalls, tunnels, load balancers, name servers and cloud-init run the files of a plan.
 add_script_test(firewall_in_namespaces PART engines COMMAND engines/network/firewall_in_namespaces ${SWARMPLAN})
+add_script_test(firewall_with_systemd PART engines COMMAND engines/network/firewall_with_systemd ${SWARMPLAN})
 add_script_test(haproxy_in_namespaces PART engines
   COMMAND engines/network/haproxy_in_namespaces ${SWARMPLAN} ${TOP}/examples/balanced.toml)
 add_script_test(client_address_in_namespaces PART engines

@@ -24,6 +24,9 @@ std::vector<text::Finding> unused_comments(const rules::Facts& facts, std::span<
   const auto ran = [](const rules::Rule& rule) { return rules::runs_by_default(rule) && !rule.on_layout; };
   std::vector<text::Allowance> own = facts.cluster.allowances;
   std::erase_if(own, [](const text::Allowance& each) { return each.where.file < 0; });  // Others may need those.
+  // bootstrap.sh reads this comment, for the addresses that it gets with --hosts.
+  if (std::ranges::any_of(facts.cluster.topology.nodes, [](const model::Node& node) { return node.address.empty(); }))
+    std::erase_if(own, [](const text::Allowance& each) { return each.rule == "overlay-unencrypted"; });
   return rules::run_rules({.unused = rules::unused_allowances(facts.file, own, allowed, facts.today, ran)});
 }
 

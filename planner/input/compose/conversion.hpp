@@ -45,6 +45,7 @@ struct Conversion {
   std::set<std::string> empty_variables{};         // see model::ComposeSource
   std::size_t bytes = 0;                           // of values and messages so far, as yaml::size_of counts
   VariableMode mode = VariableMode::judged;
+  bool keeps_addresses = false;             // Compose binds a port to its address, so it is not for clients
   bool hosts_fill_defaults = false;         // they may have values of their own, so a default decides nothing
   model::UnresolvedLines unresolved{};      // of the env files of the stack and of its services
   model::VariableNames divided_services{};  // the plan divides their replicas among zones

@@ -78,6 +78,7 @@ void settle_for_hosts(Conversion& conversion, yaml::YamlValue& root, const model
 yaml::YamlValue as_analysed(const Conversion& conversion, yaml::YamlValue root) {
   Conversion scratch{.inputs = conversion.inputs, .stack = conversion.stack, .spec_folder = "", .project_folder = ""};
   scratch.source.files = conversion.source.files;
+  scratch.keeps_addresses = true;
   std::vector<yaml::YamlField>& services = yaml::mapping_in(root, "services").entries;
   std::erase_if(services, [](const yaml::YamlField& service) { return service.value.find("profiles") != nullptr; });
   for (yaml::YamlField& service : services) settle_default_ports(scratch, service.value);

@@ -46,6 +46,7 @@ void judge_address(Conversion& conversion, const yaml::YamlValue& at, const std:
                    std::optional<docker::PortRange>& published, const std::string& path) {
   fix_variables(conversion, at, written, path);
   const std::string address = docker::default_of(written).value_or(written);
+  if (conversion.keeps_addresses && !is_every_address(address)) return published.reset();
   if (is_every_address(address) || conversion.as_written) return;  // deploy ignores the address
   if (!docker::is_loopback(address)) {
     conversion.left_out(at, path + ".host_ip",

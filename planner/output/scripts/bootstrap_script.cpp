@@ -14,6 +14,7 @@
 #include "planner/output/scripts/label_groups.hpp"
 #include "planner/output/scripts/machine_lines.hpp"
 #include "planner/output/scripts/script_files.hpp"
+#include "planner/rules/rule.hpp"
 
 namespace planner::scripts {
 namespace {
@@ -99,6 +100,28 @@ void append_plan(Shell& script, const model::Cluster& cluster) {
   script += Shell("ingress_mtu={}\n", mtu && *mtu < docker::kDefaultMtu ? Shell("{}", *mtu) : "");
 }
 
+bool is_allowed_by_comment(const rules::Facts& facts, std::string_view rule) {
+  const auto has_comment = [&](const std::vector<text::Allowance>& comments) {
+    return std::ranges::any_of(comments, [&](const text::Allowance& each) {
+      return each.rule == rule && !each.reason.empty() && !rules::is_over(each, facts.today);
+    });
+  };
+  return has_comment(facts.cluster.allowances) ||
+         std::ranges::any_of(facts.cluster.compose_source.allowances, has_comment);
+}
+
+/// Only the script knows the addresses of --hosts, so the rule is asked what it would say if all were public.
+bool needs_private_addresses(const rules::Facts& facts) {
+  const rules::Rule& rule = *rules::find_rule("overlay-unencrypted");
+  if (is_allowed_by_comment(facts, rule.name)) return false;
+  rules::Facts in_public;
+  in_public.cluster = facts.cluster;
+  in_public.stack = facts.stack;
+  for (model::Node& node : in_public.cluster.topology.nodes) node.address = "198.51.100.1";
+  const std::vector<text::Finding> findings = std::get<rules::CheckOf<rules::Facts>>(rule.check)(in_public);
+  return std::ranges::count(findings, rule.severity, &text::Finding::severity) > 0;
+}
+
 bool has_manager(const model::Topology& topology) {
   return std::any_of(topology.pools.begin(), topology.pools.end(), [](const model::Pool& pool) {
     return pool.in_swarm && pool.role == model::Role::manager && pool.node_count > 0;
@@ -126,6 +149,7 @@ Shell emit_bootstrap_script(const report::Report& report) {
   script += embedded::bootstrap_sh::head;
   script += ssh_settings(cluster);
   append_plan(script, cluster);
+  script += Shell("plain_overlay={}\n", needs_private_addresses(report.facts) ? "yes" : Shell());
   return std::move(script) + kEndOfPlan + embedded::bootstrap_sh::usage + remote_functions("bootstrap.sh") +
          embedded::bootstrap_sh::docker + label_functions() + embedded::bootstrap_sh::main;
 }

@@ -380,7 +380,7 @@ refuse_shared() {
 }
 
 # find_ways ADDRESSES replace|keep NAME...: fills `way_of`, and adds to `wrong`. ADDRESSES names an array with those of
-# the plan. The file replaces them, unless the script has them in what it installs.
+# the plan. The file replaces them, unless they are inside tunnels or the script has them in what it installs.
 find_ways() {
   local -n planned_address=$1
   local -A uses=()
@@ -394,7 +394,7 @@ find_ways() {
       public=$listed listed='' # a provider's only output is often the public address
     fi
     address=${listed:-$planned}
-    if [[ $tunnels && ($has_json || $how == keep) ]]; then # the addresses of the plan are inside the tunnels
+    if [[ $tunnels ]]; then # the addresses of the plan are inside the tunnels
       [[ $how != keep || ${public_of[$name]:-$name} == "$name" || ${public:-${public_of[$name]}} == "${public_of[$name]}" ]] ||
         wrong+=("$name has the public address $public, and the plan has ${public_of[$name]}: $fix")
     elif [[ $how == replace ]]; then

@@ -166,6 +166,8 @@ OriginAddresses addresses_of(const model::Cluster& cluster, Origin origin) {
   const model::Topology& topology = cluster.topology;
   std::vector<std::string> texts;
   if (origin == Origin::operators) texts = cluster.network.ssh_from;
+  if (origin == Origin::in_tunnels && cluster.network.wireguard_port)
+    for (const model::Node& node : topology.nodes) texts.push_back(node.address);
   if (origin == Origin::name_servers)
     for (const model::NodeIndex node : geodns::own_servers(cluster)) add_addresses(texts, topology.nodes[node], false);
   for (const model::Pool& pool : topology.pools) {

@@ -10,7 +10,7 @@
 namespace planner::scripts {
 
 /// Where connections come from. All but `anyone` are sets of addresses.
-enum class Origin { anyone, operators, swarm, loadbalancers, tunnel_ends, name_servers };
+enum class Origin { anyone, operators, swarm, loadbalancers, tunnel_ends, name_servers, in_tunnels };
 
 struct Flow {
   Origin from = Origin::anyone;

@@ -55,7 +55,8 @@ std::vector<AddressSet> address_sets(const model::Cluster& cluster) {
                                {Origin::swarm, "swarm", {}},
                                {Origin::loadbalancers, "loadbalancers", {}},
                                {Origin::tunnel_ends, "tunnel_ends", {}},
-                               {Origin::name_servers, "name_servers", {}}};
+                               {Origin::name_servers, "name_servers", {}},
+                               {Origin::in_tunnels, "in_tunnels", {}}};
   for (AddressSet& set : sets) set.addresses = addresses_of(cluster, set.origin);
   return sets;
 }
@@ -139,6 +140,18 @@ void append_forgeries(Shell& text, const model::Cluster& cluster, const std::vec
   }
 }
 
+/// While the interface of the tunnels is down, the default route would take their packets, in plain text.
+void append_leaks(Shell& text, const std::vector<AddressSet>& sets) {
+  const OriginAddresses& inside = std::ranges::find(sets, Origin::in_tunnels, &AddressSet::origin)->addresses;
+  if (inside.v4.empty() && inside.v6.empty()) return;
+  text += "  # Packets for the tunnels leave in no other way.\n";
+  text += "  chain leaked {\n    type filter hook postrouting priority filter; policy accept\n";
+  text += "    oifname { \"lo\", \"swarmplan\" } accept\n";
+  if (!inside.v4.empty()) text += "    ip daddr @in_tunnels4 drop\n";
+  if (!inside.v6.empty()) text += "    ip6 daddr @in_tunnels6 drop\n";
+  text += "  }\n";
+}
+
 void append_rules(Shell& script, const report::Report& report, const std::vector<Kind>& kinds) {
   const model::Cluster& cluster = report.facts.cluster;
   const std::vector<AddressSet> sets = address_sets(cluster);
@@ -157,6 +170,7 @@ void append_rules(Shell& script, const report::Report& report, const std::vector
     append_set(script, set.name, 6, set.addresses.v6);
   }
   append_forgeries(script, cluster, sets);
+  append_leaks(script, sets);
   script += "END\n}\n";
 }
 

@@ -18,7 +18,8 @@ usage: haproxy.sh [--dry-run] [--print HOST]
 
 Gives every load balancer of the plan its configuration, /etc/haproxy/haproxy.cfg. HAProxy checks it on the host before
 it replaces the old one, which stays there as haproxy.cfg.before. Then HAProxy reloads, without closing a connection.
-If the reload fails, the host gets its old configuration back.
+If the reload fails, the host gets its old configuration back. One that is not from this script is also kept as
+haproxy.cfg.original.
 
   --dry-run      let every load balancer check its configuration, say what would change, change nothing
   --print HOST   print the configuration of this load balancer
@@ -218,6 +219,7 @@ reload() {
   return 1
 }
 
+[ ! -e "$config" ] || grep -q 'Printed by haproxy.sh' "$config" || cp -p "$config" "$config.original" || exit 1
 [ ! -e "$config" ] || cp -p "$config" "$config.before" || exit 1
 cat "$new" >"$config.new" && chmod 644 "$config.new" && mv "$config.new" "$config" || exit 1
 if reload; then

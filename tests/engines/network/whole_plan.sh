@@ -98,3 +98,12 @@ script plan/firewall.sh
 check_services
 for name in wireguard bootstrap services haproxy; do script "plan/$name.sh"; done
 passed 'firewall.sh: the services answer, and all scripts run again'
+
+sed 's/"10\.98\./"10.97./g' "$here/whole_plan.toml" >moved.toml
+script "$swarmplan" plan moved.toml -o moved
+! output=$(moved/bootstrap.sh 2>&1) || fail 'bootstrap.sh accepts nodes that have joined with other addresses'
+[[ $output == *'w1: joined with the address 10.98.0.3'* ]] || fail "$output"
+! output=$(moved/firewall.sh m1 lb1 w1 2>&1) || fail 'firewall.sh separates the nodes of a running Swarm'
+[[ $output == *'3 of 3 machines failed'*'its address in the Swarm is 10.98.0.3'* ]] || fail "$output"
+check_services
+passed 'bootstrap.sh and firewall.sh refuse a plan whose addresses the Swarm does not use'

@@ -40,6 +40,8 @@ add_script_test(request_path_on_engines PART engines COMMAND engines/swarm/reque
 add_script_test(appwrite_on_engine PART engines
   COMMAND engines/swarm/appwrite_on_engine ${SWARMPLAN} ${TOP}/examples/appwrite ${NEWER_ENGINE})
 add_test_on_both_engines(plain_commands_on_engines PART engines COMMAND engines/swarm/plain_commands_on_engines ${SWARMPLAN})
+add_script_test(services_on_hosts PART engines MINUTES 4
+  COMMAND engines/swarm/services_on_hosts ${SWARMPLAN} ${NEWER_ENGINE})
 add_script_test(appwrite_on_hosts PART engines
   COMMAND engines/swarm/appwrite_on_hosts ${SWARMPLAN} ${TOP}/examples/appwrite ${NEWER_ENGINE})
 add_test_on_both_engines(deploy_on_engine PART deploy MINUTES 5 COMMAND engines/swarm/deploy_on_engine)

@@ -9,6 +9,7 @@ namespace planner::rules::tunnel_without_address {
 namespace {
 
 constexpr std::size_t kNamedAtMost = 4;
+constexpr std::string_view kInPlainText[] = {"tunnel-address-public"};
 
 struct Nodes {
   std::vector<std::string> ids = {};
@@ -46,7 +47,8 @@ std::vector<text::Finding> check(const Facts& facts) {
                                     "a tunnel starts from one end, so none joins them to each other"},
                         .where = hidden.where,
                         .place = hidden.ids.front(),
-                        .help = "give all of them but one a `public` address at which the others reach them"});
+                        .help = "give all of them but one a `public` address at which the others reach them",
+                        .same_as = kInPlainText});
   if (!ipv4.ids.empty() && !ipv6.ids.empty())
     findings.push_back(
         {.message = {fmt::format("the tunnels of {} end at IPv6 addresses, those of {} at IPv4 addresses",

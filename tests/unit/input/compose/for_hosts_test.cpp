@@ -92,6 +92,31 @@ TEST_CASE("the load balancers get the ports that other machines can reach") {
   CHECK_FALSE(has(hosts.file("haproxy.sh"), "9099"));
 }
 
+TEST_CASE("a port that is bound to one address keeps it, and no load balancer or firewall opens it") {
+  const Hosts hosts(R"(services:
+  app: {image: a, ports: ["80:80", "0.0.0.0:7443:443", "[::]:7444:443"]}
+  cache:
+    image: c
+    ports:
+      - 10.0.0.2:7001:1
+      - 198.51.100.2:7002:2/udp
+      - "[fd00::2]:7003:3"
+      - ${BIND:-172.17.0.1}:7004:4
+      - ${OWN}:7005:5
+      - 10.0.0.2:7006-7007:6-7
+      - {target: 8, published: 7008, host_ip: 10.0.0.2}
+)",
+                    "[services.extra]\nimage = \"e:1\"\nports = [\"10.0.0.2:7009:9\"]\n");
+  CHECK(has(hosts.service("cache"), "10.0.0.2:7001:1"));
+  CHECK(has(hosts.service("extra"), "10.0.0.2:7009:9"));
+  for (const char* name : {"haproxy.sh", "firewall.sh", "machines.auto.tfvars.json"}) {
+    CAPTURE(name);
+    CHECK(has(hosts.file(name), "7443"));
+    CHECK(has(hosts.file(name), "7444"));
+    for (int port = 7001; port <= 7009; ++port) CHECK_MESSAGE(!has(hosts.file(name), std::to_string(port)), port);
+  }
+}
+
 TEST_CASE("files that services only read are copied, and new content replaces their containers") {
   Hosts hosts(R"(services:
   app: {image: a, configs: [conf], volumes: ["../shared:/shared:ro", "./data:/data", "/etc/ssl:/ssl:ro"]}

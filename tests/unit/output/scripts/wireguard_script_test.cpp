@@ -34,6 +34,12 @@ TEST_CASE("wireguard.sh prints the configuration of a node, with every peer that
   CHECK(hosts.run(script, "--print").code == 2);
 }
 
+TEST_CASE("the dry run of wireguard.sh fails if a node does not answer") {
+  const Run run = FakeSwarm().run(scripts::emit_wireguard_script(planned(three_zones)), "--dry-run", "SWARMPLAN_ON=false");
+  CHECK(run.code == 1);
+  CHECK(contains(run.output, "3 of 3 nodes gave no key"));
+}
+
 TEST_CASE("without any address there is no wireguard.sh") {
   CHECK(contains(scripts::no_tunnels(planned("[fra]\na = { managers = 1 }\n").facts.cluster),
                  "no node has an `address`"));
