@@ -224,6 +224,8 @@ ExitCode command(const PlanArguments& arguments, Streams& streams) {
   const std::string details = (fs::path(arguments.directory) / "report.txt").string();
   planner::pipeline::Planned planned = planner::pipeline::plan(text, file, inputs, {columns, details});
   read[file] = text;
+  if (const auto stops = planner::pipeline::stops_among(planned.findings); planned.valid && !stops.empty())
+    return report_stops(stops, read, streams);
   const bool has_invalid_value =
       std::ranges::count(planned.findings, "invalid-value", &planner::text::Finding::rule) > 0;
   if (const auto is_current = arguments.check && !has_invalid_value
@@ -233,8 +235,6 @@ ExitCode command(const PlanArguments& arguments, Streams& streams) {
     return planned.valid ? exit_code_of(planned.findings, arguments.fail_on) : ExitCode::done;
   }
   if (!planned.valid) return report_invalid(planned.findings, read, streams);
-  if (const auto stops = planner::pipeline::stops_among(planned.findings); !stops.empty())
-    return report_stops(stops, read, streams);
   const std::vector<std::string> left_out = files_to_leave_out(arguments, planned, streams);
   if (!left_out.empty()) planned = planner::pipeline::plan(text, file, inputs, {columns, details}, left_out);
   if (arguments.check) tell(streams, left_out_words(left_out, arguments.directory));

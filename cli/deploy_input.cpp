@@ -29,6 +29,14 @@ planner::deploy::Problem problem_of(const planner::text::Finding& finding) {
           fmt::format("{}", finding.help)};
 }
 
+planner::deploy::Doubt doubt_of(const planner::pipeline::StoppingFinding& stop) {
+  planner::deploy::Doubt doubt{problem_of(stop.finding), {}};
+  doubt.problem.fix += fmt::format("\nTo deploy it anyway, write this comment above line {}:\n# swarmplan: allow {} because REASON",
+                                   stop.finding.where.line, stop.finding.rule);
+  for (const auto& [service, setting, when] : stop.settings) doubt.settings.push_back({service, setting, when});
+  return doubt;
+}
+
 std::string without_last_newline(std::string lines) {
   if (lines.ends_with('\n')) lines.pop_back();
   return lines;
@@ -84,6 +92,7 @@ void add_stacks(SpecWithValues& values, DeployInput& input) {
   for (const planner::model::Service& service : facts.stack.services)
     services[service.stack.empty() ? implied : service.stack].push_back(&service);
   for (FilledStack& filled : values.stacks) {
+    const planner::pipeline::StopsForDeploy in_files = planner::pipeline::stops_for_deploy(facts, filled, input.request.shared);
     RequestedStack stack{filled.name, filled.services_table, filled.as_written ? filled.files.back() : "", filled.after,
                          std::move(filled.read)};
     stack.stages = planner::deploy::stages_of(services[stack.name]);
@@ -95,11 +104,11 @@ void add_stacks(SpecWithValues& values, DeployInput& input) {
                                            use.variable, use.env_file),
                                "Set the variable in your shell, or create the file."},
                               {{use.service, use.setting}}});
-    for (const planner::pipeline::StoppingFinding& stop : values.stops) {
-      if (stop.stack != stack.name) continue;
-      stack.doubts.push_back({problem_of(stop.finding), {}});
-      for (const auto& [service, setting] : stop.settings) stack.doubts.back().settings.push_back({service, setting});
-    }
+    for (const planner::pipeline::StoppingFinding& stop : values.stops)
+      if (stop.stack == stack.name) stack.doubts.push_back(doubt_of(stop));
+    for (const planner::pipeline::StoppingFinding& stop : in_files.stops) stack.doubts.push_back(doubt_of(stop));
+    stack.unpinned = in_files.unpinned;
+    stack.allows_plain_overlays = in_files.allows_plain_overlays;
     input.request.stacks.push_back(std::move(stack));
     input.runs.push_back(client_run_of(filled));
   }
@@ -180,10 +189,10 @@ void read_spec_and_names(const DeployArguments& arguments, DeployInput& input, S
                             specs[0], specs[1]));
   SpecWithValues values = read_spec_with_values(spec_behind_link(specs.empty() ? kDefaultSpec : specs.front()),
                                                 arguments.env_files, streams);
-  add_stacks(values, input);
   const planner::model::Cluster& cluster = values.report.facts.cluster;
-  request.spec = facts_of_spec(values.report.facts);
   request.shared.insert(request.shared.end(), cluster.shared.begin(), cluster.shared.end());
+  add_stacks(values, input);
+  request.spec = facts_of_spec(values.report.facts);
   request.command = command_with(specs, arguments);
   input.managers = hosts_of_managers(cluster);
 

@@ -2,6 +2,7 @@
 #include "planner/commands/lint/findings.hpp"
 
 #include <algorithm>
+#include <set>
 #include <vector>
 
 #include "cli/commands.hpp"
@@ -33,9 +34,11 @@ ExitCode report_invalid(std::span<const planner::text::Finding> findings, const 
 ExitCode report_stops(std::span<const planner::text::Finding> stops, const planner::text::Sources& sources,
                       Streams& streams) {
   report_invalid(stops, sources, streams);
-  tell(streams,
-       "Nothing was written. Fix {}, or write this comment above its line:\n# swarmplan: allow {} because REASON\n",
-       stops.size() == 1 ? "the error" : "each error", stops.front().rule);
+  tell(streams, "Nothing was written. Fix {}, or write {} above its line:\n", stops.size() == 1 ? "the error" : "each error",
+       stops.size() == 1 ? "this comment" : "a comment");
+  std::set<std::string_view> rules;
+  for (const planner::text::Finding& stop : stops)
+    if (rules.insert(stop.rule).second) tell(streams, "# swarmplan: allow {} because REASON\n", stop.rule);
   return ExitCode::check_failed;
 }
 

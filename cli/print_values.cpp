@@ -82,7 +82,7 @@ ExitCode print_with_values(const PrintArguments& arguments, Streams& streams) {
   const FilledStack stack = arguments.file.empty() ? stack_of_swarm(*assessed.report, inputs.read, shell)
                                                    : file_of_hosts(*assessed.report, arguments.file);
   if (!stack.errors.empty()) return report_invalid(stack.errors, read, streams);
-  std::vector<planner::text::Finding> stops;
+  std::vector<planner::text::Finding> stops = planner::pipeline::stops_on_spec(assessed.report->facts, stack);
   for (const planner::pipeline::StoppingFinding& each : planner::pipeline::stopping_findings(*assessed.report))
     if (each.stack == stack.name || !arguments.file.empty()) stops.push_back(each.finding);
   if (!stops.empty()) return report_stops(stops, read, streams);

@@ -44,6 +44,10 @@ std::optional<PrivateManager> private_manager(const live::Dump& dump) {
   return found.node == nullptr || found.outside.empty() ? std::nullopt : std::optional(std::move(found));
 }
 
+bool has_public_address(const live::DumpedNode& node) {
+  return is_private_address(node.manager ? address_in(node.manager->endpoint) : node.address) == false;
+}
+
 NodesByAddress nodes_by_address(const model::Topology& topology, const live::Dump* dump) {
   std::map<std::string, std::string> advertised;  // A manager may record a loopback address as that of its node.
   const std::vector<std::string> names = dump == nullptr ? std::vector<std::string>() : live::node_names(*dump);

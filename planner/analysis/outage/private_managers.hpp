@@ -20,6 +20,9 @@ struct PrivateManager {
 /// Returns the first such manager. A reachable manager with a public address shows that the private one is routed.
 std::optional<PrivateManager> private_manager(const live::Dump& dump);
 
+/// Returns true if the other nodes reach this one by a public address.
+bool has_public_address(const live::DumpedNode& node);
+
 /// Lists the nodes of a Swarm that are up by the kind of their address. Managers come first.
 struct NodesByAddress {
   std::vector<model::NodeIndex> with_private, with_public;

@@ -37,6 +37,11 @@ std::optional<PortRange> parse_port_range(std::string_view text);
 /// github.com/docker/go-connections nat/nat.go ParsePortSpec
 std::optional<ShortPort> parse_port(std::string_view text);
 
+/// Returns true if a port with this address is meant for all addresses of its machine.
+inline bool is_every_address(std::string_view address) {
+  return address.empty() || address == "0.0.0.0" || address == "::";
+}
+
 /// Returns true if a port with this address is meant only for its own machine.
 bool is_loopback(std::string_view address);
 

@@ -90,6 +90,10 @@ struct StackSource {
 
   /// Returns true if a spec has the stack in a list, and so states whether the goals cover it.
   bool is_listed() const { return !given && !prefix.empty(); }
+  /// Returns the table of the spec that has its services. It is empty for a stack as written.
+  std::string services_table() const {
+    return as_written ? "" : of_cluster ? "services" : "stacks." + name + ".services";
+  }
 };
 
 }  // namespace planner::model

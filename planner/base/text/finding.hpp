@@ -42,9 +42,19 @@ struct Bearing {
 
 /// A setting through which a finding does its harm.
 struct HarmfulSetting {
-  std::string stack;    // its name in Docker
+  /// Says when the deploy of a service that runs already does a harm that the service does not have yet.
+  enum class When {
+    changed,    // The deploy changes the setting.
+    restarted,  // It replaces the tasks.
+    spread,     // It lets the service run on several nodes, which only the running Swarm shows.
+    unmounted,  // The running service has a mount for its data, or has no data that must last.
+    joined,     // It joins an unencrypted network between public addresses, which the deploy finds by itself.
+    published,  // The running service does not publish the container's port with the number in `path`.
+  };
+  std::string stack;    // its name in Docker; empty: the one whose file the finding is about
   std::string service;  // its key in the stack; empty: any
   std::string path;     // below the service: "image", "environment.DB_HOST"; empty: any
+  When when = When::changed;
 };
 
 struct Finding {

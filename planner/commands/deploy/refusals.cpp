@@ -44,16 +44,6 @@ void check_swarm_id(const Check& check) {
         fmt::format("before you change a running service, add this line to the table [cluster] of {}: {}", file, line));
 }
 
-/// A key that only Compose has, such as `profiles` or `env_file`, may change any setting, or remove the service.
-bool is_harmed_by(const StackChanges& stack, const Doubt::Setting& doubted) {
-  const bool is_known = is_known_setting(doubted.setting);
-  return std::ranges::any_of(stack.services, [&](const ServiceChange& service) {
-    if (!doubted.key.empty() && service.name() != stack.stack->name + "_" + doubted.key) return false;
-    if (service.action == Action::remove) return !is_known;
-    return service.running == nullptr || service.changes(is_known ? doubted.setting : "");
-  });
-}
-
 /// The engine passes on the error code of a registry only in words.
 bool is_denied(const std::string& failure) {
   return std::ranges::any_of(std::array{"unauthorized", "denied", "no basic auth credentials"}, [&](const char* words) {
@@ -134,9 +124,6 @@ void check_earlier_stack(const Check& check, const RequestedStack& earlier, Stac
 }
 
 void check_stack(const Check& check, StackChanges& stack) {
-  for (const Doubt& doubt : stack.stack->doubts)
-    for (const Doubt::Setting& setting : doubt.settings)
-      if (is_harmed_by(stack, setting)) check.refuse(doubt.problem);
   for (const ServiceChange& service : stack.services)
     if (service.requested != nullptr) check_image(check, service);
   for (const RequestedStack& earlier : check.request.stacks)
@@ -242,6 +229,8 @@ Changes plan_deploy(const Request& request, const Swarm& swarm, const Lookups& l
   check_existing_objects(check);
   check_data(check);
   check_new_services(check);
+  check_doubts(check);
+  check_overlays(check);
   drop_allowed(check);
   return changes;
 }

@@ -39,6 +39,12 @@ void check_conflicts(const Check& check);
 /// Checks that the networks, secrets and configs that exist already are as requested. Docker cannot change them.
 void check_existing_objects(const Check& check);
 
+/// Checks the doubts of the stacks. It comes after the checks of the data, whose refusals say more.
+void check_doubts(const Check& check);
+
+/// Checks that no service begins to call others without encryption between public addresses.
+void check_overlays(const Check& check);
+
 /// Checks that no running service loses its data.
 void check_data(const Check& check);
 

@@ -23,11 +23,12 @@ struct Problem {
   std::vector<std::string> allow = {};
 };
 
-/// A problem of the files that refuses the deploy only if it would change one of these settings.
+/// A problem of the files that refuses the deploy only if it would do new harm through one of these settings.
 struct Doubt {
   struct Setting {
     std::string key;      // of the service in its stack; empty for any
     std::string setting;  // as in Difference; empty for any
+    text::HarmfulSetting::When when = text::HarmfulSetting::When::changed;
   };
   Problem problem;
   std::vector<Setting> settings;
@@ -48,6 +49,9 @@ struct RequestedStack {
   /// These say why the stack was not converted, such as a variable without a value.
   std::vector<Problem> problems = {};
   std::vector<Doubt> doubts = {};
+  /// A comment lets the services with these keys run on several nodes, although their data is local.
+  std::set<std::string> unpinned = {};
+  bool allows_plain_overlays = false;  // A comment lets its services use them between public addresses.
   std::map<std::string, Stage> stages = {};  // by the key of the service; empty if there is only one
 
   // add_recorded fills the rest, only for the stacks that the deploy needs.

@@ -4,6 +4,7 @@
 #include <functional>
 #include <nlohmann/json.hpp>
 
+#include "planner/analysis/outage/private_managers.hpp"
 #include "planner/base/text/word_list.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
@@ -65,7 +66,7 @@ class SwarmParser {
     if (!is_valid_) return;
     for (const live::DumpedNode& node : reading.dump->nodes)
       swarm_.nodes.push_back({node.id, live::name_of(node), live::attributes_of(node),
-                              node.state == "ready" && node.availability == "active"});
+                              node.state == "ready" && node.availability == "active", outage::has_public_address(node)});
     std::ranges::stable_sort(swarm_.nodes, {}, &Node::name);
   }
 

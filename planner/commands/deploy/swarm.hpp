@@ -63,6 +63,7 @@ struct Node {
   std::string id, name;
   docker::NodeAttributes attributes;
   bool takes_tasks = false;
+  bool is_public = false;  // The other nodes reach it by a public address.
 };
 
 using Nodes = std::vector<const Node*>;

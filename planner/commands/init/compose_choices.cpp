@@ -42,9 +42,7 @@ std::vector<std::string> folders_without_volume(const model::Service& service, c
       std::ranges::any_of(service.volumes, may_be_for_data))
     return {};
   const stackfile::DataFolder folder = stackfile::data_folder_of(service);
-  std::vector<std::string> paths = folder.mount_at;
-  if (paths.empty())  // Anonymous volumes cover them.
-    for (const stackfile::PossibleFolder& each : folder.needed) paths.push_back(each.path);
+  std::vector<std::string> paths = stackfile::folders_to_mount(folder);
   for (std::string& path : paths) {
     const std::string inner = catalogue::lies_under(folder.path, path) ? folder.path : path;
     for (const model::Mount& mount : service.volumes) {

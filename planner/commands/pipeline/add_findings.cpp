@@ -21,7 +21,10 @@ namespace {
 
 /// Reports the allow comments of the spec that silenced nothing in `allowed`.
 std::vector<text::Finding> unused_comments(const rules::Facts& facts, std::span<const rules::Allowed> allowed) {
-  const auto ran = [](const rules::Rule& rule) { return rules::runs_by_default(rule) && !rule.on_layout; };
+  const auto ran = [](const rules::Rule& rule) {
+    const bool may_stop_deploy = rule.stops_stack && rule.wider;  // The deploy sees more of the nodes.
+    return rules::runs_by_default(rule) && !rule.on_layout && !may_stop_deploy;
+  };
   std::vector<text::Allowance> own = facts.cluster.allowances;
   std::erase_if(own, [](const text::Allowance& each) { return each.where.file < 0; });  // Others may need those.
   return rules::run_rules({.unused = rules::unused_allowances(facts.file, own, allowed, facts.today, ran)});
@@ -183,7 +186,8 @@ void keep_to_one_stack(const rules::Facts& facts, std::vector<text::Finding>& fi
     if (!is_kept(cluster.roles[i].stack))
       other_services.insert({cluster.services[i].name, cluster.services[i].declared_name()});
   std::erase_if(findings, [&](const text::Finding& finding) {
-    if (!finding.settings.empty()) return std::ranges::none_of(finding.settings, is_kept, &text::HarmfulSetting::stack);
+    if (!finding.settings.empty() && !finding.settings.front().stack.empty())
+      return std::ranges::none_of(finding.settings, is_kept, &text::HarmfulSetting::stack);
     const auto is_of_kept_stack = [&](const std::string& name) { return !other_services.contains(name); };
     if (std::ranges::any_of(finding.services, is_of_kept_stack)) return false;
     return other_services.contains(finding.place) ||

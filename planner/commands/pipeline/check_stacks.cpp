@@ -132,17 +132,6 @@ std::vector<SingleStack> borrow_whole_tree(rules::Facts& facts, const model::Fil
   return stacks;
 }
 
-/// Returns the declared quorums, with the services of `stack` under their keys.
-std::vector<model::DataQuorum> quorums_seen_by(const model::StackSource& stack, const model::Cluster& cluster) {
-  std::vector<model::DataQuorum> quorums;
-  for (const model::DataQuorum& quorum : cluster.quorums) {
-    if (quorum.assumed) continue;
-    for (std::string& name : quorums.emplace_back(quorum).services)
-      if (!stack.prefix.empty() && name.starts_with(stack.prefix + "_")) name.erase(0, stack.prefix.size() + 1);
-  }
-  return quorums;
-}
-
 SideBySide side_by_side_of(const rules::Facts& facts, const std::vector<SingleStack>& stacks) {
   if (stacks.size() == 1) return SideBySide(std::vector<stackfile::StackFile>(1));  // No other stack looks at it.
   std::vector<stackfile::StackFile> outside;
@@ -190,6 +179,16 @@ void check_stack(const rules::Facts& facts, const SingleStack& stack, const rule
 }
 
 }  // namespace
+
+std::vector<model::DataQuorum> quorums_seen_by(const model::StackSource& stack, const model::Cluster& cluster) {
+  std::vector<model::DataQuorum> quorums;
+  for (const model::DataQuorum& quorum : cluster.quorums) {
+    if (quorum.assumed) continue;
+    for (std::string& name : quorums.emplace_back(quorum).services)
+      if (!stack.prefix.empty() && name.starts_with(stack.prefix + "_")) name.erase(0, stack.prefix.size() + 1);
+  }
+  return quorums;
+}
 
 NodesShown nodes_shown(const rules::Facts& facts) {
   if (!facts.cluster.has_layout()) return NodesShown::none;

@@ -18,6 +18,9 @@ struct StackFindings {
   std::vector<rules::Allowed> allowed = {};
 };
 
+/// Returns the declared quorums, with the services of `stack` under their keys.
+std::vector<model::DataQuorum> quorums_seen_by(const model::StackSource& stack, const model::Cluster& cluster);
+
 /// Says how much an input shows of the nodes.
 enum class NodesShown { none, names, all };
 NodesShown nodes_shown(const rules::Facts& facts);

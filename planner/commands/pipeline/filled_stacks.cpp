@@ -78,6 +78,7 @@ void fill_converted(const rules::Facts& facts, UnsetVariables& unset, FilledStac
   name_secrets_after_content(stack.name, input, tree);
   stack.text = yaml_document(tree).text();
   stack.read = stackfile::read_stack(std::move(tree), facts.file);
+  stack.read->services_table = stack.services_table;
 }
 
 /// An env file must not change which Swarm the Docker client reaches, or which code it runs.
@@ -141,13 +142,11 @@ void fill_as_written(const model::StackInput& input, const model::FileLookup& re
 FilledStack filled_stack(const report::Report& report, const model::StackSource& source, const model::FileLookup& read,
                          const model::Variables& shell) {
   const model::Cluster& cluster = report.facts.cluster;
-  FilledStack stack{.name = source.name, .as_written = source.as_written};
+  FilledStack stack{.name = source.name, .as_written = source.as_written, .services_table = source.services_table()};
   const auto in_spec = std::ranges::find(cluster.stacks, source.name, &model::StackSource::name);
   if (in_spec != cluster.stacks.end()) stack.after = in_spec->after;
   if (source.as_written)
     for (const std::size_t file : source.files) stack.files.push_back(cluster.compose_source.files[file + 1]);
-  else
-    stack.services_table = source.of_cluster ? "services" : fmt::format("stacks.{}.services", source.name);
   if (source.input) stack.errors = source.input->errors;
   stack.is_invalid = !stack.errors.empty();
   if (stack.is_invalid) return stack;

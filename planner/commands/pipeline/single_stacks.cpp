@@ -40,6 +40,8 @@ stackfile::StackFile take_planned_file(rules::Facts& facts, const model::FileSiz
   const std::string name = text::folder_of(facts.file) + "stack.yml";  // Its paths begin next to the spec.
   stackfile::StackFile stack = stackfile::read_stack(std::move(facts.stack.tree), name);
   stack.planned = !facts.cluster.live;
+  if (stack.planned)
+    stack.services_table = facts.cluster.stacks.empty() ? "services" : facts.cluster.stacks.front().services_table();
   stackfile::look_up_sizes(stack, size_of);
   return stack;
 }

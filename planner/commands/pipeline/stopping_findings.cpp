@@ -1,8 +1,12 @@
 #include "planner/commands/pipeline/stopping_findings.hpp"
 
+#include <algorithm>
 #include <map>
 
+#include "planner/base/model/derived_cluster.hpp"
+#include "planner/base/model/service_origin.hpp"
 #include "planner/commands/pipeline/check_stacks.hpp"
+#include "planner/commands/pipeline/merge_stacks.hpp"
 #include "planner/input/layout/read_spec.hpp"
 #include "planner/rules/run_rules.hpp"
 
@@ -19,6 +23,43 @@ std::vector<std::string> deployed_keys(const stackfile::Stack& stack, const text
   return keys;
 }
 
+bool stops_stack(const rules::Rule& rule) { return rule.stops_stack; }
+
+/// Returns the errors that no comment allows. `layout` needs only the nodes and the shared folders.
+rules::Checked check_filled_stack(const rules::Facts& facts, const FilledStack& stack, model::Cluster layout,
+                                  std::vector<capacity::StackRoom> rooms) {
+  const stackfile::StackFile& file = *stack.read;
+  if (const model::StackSource* source = model::find_stack(facts.cluster, stack.name))
+    layout.quorums = quorums_seen_by(*source, facts.cluster);
+  else
+    layout.quorums = facts.cluster.quorums;
+  const capacity::StackOnLayout on_nodes{std::move(rooms), {}, {}};
+  const rules::FileAndLayout input{file, &on_nodes, layout, {&file, 1}};
+  rules::Checked checked{rules::run_rules({.files = {&input, 1}}, stops_stack), {}};
+  if (stack.as_written) {
+    checked.allowed = rules::silence(checked.findings, file.file, file.allowances, facts.today);
+    name_origins(checked.findings, stack.files);
+  } else {
+    for (text::Finding& finding : checked.findings)
+      if (finding.where.file > 0) finding.file = facts.cluster.compose_source.files[at(finding.where.file)];
+    apply_comments(facts, checked.findings, checked.allowed);
+    layout::name_bases(facts.cluster.bases, checked.findings);
+  }
+  checked.findings = stops_among(checked.findings);
+  return checked;
+}
+
+/// Only the running Swarm may show public addresses, so the comment can stand on any line.
+bool allows_plain_overlays(const model::Cluster& cluster, const stackfile::StackFile& file) {
+  const auto has_comment = [](const std::vector<text::Allowance>& comments) {
+    return std::ranges::any_of(comments, [](const text::Allowance& each) {
+      return each.rule == "overlay-unencrypted" && !each.reason.empty();
+    });
+  };
+  return has_comment(cluster.allowances) || has_comment(file.allowances) ||
+         std::ranges::any_of(cluster.compose_source.allowances, has_comment);
+}
+
 }  // namespace
 
 std::vector<text::Finding> stops_among(const std::vector<text::Finding>& findings) {
@@ -32,8 +73,7 @@ std::vector<text::Finding> stops_among(const std::vector<text::Finding>& finding
 
 std::vector<StoppingFinding> stopping_findings(const report::Report& report) {
   const rules::Facts& facts = report.facts;
-  std::vector<text::Finding> findings =
-      stops_among(rules::run_rules({.facts = &facts}, [](const rules::Rule& rule) { return rule.stops_stack; }));
+  std::vector<text::Finding> findings = stops_among(rules::run_rules({.facts = &facts}, stops_stack));
   std::vector<rules::Allowed> allowed;
   apply_comments(facts, findings, allowed);
   layout::name_bases(facts.cluster.bases, findings);
@@ -43,10 +83,35 @@ std::vector<StoppingFinding> stopping_findings(const report::Report& report) {
     std::map<std::string, std::vector<StoppedSetting>> of_stack;
     for (const text::HarmfulSetting& each : finding.settings)
       for (std::string& key : deployed_keys(facts.stack, each))
-        of_stack[each.stack].push_back({std::move(key), each.path});
+        of_stack[each.stack].push_back({std::move(key), each.path, each.when});
     for (auto& [stack, settings] : of_stack) stopping.push_back({finding, stack, std::move(settings)});
   }
   return stopping;
+}
+
+std::vector<text::Finding> stops_on_spec(const rules::Facts& facts, const FilledStack& stack) {
+  if (!stack.read) return {};
+  model::Cluster layout = model::infrastructure_of(facts.cluster);
+  layout.shared = facts.cluster.shared;
+  return check_filled_stack(facts, stack, std::move(layout), capacity::rooms_of(facts.cluster.topology, stack.read->services))
+      .findings;
+}
+
+StopsForDeploy stops_for_deploy(const rules::Facts& facts, const FilledStack& stack, std::span<const std::string> shared) {
+  if (!stack.read) return {};
+  model::Cluster layout;
+  layout.shared.assign(shared.begin(), shared.end());
+  rules::Checked checked = check_filled_stack(facts, stack, std::move(layout),
+                                              std::vector(stack.read->services.size(), capacity::StackRoom{.may_grow = true}));
+  StopsForDeploy result{.allows_plain_overlays = allows_plain_overlays(facts.cluster, *stack.read)};
+  for (const text::Finding& finding : checked.findings) {
+    result.stops.push_back({finding, stack.name, {}});
+    for (const text::HarmfulSetting& each : finding.settings)
+      result.stops.back().settings.push_back({each.service, each.path, each.when});
+  }
+  for (const rules::Allowed& each : checked.allowed)
+    if (each.finding.rule == "volume-left-behind") result.unpinned.insert(each.finding.place);
+  return result;
 }
 
 }  // namespace planner::pipeline

@@ -1,6 +1,7 @@
 #pragma once
 // The state that all conversion steps share: paths, input files, changes and errors.
 #include <cstdint>
+#include <map>
 #include <set>
 #include <string>
 #include <string_view>
@@ -50,6 +51,7 @@ struct Conversion {
   model::VariableNames divided_services{};  // the plan divides their replicas among zones
   model::OutsideInput outside{};
   std::set<std::string> added_configs{};  // The keys come from as_configs, so their paths begin at the spec.
+  std::map<text::SourceRange, std::string> port_addresses{};  // The ports at these positions were written with one.
 
   bool keeps_variables() const { return mode >= VariableMode::open; }
   const model::Variables& values() const {

@@ -260,6 +260,7 @@ void convert(Conversion& conversion, yaml::YamlValue root, const model::Cluster&
   if (!conversion.as_written) expect_secrets_of_variables(conversion, root);
   drop_ignored_keys(conversion, root);
   if (!conversion.as_written) check_defined(conversion, root);
+  if (!conversion.as_written) note_opened_ports(conversion, root);
   if (!conversion.as_written) open_networks_of_orchestrator(conversion, root);
   mount_as_configs(conversion, root, stack.as_configs);
   content.tree = model::ComposeTree(root);

@@ -38,27 +38,23 @@ yaml::YamlValue number_of(const docker::PortRange& ports, int i, const yaml::Yam
   return yaml::new_plain(fmt::format("{}", ports.first + (ports.count() == 1 ? 0 : i)), at);
 }
 
-bool is_every_address(std::string_view address) { return address.empty() || address == "0.0.0.0" || address == "::"; }
-
 /// Swarm publishes on every address of every node. A port that was private to the machine must not become public, so a
-/// variable counts as its default: ${BIND:-127.0.0.1} is private.
-void judge_address(Conversion& conversion, const yaml::YamlValue& at, const std::string& written,
-                   std::optional<docker::PortRange>& published, const std::string& path) {
+/// variable counts as its default: ${BIND:-127.0.0.1} is private. Returns false if the port is to be dropped.
+bool judge_address(Conversion& conversion, const yaml::YamlValue& at, const std::string& written,
+                   const std::string& path) {
   fix_variables(conversion, at, written, path);
   const std::string address = docker::default_of(written).value_or(written);
-  if (is_every_address(address) || conversion.as_written) return;  // deploy ignores the address
+  if (address.empty() || conversion.as_written) return true;  // deploy ignores the address
   if (!docker::is_loopback(address)) {
-    conversion.left_out(at, path + ".host_ip",
-                        fmt::format("the address {}: Swarm publishes on every address of a node", address));
-    return;
+    conversion.port_addresses.emplace(at.where, address);
+    return true;
   }
-  if (published)
-    conversion.change(model::ComposeChange::Kind::left_out, at.where, path + ".host_ip",
-                      fmt::format("Swarm cannot publish on {} only, so the port is not published at all, rather "
-                                  "than to everybody",
-                                  address),
-                      true);
-  published.reset();
+  conversion.change(
+      model::ComposeChange::Kind::left_out, at.where, path + ".host_ip",
+      fmt::format("Swarm cannot publish on {} only, so the port is not published at all, rather than to everybody",
+                  address),
+      true);
+  return false;
 }
 
 /// The ports by the defaults of their variables; nullopt where one has none.
@@ -98,9 +94,7 @@ void add_ports(Conversion& conversion, const yaml::YamlValue& item, const std::s
         fmt::format("\"{}\" is not a port: write PUBLISHED:TARGET or TARGET, 1 to 65535, or two ranges "
                     "of equal length",
                     item.text));
-  const bool was_published = port->published.has_value();
-  judge_address(conversion, item, port->address, port->published, path);
-  if (was_published && !port->published) return;
+  if (!judge_address(conversion, item, port->address, path)) return;
   const int count = std::max(port->target.count(), port->published ? port->published->count() : 1);
   if (too_many(conversion, item, path, count)) return;
   for (int i = 0; i < count; ++i) {
@@ -149,9 +143,7 @@ void add_long_port(Conversion& conversion, yaml::YamlValue item, const std::stri
       yaml::take(item, "published");
     }
   }
-  const bool was_published = published.has_value();
-  if (host) judge_address(conversion, item, host->text, published, path);
-  if (was_published && !published) return;
+  if (host && !judge_address(conversion, item, host->text, path)) return;
   if (too_many(conversion, item, path, published ? published->count() : 1)) return;
   for (int i = 0; i < (published ? published->count() : 1); ++i) {
     yaml::YamlValue map = item;

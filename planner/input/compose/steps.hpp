@@ -119,6 +119,10 @@ model::Service with_spec(model::Service compose, const model::Service& spec);
 /// "8080:80/udp", ranges, numbers → target, published, protocol, mode. Reports ports that Swarm cannot publish.
 void lengthen_ports(Conversion& conversion, yaml::YamlValue& service, const std::string& path);
 
+/// Records each port of the merged files that Compose opens to fewer clients than Swarm does. It needs the networks as
+/// they are written.
+void note_opened_ports(Conversion& conversion, const yaml::YamlValue& root);
+
 /// "data:/var/lib/data:ro" → type, source, target … Keeps an entry whose type depends on a variable.
 void lengthen_volumes(Conversion& conversion, yaml::YamlValue& service, const std::string& path);
 

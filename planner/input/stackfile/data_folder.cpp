@@ -397,6 +397,13 @@ std::string DataFolder::mount_words() const {
   return words;
 }
 
+std::vector<std::string> folders_to_mount(const DataFolder& folder) {
+  std::vector<std::string> paths = folder.mount_at;
+  if (paths.empty())
+    for (const PossibleFolder& each : folder.needed) paths.push_back(each.path);
+  return paths;
+}
+
 bool is_folder_of_store(std::string_view path) {
   const auto is_its_folder = [&](const Layout& layout) {
     const std::string_view folder = layout.volume.empty() ? layout.folder : layout.volume;

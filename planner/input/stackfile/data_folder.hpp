@@ -52,6 +52,9 @@ struct DataFolder {
 /// Finds the data folder from the image, command and environment of the service, and compares it with the mounts.
 DataFolder data_folder_of(const model::Service& service);
 
+/// Returns the paths that need a named volume, also where an anonymous one covers them. Empty if they are not known.
+std::vector<std::string> folders_to_mount(const DataFolder& folder);
+
 /// Returns true if the path in a container is known to be the data folder of a store, whatever the image is.
 bool is_folder_of_store(std::string_view path);
 

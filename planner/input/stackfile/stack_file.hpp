@@ -91,6 +91,7 @@ struct StackFile {
   std::vector<text::Allowance> allowances{};
   yaml::YamlValue root{};  // the complete content
   bool planned = false;    // made of a spec, which holds every service to nodes of some roles
+  std::string services_table{};  // of that spec, for advice: "services" or "stacks.shop.services"
   bool found = false;      // in a folder: who found it compares its ports, with those of all folders
   std::string why_incomplete{};  // of such a file, if it is a template or an override without its base
 };

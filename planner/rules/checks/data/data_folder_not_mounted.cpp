@@ -5,10 +5,14 @@
 #include <array>
 
 #include "planner/base/catalogue/service_product.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/base/toml_text/print_toml.hpp"
+#include "planner/input/stackfile/data_folder.hpp"
 #include "planner/input/stackfile/read_service.hpp"
 #include "planner/input/stackfile/sqlite_file.hpp"
 #include "planner/rules/file_on_layout.hpp"
 #include "planner/rules/quorum_members.hpp"
+#include "planner/rules/services/only_copies.hpp"
 
 namespace planner::rules::data_folder_not_mounted {
 namespace {
@@ -56,8 +60,7 @@ text::Finding may_lose_folder(const model::Service& service, const stackfile::Ke
               text::service_that(service.name, {lack, "any data in its container is lost at each restart or update"}),
           .where = service.where,
           .place = service.name,
-          .help = fmt::format("if it stores data there, save that, and mount a volume. {}", kOrDisposable),
-          .guessed = true};
+          .help = fmt::format("if it stores data there, save that, and mount a volume. {}", kOrDisposable)};
 }
 
 text::Finding beside_volume(const model::Service& service, const stackfile::KeptData& data) {
@@ -78,8 +81,40 @@ text::Finding beside_volume(const model::Service& service, const stackfile::Kept
 text::Finding unless_env_file(text::Finding finding) {
   finding.message = finding.message.after("unless its env file chooses another folder, ");
   finding.severity = text::Severity::info;
-  finding.guessed = true;
   return finding;
+}
+
+/// The owner wants a folder in memory to start empty.
+bool has_data_in_memory(const model::Service& service, const stackfile::DataFolder& folder, const yaml::YamlValue& written) {
+  const auto covers = [&](const std::string& path) { return catalogue::lies_under(folder.path, path); };
+  const auto is_in_memory = [&](const model::Mount& mount) { return mount.type == "tmpfs" && covers(*mount.target); };
+  const yaml::YamlValue* paths = written.get("tmpfs");
+  return std::ranges::any_of(service.volumes, is_in_memory) ||
+         (paths != nullptr && (covers(paths->text) || std::ranges::any_of(paths->items, covers, &yaml::YamlValue::text)));
+}
+
+/// Makes an error of the finding, with the lines that mount the folders.
+void stop_stack(const FileAndLayout& in, const model::Service& service, const stackfile::DataFolder& folder,
+                text::Finding& finding) {
+  finding.severity = text::Severity::error;
+  finding.same_as = {};
+  finding.settings = {{"", service.name, "", text::HarmfulSetting::When::unmounted}};
+  const std::vector<std::string> paths = stackfile::folders_to_mount(folder);
+  if (paths.empty() || !folder.refusal.empty()) return;
+  std::vector<std::string> volumes, in_file, in_spec;
+  for (const std::string& path : paths) {
+    volumes.push_back(fmt::format("{}-data{}", service.name, volumes.empty() ? "" : fmt::format("-{}", volumes.size() + 1)));
+    in_file.push_back(fmt::format("- {}:{}", volumes.back(), path));
+    in_spec.push_back(toml_text::TomlLanguage::quote(volumes.back() + ":" + path));
+  }
+  finding.has_lines = true;
+  finding.help = fmt::format(
+      "{}. Otherwise give it a volume, and pin it to one node; if it already runs, save its data first. {}{}",
+      or_disposable(in.stack),
+      in.stack.services_table.empty() ? fmt::format("Define {} under the top-level volumes, and ", text::enumerate(volumes))
+                                      : "For the volume, ",
+      line_to_write(in.stack, service,
+                    {"volumes", text::join(in_file, "\n"), fmt::format("volumes = [{}]", text::join(in_spec, ", "))}));
 }
 
 model::Service with_other_keys(model::Service service, const yaml::YamlField& written) {
@@ -92,12 +127,14 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
   const std::span<const yaml::YamlField> written = stackfile::written_services(in.stack);
   const std::vector<systems::NamedService> named = named_services(in.stack);
   ClusterMembers members(named);
+  OnlyCopies only_copies(in.stack, in.layout);
   std::vector<text::Finding> findings;
   for (std::size_t i = 0; i < in.stack.services.size(); ++i) {
     const model::Service& service = in.stack.services[i];
     const bool has_env_file = written[i].value.get("env_file") != nullptr;
     const stackfile::KeptData data =
         has_env_file ? places.of(with_other_keys(service, written[i])) : places.of(service);
+    const std::size_t count = findings.size();
     if (!data.missing_mount.empty()) {
       findings.push_back(has_env_file ? unless_env_file(beside_volume(service, data)) : beside_volume(service, data));
     } else if (data.unmounted && data.must_last) {
@@ -106,6 +143,10 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
       if (service.count() > 1 && stackfile::find_sqlite(service)) continue;  // replicas-not-supported says more.
       findings.push_back(may_lose_folder(service, data));
     }
+    if (findings.size() == count || findings.back().severity == text::Severity::info) continue;
+    const stackfile::DataFolder folder = stackfile::data_folder_of(service);
+    if (needs_own_volume(in, service) && only_copies.has(service, data) && !has_data_in_memory(service, folder, written[i].value))
+      stop_stack(in, service, folder, findings.back());
   }
   return findings;
 }
@@ -116,9 +157,10 @@ extern const RulePage page;  // data_folder_not_mounted.md
 
 extern const Rule rule{
     .name = "data-folder-not-mounted",
-    .severity = text::Severity::warning,
+    .severity = text::Severity::error,
     .harm = model::Harm::comeback,
     .judged = true,
+    .stops_stack = true,
     .running = true,
     .page = page,
     .check = check,

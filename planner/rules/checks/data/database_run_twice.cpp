@@ -6,14 +6,70 @@
 #include "planner/base/catalogue/served_product.hpp"
 #include "planner/input/systems/traps.hpp"
 #include "planner/rules/rule.hpp"
+#include "planner/rules/services/only_copies.hpp"
 
 namespace planner::rules::database_run_twice {
 namespace {
 
-bool keeps_data(const model::Service& service) {
-  return std::ranges::any_of(service.volumes, [](const model::Mount& mount) {
-    return mount.type && mount.type != "tmpfs" && !*mount.read_only;
-  });
+using When = text::HarmfulSetting::When;
+
+bool is_writable(const model::Mount& mount) { return mount.type && mount.type != "tmpfs" && !*mount.read_only; }
+
+/// Returns true if two tasks on one node would write to the same data files.
+bool shares_files(const model::Service& service) {
+  return stackfile::stated_reach(service) != stackfile::DataReach::none &&
+         std::ranges::any_of(service.volumes, [](const model::Mount& mount) {
+           return is_writable(mount) && !mount.source->empty() && mount.source->find("{{") == std::string::npos &&
+                  mount.type != "cluster" && !stackfile::is_beside_database(mount);
+         });
+}
+
+text::Finding stop_if(bool is_certain, text::HarmfulSetting setting, text::Finding finding) {
+  finding.severity = is_certain ? text::Severity::error : text::Severity::warning;
+  finding.has_lines = finding.help.find('\n') != std::string::npos;
+  if (is_certain) finding.settings = {std::move(setting)};
+  return finding;
+}
+
+text::Finding on_each_node(const ServiceInFile& in, std::string_view database) {
+  const model::Service& service = in.service;
+  const bool is_disposable = stackfile::stated_reach(service) == stackfile::DataReach::none;
+  return stop_if(!is_disposable && is_seen_to_spread(service, in.room, in.layout), {"", service.name, "", When::spread},
+                 {.message = {fmt::format("services.{} runs {} on each node that it may use", service.name, database),
+                              "each task is a separate database, and clients reach any of them"},
+                  .where = service.mode.where,
+                  .help = "run one replica, and pin it to the node that has the data. First " +
+                          line_to_write(in.stack, service, {"deploy", "mode: replicated", "mode = \"replicated\""})});
+}
+
+text::Finding with_replicas(const ServiceInFile& in, std::string_view database) {
+  const model::Service& service = in.service;
+  const bool may_meet = shares_files(service) && service.max_per_node != 1;
+  const bool is_split = stackfile::stated_reach(service) != stackfile::DataReach::none &&
+                        is_seen_to_spread(service, in.room, in.layout);
+  return stop_if(
+      (may_meet || is_split) && !service.replicas.is_assumed(),
+      {"", service.name, "deploy.replicas", may_meet ? When::changed : When::spread},
+      {.message = {fmt::format("services.{} runs {} {} times", service.name, database, service.replicas.value_or(1)),
+                   "tasks with one volume damage each other's files, and those with their own are different databases "
+                   "behind one name"},
+       .where = service.replicas.where,
+       .help = "for several servers, write one service for each and set up the database's own replication. Otherwise " +
+               line_to_write(in.stack, service, {"deploy", "replicas: 1", "replicas = 1"})});
+}
+
+/// `key` is update_config or rollback_config. The line belongs in the file that sets the order now.
+text::Finding started_first(const ServiceInFile& in, std::string_view database, const model::Text& order,
+                            std::string_view key) {
+  const model::Service& service = in.service;
+  const bool is_in_spec = in.stack.planned && order.where.file <= 0;
+  return stop_if(
+      shares_files(service) && !order.is_assumed(), {"", service.name, "", When::restarted},
+      {.message = {fmt::format("services.{} starts {} anew before the old task has ended", service.name, database),
+                   "for a while both write to the same files"},
+       .where = order.where,
+       .help = fmt::format("set {}.order to stop-first, which is the default:\n{}", key,
+                           is_in_spec ? "order = \"stop-first\"" : "order: stop-first")});
 }
 
 std::vector<text::Finding> check(const ServiceInFile& in) {
@@ -21,30 +77,16 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   const std::string_view database = catalogue::database_served(service);
   if (!systems::is_database_without_replication(service)) return {};
   if (model::is_run_once(service)) return {};
-  if (service.mode == "global" && service.constraints.empty() && (in.room == nullptr || in.room->nodes > 1))
-    return {{.severity = text::Severity::warning,
-             .message = {fmt::format("services.{} runs {} on each node that it may use", service.name, database),
-                         "each task is a separate database, and clients reach any of them"},
-             .where = service.mode.where,
-             .help = "run one replica, and pin it to the node that has the data"}};
-  if (service.mode != "replicated") return {};
-  if (service.replicas.value_or(1) > 1)
-    return {
-        {.severity = text::Severity::warning,
-         .message = {fmt::format("services.{} runs {} {} times", service.name, database, service.replicas.value_or(1)),
-                     "tasks with one volume damage each other's files, and those with their own are different "
-                     "databases behind one name"},
-         .where = service.replicas.where,
-         .help = "run one replica; for several servers, write one service for each and set up the database's own "
-                 "replication"}};
-  if (service.replicas.value_or(1) == 1 && service.update_order() == "start-first" && keeps_data(service))
-    return {
-        {.severity = text::Severity::warning,
-         .message = {fmt::format("services.{} starts {} anew before the old task has ended", service.name, database),
-                     "for a while both write to the same files"},
-         .where = service.update_order().where,
-         .help = "set update_config.order to stop-first, which is the default"}};
-  return {};
+  if (service.mode == "global" && (in.room == nullptr ? service.constraints.empty() : is_seen_to_spread(service, in.room, in.layout)))
+    return {on_each_node(in, database)};
+  if (service.mode == "replicated" && service.replicas.value_or(1) > 1) return {with_replicas(in, database)};
+  if (service.replicas.value_or(1) != 1 || std::ranges::none_of(service.volumes, is_writable)) return {};
+  std::vector<text::Finding> findings;
+  if (service.update_order() == "start-first")
+    findings.push_back(started_first(in, database, service.update_order(), "update_config"));
+  if (service.rollback && service.rollback->order == "start-first")
+    findings.push_back(started_first(in, database, service.rollback->order, "rollback_config"));
+  return findings;
 }
 
 }  // namespace
@@ -53,9 +95,11 @@ extern const RulePage page;  // database_run_twice.md
 
 extern const Rule rule{
     .name = "database-run-twice",
-    .severity = text::Severity::warning,
+    .severity = text::Severity::error,
     .harm = model::Harm::comeback,
     .judged = true,
+    .stops_stack = true,
+    .wider = true,
     .running = true,
     .page = page,
     .check = check,

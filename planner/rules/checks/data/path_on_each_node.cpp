@@ -2,8 +2,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <map>
 
+#include "planner/base/catalogue/served_product.hpp"
 #include "planner/base/docker/docker_values.hpp"
 #include "planner/input/stackfile/key_shapes.hpp"
 #include "planner/rules/file_on_layout.hpp"
@@ -141,6 +143,9 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
       findings.push_back(word(service, in.layout, kind, paths[kind]));
       findings.back().where = where;
       findings.back().place = service.name;
+      static constexpr std::array<std::string_view, 1> kStopsStack{"volume-left-behind"};
+      if (kind == Kind::with_data && room != nullptr && !catalogue::database_served(service).empty())
+        findings.back().same_as = kStopsStack;
       findings.back().bearing = bearing_of(service, kind, without_data[kind]);
     }
   }

@@ -5,6 +5,7 @@
 
 #include "planner/input/systems/recognise_quorums.hpp"
 #include "planner/rules/rule.hpp"
+#include "planner/rules/services/only_copies.hpp"
 
 namespace planner::rules::rabbitmq_name_changes {
 namespace {
@@ -36,20 +37,22 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   if (!server || server->system->name != "RabbitMQ" || has_fixed_name(in)) return {};
   const std::string hostname = service.is_global()   ? "\"{{.Node.Hostname}}\""
                                : service.count() > 1 ? "\"rabbitmq-{{.Task.Slot}}\""
-                                                     : service.name;
+                                                     : "\"" + service.name + "\"";
+  const bool is_disposable = stackfile::stated_reach(service) == stackfile::DataReach::none;
   return {
-      {.severity = text::Severity::warning,
+      {.severity = is_disposable ? text::Severity::warning : text::Severity::error,
        .message = text::service_that(
            service.name,
            {"runs RabbitMQ, which stores its data under its host name, and each new task gets another host name",
             "after an update or a restart it starts without its queues, messages and users"}),
        .where = data->where,
-       .help = fmt::format("set hostname: {}; if the broker already has data, export its definitions and empty its "
-                           "queues first",
-                           hostname),
+       .help = "if the broker already has data, export its definitions and empty its queues first. Then " +
+               line_to_write(in.stack, service, {"", "hostname: " + hostname, "hostname = " + hostname}),
        .bearing = {
            text::Bearing::Kind::certain,
-           "RabbitMQ keeps its queues, messages and users under its host name, and each new task gets another one"}}};
+           "RabbitMQ keeps its queues, messages and users under its host name, and each new task gets another one"},
+       .has_lines = true,
+       .settings = {{"", service.name, "volumes"}, {"", service.name, "hostname"}}}};
 }
 
 }  // namespace
@@ -58,8 +61,9 @@ extern const RulePage page;  // rabbitmq_name_changes.md
 
 extern const Rule rule{
     .name = "rabbitmq-name-changes",
-    .severity = text::Severity::warning,
+    .severity = text::Severity::error,
     .harm = model::Harm::comeback,
+    .stops_stack = true,
     .running = true,
     .page = page,
     .check = check,

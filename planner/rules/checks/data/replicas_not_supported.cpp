@@ -7,6 +7,7 @@
 #include "planner/input/stackfile/sqlite_file.hpp"
 #include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
+#include "planner/rules/services/only_copies.hpp"
 #include "planner/rules/services/service_constraints.hpp"
 
 namespace planner::rules::replicas_not_supported {
@@ -46,13 +47,18 @@ std::optional<text::Finding> finding_on_sqlite(const ServiceInFile& in) {
                         "no tasks on different nodes need the same SQLite database of {}"};
   if (is_certain)
     bearing = {text::Bearing::Kind::doubt, fmt::format("it keeps its data in SQLite, so its {}", kResult)};
-  return text::Finding{
+  text::Finding finding{
       .severity = is_certain ? text::Severity::warning : text::Severity::info,
       .message = text::service_that(
           service.name,
           {fmt::format("has several tasks and {} its data in SQLite", is_certain ? "keeps" : "may keep"), kResult}),
       .help = "use a database server, or run one replica of " + service.name,
       .bearing = std::move(bearing)};
+  if (is_certain && is_seen_to_spread(service, in.room, in.layout) && stackfile::stated_reach(service) != stackfile::DataReach::none) {
+    finding.severity = text::Severity::error;
+    finding.settings = {{"", service.name, "", text::HarmfulSetting::When::spread}};
+  }
+  return finding;
 }
 
 std::vector<text::Finding> check(const ServiceInFile& in) {
@@ -73,8 +79,9 @@ extern const RulePage page;  // replicas_not_supported.md
 
 extern const Rule rule{
     .name = "replicas-not-supported",
-    .severity = text::Severity::warning,
+    .severity = text::Severity::error,
     .harm = model::Harm::start,
+    .stops_stack = true,
     .wider = true,
     .running = true,
     .page = page,

@@ -7,10 +7,12 @@
 
 #include "planner/base/catalogue/served_product.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/input/stackfile/data_folder.hpp"
 #include "planner/input/stackfile/placement_constraints.hpp"
 #include "planner/rules/file_on_layout.hpp"
 #include "planner/rules/quorum_members.hpp"
 #include "planner/rules/rule.hpp"
+#include "planner/rules/services/only_copies.hpp"
 #include "planner/rules/services/service_constraints.hpp"
 
 namespace planner::rules::volume_left_behind {
@@ -78,15 +80,81 @@ void check_service(const FileAndLayout& in, std::size_t index, const stackfile::
        .help = keep_with_data(service, layout)});
 }
 
+/// Returns the volume or folder in which a known store has its data, if only its own node reaches that.
+const model::Mount* local_data_of_store(const model::Service& service, const stackfile::DataPlaces& places) {
+  const catalogue::Product* product = catalogue::product_served(service);
+  if (product == nullptr || !product->is_store()) return nullptr;
+  const std::string folder = stackfile::data_folder_of(service).path;
+  const model::Mount* found = nullptr;
+  for (const model::Mount& mount : service.volumes) {
+    const stackfile::DataReach reach = places.of(service, mount).reach;
+    if (reach == stackfile::DataReach::none || mount.source->empty() || stackfile::is_beside_database(mount)) continue;
+    const bool is_local = stackfile::stated_reach(service).value_or(reach) == stackfile::DataReach::node;
+    const bool has_folder = catalogue::lies_under(folder, *mount.target);
+    if (has_folder && !is_local) return nullptr;
+    if (is_local && (found == nullptr || has_folder)) found = &mount;
+  }
+  return found;
+}
+
 /// Without a layout, only the constraints tell. As in the report, a database needs more than a zone to stay.
 bool stays_by_constraints(const model::Service& service) {
   return is_pinned(service) &&
          (catalogue::database_served(service).empty() || !stackfile::asks_only_for_places(service));
 }
 
+/// Returns the node of the running task, or else one that may run the service, preferably a worker.
+std::string node_for_pin(const FileAndLayout& in, const model::Service& service, const capacity::StackRoom& room) {
+  const model::Topology& topology = in.layout.topology;
+  if (in.layout.live) {
+    for (const model::RunningTask& task : in.layout.live->tasks)
+      if (in.layout.services[task.service].name == service.name) return topology.nodes[task.node].id;
+    return "NODE";
+  }
+  std::vector<capacity::RoomRun> runs = room.runs;
+  std::erase_if(runs, [&](const capacity::RoomRun& run) { return topology.pools[run.pool].scaling.has_value(); });
+  const auto worker = std::ranges::find(runs, model::Role::worker,
+                                        [&](const capacity::RoomRun& run) { return topology.pools[run.pool].role; });
+  return runs.empty() ? "NODE" : topology.nodes[(worker == runs.end() ? runs.front() : *worker).first].id;
+}
+
+/// The parts of a service that is split into zones have its name as an alias.
+bool is_part_in_zone(const model::Service& service) {
+  return std::ranges::any_of(service.networks, [&](const model::Attachment& network) {
+    return std::ranges::any_of(network.aliases,
+                               [&](const model::Text& alias) { return service.name.starts_with(*alias + "-"); });
+  });
+}
+
+text::Finding unpinned_store(const FileAndLayout& in, std::size_t index, const model::Mount& mount,
+                             const std::string& name_of_mount) {
+  const model::Service& service = in.stack.services[index];
+  text::Finding finding{
+      .message = {fmt::format("services.{} has the data of {} in {}, but may run on several nodes", service.name,
+                              catalogue::product_served(service)->name, name_of_mount),
+                  "after the loss of its node, Swarm starts it on another one without that data"},
+      .where = mount.where,
+      .place = service.name,
+      .settings = {{"", service.name, "", text::HarmfulSetting::When::spread}}};
+  if (service.count() > 1) {
+    finding.help = *pin_apart(service, in.layout);
+  } else if (in.stack.planned && is_part_in_zone(service)) {
+    finding.help = "give one node in each zone a label under [cluster.labels], and add that label to its `where`";
+  } else {
+    const std::string pin = "node.hostname == " + node_for_pin(in, service, in.judged->rooms[index]);
+    finding.has_lines = true;
+    finding.help = fmt::format(
+        "{}. Otherwise pin it to one node. If it has run before, name the node that has its data, and {}",
+        or_disposable(in.stack),
+        line_to_write(in.stack, service, {"deploy.placement.constraints", "- " + pin, "where = \"" + pin + "\""}));
+  }
+  return finding;
+}
+
 std::vector<text::Finding> check(const FileAndLayout& in) {
   std::vector<text::Finding> findings;
   const stackfile::DataPlaces places = data_places(in);
+  OnlyCopies only_copies(in.stack, in.layout);
   DefinedVolumes defined;
   for (const stackfile::StackObject& volume : in.stack.volumes) defined.emplace(volume.key, volume.external);
   for (std::size_t i = 0; i < in.stack.services.size(); ++i) {
@@ -95,7 +163,12 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
     const int homes = service.max_per_node == 1 ? service.count() : 1;
     const bool stays =
         room != nullptr && room->known ? room->nodes <= homes && !room->may_grow : stays_by_constraints(service);
-    if (service.mode == "replicated" && !model::is_run_once(service) && !stays && !states_no_data_stays(in, service))
+    if (service.mode != "replicated" || model::is_run_once(service) || stays || states_no_data_stays(in, service))
+      continue;
+    const model::Mount* mount = local_data_of_store(service, places);
+    if (mount != nullptr && is_seen_to_spread(service, room, in.layout, homes) && only_copies.has(service, places.of(service)))
+      findings.push_back(unpinned_store(in, i, *mount, places.of(service, *mount).name));
+    else
       check_service(in, i, places, defined, findings);
   }
   return findings;
@@ -107,9 +180,10 @@ extern const RulePage page;  // volume_left_behind.md
 
 extern const Rule rule{
     .name = "volume-left-behind",
-    .severity = text::Severity::warning,
+    .severity = text::Severity::error,
     .harm = model::Harm::comeback,
     .judged = true,
+    .stops_stack = true,
     .wider = true,
     .running = true,
     .page = page,

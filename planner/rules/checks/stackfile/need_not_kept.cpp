@@ -109,6 +109,7 @@ std::vector<text::Finding> check(const Facts& facts) {
   if (facts.cluster.control != model::Control::centralized) return findings;  // its hosts run the compose file as it is
   for (const model::ComposeChange& change : facts.cluster.changes) {
     if (change.kind != model::ComposeChange::Kind::left_out) continue;
+    if (!change.opened_port.empty()) continue;  // port-misread reports it.
     if (change.path.ends_with(".build") && facts.cluster.topology.nodes.size() > 1)
       add_built_image(facts.cluster, change, findings);
     const std::string_view need = need_of(change.path);

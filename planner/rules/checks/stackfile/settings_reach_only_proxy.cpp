@@ -6,6 +6,7 @@
 
 #include "planner/base/text/wording.hpp"
 #include "planner/input/stackfile/data_folder.hpp"
+#include "planner/input/stackfile/database_password.hpp"
 #include "planner/input/stackfile/recipe_copy.hpp"
 #include "planner/rules/rule.hpp"
 
@@ -46,8 +47,12 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
     if (names.empty()) where = at;
     names.push_back(std::move(name));
   };
-  for (const model::Pair& each : service.env)
-    if (is_for_store(*each.name) && !reaches_members(in, each)) add(*each.name, each.name.where);
+  std::vector<text::HarmfulSetting> passwords;  // The members would keep another one, which may be known.
+  for (const model::Pair& each : service.env) {
+    if (!is_for_store(*each.name) || reaches_members(in, each)) continue;
+    add(*each.name, each.name.where);
+    if (stackfile::is_password_variable(*each.name)) passwords.push_back({"", service.name, "environment." + *each.name});
+  }
   if (!service.command.empty()) add("a command", service.command.front().where);
   for (const model::Mount& mount : service.volumes)
     if (mount.target == "/data" || stackfile::is_folder_of_store(*mount.target) || is_file_of_store(*mount.target))
@@ -57,13 +62,14 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   if (stackfile::recipe_for(service) != nullptr) add("the image", service.image.where);
   if (names.empty()) return {};
   return {
-      {.severity = text::Severity::warning,
+      {.severity = passwords.empty() ? text::Severity::warning : text::Severity::error,
        .message = {fmt::format("services.{} is the proxy of a recipe for {}, so its members never get these settings",
                                service.name, copy->recipe->product),
                    text::enumerate(names)},
        .where = where,
        .help =
-           "give them to the members. To use one recipe for several environments, write variables under x-settings"}};
+           "give them to the members. To use one recipe for several environments, write variables under x-settings",
+       .settings = std::move(passwords)}};
 }
 
 }  // namespace
@@ -72,8 +78,9 @@ extern const RulePage page;  // settings_reach_only_proxy.md
 
 extern const Rule rule{
     .name = "settings-reach-only-proxy",
-    .severity = text::Severity::warning,
+    .severity = text::Severity::error,
     .harm = model::Harm::none,
+    .stops_stack = true,
     .running = true,
     .page = page,
     .check = check,

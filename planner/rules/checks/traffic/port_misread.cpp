@@ -28,17 +28,6 @@ bool is_one_of(std::string_view text, std::initializer_list<std::string_view> wo
 
 std::vector<Misread> misread_in(const yaml::YamlValue& port) {
   std::vector<Misread> result;
-  if (port.is_scalar()) {
-    const std::optional<std::string> text = docker::default_of(port.text);  // nullopt: a variable without a default
-    const std::optional<docker::ShortPort> read =
-        text && !docker::has_bare_ipv6(*text) ? docker::parse_port(*text) : std::nullopt;  // deploy refuses a bare one
-    if (read && !is_one_of(read->address, {"0.0.0.0", "::"}))
-      result.push_back({{fmt::format("is meant for the address {}", read->address),
-                         "docker stack deploy ignores it, and every node answers on all its addresses"},
-                        "remove the port if only other services use it. Otherwise publish it without the address, and "
-                        "restrict access with a firewall",
-                        port.where});
-  }
   const auto word = [&](std::string_view key, std::initializer_list<std::string_view> words, std::string_view becomes) {
     const yaml::YamlField* field = port.find(key);
     if (field == nullptr || is_one_of(docker::read_text(&field->value).value_or(""), words)) return;
@@ -60,10 +49,41 @@ std::string name_of_port(const yaml::YamlValue& port) {
   return number == nullptr ? "without a number" : text::shortened(number->value.text);
 }
 
+/// `line` opens the port to everybody.
+text::Finding opened_port(text::Statement message, const std::string& line, text::HarmfulSetting setting) {
+  setting.when = text::HarmfulSetting::When::published;
+  return {.message = std::move(message),
+          .help = "remove the port if only other services use it. If it may be public, or your own firewall protects "
+                  "it, give it the address 0.0.0.0:\n" + line,
+          .has_lines = true,
+          .settings = {std::move(setting)}};
+}
+
+/// Returns the short form without its address: "8080:80/udp", or ":80" if Swarm chooses the published port.
+std::string without_address(const std::string& port) {
+  return port.substr(port.rfind(':', port.rfind(':') - 1) + 1);
+}
+
+std::optional<text::Finding> bound_port(const std::string& service, const yaml::YamlValue& port) {
+  if (!port.is_scalar()) return std::nullopt;  // Docker refuses host_ip.
+  const std::optional<std::string> text = docker::default_of(port.text);  // nullopt: a variable without a default
+  const std::optional<docker::ShortPort> read =
+      text && !docker::has_bare_ipv6(*text) ? docker::parse_port(*text) : std::nullopt;  // deploy refuses a bare one
+  if (!read || docker::is_every_address(read->address)) return std::nullopt;
+  text::Finding finding = opened_port(
+      {fmt::format("services.{}: the port {} is meant for the address {}", text::shortened(service), name_of_port(port),
+                   read->address),
+       "docker stack deploy ignores it, and every node answers on all its addresses"},
+      "\"0.0.0.0:" + without_address(*text) + "\"", {"", service, std::to_string(read->target.first)});
+  finding.where = port.where;
+  return finding;
+}
+
 void check_service(const yaml::YamlField& service, std::vector<text::Finding>& findings) {
   const yaml::YamlField* ports = service.value.find("ports");
   if (ports == nullptr) return;
-  for (const yaml::YamlValue& port : ports->value.items)
+  for (const yaml::YamlValue& port : ports->value.items) {
+    if (std::optional<text::Finding> finding = bound_port(service.key, port)) findings.push_back(std::move(*finding));
     for (Misread& misread : misread_in(port))
       findings.push_back({.severity = text::Severity::warning,
                           .message = misread.words.after(fmt::format("services.{}: the port {} ",
@@ -71,6 +91,7 @@ void check_service(const yaml::YamlField& service, std::vector<text::Finding>& f
                           .where = misread.where,
                           .place = text::shortened(service.key),
                           .help = std::move(misread.help)});
+  }
 }
 
 std::vector<text::Finding> check(const ServiceInFile& in) {
@@ -80,16 +101,45 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   return findings;
 }
 
+/// The converted stacks no longer have the addresses.
+std::vector<text::Finding> check_conversions(const Facts& facts) {
+  std::vector<text::Finding> findings;
+  const model::Cluster& cluster = facts.cluster;
+  for (const model::StackSource& stack : cluster.stacks) {
+    if (stack.as_written) continue;
+    const std::vector<model::Service>& services = stack.content ? stack.content->services : cluster.services;
+    for (const model::ComposeChange& change : stack.content ? stack.content->changes : cluster.changes) {
+      if (change.opened_port.empty()) continue;
+      for (const model::Service& service : services) {
+        // The spec may have replaced the ports.
+        const auto port = std::ranges::find(service.ports, change.where, &model::PortMapping::where);
+        if (port == service.ports.end() || change.path != "services." + service.name + ".ports.host_ip") continue;
+        const std::string name = stackfile::deployed_name(stack.prefix, service.name);
+        text::Finding& finding = findings.emplace_back(opened_port(
+            {fmt::format("services.{}: {}", name, change.explanation),
+             "Swarm would open it on all addresses of every node"},
+            change.opened_port, {stack.name, service.name, std::to_string(port->target.value_or(0))}));
+        finding.file = change.file;
+        finding.where = change.where;
+        finding.place = name;
+      }
+    }
+  }
+  return findings;
+}
+
 }  // namespace
 
 extern const RulePage page;  // port_misread.md
 
 extern const Rule rule{
     .name = "port-misread",
-    .severity = text::Severity::warning,
+    .severity = text::Severity::error,
     .harm = model::Harm::none,
+    .stops_stack = true,
     .page = page,
     .check = check,
+    .also = check_conversions,
 };
 
 }  // namespace planner::rules::port_misread

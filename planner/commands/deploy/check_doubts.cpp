@@ -1,0 +1,69 @@
+// Refuses a deploy for a problem of the files, but only if it would do a harm that the running service does not have.
+#include <algorithm>
+
+#include "planner/commands/deploy/service_data.hpp"
+#include "planner/commands/deploy/spec_differences.hpp"
+
+namespace planner::deploy {
+namespace {
+
+using When = text::HarmfulSetting::When;
+
+/// With one task on each node, every replica may have a node with its own data.
+bool may_spread(const model::Service& service, const Swarm& swarm) {
+  const int homes = service.max_per_node == 1 && !service.is_global() ? service.count() : 1;
+  return std::ssize(usable_nodes(fitting_nodes(swarm, service))) > homes;
+}
+
+bool begins_to_spread(const ServiceChange& change, const Swarm& swarm) {
+  return may_spread(change.target.service, swarm) &&
+         (change.running == nullptr || !may_spread(change.running->service, swarm) || change.changes("volumes") ||
+          (change.changes("deploy.replicas") && change.target.service.count() > 1));
+}
+
+bool publishes(const RunningService& running, const std::string& target) {
+  return std::ranges::any_of(running.service.ports, [&](const model::PortMapping& port) {
+    return std::to_string(port.target.value_or(0)) == target;
+  });
+}
+
+/// A key that only Compose has, such as `profiles` or `env_file`, may change any setting, or remove the service.
+bool changes_setting(const ServiceChange& change, const std::string& setting) {
+  const bool is_known = is_known_setting(setting);
+  if (change.action == Action::remove) return !is_known;
+  return change.running == nullptr || change.changes(is_known ? setting : "");
+}
+
+bool does_new_harm(const Check& check, const ServiceChange& change, const Doubt::Setting& doubted) {
+  if (doubted.when == When::changed) return changes_setting(change, doubted.setting);
+  if (change.action == Action::remove || doubted.when == When::joined) return false;
+  if (doubted.when == When::spread) return begins_to_spread(change, check.swarm);
+  if (change.running == nullptr) return true;
+  if (doubted.when == When::restarted) return change.restarts;
+  if (doubted.when == When::published) return !publishes(*change.running, doubted.setting);
+  const stackfile::KeptData running = ServiceData(*change.running, change.running->service, check.request).kept;
+  return !running.must_last || !running.unmounted;
+}
+
+void refuse_for_doubt(const Check& check, const ServiceChange& change, Problem problem, When when) {
+  if (when != When::changed) problem.service = change.name();
+  if (when == When::spread) {
+    problem.allow = {"unpinned:" + change.name(), "data:" + change.name()};
+    if (std::ranges::count(check.changes.refusals, problem.allow, &Problem::allow) > 0) return;
+  }
+  check.refuse(std::move(problem));
+}
+
+}  // namespace
+
+void check_doubts(const Check& check) {
+  for (const StackChanges& stack : check.changes.stacks)
+    for (const Doubt& doubt : stack.stack->doubts)
+      for (const Doubt::Setting& setting : doubt.settings)
+        for (const ServiceChange& change : stack.services)
+          if ((setting.key.empty() || change.name() == stack.stack->name + "_" + setting.key) &&
+              does_new_harm(check, change, setting))
+            refuse_for_doubt(check, change, doubt.problem, setting.when);
+}
+
+}  // namespace planner::deploy
