@@ -45,6 +45,7 @@ void change_service(model::Cluster& cluster, std::size_t index, const ServiceEdi
   if (edit.one_per_node) service.max_per_node = 1;
   if (edit.second_replica) service.replicas = 2;
   if (edit.stop_first) service.update->order = "stop-first";
+  if (edit.rollback_stops_first) service.rollback->order = "stop-first";
   if (edit.restarts) {
     service.restart->condition = "any";
     service.restart->max_attempts = 0;
@@ -88,6 +89,7 @@ void merge_service(ServiceEdit& own, const ServiceEdit& other) {
   own.job = own.job || other.job;
   own.second_replica = own.second_replica || other.second_replica;
   own.stop_first = own.stop_first || other.stop_first;
+  own.rollback_stops_first = own.rollback_stops_first || other.rollback_stops_first;
 }
 
 void merge_labels(std::vector<NodeLabel>& labels, const std::vector<NodeLabel>& more) {
@@ -108,7 +110,7 @@ bool is_empty(const Edit& edit) {
   const auto changes_a_key = [](const auto& service) {
     const ServiceEdit& each = service.second;
     return !each.dropped.empty() || !each.added.empty() || !each.spread.empty() || each.one_per_node || each.restarts ||
-           each.job || each.second_replica || each.stop_first;
+           each.job || each.second_replica || each.stop_first || each.rollback_stops_first;
   };
   return std::ranges::none_of(edit.services, changes_a_key) && edit.nodes.empty() && !changes_more(edit);
 }

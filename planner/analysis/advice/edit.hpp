@@ -30,6 +30,7 @@ struct ServiceEdit {
   /// The edit sets `replicas` to 2.
   bool second_replica = false;
   bool stop_first = false;  // An update stops the old task before it starts the new one.
+  bool rollback_stops_first = false;
 };
 
 /// The label key=value is added to the nodes with these host names.

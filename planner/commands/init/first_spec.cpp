@@ -17,6 +17,7 @@
 #include "planner/commands/init/running_names.hpp"
 #include "planner/commands/init/spec_parts.hpp"
 #include "planner/commands/pipeline/start_project.hpp"
+#include "planner/commands/pipeline/stopping_findings.hpp"
 #include "planner/input/live/import_spec.hpp"
 #include "planner/input/stackfile/read_stack.hpp"
 #include "planner/output/file_edits/draft_steps.hpp"
@@ -101,6 +102,7 @@ class SpecWriter {
     else
       list_stacks();
     add_alternatives(converts ? project_.compose_files : std::vector<std::string>());
+    tell_of_stops();
     spec_.text = parts_.text();
     spec_.left_out = std::move(found_);
     return std::move(spec_);
@@ -293,6 +295,18 @@ class SpecWriter {
     if (nodes) parts_.nodes = *nodes;
     return nodes ? "The nodes are examples that suit the services. Enter your own."
                  : "The three zones are examples. Enter your own.";
+  }
+
+  /// Only the owner can make the choices that are left.
+  void tell_of_stops() {
+    const pipeline::Assessed assessed =
+        pipeline::assess(parts_.text(), "cluster.toml", project_.inputs, {.depth = pipeline::Depth::findings});
+    if (!assessed.report) return;
+    std::string lines;
+    for (const text::Finding& stop : pipeline::stops_among(assessed.report->findings))
+      lines += fmt::format("\n  {}:{}: {}", stop.file, stop.where.line, stop.message);
+    if (!lines.empty())
+      spec_.notes.push_back("Decide this first, because swarmplan plan stops for it. swarmplan lint shows each fix." + lines);
   }
 
   void tell_of_missing(const model::ComposeSource& source) {

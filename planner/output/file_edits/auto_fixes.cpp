@@ -279,10 +279,16 @@ Question recipe_question(const std::string& service, const std::string& doubts) 
 }
 
 advice::Edit change_for_error(const WrittenInput& input, const text::Finding& error) {
-  if (error.severity != text::Severity::error || error.rule != "start-first-deadlock") return {};
+  if (error.severity != text::Severity::error) return {};
+  if (error.rule != "start-first-deadlock" && error.rule != "database-run-twice") return {};
   const std::optional<std::size_t> service = input.index.service(error.place);
-  if (!service || input.cluster.services[*service].update_order() != "start-first") return {};
-  return {.services = {{*service, {.stop_first = true}}}};
+  if (!service) return {};
+  const model::Service& own = input.cluster.services[*service];
+  const advice::ServiceEdit edit{
+      .stop_first = own.update_order() == "start-first",
+      .rollback_stops_first = error.rule == "database-run-twice" && own.rollback && own.rollback->order == "start-first"};
+  if (!edit.stop_first && !edit.rollback_stops_first) return {};
+  return {.services = {{*service, edit}}};
 }
 
 advice::Edit change_for_hazard(const WrittenInput& input, const model::Hazard& hazard) {

@@ -68,7 +68,7 @@ AutoFix recipe_fix(const WrittenInput& input, const advice::Replacement& replace
 /// Asks whether the owner wants a recipe for the service. `doubts` are the sentences that speak against it.
 Question recipe_question(const std::string& service, const std::string& doubts);
 
-/// Returns the change that fixes a lint error. Only the rule start-first-deadlock has one; for other errors it is
+/// Returns the change that fixes a lint error. Only errors about the order start-first have one; for others it is
 /// empty.
 advice::Edit change_for_error(const WrittenInput& input, const text::Finding& error);
 

@@ -65,10 +65,11 @@ class ServiceKeys {
     note(file, {"limited ", "", " to one task on each node"});
   }
 
-  void stop_first() {
-    const int file = service_.update_order().where.file;
-    set(file, {"update", "order"}, R"("stop-first")", {"update_config", "order"}, yaml::new_text("stop-first"));
-    note(file, {"set the update order of ", "", " to stop-first"});
+  /// `policy` is "update" or "rollback".
+  void stop_first(const std::string& policy, const model::Text& order) {
+    const int file = order.where.file;
+    set(file, {policy, "order"}, R"("stop-first")", {policy + "_config", "order"}, yaml::new_text("stop-first"));
+    note(file, {"set the " + policy + " order of ", "", " to stop-first"});
   }
 
   void let_restart() {
@@ -163,7 +164,8 @@ void draft_service(const WrittenInput& input, const model::Service& service, con
   keys.change_constraints(edit);
   if (!edit.spread.empty()) keys.spread_over(edit.spread);
   if (edit.one_per_node) keys.limit_to_one_per_node();
-  if (edit.stop_first) keys.stop_first();
+  if (edit.stop_first) keys.stop_first("update", service.update_order());
+  if (edit.rollback_stops_first) keys.stop_first("rollback", service.rollback->order);
   if (edit.restarts) keys.let_restart();
 }
 

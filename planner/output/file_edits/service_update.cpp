@@ -24,6 +24,7 @@ void draft_update(const WrittenInput& input, const model::Service& service, cons
   if (!edit.spread.empty()) add("--placement-pref-add", "spread=node.labels." + edit.spread);
   if (edit.one_per_node) add("--replicas-max-per-node", "1");
   if (edit.stop_first) add("--update-order", "stop-first");
+  if (edit.rollback_stops_first) add("--rollback-order", "stop-first");
   if (edit.second_replica) add("--replicas", "2");
   if (edit.job) add("--label-add", "swarmplan.optional=true");
   if (edit.restarts && service.restart_condition().value_or("any") != "any") add("--restart-condition", "any");

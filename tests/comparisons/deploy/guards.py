@@ -129,8 +129,8 @@ class LocalData(OnSwarm):
             self.swarm.docker("stack", "rm", "shop")
 
     def test_an_allowed_move_is_carried_out(self):
-        self.swarm.deploy("shop", {"db": database("node.ip == 192.0.2.2")}, volumes={"data": {}})
-        self.shop(db=database("node.ip == 192.0.2.3"))
+        self.swarm.deploy("shop", {"db": database("node.ip == 10.0.0.2")}, volumes={"data": {}})
+        self.shop(db=database("node.ip == 10.0.0.3"))
         self.refuses("--allow data:shop_db")
         self.deploy(0, "--allow", "data:db", says="without the data that it had on n2")
         self.assertEqual([task.node for task in self.swarm.running()["shop_db"]], ["n3"])

@@ -31,10 +31,12 @@ def write_spec(text, swarm_id=SWARM_ID):
 
 class OnSwarm(InProject):
     kind = "compose"  # The spec names the stack shop with this key.
+    network = "10.0.0"
 
     def setUp(self):
         super().setUp()
-        nodes = [Node(host, {"region": "fra", "zone": f"fra.{ZONES[host]}", "role": "manager"}) for host in ZONES]
+        nodes = [Node(host, {"region": "fra", "zone": f"fra.{ZONES[host]}", "role": "manager"}, network=self.network)
+                 for host in ZONES]
         self.swarm = self.enterContext(MockSwarm(nodes, SWARM_ID))
 
     def shop(self, spec="", sections=None, **services):

@@ -25,6 +25,7 @@ class Node:
     labels: dict[str, str] = dataclasses.field(default_factory=dict)
     role: str = "manager"
     architecture: str = "x86_64"
+    network: str = "10.0.0"  # The last part of its address is its number.
 
 
 class TaskView(NamedTuple):
@@ -154,7 +155,7 @@ class MockSwarm:
                 "Description": {"Hostname": node.hostname, "Engine": {"EngineVersion": ENGINE_VERSION, "Labels": {}},
                                 "Platform": {"Architecture": node.architecture, "OS": "linux"},
                                 "Resources": {"NanoCPUs": 4 * 10 ** 9, "MemoryBytes": 2 ** 33}},
-                "Status": {"State": "ready", "Addr": f"192.0.2.{len(self._store.nodes) + 1}"}}
+                "Status": {"State": "ready", "Addr": f"{node.network}.{len(self._store.nodes) + 1}"}}
             self._control.node_has_changed(self._store.nodes[key])
 
     def change_node(self, hostname: str, *, state: str = "", availability: str = "",

@@ -71,7 +71,7 @@ DeployCase::DeployCase() {
     json["ID"] = "id-" + name;
     json["Description"]["Hostname"] = name;
     json["Spec"]["Labels"]["zone"] = number == 2 ? "fra.b" : "fra.a";
-    json["Status"]["Addr"] = fmt::format("192.0.2.{}", number);
+    json["Status"]["Addr"] = fmt::format("10.0.0.{}", number);
   }
 }
 

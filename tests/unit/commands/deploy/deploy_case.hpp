@@ -29,7 +29,7 @@ std::string built(const std::string& image, int build = 1);
 /// Returns the request with which the client creates a network, secret or config of the stack shop.
 Recorded object(const std::string& kind, const std::string& name, const Body& more = Body::object());
 
-/// The Swarm has the managers n1 and n3 in the zone fra.a, and n2 in fra.b. Their addresses are 192.0.2.1 to 3.
+/// The Swarm has the managers n1 and n3 in the zone fra.a, and n2 in fra.b. Their addresses are 10.0.0.1 to 3.
 class DeployCase {
  public:
   DeployCase();

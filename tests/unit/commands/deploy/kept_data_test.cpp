@@ -29,8 +29,8 @@ TEST_CASE_FIXTURE(DeployCase, "a service must be able to stay on the node that h
 TEST_CASE_FIXTURE(DeployCase, "every kind of constraint can pin a service, and can move it") {
   node("n2")["Description"]["Engine"]["Labels"]["disk"] = "a";
   node("n3")["Description"]["Engine"]["Labels"]["disk"] = "b";
-  for (const auto& [here, there] : {std::pair{"node.ip == 192.0.2.2", "node.ip == 192.0.2.3"},
-                                    {"node.ip == 192.0.2.2/32", "node.ip != 192.0.2.2"},
+  for (const auto& [here, there] : {std::pair{"node.ip == 10.0.0.2", "node.ip == 10.0.0.3"},
+                                    {"node.ip == 10.0.0.2/32", "node.ip != 10.0.0.2"},
                                     {"node.id == id-n2", "node.id == id-n3"},
                                     {"engine.labels.disk == a", "engine.labels.disk == b"}})
     for (const char* mode : {"Replicated", "Global"}) {
