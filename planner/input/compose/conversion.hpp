@@ -1,6 +1,7 @@
 #pragma once
 // The state that all conversion steps share: paths, input files, changes and errors.
 #include <cstdint>
+#include <map>
 #include <set>
 #include <string>
 #include <string_view>
@@ -45,12 +46,12 @@ struct Conversion {
   std::set<std::string> empty_variables{};         // see model::ComposeSource
   std::size_t bytes = 0;                           // of values and messages so far, as yaml::size_of counts
   VariableMode mode = VariableMode::judged;
-  bool keeps_addresses = false;             // Compose binds a port to its address, so it is not for clients
   bool hosts_fill_defaults = false;         // they may have values of their own, so a default decides nothing
   model::UnresolvedLines unresolved{};      // of the env files of the stack and of its services
   model::VariableNames divided_services{};  // the plan divides their replicas among zones
   model::OutsideInput outside{};
   std::set<std::string> added_configs{};  // The keys come from as_configs, so their paths begin at the spec.
+  std::map<text::SourceRange, std::string> port_addresses{};  // The ports at these positions were written with one.
 
   bool keeps_variables() const { return mode >= VariableMode::open; }
   const model::Variables& values() const {

@@ -105,6 +105,8 @@ TEST_CASE("a port that is bound to one address keeps it, and no load balancer or
       - ${OWN}:7005:5
       - 10.0.0.2:7006-7007:6-7
       - {target: 8, published: 7008, host_ip: 10.0.0.2}
+  admin: {image: d, networks: [lan], ports: ["7010:10"]}
+networks: {lan: {driver_opts: {com.docker.network.bridge.host_binding_ipv4: 10.0.0.2}}}
 )",
                     "[services.extra]\nimage = \"e:1\"\nports = [\"10.0.0.2:7009:9\"]\n");
   CHECK(has(hosts.service("cache"), "10.0.0.2:7001:1"));
@@ -113,7 +115,7 @@ TEST_CASE("a port that is bound to one address keeps it, and no load balancer or
     CAPTURE(name);
     CHECK(has(hosts.file(name), "7443"));
     CHECK(has(hosts.file(name), "7444"));
-    for (int port = 7001; port <= 7009; ++port) CHECK_MESSAGE(!has(hosts.file(name), std::to_string(port)), port);
+    for (int port = 7001; port <= 7010; ++port) CHECK_MESSAGE(!has(hosts.file(name), std::to_string(port)), port);
   }
 }
 
