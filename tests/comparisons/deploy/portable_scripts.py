@@ -22,8 +22,8 @@ ONLY_GNU = re.compile(r"""(^|[;&|({]|\b(then|do|else|exec)\b)\s*(
     sed\b[^|]*(\ -[a-zA-Z]*[irz]\b|\\[|+?tswxb]) | grep\ -\w*[Pz] | sort\ -\w*[Vzh] | head\ -[nc]\ ?- | cp\ -\w*[Ttu] |
     mv\ -\w*[Tt] | mktemp\ [^)]*(-p|--) | readlink\ -[em] | env\ -[CS-] | find\ .*-(printf|regextype)
     ) | \b(gensub|asort|strftime)\(""", re.VERBOSE)
-# This line runs on a node.
-EXEMPT = "setsid sh -c 'sleep "
+# These lines run on a node.
+EXEMPT = "setsid sh -c 'sleep ", "own=$(timeout 20 docker info "
 
 
 def program(path, text):
@@ -69,7 +69,7 @@ class Portable(InProject):
         for line in "x=$(date -d now)", "  timeout 5 ssh", "a | sed -i s/a/b/", "if a; then sed 's/a\\|b//'":
             self.assertRegex(line, ONLY_GNU)
         lines = {line.strip() for script in self.scripts() for line in read(script).splitlines()}
-        self.assertEqual([line for line in lines if ONLY_GNU.search(line) and not line.startswith(("#", EXEMPT))], [])
+        self.assertEqual([line for line in lines if ONLY_GNU.search(line) and not line.startswith(("#", *EXEMPT))], [])
 
     def test_deploy_needs_only_a_posix_shell(self):
         self.scripts()

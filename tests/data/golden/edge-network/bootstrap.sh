@@ -117,6 +117,7 @@ spare_pools=(10.0.0.0/8 172.16.0.0/12 192.168.0.0/16 100.64.0.0/10)
 init_options=(--default-addr-pool 172.16.0.0/12 --dispatcher-heartbeat 10000ms)
 network='[172.16.0.0/12] /24 4789'
 ingress_mtu=1420
+plain_overlay=
 
 # ==== The plan ends here. The rest of this script is the same in every plan of this swarmplan release. ====
 
@@ -604,7 +605,7 @@ refuse_shared() {
 }
 
 # find_ways ADDRESSES replace|keep NAME...: fills `way_of`, and adds to `wrong`. ADDRESSES names an array with those of
-# the plan. The file replaces them, unless the script has them in what it installs.
+# the plan. The file replaces them, unless they are inside tunnels or the script has them in what it installs.
 find_ways() {
   local -n planned_address=$1
   local -A uses=()
@@ -618,7 +619,7 @@ find_ways() {
       public=$listed listed='' # a provider's only output is often the public address
     fi
     address=${listed:-$planned}
-    if [[ $tunnels && ($has_json || $how == keep) ]]; then # the addresses of the plan are inside the tunnels
+    if [[ $tunnels ]]; then # the addresses of the plan are inside the tunnels
       [[ $how != keep || ${public_of[$name]:-$name} == "$name" || ${public:-${public_of[$name]}} == "${public_of[$name]}" ]] ||
         wrong+=("$name has the public address $public, and the plan has ${public_of[$name]}: $fix")
     elif [[ $how == replace ]]; then
@@ -1322,6 +1323,24 @@ choose_pool() {
   wrong+=("${refusals[@]}")
 }
 
+is_public() { [[ $1 && ! $1 =~ ^(100\.(6[4-9]|[7-9].|1[01].|12[0-7])\.|127\.|169\.254\.|fe[89ab].:) ]] && ! is_private "$1"; }
+
+# A machine without an address uses the one from which it reaches the first manager.
+refuse_plain_text() {
+  local name address public=()
+  [[ $plain_overlay ]] || return 0
+  for name in "${machines[@]}"; do
+    address=${address_of_machine[$name]:-${address_of_machine[${machines[0]}]}}
+    ! is_public "${address,,}" || public+=("$name")
+  done
+  ((${#public[@]} > 1)) || return 0
+  complain "${#public[@]} machines, such as ${public[0]} and ${public[1]}, would reach each other by public addresses," \
+    'and an overlay network of the plan is not encrypted: calls between services could be read on the Internet'
+  complain 'use private addresses, set wireguard_port under [network], or give each network the option encrypted'
+  complain 'if the services use TLS, add this line to the spec: # swarmplan: allow overlay-unencrypted because REASON'
+  die 'nothing was changed; after a change of the spec, plan again'
+}
+
 check_addresses() {
   local name missing=() absent=()
   find_ways address_of_machine replace "${machines[@]}"
@@ -1342,6 +1361,7 @@ check_addresses() {
     wrong=('give each an `address` in the spec, or all of them with --hosts FILE' "${wrong[@]}")
   fi
   refuse_wrong
+  refuse_plain_text
   ((${#absent[@]} == 0)) || complain "note: ${hosts_files[*]} lacks ${absent[*]}, so the addresses of the spec are used"
   [[ $dry_run && $has_json ]] || return 0
   for name in "${machines[@]}"; do
@@ -1392,6 +1412,14 @@ look() {
   done < <(probe_all "$@")
 }
 
+# A node keeps the address with which it joined, so tunnels that came later do not carry its traffic.
+judge_tunnel() {
+  local found fix="let it leave the Swarm, and join with --advertise-addr ${address_of_machine[$1]}"
+  found=$(docker_on "$1" info --format '{{.Swarm.NodeAddr}}') || die "docker info failed on $1"
+  [[ $found == "${address_of_machine[$1]:-$found}" ]] ||
+    problems+=("$1: joined with the address $found, so its traffic bypasses the tunnels: $fix")
+}
+
 # judge NAME: adds to `problems` what keeps this machine from joining, if it answered.
 judge() {
   local name=$1 is=worker own=${own_name[$1]-} lost
@@ -1402,6 +1430,8 @@ judge() {
         problems+=("$name: belongs to another Swarm: if that one is not needed, run docker swarm leave on this machine")
       elif [[ $is != "${role[$name]}" ]]; then
         problems+=("$name: is a $is of the Swarm, the plan says ${role[$name]}: docker node promote or demote it first")
+      elif [[ $tunnels ]]; then
+        judge_tunnel "$name"
       fi
       ;;
     inactive)

@@ -61,7 +61,8 @@ usage: haproxy.sh [--dry-run] [--print HOST]
 
 Gives every load balancer of the plan its configuration, /etc/haproxy/haproxy.cfg. HAProxy checks it on the host before
 it replaces the old one, which stays there as haproxy.cfg.before. Then HAProxy reloads, without closing a connection.
-If the reload fails, the host gets its old configuration back.
+If the reload fails, the host gets its old configuration back. One that is not from this script is also kept as
+haproxy.cfg.original.
 
   --dry-run      let every load balancer check its configuration, say what would change, change nothing
   --print HOST   print the configuration of this load balancer
@@ -537,7 +538,7 @@ refuse_shared() {
 }
 
 # find_ways ADDRESSES replace|keep NAME...: fills `way_of`, and adds to `wrong`. ADDRESSES names an array with those of
-# the plan. The file replaces them, unless the script has them in what it installs.
+# the plan. The file replaces them, unless they are inside tunnels or the script has them in what it installs.
 find_ways() {
   local -n planned_address=$1
   local -A uses=()
@@ -551,7 +552,7 @@ find_ways() {
       public=$listed listed='' # a provider's only output is often the public address
     fi
     address=${listed:-$planned}
-    if [[ $tunnels && ($has_json || $how == keep) ]]; then # the addresses of the plan are inside the tunnels
+    if [[ $tunnels ]]; then # the addresses of the plan are inside the tunnels
       [[ $how != keep || ${public_of[$name]:-$name} == "$name" || ${public:-${public_of[$name]}} == "${public_of[$name]}" ]] ||
         wrong+=("$name has the public address $public, and the plan has ${public_of[$name]}: $fix")
     elif [[ $how == replace ]]; then
@@ -780,6 +781,7 @@ reload() {
   return 1
 }
 
+[ ! -e "$config" ] || grep -q 'Printed by haproxy.sh' "$config" || cp -p "$config" "$config.original" || exit 1
 [ ! -e "$config" ] || cp -p "$config" "$config.before" || exit 1
 cat "$new" >"$config.new" && chmod 644 "$config.new" && mv "$config.new" "$config" || exit 1
 if reload; then

@@ -38,8 +38,9 @@ usage() {
 usage: services.sh [--dry-run] [--profile NAME] [HOST...]
 
 Copies compose.yml to every service host of the plan, edge.yml to those at edges, and runs `docker compose up -d` there: one
-host after another, so that the others serve meanwhile. If Docker fails on a host, the script stops, and all later hosts keep
-what they have. A host that cannot be reached is left out and named at the end.
+host after another, so that the others serve meanwhile. If Docker fails on a host, or a container there fails, turns
+unhealthy or keeps restarting for two minutes, the script stops, and all later hosts keep what they have. A host that cannot
+be reached is left out and named at the end.
 
   --dry-run        check whether each host has the current file, without changing anything
   --profile NAME   also start the services that have this profile in the compose file
@@ -54,7 +55,8 @@ is copied. Compose takes the remaining ones from .env on the host.
 Set SWARMPLAN_ON=PROGRAM to run remote commands as `PROGRAM HOST COMMAND...` instead of through ssh. The remote user
 must be allowed to run docker.
 
-It may be run again at any time: Docker replaces only containers whose configuration or image changed.
+It may be run again at any time: Docker replaces only containers whose configuration or image changed, and all of them after a
+change in the folders secrets and configs. A service that an earlier --profile has started is updated too.
 
 Exit code: 0 done, 1 a host was not reached or failed, 2 invalid arguments, 3 swarmplan is needed and not in PATH.
 END
@@ -521,7 +523,7 @@ refuse_shared() {
 }
 
 # find_ways ADDRESSES replace|keep NAME...: fills `way_of`, and adds to `wrong`. ADDRESSES names an array with those of
-# the plan. The file replaces them, unless the script has them in what it installs.
+# the plan. The file replaces them, unless they are inside tunnels or the script has them in what it installs.
 find_ways() {
   local -n planned_address=$1
   local -A uses=()
@@ -535,7 +537,7 @@ find_ways() {
       public=$listed listed='' # a provider's only output is often the public address
     fi
     address=${listed:-$planned}
-    if [[ $tunnels && ($has_json || $how == keep) ]]; then # the addresses of the plan are inside the tunnels
+    if [[ $tunnels ]]; then # the addresses of the plan are inside the tunnels
       [[ $how != keep || ${public_of[$name]:-$name} == "$name" || ${public:-${public_of[$name]}} == "${public_of[$name]}" ]] ||
         wrong+=("$name has the public address $public, and the plan has ${public_of[$name]}: $fix")
     elif [[ $how == replace ]]; then
@@ -601,12 +603,40 @@ copy_to() { sources+=("$1") copies+=("$2"); }
 
 # Run on a host, in its POSIX shell. $1: the folder, $2: compose.yml or edge.yml, $3: profiles; standard input: the files,
 # or $2. The folder is private; the files keep their modes, because containers read them as other users.
-start='umask 077 && mkdir -p "$HOME/$1" && cd "$HOME/$1" && tar -xpf - || exit 1
+IFS= read -r -d '' start <<'END' || true
+umask 077 && mkdir -p "$HOME/$1" && cd "$HOME/$1" && chmod 700 . && tar -xpf - || exit 1
 [ -z "$3" ] || export COMPOSE_PROFILES="$3"
-[ "$2" = compose.yml ] || export COMPOSE_FILE="$2"
-docker compose up -d'
+export COMPOSE_FILE="$2"
+services=$(docker compose config --services) && all=$(COMPOSE_PROFILES='*' docker compose config --services) || exit 1
+# A service that an earlier --profile has started is updated too.
+for running in $(docker compose ps --services); do
+  if echo "$all" | grep -qxF "$running"; then services="$services $running"; else echo "swarmplan-left $running"; fi
+done
+# A container keeps the secrets and configs with which it was created, and Compose does not compare their content.
+sums=$(find secrets configs -type f -exec cksum {} + 2>/dev/null | sort) again=''
+[ "$sums" = "$(cat .sums 2>/dev/null)" ] || again=--force-recreate
+docker compose up -d $again $services && echo "$sums" >.sums || exit 1
+
+# Compose succeeds as soon as the containers have started. They must also stay up, or have ended without an error.
+containers=$(docker compose ps -aq $services) || exit 1
+format='{{.Name}} restarts={{.RestartCount}} {{.State.Status}}, exit code {{.State.ExitCode}}'
+format="$format"'{{if .State.Running}}{{with index .State "Health"}}, {{.Status}}{{end}}{{end}}'
+before='' rounds=0
+while [ "$containers" ]; do
+  now=$(docker inspect --format "$format" $containers) || exit 1
+  bad=$(echo "$now" | grep -vE ' (running|exited), exit code 0(, healthy)?$' || echo "$now" | grep -vxF "$before")
+  [ "$bad" ] || break
+  case $bad in *' exited, exit code '[!0]* | *', unhealthy'*) rounds=24 ;; *'=0 running, exit code 0, starting'*) rounds=0 ;; esac
+  [ $((rounds += 1)) -le 24 ] || { echo "$bad" | sed 's|^/|swarmplan-down |' && exit 1; }
+  before=$now
+  sleep 5
+done
+END
 look='docker compose version >/dev/null || exit 1
 if cmp -s - "$HOME/$1/$2"; then echo "has this $2"; else echo "would get this $2"; fi'
+
+# marked WORD: prints the lines of `answer` that the host has marked so, as one line.
+marked() { sed -n "s/^swarmplan-$1 //p" <<<"$answer" | paste -sd ';' - | sed 's/;/; /g'; }
 
 # send_files FILE
 send_files() {
@@ -644,7 +674,7 @@ stage_files() {
 }
 
 main() {
-  local argument dry_run='' profiles='' name file answer code at=0 chosen=() lost=()
+  local argument dry_run='' profiles='' name file answer left code at=0 chosen=() lost=()
   way_options "$@"
   set -- "${own_arguments[@]}"
   while (($#)); do
@@ -680,10 +710,13 @@ main() {
         code=$?
     fi
     if ((code == 0)); then
-      [[ $dry_run ]] || answer='runs its services'
+      left=$(marked left)
+      [[ $dry_run ]] || answer="runs its services${left:+, and still runs $left, which $file no longer has}"
+      [[ -z $left ]] || answer+=". To remove them there: cd $folder && docker compose -f $file up -d --remove-orphans"
       say "[$at/${#chosen[@]}] $name $answer"
       continue
     fi
+    [[ -z $(marked down) ]] || answer="containers do not stay up: $(marked down)"
     lost+=("$name, ${way_of[$name]}: ${answer//[^[:print:]]/ }")
     if [[ ! $dry_run ]] && ((code != 255)); then break; fi # 255: ssh found no connection
   done

@@ -587,7 +587,7 @@ refuse_shared() {
 }
 
 # find_ways ADDRESSES replace|keep NAME...: fills `way_of`, and adds to `wrong`. ADDRESSES names an array with those of
-# the plan. The file replaces them, unless the script has them in what it installs.
+# the plan. The file replaces them, unless they are inside tunnels or the script has them in what it installs.
 find_ways() {
   local -n planned_address=$1
   local -A uses=()
@@ -601,7 +601,7 @@ find_ways() {
       public=$listed listed='' # a provider's only output is often the public address
     fi
     address=${listed:-$planned}
-    if [[ $tunnels && ($has_json || $how == keep) ]]; then # the addresses of the plan are inside the tunnels
+    if [[ $tunnels ]]; then # the addresses of the plan are inside the tunnels
       [[ $how != keep || ${public_of[$name]:-$name} == "$name" || ${public:-${public_of[$name]}} == "${public_of[$name]}" ]] ||
         wrong+=("$name has the public address $public, and the plan has ${public_of[$name]}: $fix")
     elif [[ $how == replace ]]; then
@@ -705,9 +705,9 @@ configuration() {
 }
 
 private_key=/etc/wireguard/swarmplan.key
-make_key='umask 077; command -v wg wg-quick >/dev/null || { echo "wireguard-tools is not installed" >&2; exit 1; }
-[ -s "$0" ] || wg genkey >"$0"; wg pubkey <"$0"'
-read_key='[ -s "$0" ] && command -v wg >/dev/null && wg pubkey <"$0"'
+has_tools='command -v wg wg-quick >/dev/null || { echo "wireguard-tools is not installed" >&2; exit 1; }'
+make_key='umask 077; [ -s "$0" ] || wg genkey >"$0"; wg pubkey <"$0"'
+read_key='if [ -s "$0" ]; then wg pubkey <"$0"; else echo none; fi'
 
 # If the new configuration does not start, the old one comes back.
 install='umask 077; cd /etc/wireguard; cat >swarmplan.new
@@ -723,19 +723,21 @@ tail -n 3 swarmplan.log >&2
 [ ! -e swarmplan.old ] || { mv swarmplan.old swarmplan.conf; start >/dev/null 2>&1; }
 exit 1'
 
-silent=()
+silent=() keyless=0
 # collect COMMAND: asks eight nodes at a time for their public keys.
 collect() {
   local name answer running=0 folder
   folder=$(mktemp -d)
   for name in "${nodes[@]}"; do
     if ((++running > 8)); then wait -n || true; fi
-    { as_root "$name" sh -c "$1" "$private_key" >"$folder/$name" 2>"$folder/$name.error" </dev/null || true; } &
+    { as_root "$name" sh -c "$has_tools; $1" "$private_key" >"$folder/$name" 2>"$folder/$name.error" </dev/null || true; } &
   done
   wait
   for name in "${nodes[@]}"; do
     answer=$(<"$folder/$name")
-    if [[ ! $answer =~ ^[A-Za-z0-9+/]{43}=$ ]]; then
+    if [[ $answer == none ]]; then
+      keyless=$((keyless + 1))
+    elif [[ ! $answer =~ ^[A-Za-z0-9+/]{43}=$ ]]; then
       silent+=("$name, $(host_of "$name"): $(tail -n 1 "$folder/$name.error" | tr -cd '[:print:]')")
     elif [[ ${key[$name]-} && ${key[$name]} != "$answer" ]]; then
       changed[$name]=$answer
@@ -760,7 +762,6 @@ write_keys() {
   mv -- "$keys_file.new" "$keys_file"
 }
 
-# Without its key a node is nobody's peer, so all must answer first.
 check_keys() {
   local line
   if ((${#changed[@]})) && [[ -z $accept ]]; then
@@ -769,6 +770,11 @@ check_keys() {
     die 'nothing was changed; to accept the new keys, add --accept-new-keys'
   fi
   for line in "${!changed[@]}"; do key[$line]=${changed[$line]}; done
+}
+
+# Without its key a node is nobody's peer, so all must answer first.
+refuse_silent() {
+  local line
   ((${#silent[@]} == 0)) || complain "${#silent[@]} of ${#nodes[@]} nodes gave no key:"
   for line in "${silent[@]}"; do complain "  $line"; done
   ((${#silent[@]} == 0)) || die 'no tunnel was changed: every node must answer first'
@@ -809,10 +815,12 @@ main() {
     configuration "$print"
   elif [[ $dry_run ]]; then
     collect "$read_key"
-    say "${#nodes[@]} nodes, ${#silent[@]} without a key, ${#changed[@]} with another key than in $keys_file; nothing was changed"
+    refuse_silent
+    say "${#nodes[@]} nodes, $keyless without a key, ${#changed[@]} with another key than in $keys_file; nothing was changed"
   else
     collect "$make_key"
     check_keys
+    refuse_silent
     write_keys
     install_all
   fi
