@@ -302,11 +302,11 @@ class SpecWriter {
     const pipeline::Assessed assessed =
         pipeline::assess(parts_.text(), "cluster.toml", project_.inputs, {.depth = pipeline::Depth::findings});
     if (!assessed.report) return;
-    std::string lines;
-    for (const text::Finding& stop : pipeline::stops_among(assessed.report->findings))
-      lines += fmt::format("\n  {}:{}: {}", stop.file, stop.where.line, stop.message);
-    if (!lines.empty())
-      spec_.notes.push_back("Decide this first, because swarmplan plan stops for it. swarmplan lint shows each fix." + lines);
+    const std::vector<text::Finding> stops = pipeline::stops_among(assessed.report->findings);
+    if (!stops.empty())
+      spec_.notes.emplace_back("Decide this first, because swarmplan plan stops for it. swarmplan lint prints the fix.");
+    for (const text::Finding& stop : stops)
+      spec_.notes.push_back(fmt::format("  {}:{}: {}", stop.file, stop.where.line, stop.message));
   }
 
   void tell_of_missing(const model::ComposeSource& source) {

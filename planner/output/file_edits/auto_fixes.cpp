@@ -284,11 +284,9 @@ advice::Edit change_for_error(const WrittenInput& input, const text::Finding& er
   const std::optional<std::size_t> service = input.index.service(error.place);
   if (!service) return {};
   const model::Service& own = input.cluster.services[*service];
-  const advice::ServiceEdit edit{
-      .stop_first = own.update_order() == "start-first",
-      .rollback_stops_first = error.rule == "database-run-twice" && own.rollback && own.rollback->order == "start-first"};
-  if (!edit.stop_first && !edit.rollback_stops_first) return {};
-  return {.services = {{*service, edit}}};
+  if (own.update_order() == "start-first") return {.services = {{*service, {.stop_first = true}}}};
+  if (!own.rollback || own.rollback->order.where != error.where) return {};
+  return {.services = {{*service, {.rollback_stops_first = true}}}};
 }
 
 advice::Edit change_for_hazard(const WrittenInput& input, const model::Hazard& hazard) {

@@ -66,7 +66,8 @@ worked example.
 - `swarmplan explain too-large` lists the limits on the size of the files. Past one, a command exits with 2.
 - Overlay networks get the MTU of `[network] mtu`, else the smallest MTU in `[[links]]`.
 
-Swarm cannot bind a port to 127.0.0.1, so swarmplan drops such a port rather than expose it on every address. `network_mode: none`
+Swarm cannot bind a port to 127.0.0.1, so swarmplan drops such a port rather than expose it on every address. Any other address
+[stops the stack](rules.md#port-misread). `network_mode: none`
 and networks of one node (macvlan, ipvlan, host) are errors: no engine attaches a service to one. Bridges become overlays.
 
 ## Services in the spec

@@ -39,7 +39,7 @@ struct AdvisedLine {
 /// Returns "write this under services.db.volumes:" and the line, in the language of the file that the user edits.
 std::string line_to_write(const stackfile::StackFile& stack, const model::Service& service, const AdvisedLine& line);
 
-/// Returns the sentence that says how to declare the data disposable.
+/// Returns the clause that says how to declare the data disposable.
 std::string_view or_disposable(const stackfile::StackFile& stack);
 
 }  // namespace planner::rules

@@ -107,6 +107,7 @@ TEST_CASE_FIXTURE(Project, "data that must last stops without a mount") {
 
   expect("db: {" + kPostgres + ", deploy: {labels: [swarmplan.data=disposable]}}", kNone);
   expect("db: {" + kPostgres + ", volumes: [{type: tmpfs, target: /var/lib/postgresql/data}]}", kNone);
+  expect("db: {image: postgres" + kRows + ", deploy: {" + kPin + "}}", kNone);
   expect("cache: {image: 'redis:7'}", kNone);
   expect("blog: {image: 'wordpress:6'}", kNone);
 }
@@ -163,6 +164,14 @@ TEST_CASE_FIXTURE(Project, "SQLite on several nodes stops") {
   const std::string vault = "vault: {image: vaultwarden/server, volumes: ['data:/data'], deploy: {replicas: 3";
   expect(vault + "}}", {"replicas-not-supported"});
   expect(vault + ", " + kPin + "}}", kNone);
+}
+
+TEST_CASE_FIXTURE(Project, "a password that reaches only the proxy of a recipe stops") {
+  const auto proxy = [](const std::string& variable) {
+    return "db: {image: 'haproxy:3.2', environment: [" + variable + "], deploy: {labels: [swarmplan.recipe=postgres/2]}}";
+  };
+  expect(proxy("POSTGRES_PASSWORD_FILE=/run/password"), {"settings-reach-only-proxy"});
+  expect(proxy("POSTGRES_DB=shop"), kNone);
 }
 
 TEST_CASE_FIXTURE(Project, "a port that was bound to one address stops, and its printed form does not") {

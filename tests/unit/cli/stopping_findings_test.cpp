@@ -66,7 +66,8 @@ TEST_CASE("the bad example of a rule that stops a stack stops plan, stack and a 
     if (!rule->stops_stack) continue;
     ++count;
     INFO(rule->name);
-    const Project project("[stack]\nfiles = 'stack.yml'\n" + kAdmin, {rule->page.bad.begin(), rule->page.bad.end()});
+    if (rule->page.bad.front().name != "cluster.toml") continue;  // stopped_stacks_test.cpp has the rules on files.
+    const Project project("", {rule->page.bad.begin(), rule->page.bad.end()});
     for (const char* command : {"plan", "stack"}) {
       const Outcome outcome = run({command, "cluster.toml"});
       CHECK(outcome.code == 1);

@@ -362,7 +362,10 @@ AdviceStep error_step(const rules::Facts& facts, const rules::JoinedFinding& err
                 .edit = file_edits::change_for_error(file_edits::WrittenInput(facts), first)};
   if (const int others = static_cast<int>(error.all.size()) - 1; others > 0)
     advice.action += "; the same error occurs " + text::counted(others, "more time");
-  if (!first.help.empty()) advice.action = then(advice.action, "fix: " + first.help);
+  if (first.has_lines)  // A step is wrapped, so it cannot show them.
+    advice.action = then(advice.action, "`swarmplan lint` prints the lines that fix it");
+  else if (!first.help.empty())
+    advice.action = then(advice.action, "fix: " + first.help);
   std::set<std::string> places;
   for (const text::Finding* finding : error.all)
     if (!finding->place.empty() && finding->place != first.place) places.insert(finding->place);
@@ -419,8 +422,8 @@ void add_remarks(const std::vector<text::Finding>& findings, std::vector<AdviceS
   std::set<std::string_view> shown;
   for (const text::Finding& finding : findings) {
     const rules::Rule* rule = rules::find_rule(finding.rule);
-    if (rule == nullptr || !rule->in_advice || rules::is_minor_hint(finding) || !shown.insert(rule->name).second)
-      continue;
+    if (rule == nullptr || !rule->in_advice || finding.severity == text::Severity::error) continue;
+    if (rules::is_minor_hint(finding) || !shown.insert(rule->name).second) continue;
     advice.push_back(
         step_to(fmt::format("{} {}: {}. Fix: {}", finding.severity == text::Severity::info ? "info" : "warning",
                             finding.rule, finding.message, finding.help)));

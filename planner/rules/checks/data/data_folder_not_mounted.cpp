@@ -109,9 +109,9 @@ void stop_stack(const FileAndLayout& in, const model::Service& service, const st
   }
   finding.has_lines = true;
   finding.help = fmt::format(
-      "{}. Otherwise give it a volume, and pin it to one node; if it already runs, save its data first. {}{}",
-      or_disposable(in.stack),
-      in.stack.services_table.empty() ? fmt::format("Define {} under the top-level volumes, and ", text::enumerate(volumes))
+      "mount a volume at {}, {}. If it already runs, save its data first. {}{}",
+      text::enumerate(paths), or_disposable(in.stack),
+      in.stack.services_table.empty() ? fmt::format("For the volume, define {} under the top-level volumes, and ", text::enumerate(volumes))
                                       : "For the volume, ",
       line_to_write(in.stack, service,
                     {"volumes", text::join(in_file, "\n"), fmt::format("volumes = [{}]", text::join(in_spec, ", "))}));
@@ -145,6 +145,8 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
     }
     if (findings.size() == count || findings.back().severity == text::Severity::info) continue;
     const stackfile::DataFolder folder = stackfile::data_folder_of(service);
+    // A PostgreSQL without a version in its tag may be an older one, which has its data in that mount.
+    if (!folder.refusal.empty() && stackfile::postgres_major_of(service) == 0) continue;
     if (needs_own_volume(in, service) && only_copies.has(service, data) && !has_data_in_memory(service, folder, written[i].value))
       stop_stack(in, service, folder, findings.back());
   }

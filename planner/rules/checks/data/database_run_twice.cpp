@@ -81,12 +81,11 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
     return {on_each_node(in, database)};
   if (service.mode == "replicated" && service.replicas.value_or(1) > 1) return {with_replicas(in, database)};
   if (service.replicas.value_or(1) != 1 || std::ranges::none_of(service.volumes, is_writable)) return {};
-  std::vector<text::Finding> findings;
-  if (service.update_order() == "start-first")
-    findings.push_back(started_first(in, database, service.update_order(), "update_config"));
+  if (service.update_order() == "start-first")  // A plan gives the rollback the same order.
+    return {started_first(in, database, service.update_order(), "update_config")};
   if (service.rollback && service.rollback->order == "start-first")
-    findings.push_back(started_first(in, database, service.rollback->order, "rollback_config"));
-  return findings;
+    return {started_first(in, database, service.rollback->order, "rollback_config")};
+  return {};
 }
 
 }  // namespace

@@ -87,9 +87,11 @@ const model::Mount* local_data_of_store(const model::Service& service, const sta
   const std::string folder = stackfile::data_folder_of(service).path;
   const model::Mount* found = nullptr;
   for (const model::Mount& mount : service.volumes) {
-    const stackfile::DataReach reach = places.of(service, mount).reach;
+    const stackfile::MountData data = places.of(service, mount);
+    const stackfile::DataReach reach = data.reach;
     if (reach == stackfile::DataReach::none || mount.source->empty() || stackfile::is_beside_database(mount)) continue;
-    const bool is_local = stackfile::stated_reach(service).value_or(reach) == stackfile::DataReach::node;
+    const bool is_known = (*mount.source + data.path).find('$') == std::string::npos;  // The deploy has the value.
+    const bool is_local = is_known && stackfile::stated_reach(service).value_or(reach) == stackfile::DataReach::node;
     const bool has_folder = catalogue::lies_under(folder, *mount.target);
     if (has_folder && !is_local) return nullptr;
     if (is_local && (found == nullptr || has_folder)) found = &mount;
@@ -127,11 +129,11 @@ bool is_part_in_zone(const model::Service& service) {
 }
 
 text::Finding unpinned_store(const FileAndLayout& in, std::size_t index, const model::Mount& mount,
-                             const std::string& name_of_mount) {
+                             const stackfile::MountData& data) {
   const model::Service& service = in.stack.services[index];
   text::Finding finding{
       .message = {fmt::format("services.{} has the data of {} in {}, but may run on several nodes", service.name,
-                              catalogue::product_served(service)->name, name_of_mount),
+                              catalogue::product_served(service)->name, data.name),
                   "after the loss of its node, Swarm starts it on another one without that data"},
       .where = mount.where,
       .place = service.name,
@@ -142,10 +144,12 @@ text::Finding unpinned_store(const FileAndLayout& in, std::size_t index, const m
     finding.help = "give one node in each zone a label under [cluster.labels], and add that label to its `where`";
   } else {
     const std::string pin = "node.hostname == " + node_for_pin(in, service, in.judged->rooms[index]);
+    const auto volume = std::ranges::find(in.stack.volumes, *mount.source, &stackfile::StackObject::key);
+    const bool may_be_shared = !data.path.empty() || (volume != in.stack.volumes.end() && volume->external);
     finding.has_lines = true;
     finding.help = fmt::format(
-        "{}. Otherwise pin it to one node. If it has run before, name the node that has its data, and {}",
-        or_disposable(in.stack),
+        "pin it to one node, {}{}. If it has run before, name the node that has its data. For the pin, {}",
+        or_disposable(in.stack), may_be_shared ? "; the value all says that every node reaches it" : "",
         line_to_write(in.stack, service, {"deploy.placement.constraints", "- " + pin, "where = \"" + pin + "\""}));
   }
   return finding;
@@ -167,7 +171,7 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
       continue;
     const model::Mount* mount = local_data_of_store(service, places);
     if (mount != nullptr && is_seen_to_spread(service, room, in.layout, homes) && only_copies.has(service, places.of(service)))
-      findings.push_back(unpinned_store(in, i, *mount, places.of(service, *mount).name));
+      findings.push_back(unpinned_store(in, i, *mount, places.of(service, *mount)));
     else
       check_service(in, i, places, defined, findings);
   }

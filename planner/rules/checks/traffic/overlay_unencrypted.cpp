@@ -78,16 +78,15 @@ std::vector<const model::Service*> exposed_among(const Facts& facts, const std::
   return exposed;
 }
 
-std::string fix_for(const Facts& facts, const std::vector<std::string>& networks) {
-  if (facts.dump) return "connect the nodes by a VPN, or give each network the option encrypted under driver_opts";
+std::string lines_for(const Facts& facts, const std::vector<std::string>& networks) {
   const std::string tunnels =
       "connect the nodes by WireGuard: write each node's present address as `public`, and give it an `address` in an unused "
       "private network";
   if (facts.cluster.compose.empty()) return tunnels + ". Then write this under [network]:\nwireguard_port = 51820";
   return fmt::format(
-      "{}, with `wireguard_port = 51820` under [network]. Or write this under {} in the top-level networks of "
-      "your file; a network that exists needs a new name too:\ndriver_opts: {{encrypted: \"\"}}",
-      tunnels, networks.empty() ? "each network" : text::enumerate(networks));
+      "{}, with `wireguard_port = 51820` under [network]. Or write this under the top-level network {}; if that "
+      "exists already, it needs a new name too:\ndriver_opts: {{encrypted: \"\"}}",
+      tunnels, text::enumerate(networks));
 }
 
 std::vector<text::Finding> check(const Facts& facts) {
@@ -111,14 +110,17 @@ std::vector<text::Finding> check(const Facts& facts) {
     const std::vector<const model::Service*> exposed = exposed_among(facts, services, sorted, eligible);
     if (exposed.empty()) continue;
     if (networks.empty()) first = exposed.front();
-    networks.push_back(network);
+    const std::string prefix = exposed.front()->stack + "_";
+    networks.push_back(network.starts_with(prefix) ? network.substr(prefix.size()) + " of the stack " + exposed.front()->stack : network);
     finding.severity = text::Severity::error;
     for (const model::Service* service : exposed)
       finding.settings.push_back({service->stack.empty() ? model::implied_stack(cluster) : service->stack,
                                   service->key(), "", text::HarmfulSetting::When::joined});
   }
-  finding.help = fix_for(facts, networks);
-  finding.has_lines = !facts.dump;
+  finding.has_lines = !facts.dump && !networks.empty();
+  finding.help = finding.has_lines ? lines_for(facts, networks)
+                                   : fmt::format("connect the nodes by {}, or give each network the option encrypted under driver_opts",
+                                                 facts.dump ? "a VPN" : "WireGuard, with `wireguard_port` under [network]");
   if (cluster.has_given_stacks()) finding.services = {first->name};
   return {std::move(finding)};
 }
