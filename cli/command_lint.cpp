@@ -284,9 +284,7 @@ struct Linter {
   planner::lint::Linted judge(const planner::text::Sources& sources) {
     const Patience patience(streams, "judging " + planner::text::counted(static_cast<int>(sources.size()), "file"));
     named_by_files.clear();
-    planner::lint::Linted linted = planner::lint::lint(sources, reading.input, files);
-    planner::lint::apply_settings(settings.choices, linted.findings, absolute_path);
-    return linted;
+    return planner::lint::lint(sources, reading.input, files);
   }
 
   /// Reads the files that specs and stack files name again, because --fix may have changed them.
@@ -295,22 +293,25 @@ struct Linter {
     return judge(reading.sources);
   }
 
-  /// Findings that the baseline lists are not fixed.
-  Fixes fixes_for(planner::lint::Linted linted) {
-    const auto judge_new = [&](const planner::text::Sources& sources) {
-      planner::lint::Linted fresh = judge(sources);
-      apply_baseline(arguments.baseline, {sources, reading.folders}, fresh.findings, streams);
-      return fresh;
-    };
+  /// Removes what --fix leaves alone: guesses, whatever severity the user gives them, and findings of the baseline.
+  planner::lint::Linted to_fix(planner::lint::Linted linted, const planner::text::Sources& sources) {
+    std::erase_if(linted.findings, [](const planner::text::Finding& each) { return each.guessed; });
+    planner::lint::apply_settings(settings.choices, linted.findings, absolute_path);
+    apply_baseline(arguments.baseline, {sources, reading.folders}, linted.findings, streams);
+    return linted;
+  }
+
+  Fixes fixes_for(const planner::lint::Linted& linted) {
+    const auto judge_new = [&](const planner::text::Sources& sources) { return to_fix(judge(sources), sources); };
     const bool merged = arguments.merged.size() > 1 || arguments.swarm.stacks.size() > reading.input.stacks.size();
     const planner::lint::MendOptions options{arguments.unsafe, merged, reading.input.today};
-    apply_baseline(arguments.baseline, {reading.sources, reading.folders}, linted.findings, streams);
-    Fixes fixes = find_fixes(reading.sources, std::move(linted), options, reading.merged, judge_new);
+    Fixes fixes = find_fixes(reading.sources, to_fix(linted, reading.sources), options, reading.merged, judge_new);
     drop_unrewritable_files(fixes, reading.forms, streams);
     return fixes;
   }
 
   ExitCode print_diff(const planner::lint::Linted& linted) {
+    expect_files(linted);
     const ExitCode differs = print_fixes(fixes_for(linted), reading.forms, streams);
     if (linted.invalid) tell(streams, "swarmplan: not every file could be read; lint without --diff says why\n");
     return reading.unreadable || linted.invalid ? ExitCode::bad_input : differs;
@@ -339,10 +340,8 @@ struct Linter {
       tell(streams, "not checked: {}; --verbose says why\n", planner::text::folded(left, kMostNamed));
   }
 
-  /// Says what became of the files in folders. Returns whether any file was judged.
-  bool account_for_files(const planner::lint::Linted& linted) {
-    for (const planner::lint::FoundFile& file : linted.found)
-      reading.note(file.file, (file.left_alone ? "left alone: " : "") + file.words);
+  /// Returns whether any file was judged. A folder without such a file is an error.
+  bool expect_files(const planner::lint::Linted& linted) {
     const bool judged = !reading.input.order.empty() || !reading.input.merged.empty() ||
                         !reading.input.stacks.empty() || !settings.findings.empty() ||
                         !std::ranges::all_of(linted.found, &planner::lint::FoundFile::left_alone);
@@ -351,12 +350,21 @@ struct Linter {
           fmt::format("{}: no spec, stack file, compose file or snapshot of a Swarm is in this folder; --verbose "
                       "says what was seen",
                       fmt::join(reading.folders, ", ")));
+    return judged;
+  }
+
+  /// Says what became of the files in folders. Returns whether any file was judged.
+  bool account_for_files(const planner::lint::Linted& linted) {
+    for (const planner::lint::FoundFile& file : linted.found)
+      reading.note(file.file, (file.left_alone ? "left alone: " : "") + file.words);
+    const bool judged = expect_files(linted);
     tell_what_was_skipped(linted, judged);
     return judged;
   }
 
   /// Prints the findings, or writes them as a baseline.
   ExitCode report(planner::lint::Linted linted, const std::vector<FormatAndFile>& outputs) {
+    planner::lint::apply_settings(settings.choices, linted.findings, absolute_path);
     reading.sources.merge(named_by_files);
     linted.findings.insert(linted.findings.begin(), settings.findings.begin(), settings.findings.end());
     const bool judged = account_for_files(linted);

@@ -5,6 +5,7 @@
 
 #include "cli/commands.hpp"
 #include "cli/console/colours.hpp"
+#include "cli/fail_on.hpp"
 #include "cli/input_files.hpp"
 #include "cli/input_text.hpp"
 #include "cli/judged_input.hpp"
@@ -190,13 +191,13 @@ void locate_env_files(const std::string& spec, planner::model::InputFiles& input
   }
 }
 
-/// Compares and writes nothing.
-ExitCode check(const PlanArguments& arguments, const planner::pipeline::Planned& planned,
-               const PlanDifference& difference, Streams& streams) {
+/// Compares and writes nothing. Returns whether the plan is up to date.
+bool check(const PlanArguments& arguments, const planner::pipeline::Planned& planned, const PlanDifference& difference,
+           Streams& streams) {
   const Written differences = differences_in(arguments.directory, planned);
   if (arguments.diff) print(streams, diff_of(differences, planned.artifacts, arguments.directory), Look::diff);
   Message outdated = outdated_words(differences, planned.artifacts, arguments.directory);
-  if (outdated.empty()) return exit_code_of(planned.findings, arguments.fail_on);
+  if (outdated.empty()) return true;
   print_difference(arguments, difference, streams);
   outdated += unknown_words(planned, difference);
   outdated += other_release_words(arguments.directory);
@@ -207,7 +208,7 @@ ExitCode check(const PlanArguments& arguments, const planner::pipeline::Planned&
     outdated +=
         Message("If the plan was written with --env-file or --interpolate, give both commands the same options.\n");
   tell(streams, outdated);
-  return ExitCode::check_failed;
+  return false;
 }
 
 }  // namespace
@@ -224,13 +225,16 @@ ExitCode command(const PlanArguments& arguments, Streams& streams) {
   const std::string details = (fs::path(arguments.directory) / "report.txt").string();
   planner::pipeline::Planned planned = planner::pipeline::plan(text, file, inputs, {columns, details});
   read[file] = text;
+  const auto by_findings = [&] {
+    return exit_code_with_settings(planned.findings, arguments.fail_on, file, read, inputs.read, streams);
+  };
   const bool has_invalid_value =
       std::ranges::count(planned.findings, "invalid-value", &planner::text::Finding::rule) > 0;
   if (const auto is_current = arguments.check && !has_invalid_value
                                   ? check_by_record(arguments, file, inputs.read, streams)
                                   : std::nullopt) {
     if (!*is_current) return ExitCode::check_failed;
-    return planned.valid ? exit_code_of(planned.findings, arguments.fail_on) : ExitCode::done;
+    if (planned.valid || arguments.fail_on == FailOn::never) return by_findings();
   }
   if (!planned.valid) return report_invalid(planned.findings, read, streams);
   if (const auto stops = planner::pipeline::stops_among(planned.findings); !stops.empty())
@@ -239,7 +243,7 @@ ExitCode command(const PlanArguments& arguments, Streams& streams) {
   if (!left_out.empty()) planned = planner::pipeline::plan(text, file, inputs, {columns, details}, left_out);
   if (arguments.check) tell(streams, left_out_words(left_out, arguments.directory));
   const PlanDifference difference = difference_of(arguments, planned, columns);
-  if (arguments.check) return check(arguments, planned, difference, streams);
+  if (arguments.check) return check(arguments, planned, difference, streams) ? by_findings() : ExitCode::check_failed;
   if (arguments.diff)  // first, for it shows the edit for which a file is refused
     print(streams, diff_of(differences_in(arguments.directory, planned), planned.artifacts, arguments.directory),
           Look::diff);
@@ -259,7 +263,7 @@ ExitCode command(const PlanArguments& arguments, Streams& streams) {
   notes += changed_script_words(written, planned.artifacts, arguments.directory);
   print_outcome(arguments, planned, written, difference, notes, streams);
   tell_of_merged_applications(planned.findings, streams);
-  return exit_code_of(planned.findings, arguments.fail_on);
+  return by_findings();
 }
 
 }  // namespace cli

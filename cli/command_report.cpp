@@ -1,9 +1,9 @@
 // report: prints what the layout survives, or what changed since an earlier report, or makes the edits of its advice.
-#include <algorithm>
 #include <filesystem>
 
 #include "cli/commands.hpp"
 #include "cli/console/colours.hpp"
+#include "cli/fail_on.hpp"
 #include "cli/input_text.hpp"
 #include "cli/judged_input.hpp"
 #include "cli/lint_steps.hpp"
@@ -60,7 +60,10 @@ ExitCode print_report(const JudgedInput& input, const ReportArguments& arguments
                                streams.columns_out.value_or(planner::text::kPageWidth));
   if (!printed.valid) return report_invalid(printed.findings, read, streams);
   if (earlier && !print_changes(*earlier, printed.content, arguments, streams)) return ExitCode::check_failed;
-  if (earlier) return exit_code_of(printed.findings, arguments.fail_on);
+  const auto by_findings = [&] {
+    return exit_code_with_settings(printed.findings, arguments.fail_on, input.layout.name, read, files.read, streams);
+  };
+  if (earlier) return by_findings();
   if (arguments.quiet)
     print(streams, planner::report::split_off_result(printed.content).result, Look::report);
   else if (arguments.format == "text")
@@ -68,10 +71,7 @@ ExitCode print_report(const JudgedInput& input, const ReportArguments& arguments
   else
     print(streams, printed.content);
   tell_of_merged_applications(printed.findings, streams);
-  const bool names_bad_yaml = !input.stacks.empty() && input.typed.folder.empty() &&
-                              std::ranges::count(printed.findings, "invalid-syntax", &planner::text::Finding::rule) > 0;
-  if (names_bad_yaml) return ExitCode::bad_input;
-  return exit_code_of(printed.findings, arguments.fail_on);
+  return printed.lacks_services ? ExitCode::bad_input : by_findings();
 }
 
 void check_options(const ReportArguments& arguments) {

@@ -25,7 +25,8 @@ constexpr ExitCodeDescription kExitCodes[] = {
     {ExitCode::done, "done"},
     {ExitCode::check_failed,
      "a finding at or above --fail-on; simulate: the managers or a data quorum lose their quorum, a component of the "
-     "application may stop, or a goal is missed; rehearse: a prediction was wrong, or the application did not start; "
+     "application may stop, the result is unknown, or a goal is missed; "
+     "rehearse: a prediction was wrong, or the application did not start; "
      "migrate: a step had to be left out; "
      "report --against: something got worse; "
      "drift: there is a difference; dns: no load balancer is left; --check, and --diff except in plan: a file would "

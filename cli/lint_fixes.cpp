@@ -21,8 +21,7 @@ using FindingsByFile = std::map<std::string, std::vector<planner::text::Finding>
 
 FindingsByFile by_file(const std::vector<planner::text::Finding>& findings) {
   FindingsByFile files;
-  for (const planner::text::Finding& finding : findings)
-    if (!finding.guessed) files[finding.file].push_back(finding);
+  for (const planner::text::Finding& finding : findings) files[finding.file].push_back(finding);
   return files;
 }
 

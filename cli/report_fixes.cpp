@@ -10,6 +10,7 @@
 #include "cli/console/colours.hpp"
 #include "cli/console/patience.hpp"
 #include "cli/default_input.hpp"
+#include "cli/fail_on.hpp"
 #include "cli/input_text.hpp"
 #include "cli/lint_steps.hpp"
 #include "cli/one_file.hpp"
@@ -55,6 +56,15 @@ class FixRun {
 
   /// Without its services, nobody can say that there is nothing to fix.
   bool lacks_services() const { return !fixed.report->facts.compose_errors.empty(); }
+
+  ExitCode exit_code(FailOn fail_on) const {
+    if (lacks_services()) return ExitCode::bad_input;
+    const planner::report_fix::Project& project = fixed.project;
+    planner::text::Sources texts = read_;
+    for (const auto& [path, file] : project.edited) texts[path] = file.text;
+    return exit_code_with_settings(fixed.report->findings, fail_on, fixed.report->facts.file, texts,
+                                   project.inputs.read, streams_);
+  }
 
   std::vector<ChangedFile> changed_files() const {
     std::vector<ChangedFile> files;
@@ -116,7 +126,7 @@ std::optional<ExitCode> make_report_fixes(JudgedInput& input, ReportArguments& a
   const std::string story = run.story(true);
   if (arguments.format == "text" && !arguments.details && !arguments.quiet) {
     print(streams, story, Look::report);
-    return run.lacks_services() ? ExitCode::bad_input : exit_code_of(run.fixed.report->findings, arguments.fail_on);
+    return run.exit_code(arguments.fail_on);
   }
   const planner::report::FixRecord& record = run.fixed.record;
   if (!record.files.empty() || !record.declined.empty() || run.lacks_services())

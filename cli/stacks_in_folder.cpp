@@ -1,5 +1,7 @@
 #include "cli/stacks_in_folder.hpp"
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <set>
 
@@ -12,10 +14,12 @@
 #include "planner/base/text/path.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/base/toml_text/print_toml.hpp"
 #include "planner/commands/lint/found_files.hpp"
 #include "planner/commands/lint/spec_family.hpp"
 #include "planner/commands/pipeline/assess.hpp"
 #include "planner/commands/pipeline/start_project.hpp"
+#include "planner/input/stackfile/read_stack.hpp"
 
 namespace cli {
 namespace {
@@ -38,29 +42,96 @@ std::string whole_text_of(const std::filesystem::path& path) {
   }
 }
 
-/// Names the stack files beside a spec that it does not list.
-void tell_of_unlisted_stacks(const std::filesystem::path& folder, const std::string& spec, const std::string& root,
-                             Streams& streams) {
+/// Returns the specs that are directly in the folder, without their bases.
+std::vector<std::string> specs_in(const std::filesystem::path& folder) {
+  planner::text::Sources sources, bases;
+  planner::lint::LintInput input;
+  std::error_code failed;
+  for (std::filesystem::directory_iterator entry(folder, failed), end; !failed && entry != end;
+       entry.increment(failed)) {
+    const std::filesystem::path path = entry->path().lexically_normal();
+    if (path.extension() == ".toml" && !entry->is_symlink(failed) && is_file_at(path))
+      sources.emplace(input.found.emplace_back(path.string()), text_if_readable(path));
+  }
+  const planner::lint::SpecFamily family = planner::lint::find_spec_family(sources, input, input_files(bases).read);
+  std::vector<std::string> specs;
+  for (const auto& [name, text] : sources) {
+    const bool has_nodes = planner::lint::recognize_text(name, text).kind == planner::lint::FoundKind::spec;
+    if ((has_nodes || family.extending.contains(name)) && !family.bases.contains(name)) specs.push_back(name);
+  }
+  return specs;
+}
+
+/// Returns the folder's cluster.toml, or else its only spec, or else an empty string.
+std::string spec_of_folder(const std::filesystem::path& folder) {
+  if (is_file_at(folder / kDefaultSpec)) return (folder / kDefaultSpec).lexically_normal().string();
+  const std::vector<std::string> specs = specs_in(folder);
+  return specs.size() == 1 ? specs.front() : "";
+}
+
+/// Returns whether lint checks the file on the nodes of the folder's spec: it is for a Swarm, and no spec is nearer.
+bool is_for_spec_of(const std::filesystem::path& folder, const std::filesystem::path& file) {
+  for (std::filesystem::path between = file.parent_path(); !between.empty(); between = between.parent_path())
+    if (!specs_in(folder / between).empty()) return false;
+  const planner::stackfile::StackReading reading =
+      planner::stackfile::read_stack_file(text_if_readable(folder / file), file.string());
+  return !reading.stack || planner::lint::recognize_services(*reading.stack).kind == planner::lint::FoundKind::stack;
+}
+
+/// One report cannot cover both the services of a spec and stack files that it does not list.
+[[noreturn]] void refuse_unlisted_stack(const std::string& spec, const planner::lint::StackFiles& stack) {
+  std::vector<std::string> quoted;
+  for (const std::string& file : stack.files) quoted.push_back(planner::toml_text::TomlLanguage::quote(file));
+  throw Error(ExitCode::bad_input,
+              Message("{0} has services and does not list {1}, so a report would leave out a stack\n"
+                      "  fix: add files = [{2}] under [stacks.{3}] in {0}. To check only the spec, run swarmplan "
+                      "report {4}",
+                      spec, planner::text::enumerate(stack.files), fmt::format("{}", fmt::join(quoted, ", ")),
+                      stack.stack, planner::text::shell_word(spec)));
+}
+
+/// Returns the stacks that lint checks on the nodes of the folder's spec, although the spec does not list them. Names
+/// the other unlisted files.
+std::vector<planner::lint::StackFiles> unlisted_stacks(const std::filesystem::path& folder, const std::string& spec,
+                                                       const ReportArguments& arguments, Streams& streams) {
   planner::text::Sources bases;
-  const planner::pipeline::Opened opened =
-      planner::pipeline::read_layout(text_if_readable(spec), spec, input_files(bases, {}, {}, bounds_of(root)));
-  if (!opened.cluster) return;
+  const planner::pipeline::Opened opened = planner::pipeline::read_layout(
+      text_if_readable(spec), spec, input_files(bases, {}, {}, bounds_of(arguments.root)));
+  if (!opened.cluster) return {};
+  const planner::model::Cluster& cluster = *opened.cluster;
   std::set<std::string> listed;
-  for (const planner::model::ComposeFile& file : opened.cluster->compose)
+  for (const planner::model::ComposeFile& file : cluster.compose)
     listed.insert(planner::text::path_from("", file.name));
-  std::vector<std::string> files;
-  for (const planner::lint::StackFiles& stack : stacks_in_folder(folder, planner::lint::SpecSearch()).stacks)
-    if (std::ranges::none_of(stack.files, [&](const std::string& file) { return listed.contains(file); }))
-      files.insert(files.end(), stack.files.begin(), stack.files.end());
-  if (files.empty()) return;
-  if (!listed.empty())
-    return tell(streams, "{} does not list {}, so this report leaves that out.\n", spec,
-                planner::text::folded(files, 3));
-  tell(streams,
-       "{} lists no stack files, so this report leaves out {}.\nTo judge them on its nodes, run: swarmplan report {} "
-       "{}\n",
-       spec, planner::text::folded(files, 3), planner::text::shell_word(spec),
-       planner::text::shell_word(folder.string()));
+  const bool takes_stacks = !cluster.lists_stacks() && cluster.control == planner::model::Control::centralized;
+
+  std::vector<planner::lint::StackFiles> stacks;
+  std::vector<std::string> left_out;
+  for (planner::lint::StackFiles& stack : stacks_in_folder(folder, planner::lint::SpecSearch()).stacks) {
+    if (std::ranges::any_of(stack.files, [&](const std::string& file) { return listed.contains(file); })) continue;
+    const auto is_for_spec = [&](const std::string& file) { return is_for_spec_of(folder, file); };
+    if (takes_stacks && std::ranges::any_of(stack.files, is_for_spec))
+      stacks.push_back(std::move(stack));
+    else
+      left_out.insert(left_out.end(), stack.files.begin(), stack.files.end());
+  }
+  const auto has_image = [](const planner::model::Service& service) { return service.image.is_given(); };
+  if (!stacks.empty() && (!listed.empty() || std::ranges::any_of(cluster.services, has_image)))
+    refuse_unlisted_stack(spec, stacks.front());
+  if (!left_out.empty() && !arguments.quiet)
+    tell(streams, "{} does not list {}, so this report leaves that out.\n", spec, planner::text::folded(left_out, 3));
+  return stacks;
+}
+
+/// Adds the stacks of a folder, as if --stack named them.
+void add_stacks(const std::filesystem::path& folder, const std::vector<planner::lint::StackFiles>& stacks,
+                ReportArguments& arguments) {
+  if (arguments.fix)
+    throw Error(ExitCode::bad_input,
+                Message("--fix writes commands with the names of your stacks, and in a folder these "
+                        "are guesses\n  fix: run swarmplan init and check the names, or use --stack NAME=FILE"));
+  for (const planner::lint::StackFiles& stack : stacks)
+    for (const std::string& file : stack.files)
+      arguments.swarm.stacks.push_back(stack.stack + "=" + (folder / file).lexically_normal().string());
 }
 
 }  // namespace
@@ -114,21 +185,7 @@ std::vector<std::vector<planner::lint::StackFiles>> stacks_of_folders(const std:
 }
 
 void tell_of_specs(const std::filesystem::path& folder, Streams& streams) {
-  planner::text::Sources sources, bases;
-  planner::lint::LintInput input;
-  std::error_code failed;
-  for (std::filesystem::directory_iterator entry(folder, failed), end; !failed && entry != end;
-       entry.increment(failed)) {
-    const std::filesystem::path path = entry->path().lexically_normal();
-    if (path.extension() == ".toml" && !entry->is_symlink(failed) && is_file_at(path))
-      sources.emplace(input.found.emplace_back(path.string()), text_if_readable(path));
-  }
-  const planner::lint::SpecFamily family = planner::lint::find_spec_family(sources, input, input_files(bases).read);
-  std::vector<std::string> specs;
-  for (const auto& [name, text] : sources) {
-    const bool has_nodes = planner::lint::recognize_text(name, text).kind == planner::lint::FoundKind::spec;
-    if ((has_nodes || family.extending.contains(name)) && !family.bases.contains(name)) specs.push_back(name);
-  }
+  const std::vector<std::string> specs = specs_in(folder);
   if (specs.empty()) return;
   tell(
       streams,
@@ -148,15 +205,17 @@ std::string replace_folder_by_stacks(ReportArguments& arguments, Streams& stream
   std::string& last = parts.empty() ? arguments.spec : parts.back();
   if (std::error_code failed; last == "-" || !std::filesystem::is_directory(last, failed)) return "";
   const std::filesystem::path folder = last;
-  if (parts.empty() && !arguments.swarm.asked() && is_file_at(folder / kDefaultSpec)) {
-    last = (folder / kDefaultSpec).lexically_normal().string();
-    refuse_link_out(last, arguments.root);
-    if (!arguments.quiet && arguments.swarm.stacks.empty())
-      tell_of_unlisted_stacks(folder, last, arguments.root, streams);
-    return "";
+  refuse_link_out(last, arguments.root);
+  if (const std::string spec = parts.empty() && !arguments.swarm.asked() ? spec_of_folder(folder) : ""; !spec.empty()) {
+    last = spec;
+    refuse_link_out(spec, arguments.root);
+    if (!arguments.swarm.stacks.empty()) return "";
+    const std::vector<planner::lint::StackFiles> stacks = unlisted_stacks(folder, spec, arguments, streams);
+    if (stacks.empty()) return "";
+    add_stacks(folder, stacks, arguments);
+    return folder.string();
   }
 
-  refuse_link_out(last, arguments.root);
   if (parts.empty() && !arguments.swarm.asked() && !arguments.quiet) tell_of_specs(folder, streams);
   const planner::lint::FoundStacks found = stacks_in_folder(folder);
   if (!arguments.quiet) tell_of_skipped(found, streams);
@@ -164,16 +223,10 @@ std::string replace_folder_by_stacks(ReportArguments& arguments, Streams& stream
     throw Error(ExitCode::bad_input,
                 Message("{}: is a directory without {} and without a stack file\n  fix: name the file to read", last,
                         kDefaultSpec));
-  if (arguments.fix)
-    throw Error(ExitCode::bad_input,
-                Message("--fix writes commands with the names of your stacks, and in a folder these "
-                        "are guesses\n  fix: run swarmplan init and check the names, or use --stack NAME=FILE"));
+  const bool has_others = !arguments.swarm.stacks.empty() || parts.size() > 1;
+  add_stacks(folder, found.stacks, arguments);
   if (!arguments.quiet && found.named_by.size() < found.stacks.size())
     tell(streams, "The stacks are named after their files; swarmplan init writes a list to correct.\n");
-  const bool has_others = !arguments.swarm.stacks.empty() || parts.size() > 1;
-  for (const planner::lint::StackFiles& stack : found.stacks)
-    for (const std::string& file : stack.files)
-      arguments.swarm.stacks.push_back(stack.stack + "=" + (folder / file).lexically_normal().string());
   last.clear();
   std::erase(parts, "");
   return has_others ? "" : folder.string();

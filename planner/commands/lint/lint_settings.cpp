@@ -219,7 +219,10 @@ void apply_settings(std::span<const RuleChoice> choices, std::vector<text::Findi
       const auto [known, first] = of_file.try_emplace(finding.file);
       if (first) known->second = choices_for(choices, path_of(finding.file));
       if (!is_on(known->second, *rule)) continue;
-      if (!finding.guessed) finding.severity = severity_in(known->second, *rule).value_or(finding.severity);
+      if (const std::optional<text::Severity> severity = severity_in(known->second, *rule)) {
+        finding.severity = *severity;
+        finding.guessed = false;  // It counts for the exit code, because the user says so.
+      }
     }
     kept.push_back(std::move(finding));
   }

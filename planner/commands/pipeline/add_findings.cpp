@@ -43,7 +43,6 @@ std::vector<text::Finding> run_on_shown_nodes(const rules::Facts& facts) {
     const bool is_proved =
         shown == NodesShown::all || (shown == NodesShown::names && (counts_tasks(rule) || counts_addresses(rule)));
     if (!is_proved) finding.severity = text::Severity::info;
-    finding.guessed = finding.guessed || !is_proved;
   }
   if (shown == NodesShown::none && is_swarm_judged(facts))
     std::ranges::move(rules::run_rules({.facts = &facts}, counts_addresses), std::back_inserter(findings));

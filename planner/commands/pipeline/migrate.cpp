@@ -4,6 +4,7 @@
 
 #include "planner/analysis/drift/drift.hpp"
 #include "planner/base/model/service_origin.hpp"
+#include "planner/base/text/path.hpp"
 #include "planner/commands/pipeline/assess.hpp"
 #include "planner/commands/pipeline/find_hazards.hpp"
 #include "planner/commands/pipeline/swarm_steps.hpp"
@@ -27,6 +28,12 @@ void adopt_quorums(model::Cluster& running, const model::Cluster& planned) {
     });
     running.quorums.push_back(std::move(quorum));
   }
+}
+
+/// FROM is usually a copy of the spec, whose file name says nothing about the stack. So it is read as if its file had
+/// the name of TO, which a `name` in it still overrides. The extension keeps it apart from a base of that name.
+Opened open_with_default_name(const NamedText& from, const std::string& name, const model::InputFiles& inputs) {
+  return open_layout(from.text, text::folder_of(from.name) + name + ".from", inputs);
 }
 
 }  // namespace
@@ -76,6 +83,10 @@ StepsAnswer migrate(const NamedText& from, const NamedText& to, const StepsWante
   const Opened target = open_layout(to.text, to.name, inputs);
   if (std::vector<text::Finding> refused = refuse_steps(target, to.name, false); !refused.empty())
     return {std::move(refused)};
+  if (!start.dump && !target.dump && start.cluster->name != target.cluster->name)
+    if (Opened renamed = open_with_default_name(from, target.cluster->name, inputs);
+        renamed.cluster && renamed.compose.empty())
+      start = std::move(renamed);
   if (start.dump) adopt_quorums(*start.cluster, *target.cluster);
   stackfile::Stack running = stackfile::make_stack(*start.cluster);
   find_hazards_of_stops(*start.cluster, running, inputs);

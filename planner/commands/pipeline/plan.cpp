@@ -235,8 +235,8 @@ Printed print(std::string_view text, std::string_view file, std::string_view nam
                                           : assess(std::move(opened), file, inputs, ask);
   if (!assessed.report) return {false, {}, {}, std::move(assessed.errors)};
   if (command == "stack") assessed.compose = errors_for_deploy(assessed.report->facts.cluster, assessed.compose);
-  if ((command == "stack" || emitter.name == "machines-tfvars") && !assessed.compose.empty())
-    return {false, {}, {}, std::move(assessed.compose)};
+  const bool needs_services = command == "stack" || command == "labels" || emitter.name == "machines-tfvars";
+  if (needs_services && !assessed.compose.empty()) return {false, {}, {}, std::move(assessed.compose)};
   std::string refusal = refusal_of(*assessed.report, emitter);
   if (command == "stack" && assessed.report->facts.cluster.lists_stacks())
     if (const std::string why = narrow_to_one_stack(*assessed.report); !why.empty())
@@ -244,6 +244,7 @@ Printed print(std::string_view text, std::string_view file, std::string_view nam
   assessed.report->columns = columns;
   if (!refusal.empty()) return {true, {}, std::move(refusal), std::move(assessed.report->findings)};
   Printed printed{true, emitter.emit(*assessed.report), {}, std::move(assessed.report->findings)};
+  printed.lacks_services = !assessed.report->facts.compose_errors.empty();
   if (emitter.name == "stack-yaml") {
     printed.relabel = relabel_words(assessed.report->facts);
     printed.variables_note =

@@ -58,6 +58,7 @@ struct Printed {
   std::string relabel = {};             // of a stack file; as in Planned
   std::vector<text::Finding> errors = {};  // of a stack file: the errors that `plan` reports for the same spec
   std::vector<std::string> variables_note = {};  // of a stack file: lines on the variables that plain Docker lacks
+  bool lacks_services = false;                   // of a report: some services could not be read
 };
 
 /// `within`: the largest cut sets to list. `columns`: the width of a text report.

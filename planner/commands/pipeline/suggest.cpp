@@ -129,6 +129,7 @@ std::string with_stated_name(const std::string& spec, const rules::Facts& facts,
 Suggested suggest(std::string_view text, std::string_view file, const model::InputFiles& inputs,
                   const SuggestRequest& request) {
   Opened opened = open_layout(text, file, inputs);
+  if (!opened.compose.empty()) return {std::move(opened.compose)};
   const bool prints_fixes = opened.cluster && (opened.cluster->has_given_stacks() || !opened.cluster->quorums.empty());
   const Ask ask{.depth = prints_fixes ? Depth::verdict : Depth::findings};
   Assessed assessed = assess(std::move(opened), file, inputs, ask);

@@ -29,19 +29,20 @@ bool loses_less(const PartSummary& before, const PartSummary& after) {
   });
 }
 
-/// People also compare copies of one spec under other file names, so this does not count as worse.
+/// The earlier report may be that of a copy of the spec, so only the user knows under which name the stack runs.
 void add_other_file_name(const ReportSummary& before, const ReportSummary& after, std::vector<ReportChange>& changes) {
-  if (!after.named_after_file || before.names_stack || before.name == after.name) return;
+  if (!before.named_after_file || !after.named_after_file || before.name == after.name) return;
   const auto is_of_stack = [](const StoredMount& mount) {
     return mount.source.of_stack && mount.reach != "none" && mount.source.location.empty();
   };
   const std::string why = fmt::format(
-      "The stack is named after the file of its spec, so it is now {0} and no longer {1}. If you deploy it as {0}, its "
-      "volumes start empty. To keep them, write name = \"{1}\" under [cluster].",
+      "The stack is named after the file of its spec, so it is now {0} and no longer {1}. Under a new name, its "
+      "volumes start empty. If it runs as {1}, write name = \"{1}\" under [cluster]. If it runs as {0}, write that "
+      "name in both specs.",
       after.name, before.name);
   for (const auto& [name, data] : before.stored_data)
     if (std::ranges::any_of(data.mounts, is_of_stack))
-      return changes.push_back(change_of_data(name, {before.name, after.name, false, why}));
+      return changes.push_back(change_of_data(name, {before.name, after.name, true, why}));
 }
 
 bool is_pinned_to(const StoredData& data, const std::string& node) {

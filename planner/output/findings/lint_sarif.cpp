@@ -26,12 +26,13 @@ Json sarif_message(std::string_view text) {
   return {{"text", doubled}};
 }
 
-/// GitHub requires both descriptions and the help.
+/// GitHub requires both descriptions and the help. It allows 1,024 characters for a description, so the full one has
+/// only the first paragraph.
 Json rule_json(const std::string& name) {
   Json json = {{"id", name}};
   const auto add = [&](std::string_view summary, std::string_view why, std::string_view fix) {
     json["shortDescription"] = sarif_message(summary);
-    json["fullDescription"] = sarif_message(why);
+    json["fullDescription"] = sarif_message(why.substr(0, why.find("\n\n")));
     json["help"] = sarif_message(fmt::format("{}\n\nswarmplan explain {}", fix, name));
   };
   if (const rules::Rule* rule = rules::find_rule(name)) {

@@ -7,9 +7,11 @@
 #include <map>
 #include <set>
 
+#include "planner/analysis/distribution/manager_advice.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/output/report/report_formats.hpp"
+#include "planner/output/report/steps/advice_steps.hpp"
 #include "planner/output/report/steps/before_deploy.hpp"
 #include "planner/output/report/steps/changes_section.hpp"
 #include "planner/output/report/story/input_words.hpp"
@@ -110,6 +112,36 @@ Section left_alone_section(const rules::Facts& facts, const FixRecord& record) {
   return section;
 }
 
+/// Names the command that follows the advice on the managers. Returns an empty string if there is no such advice.
+std::string managers_left(const rules::Facts& facts) {
+  const std::optional<distribution::Advice>& advice = facts.advice.managers;
+  if (!advice || (advice->best.bucket_changes == 0 && !advice->with_new_site)) return "";
+  const std::string left = "The managers were not changed, because that changes your machines.";
+  if (facts.dump || facts.cluster.has_given_stacks())
+    return fmt::format("{} `swarmplan suggest {}` shows the advised layout.", left, input_words(facts));
+  const bool needs_site = advice->with_new_site && !distribution::has_no_places(facts.cluster.topology);
+  return fmt::format("{} To write the advised layout, run `swarmplan suggest {} --write{}`.", left, input_words(facts),
+                     needs_site ? " --new-site REGION.ZONE" : "");
+}
+
+/// Counts the steps of the report that remain, and that this output names nowhere else.
+std::string steps_left(const Report& report, const ReportContext& context, const FixRecord& record) {
+  const std::string of_managers = report.facts.quorum ? rules::advice_on_managers(report.facts).action : "";
+  const auto is_declined = [&](const std::string& name) {
+    return std::ranges::count(record.declined, name, &DeclinedFix::part) > 0;
+  };
+  const auto is_left = [&](const AdviceStep& step) {
+    const std::string& action = step.advice.action;
+    const bool is_of_managers = !managers_left(report.facts).empty() && action.starts_with(of_managers);
+    const bool labels_nodes = step.before_deploy && !step.after.empty();
+    return !action.empty() && !is_of_managers && !labels_nodes && std::ranges::none_of(step.names, is_declined);
+  };
+  const auto count = std::ranges::count_if(advice_steps(context, report.findings), is_left);
+  if (count == 0) return "";
+  return fmt::format("The report still advises {}: `swarmplan report {} --details`.",
+                     text::counted(static_cast<int>(count), "other change"), input_words(report.facts));
+}
+
 Section questions_section(const FixRecord& record) {
   std::map<std::string, std::pair<std::vector<file_edits::Phrase>, std::string>> by_words;
   for (const DeclinedFix& declined_fix : record.declined) {
@@ -150,7 +182,11 @@ Story fixed_story(const Report& report, const FixRecord& record, bool written) {
   if (!record.files.empty() || !record.labels.empty()) first.push_back(before_deploy_section(report.facts, record));
   for (const std::string& sentence : record.shared_files) first.push_back({"", {plain(sentence)}});
   if (Section asked = questions_section(record); !asked.blocks.empty()) first.push_back(std::move(asked));
-  if (Section left = left_alone_section(report.facts, record); !left.blocks.empty()) first.push_back(std::move(left));
+  Section left = left_alone_section(report.facts, record);
+  for (const std::string& sentence :
+       {managers_left(report.facts), needs_more ? "" : steps_left(report, context, record)})
+    if (!sentence.empty()) left.blocks.emplace_back(Paragraph{sentence, "", "-", 0});
+  if (!left.blocks.empty()) first.push_back(std::move(left));
   story.sections.insert(story.sections.begin(), first.begin(), first.end());
   story.name.clear();
   story.file.clear();

@@ -27,7 +27,7 @@ and changes nothing. Autoscaled nodes are identified by their pool's `match`.
 The script is safe to run again: it only adds missing labels and corrects wrong ones, and it never
 removes one. To remove a label that is no longer in the spec, run `docker node update --label-rm KEY NODE`.
 Changing a label that a placement constraint uses can move running tasks. If a label pins a service to its local data,
-the script refuses to move that label or to add it to a second node.
+the script refuses to move that label or to add it to a second node, and fails while another node has it.
 
 Exit code: 0 done, 1 refused or failed, 2 unknown arguments.
 END
@@ -55,7 +55,7 @@ main() {
   plan
   share_connections
   [[ ${accepted[swarm]-} ]] || is_planned_swarm '--allow swarm' || exit 1
-  label_all || exit 1
+  check_pins && label_all || exit 1
 }
 
 main "$@"

@@ -134,10 +134,11 @@ Json missing_hosts(const model::Cluster& cluster) {
 
 Json json_stored_data(const rules::Facts& facts) {
   const model::Cluster& cluster = facts.cluster;
-  // A name that comes only from the file name says nothing, because people compare copies of a spec under other names.
+  // A name that comes only from the file name is marked, because people compare copies of a spec under other names.
   const bool is_stated = cluster.has_layout() && !cluster.live && cluster.name != layout::name_from_file(facts.file);
   Json stored{{"stack", is_stated ? Json(cluster.name) : Json()}, {"services", StoredDataWriter(facts).services()}};
-  if (!is_stated && !cluster.has_given_stacks() && !facts.stack.name.empty()) stored["stack_named_after_file"] = true;
+  if (!is_stated && facts.file.ends_with(".toml") && !cluster.has_given_stacks() && !facts.stack.name.empty())
+    stored["stack_named_after_file"] = true;
   if (Json hosts = missing_hosts(cluster); !hosts.empty()) stored["missing_hosts"] = std::move(hosts);
   return stored;
 }

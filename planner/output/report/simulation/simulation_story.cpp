@@ -241,7 +241,7 @@ Section limits_section(const Simulated& simulated) {
 
 bool Simulated::holds() const {
   if (stop) return stop->allowed();
-  return simulation.holds();
+  return simulation.holds() && simulation.application.state != application::State::unknown;
 }
 
 Story simulation_story(const Simulated& simulated) {

@@ -20,8 +20,7 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
            .where = written == nullptr ? in.service.where : written->where,
            .place = in.service.name,
            .help = fmt::format("set healthcheck.start_period to {}. The first check that passes ends that period",
-                               stackfile::kStartPeriodOfStore),
-           .guessed = true}};
+                               stackfile::kStartPeriodOfStore)}};
 }
 
 }  // namespace

@@ -97,7 +97,6 @@ text::Finding finding_of(const FileAndLayout& in, Together how, const std::vecto
       .help = fmt::format("pin {} to the same node, or move {} to storage that all nodes share", names, first.name)};
   if (how == Together::not_shown) {
     finding.severity = text::Severity::info;
-    finding.guessed = true;
     finding.message = {fmt::format("{} mount {}", names, first.name),
                        "unless it is on network storage, they see the same files only on the same node"};
     finding.bearing = {text::Bearing::Kind::condition, "all services see the same files in {}", {first.name}, harmed};

@@ -36,8 +36,7 @@ std::vector<text::Finding> check(const Facts& facts) {
            .place = manager ? live::name_of(*manager->node) : first.id,
            .help = fmt::format("let all nodes advertise addresses of one network, or connect them by {}. To change its "
                                "address, a node must leave the Swarm and join again with --advertise-addr",
-                               facts.dump ? "a VPN" : "WireGuard, with `wireguard_port` under [network]"),
-           .guessed = !manager}};
+                               facts.dump ? "a VPN" : "WireGuard, with `wireguard_port` under [network]")}};
 }
 
 }  // namespace

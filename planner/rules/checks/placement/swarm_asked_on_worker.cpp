@@ -72,7 +72,9 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   if (is_guess) bearing = {text::Bearing::Kind::condition, "no client asks {} about the Swarm, which only managers know"};
   return {unless_set(
       always && !is_guess && any_assumed(service.constraints),
-      {.severity = is_guess ? text::Severity::info : always ? text::Severity::error : text::Severity::warning,
+      {.severity = is_guess ? text::Severity::info
+                   : always ? text::Severity::error
+                            : text::Severity::warning,
        .message = text::service_that(
            service.name,
            {fmt::format("lists the Swarm's services through the Docker socket and {}", runs),
@@ -83,8 +85,7 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
        .help = fmt::format("{}. Or run a socket proxy on the managers, and use its address as the endpoint",
                            in.stack.planned ? "set on = \"manager\" in the spec, and do not drain the managers"
                                             : "add the constraint node.role == manager"),
-       .bearing = std::move(bearing),
-       .guessed = is_guess})};
+       .bearing = std::move(bearing)})};
 }
 
 }  // namespace

@@ -82,10 +82,8 @@ std::vector<text::Finding> check_layout(const Facts& facts) {
   const stackfile::StackFile file = stackfile::read_stack(facts.stack.tree, facts.file);
   const FileAndLayout in{file, nullptr, facts.cluster, {&file, 1}};
   std::vector<text::Finding> findings = all_hints(stack, in);
-  for (text::Finding& hint : hints_on_only_replicas(stack, in, gets_order_from_plan)) {
-    hint.guessed = true;  // The owner may accept the gap, so it never decides the exit code.
+  for (text::Finding& hint : hints_on_only_replicas(stack, in, gets_order_from_plan))
     findings.push_back(std::move(hint));
-  }
   return findings;
 }
 

@@ -3,6 +3,7 @@
 
 #include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
+#include "planner/rules/wording/manager_findings.hpp"
 #include "planner/rules/wording/placement_fix.hpp"
 #include "planner/rules/wording/return_words.hpp"
 
@@ -21,7 +22,7 @@ std::vector<text::Finding> check(const Facts& facts) {
            .message = {fmt::format("{} managers need a majority of {} and tolerate {} down; {}", quorum.managers,
                                    quorum.majority, quorum.tolerated, fewer_words),
                        "the last manager only adds one more that can fail"},
-           .where = facts.cluster.where,
+           .where = where_of_managers(facts.cluster),
            .help = managers_fix(facts)}};
 }
 

@@ -4,6 +4,7 @@
 #include "planner/analysis/distribution/manager_advice.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
+#include "planner/rules/wording/manager_findings.hpp"
 #include "planner/rules/wording/placement_fix.hpp"
 
 namespace planner::rules::manager_count_high {
@@ -27,7 +28,7 @@ std::vector<text::Finding> check(const Facts& facts) {
                        fmt::format(
                            "every change waits until {} of them have written it (max_managers in [goals] allows more)",
                            facts.quorum->majority)},
-           .where = facts.cluster.where,
+           .where = where_of_managers(facts.cluster),
            .help = managers_fix(facts)}};
 }
 

@@ -1,9 +1,8 @@
 // Several managers, several zones, and all managers in the same one.
 #include <fmt/format.h>
 
-#include <algorithm>
-
 #include "planner/rules/rule.hpp"
+#include "planner/rules/wording/manager_findings.hpp"
 #include "planner/rules/wording/placement_fix.hpp"
 #include "planner/rules/wording/sites.hpp"
 
@@ -12,22 +11,14 @@ namespace {
 
 std::vector<text::Finding> check(const Facts& facts) {
   if (!facts.quorum || facts.quorum->managers < 2) return {};
-  const model::Topology& topology = facts.cluster.topology;
-  std::vector<std::string> zones;
-  for (const model::PlaceIndex index : sites_of(topology, model::Level::zone))
-    zones.push_back(place_at(topology, index).id);
-  if (zones.size() < 2) return {};
-  const auto all_in = std::ranges::find_if(facts.quorum->domains, [&](const quorum::DomainQuorum& result) {
-    return topology.domains[result.domain].level == "zone" && result.managers == facts.quorum->managers;
-  });
-  if (all_in == facts.quorum->domains.end()) return {};
-  const model::FailureDomain& zone = topology.domains[all_in->domain];
-  std::erase(zones, zone.id);
-  return {{.message = {fmt::format("all {} managers are in {}, one of {} zones", facts.quorum->managers, zone.id,
-                                   zones.size() + 1),
+  const model::FailureDomain* zone = domain_of_all_managers(facts);
+  if (zone == nullptr || zone->level != "zone") return {};
+  return {{.severity = severity_of_lost_quorum(facts.cluster, zone->level),
+           .message = {fmt::format("all {} managers are in {}, one of {} zones", facts.quorum->managers, zone->id,
+                                   sites_of(facts.cluster.topology, model::Level::zone).size()),
                        "when it fails, no manager is left to run the other zones"},
-           .where = zone.where,
-           .place = zone.id,
+           .where = zone->where,
+           .place = zone->id,
            .help = managers_fix(facts)}};
 }
 

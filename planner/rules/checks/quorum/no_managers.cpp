@@ -3,6 +3,7 @@
 
 #include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
+#include "planner/rules/wording/manager_findings.hpp"
 #include "planner/rules/wording/placement_fix.hpp"
 
 namespace planner::rules::no_managers {
@@ -15,7 +16,7 @@ std::vector<text::Finding> check(const Facts& facts) {
   if (counts.manager > 0) return {};
   return {{.message = {fmt::format("none of {} is a manager", text::counted(counts.total(), "node")),
                        "there is no Swarm to join"},
-           .where = facts.cluster.where,
+           .where = where_of_managers(facts.cluster),
            .help = managers_fix(facts)}};
 }
 

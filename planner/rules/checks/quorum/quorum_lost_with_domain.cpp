@@ -1,40 +1,27 @@
-// A single failure domain, one of several with managers, whose loss stops the quorum.
+// A single failure domain, one of several, whose loss stops the quorum.
 #include <fmt/format.h>
 
 #include <algorithm>
 
 #include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
+#include "planner/rules/wording/manager_findings.hpp"
 #include "planner/rules/wording/placement_fix.hpp"
 
 namespace planner::rules::quorum_lost_with_domain {
 namespace {
 
-/// `survive`, without the joint goals.
-const model::SurvivalGoal* goal_of(const model::Cluster& cluster, std::string_view level) {
-  const auto found = std::ranges::find_if(cluster.goals.survive, [&](const model::SurvivalGoal& goal) {
-    return !goal.together && goal.losses.front().first == level;
-  });
-  return found == cluster.goals.survive.end() ? nullptr : &*found;
-}
-
 bool reported_as_missed(const Facts& facts, std::string_view level) {
-  const model::SurvivalGoal* goal = goal_of(facts.cluster, level);
+  const model::SurvivalGoal* goal = survival_goal_of(facts.cluster, level);
   if (goal == nullptr) return false;
   return !facts.quorum->goals[static_cast<std::size_t>(goal - facts.cluster.goals.survive.data())].met;
-}
-
-text::Severity severity_of(const Facts& facts, std::string_view level) {
-  const bool left_out = facts.cluster.goals.levels_stated && goal_of(facts.cluster, level) == nullptr;
-  const bool small = level == "zone" || level == "rack" || level == "node";
-  return small && !left_out ? text::Severity::error : text::Severity::warning;
 }
 
 text::Finding finding_of(const Facts& facts, std::string_view level, std::string_view id, text::SourceRange where,
                          int managers) {
   const quorum::Quorum& quorum = *facts.quorum;
   const int left = quorum.managers - managers;
-  return {.severity = severity_of(facts, level),
+  return {.severity = severity_of_lost_quorum(facts.cluster, level),
           .message = {fmt::format("losing {} leaves {} of {} managers, {} are needed", id, left, quorum.managers,
                                   quorum.majority),
                       fmt::format("nothing can be deployed, scaled or restarted until {} {} back",
@@ -47,7 +34,7 @@ text::Finding finding_of(const Facts& facts, std::string_view level, std::string
 /// For a domain that forwards the traffic between the other managers.
 text::Finding tell_parting(const Facts& facts, const model::FailureDomain& domain, const quorum::DomainQuorum& result) {
   const quorum::Quorum& quorum = *facts.quorum;
-  return {.severity = severity_of(facts, domain.level),
+  return {.severity = severity_of_lost_quorum(facts.cluster, domain.level),
           .message = {fmt::format("losing {} leaves {} of {} managers and cuts them off from each other", domain.id,
                                   result.left, quorum.managers),
                       fmt::format("{} {} on the largest side, {} are needed, so nothing can be deployed, scaled or "
@@ -58,12 +45,24 @@ text::Finding tell_parting(const Facts& facts, const model::FailureDomain& domai
           .help = fmt::format("add a link between two of the sides that does not pass through {}", domain.id)};
 }
 
+/// For a domain with every manager. Other rules report a zone, and a single manager.
+bool is_avoidable(const Facts& facts, const model::FailureDomain& domain) {
+  if (facts.quorum->managers == 1 || domain.level == "zone") return false;
+  if (domain.place) return &domain == domain_of_all_managers(facts);
+  const model::Topology& topology = facts.cluster.topology;
+  const auto is_outside = [&](model::NodeIndex node) {
+    return topology.pools[topology.nodes[node].pool].in_swarm && !std::ranges::binary_search(domain.nodes, node);
+  };
+  return std::ranges::any_of(topology.nodes.indices(), is_outside);
+}
+
 void tell_domains(const Facts& facts, std::vector<text::Finding>& findings) {
   for (const quorum::DomainQuorum& result : facts.quorum->domains) {
     const model::FailureDomain& domain = facts.cluster.topology.domains[result.domain];
     if (result.parts(facts.quorum->majority) && !reported_as_missed(facts, domain.level))
       findings.push_back(tell_parting(facts, domain, result));
-    if (result.kept || result.managers == 0 || result.managers == facts.quorum->managers) continue;
+    if (result.kept || result.managers == 0) continue;
+    if (result.managers == facts.quorum->managers && !is_avoidable(facts, domain)) continue;
     if (!reported_as_missed(facts, domain.level))
       findings.push_back(finding_of(facts, domain.level, domain.id, domain.where, result.managers));
   }

@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include "planner/rules/rule.hpp"
+#include "planner/rules/wording/manager_findings.hpp"
 #include "planner/rules/wording/placement_fix.hpp"
 #include "planner/rules/wording/sites.hpp"
 
@@ -37,7 +38,7 @@ std::vector<text::Finding> check(const Facts& facts) {
                                    place_at(topology, sites[0]).id, place_at(topology, sites[1]).id,
                                    model::name_of(*level), first, second, facts.quorum->managers),
                        "one of them always has half of the managers or more, and losing that one loses the quorum"},
-           .where = facts.cluster.where,
+           .where = where_of_managers(facts.cluster),
            .help = managers_fix(facts)}};
 }
 

@@ -24,8 +24,7 @@ std::vector<text::Finding> check_file(const stackfile::StackFile& stack) {
            .message = message_on(stack.dot_env),
            .where = stack.first_of_dot_env,
            .help = "export the variables in the shell that deploys. Or name the file as env_file of the stack in a "
-                   "spec, and deploy with swarmplan deploy",
-           .guessed = true}};
+                   "spec, and deploy with swarmplan deploy"}};
 }
 
 text::Finding finding_of(const model::Cluster& cluster, const model::StackSource& stack, const model::DotEnv& env) {

@@ -21,8 +21,7 @@ std::vector<text::Finding> check(const Facts& facts) {
                                       : facts.file,
            .where = job.where,
            .place = service.name,
-           .help = "use swarmplan deploy, which waits for the job, and stops if it fails",
-           .guessed = true});  // The service may wait by itself.
+           .help = "use swarmplan deploy, which waits for the job, and stops if it fails"});
   return findings;
 }
 

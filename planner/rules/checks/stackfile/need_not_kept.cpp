@@ -94,7 +94,6 @@ void add_built_image(const model::Cluster& cluster, const model::ComposeChange& 
     if (!finding) continue;
     if (pin != service.constraints.end()) {
       finding->severity = text::Severity::info;
-      finding->guessed = true;
       finding->bearing.clause = "you build or load the image {} on the node of its service";
     }
     finding->file = change.file;

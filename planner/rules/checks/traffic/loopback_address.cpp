@@ -68,8 +68,7 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
          .place = service.name,
          .help = "use the name of the service that it needs, unless that server runs in the same container",
          .bearing = {text::Bearing::Kind::condition,
-                     fmt::format("the server that {} names as localhost runs in the container of {{}}", settings)},
-         .guessed = true});
+                     fmt::format("the server that {} names as localhost runs in the container of {{}}", settings)}});
   }
   return findings;
 }

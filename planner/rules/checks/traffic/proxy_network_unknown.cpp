@@ -28,8 +28,7 @@ text::Finding for_another_stack(const model::Service& service, const model::Pair
                                                             *label.name, *label.value, network)),
       .where = label.value.where,
       .place = service.name,
-      .help = "set the label to " + network,
-      .guessed = true};
+      .help = "set the label to " + network};
 }
 
 void check_label(const ServiceInFile& in, const model::Service& service, const model::Pair& label,

@@ -83,7 +83,6 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   if (const std::string_view unseen = unseen_settings_of(in); !unseen.empty()) {
     finding.message = finding.message.after(fmt::format("unless {} has the address, ", unseen));
     finding.severity = text::Severity::info;
-    finding.guessed = true;
   } else if (std::ranges::any_of(traefik::flags_of(proxy), is_of_other_provider)) {
     finding.severity = text::Severity::warning;
   } else {
