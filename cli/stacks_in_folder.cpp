@@ -1,7 +1,5 @@
 #include "cli/stacks_in_folder.hpp"
 
-#include <fmt/ranges.h>
-
 #include <algorithm>
 #include <set>
 
@@ -18,6 +16,7 @@
 #include "planner/commands/lint/found_files.hpp"
 #include "planner/commands/lint/spec_family.hpp"
 #include "planner/commands/pipeline/assess.hpp"
+#include "planner/commands/pipeline/plan.hpp"
 #include "planner/commands/pipeline/start_project.hpp"
 #include "planner/input/stackfile/read_stack.hpp"
 
@@ -69,25 +68,37 @@ std::string spec_of_folder(const std::filesystem::path& folder) {
   return specs.size() == 1 ? specs.front() : "";
 }
 
-/// Returns whether lint checks the file on the nodes of the folder's spec: it is for a Swarm, and no spec is nearer.
+/// Returns whether the file is one more stack for the folder's spec: it is for a Swarm, no spec is nearer, and
+/// `swarmplan stack` has not printed it.
 bool is_for_spec_of(const std::filesystem::path& folder, const std::filesystem::path& file) {
   for (std::filesystem::path between = file.parent_path(); !between.empty(); between = between.parent_path())
     if (!specs_in(folder / between).empty()) return false;
-  const planner::stackfile::StackReading reading =
-      planner::stackfile::read_stack_file(text_if_readable(folder / file), file.string());
+  const std::string text = text_if_readable(folder / file);
+  if (planner::pipeline::has_plan_head("stack.yml", text)) return false;
+  const planner::stackfile::StackReading reading = planner::stackfile::read_stack_file(text, file.string());
   return !reading.stack || planner::lint::recognize_services(*reading.stack).kind == planner::lint::FoundKind::stack;
 }
 
 /// One report cannot cover both the services of a spec and stack files that it does not list.
-[[noreturn]] void refuse_unlisted_stack(const std::string& spec, const planner::lint::StackFiles& stack) {
-  std::vector<std::string> quoted;
-  for (const std::string& file : stack.files) quoted.push_back(planner::toml_text::TomlLanguage::quote(file));
+[[noreturn]] void refuse_unlisted_stack(const std::string& spec, const std::vector<std::string>& files) {
+  std::string list;
+  for (const std::string& file : files)
+    list += (list.empty() ? "" : ", ") + planner::toml_text::TomlLanguage::quote(file);
   throw Error(ExitCode::bad_input,
               Message("{0} has services and does not list {1}, so a report would leave out a stack\n"
-                      "  fix: add files = [{2}] under [stacks.{3}] in {0}. To check only the spec, run swarmplan "
-                      "report {4}",
-                      spec, planner::text::enumerate(stack.files), fmt::format("{}", fmt::join(quoted, ", ")),
-                      stack.stack, planner::text::shell_word(spec)));
+                      "  fix: add files = [{2}] under [stacks.NAME] in {0}, where NAME is the name of that stack. To "
+                      "check only the spec, run swarmplan report {3}",
+                      spec, planner::text::enumerate(files), list, planner::text::shell_word(spec)));
+}
+
+void tell_of_left_out(const std::vector<std::string>& files, const std::filesystem::path& folder,
+                      const std::string& spec, bool lists_files, Streams& streams) {
+  const std::string names = planner::text::folded(files, 3);
+  if (lists_files) return tell(streams, "{} does not list {}, so this report leaves that out.\n", spec, names);
+  tell(streams,
+       "{} lists no stack files, so this report leaves out {}.\nTo judge them on its nodes, run: swarmplan report {} "
+       "{}\n",
+       spec, names, planner::text::shell_word(spec), planner::text::shell_word(folder.string()));
 }
 
 /// Returns the stacks that lint checks on the nodes of the folder's spec, although the spec does not list them. Names
@@ -116,9 +127,8 @@ std::vector<planner::lint::StackFiles> unlisted_stacks(const std::filesystem::pa
   }
   const auto has_image = [](const planner::model::Service& service) { return service.image.is_given(); };
   if (!stacks.empty() && (!listed.empty() || std::ranges::any_of(cluster.services, has_image)))
-    refuse_unlisted_stack(spec, stacks.front());
-  if (!left_out.empty() && !arguments.quiet)
-    tell(streams, "{} does not list {}, so this report leaves that out.\n", spec, planner::text::folded(left_out, 3));
+    refuse_unlisted_stack(spec, stacks.front().files);
+  if (!left_out.empty() && !arguments.quiet) tell_of_left_out(left_out, folder, spec, !listed.empty(), streams);
   return stacks;
 }
 

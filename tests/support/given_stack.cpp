@@ -34,7 +34,8 @@ GivenStack::GivenStack(const std::string& services, const std::string& more_spec
 nlohmann::json GivenStack::json_of(Names arguments) {
   arguments.insert(arguments.end(), {"--format", "json"});
   const Outcome outcome = run(arguments);
-  REQUIRE_MESSAGE(outcome.code < 2, outcome.err);
+  const bool lacks_services = arguments.front() == "report" && outcome.code == 2 && !outcome.out.empty();
+  REQUIRE_MESSAGE((outcome.code < 2 || lacks_services), outcome.err);
   return nlohmann::json::parse(outcome.out);
 }
 

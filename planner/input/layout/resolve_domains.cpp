@@ -2,7 +2,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 
+#include "planner/base/text/ascii.hpp"
 #include "planner/base/text/nearest.hpp"
 #include "planner/base/text/size_limits.hpp"
 #include "planner/base/text/wording.hpp"
@@ -31,6 +33,14 @@ void check_name(Resolver& resolver, const Located<std::string>& name) {
                          fmt::format("domains: \"{}\" is not {}", name.value, kPlaceName.words));
 }
 
+/// Names that differ only in case most likely mean one domain, so the first one contains the others.
+void join_spellings(std::vector<Declared>& declared) {
+  std::map<std::string, std::size_t> firsts;
+  for (std::size_t i = 0; i < declared.size(); ++i)
+    if (const auto [first, is_new] = firsts.emplace(text::lower_case(declared[i].domain.id), i); !is_new)
+      declared[first->second].inner.emplace_back(i, declared[i].domain.where);
+}
+
 std::vector<Declared> collect(Resolver& resolver) {
   std::vector<Declared> declared;
   for (const TextListEntry& entry : resolver.spec.domains) {
@@ -54,6 +64,7 @@ std::vector<Declared> collect(Resolver& resolver) {
   std::stable_sort(declared.begin(), declared.end(), [](const Declared& a, const Declared& b) {
     return std::tie(a.domain.level, a.domain.id) < std::tie(b.domain.level, b.domain.id);
   });
+  join_spellings(declared);
   return declared;
 }
 

@@ -32,7 +32,7 @@ Json rule_json(const std::string& name) {
   Json json = {{"id", name}};
   const auto add = [&](std::string_view summary, std::string_view why, std::string_view fix) {
     json["shortDescription"] = sarif_message(summary);
-    json["fullDescription"] = sarif_message(why.substr(0, why.find("\n\n")));
+    json["fullDescription"] = sarif_message(why.substr(0, why.find('\n')));
     json["help"] = sarif_message(fmt::format("{}\n\nswarmplan explain {}", fix, name));
   };
   if (const rules::Rule* rule = rules::find_rule(name)) {

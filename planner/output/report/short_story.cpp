@@ -170,7 +170,10 @@ Section details_pointer(const Report& report, int more_steps) {
     pointers.lines.emplace_back(rest, joins ? both : report.details_file);
     return {"", {std::move(pointers)}, Purpose::pointers};
   }
-  if (fixable)
+  if (fixable && !report.facts.typed.folder.empty())  // --fix refuses stacks whose names are guesses.
+    pointers.lines.emplace_back(
+        "See the edits", if_it_fits(fmt::format("swarmplan report {} --diff", input), "add --diff to this command"));
+  else if (fixable)
     pointers.lines.emplace_back("See the edits",
                                 if_it_fits(fmt::format("swarmplan report {} --diff, or make them with --fix", input),
                                            "add --diff to this command, or make them with --fix"));

@@ -43,7 +43,7 @@ class Environments(InOwnFolder):
         write("lab.toml", EXTENDS[:-1] + comment)
         self.assertIn(("base.toml", "manager-count-low", "warning"), findings("lab.toml"))
         write("lab.toml", EXTENDS)
-        write("base.toml", read("base.toml").replace("\n", comment, 1))
+        write("base.toml", read("base.toml").replace("managers = 1\n", "managers = 1" + comment))
         self.assertNotIn("manager-count-low", [rule for _, rule, _ in findings("lab.toml", code=0)])
 
     def test_a_base_that_cannot_be_used(self):

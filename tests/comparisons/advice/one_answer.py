@@ -240,7 +240,7 @@ class RunningSwarm(InOwnFolder):
                                     ("172.20.0.1", "172.20.0.2"): False}.items():
             write("cluster.toml", spec.format(*addresses))
             self.assertEqual(hint in rules("cluster.toml"), is_mixed)
-            findings("cluster.toml", "--ignore", "manager-count-low", "--fail-on", "info")
+            findings("cluster.toml", "--ignore", "manager-count-low", "--fail-on", "warning")
         nodes = three_managers()
         nodes[2]["ManagerStatus"]["Addr"] = "172.20.0.1:2377"
         write("swarm.json", json.dumps(nodes))

@@ -50,7 +50,41 @@ class LabelCommands(InFolder):
                 ["node", "update", *(word for kv in node["labels"].items() for word in ("--label-add", "=".join(kv))),
                  node["hostname"]] for node in nodes])
             self.assertRegex(commands, r"# .*fra\.b, .* host names are unknown.*\n#   docker .*zone=fra\.b NODE\n")
-            self.assertIn("# Unlike labels.sh, they do not guard pinned data", commands)
+
+    def pipe(self, spec, docker, shell="sh"):
+        """Pipes the commands into the shell, in which `docker` has this body."""
+        Path("cluster.toml").write_text(spec)
+        commands = swarmplan("labels", "--format", "commands").stdout
+        return subprocess.run([shell], input=f"docker() {{ {docker}; }}\n{commands}", capture_output=True, text=True)
+
+    def test_a_refused_node_fails_the_pipe(self):
+        for node in ["manager-1", "manager-3", "worker-2"]:
+            self.assertEqual(self.pipe(THREE, f"case $* in *{node}) return 1 ;; esac").returncode, 1)
+        self.assertEqual(self.pipe(THREE, ":").returncode, 0)
+
+    def test_a_pin_on_another_node_stops_all_commands(self):
+        def pinned(label, nodes, service):
+            return f"[cluster.labels]\n'{label}=true' = {nodes}\n{THREE}[services.db]\nimage = 'db:1'\n{service}\n"
+
+        one, both = ["fra-a-worker-1"], ["fra-a-worker-1", "fra-a-worker-2"]
+        where, data = "where = 'node.labels.db == true'\n", "volumes = ['data:/data']\n"
+        for spec, holders, code in [
+            (pinned("db", one, where + data), "", 0),
+            (pinned("db", one, where + data), "fra-a-worker-1", 0),
+            (pinned("db", one, where + data), "fra-a-worker-2", 1),
+            (pinned("db", one, where + data), "fra-a-worker-1 fra-a-worker-10", 1),
+            (pinned("db", both, where + data + "replicas = 2"), "fra-a-worker-2 fra-a-worker-1", 0),
+            (pinned("db", both, where + data + "replicas = 2"), "fra-a-worker-2 old", 1),
+            (pinned("db", one, where), "old", 0),
+            (pinned("shop.db-data", one, ""), "old", 1),
+        ]:
+            for shell in ["sh", "bash"]:
+                with self.subTest(spec=spec, holders=holders, shell=shell):
+                    ran = self.pipe(spec, f"if [ $2 = ls ]; then printf '%s\\n' {holders}; else echo $2; fi", shell)
+                    self.assertEqual((ran.returncode, ran.stdout), (code, "" if code else "update\n" * 5))
+                    self.assertEqual("docker node update --label-rm" in ran.stderr, code == 1)
+        ran = self.pipe(pinned("db", one, where + data), "[ $2 != ls ] && echo $2")
+        self.assertEqual((ran.returncode, ran.stdout), (1, ""))
 
 
 class Variables(InFolder):

@@ -224,14 +224,25 @@ case_data() {
   says 'move it off that node'
   store shop rows '"c"'
   run 1 labels.sh
+  says 'b has the label db=true' 'docker node update --label-rm db b'
+  swarmplan labels cluster.toml --format commands >commands
+  expect 1 sh <commands
+  says 'b has the label db=true'
+  spec '[cluster.labels]' '"db=true" = ["c"]'
+  run 1 labels.sh
   says 'may start empty on c' 'labels.sh --allow data:shop_db'
   [[ $(docker node ls -f node.label=db=true --format '{{.Hostname}}') == b ]] || fail 'a label has changed'
   run 0 labels.sh --allow data:shop_db
+  store shop rows '"c"'
+  run 1 labels.sh
+  says 'b has the label db=true'
   TAG=2 deploy 1
   [[ $(tasks) == "$before" ]] || fail 'a task has changed'
   passed 'labels.sh stops before it moves or repeats a pin'
 
   store shop rows '"c"' 'node.hostname == c' && deploy 0 --allow data:db
+  engine_change b node update --label-rm db b
+  expect 0 sh <commands
   inside c shop_db sh -c 'echo kept >/data/row'
   store shop rows '"c"' 'node.hostname == c' renamed && deploy 0 --prune
   [[ $(docker service ls --format '{{.Name}}') == shop_renamed && $(inside c shop_renamed cat /data/row) == kept ]] ||

@@ -99,7 +99,7 @@ TEST_CASE("an unusable compose file is reported once, stops plan and stack, and 
       CHECK(refused.err.find(message) != std::string::npos);
     }
     CHECK_FALSE(std::filesystem::exists(out));
-    CHECK(run({"report", spec}).code == (too_large ? 2 : 0));  // or it reports that services were not judged
+    CHECK(run({"report", spec}).code == 2);
   }
 }
 

@@ -26,15 +26,15 @@ TEST_CASE("a layout that meets its goals is told so first, and one that misses a
   CHECK(has(GivenStack::words({"report", "cluster.toml"}), "cluster.toml GOAL MISSED: survive the loss of 1 region."));
 }
 
-TEST_CASE("a goal that nothing checks is not met, and gets a hint") {
+TEST_CASE("a goal that nothing checks is not met, and fails lint") {
   const GivenStack given("");
   given.folder.write("cluster.toml", std::string(kThreeZones) + "[goals]\ncapacity = { zone = 1 }\n");
   const nlohmann::json report = GivenStack::json_of({"report", "cluster.toml"});
   CHECK(report["goals"][0]["state"] == "not_checked");
   REQUIRE(report["findings"].size() == 1);
   CHECK(report["findings"][0]["rule"] == "goal-not-checked");
-  CHECK(report["findings"][0]["severity"] == "info");
-  CHECK(run({"lint", "--fail-on", "warning"}).code == 0);
+  CHECK(report["findings"][0]["severity"] == "error");
+  CHECK(run({"lint"}).code == 1);
 }
 
 TEST_CASE("after a plan of two continents, the verdict is still on a terminal of 24 lines") {

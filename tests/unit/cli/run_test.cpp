@@ -291,8 +291,8 @@ TEST_CASE("services from a compose file replace the placeholders") {
   CHECK(contains(planned.err, "docker-compose.yml"));
   CHECK_FALSE(std::filesystem::exists(folder.path / "out"));
   CHECK(run({"stack", path}).code == 2);
-  CHECK(run({"report", path}).code == 0);
-  CHECK(run({"labels", path}).code == 0);
+  CHECK(run({"report", path}).code == 2);
+  CHECK(run({"labels", path}).code == 2);
 }
 
 TEST_CASE("init writes a spec without findings, and refuses to overwrite") {

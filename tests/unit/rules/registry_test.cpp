@@ -68,7 +68,7 @@ TEST_CASE("all documented rules exist, with their documented highest severity") 
       {"quorum-lost-with-domain", text::Severity::error},
       {"managers-in-one-zone", text::Severity::error},
       {"manager-count-even", text::Severity::warning},
-      {"manager-count-low", text::Severity::warning},
+      {"manager-count-low", text::Severity::error},
       {"manager-count-high", text::Severity::error},
       {"two-sites-only", text::Severity::info},
       {"zone-without-loadbalancer", text::Severity::warning},

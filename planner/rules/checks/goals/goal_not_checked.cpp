@@ -11,7 +11,7 @@ std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
   for (const GoalResult& result : goal_results(facts))
     if (result.state == GoalState::not_checked && !result.fix.empty())
-      findings.push_back({.severity = text::Severity::info,
+      findings.push_back({.severity = text::Severity::error,
                           .message = fmt::format("the goal {} is not checked, because {}", result.name, result.why),
                           .where = result.where,
                           .help = result.fix});
@@ -24,7 +24,7 @@ extern const RulePage page;  // goal_not_checked.md
 
 extern const Rule rule{
     .name = "goal-not-checked",
-    .severity = text::Severity::info,
+    .severity = text::Severity::error,
     .harm = model::Harm::none,
     .page = page,
     .check = check,

@@ -19,13 +19,13 @@ std::vector<text::Finding> check(const Facts& facts) {
     const auto [first, fresh] = known.emplace(text::lower_case(domain.id), &domain);
     if (fresh) continue;
     findings.push_back(
-        {.severity = text::Severity::warning,
+        {.severity = text::Severity::error,
          .message = {fmt::format("the domains {} and {} (line {}) differ only in case", domain.id, first->second->id,
                                  first->second->where.line),
-                     "they count as two that fail independently, so the loss of both at once is not judged"},
+                     "the report assumes that they fail together"},
          .where = domain.where,
          .place = domain.id,
-         .help = "if they are one domain, list all of its members under one name"});
+         .help = "if they are one domain, list all of its members under one name. Otherwise, rename one"});
   }
   return findings;
 }
@@ -36,7 +36,7 @@ extern const RulePage page;  // domain_named_twice.md
 
 extern const Rule rule{
     .name = "domain-named-twice",
-    .severity = text::Severity::warning,
+    .severity = text::Severity::error,
     .harm = model::Harm::none,
     .page = page,
     .check = check,

@@ -131,8 +131,8 @@ TEST_CASE("an autoscaled pool that may be empty helps only if it lies outside th
   CHECK(severities_in(given, inside + rest)["application-goal-missed"] == "error");
   CHECK(run({"simulate", "--fail", "fra.a"}).code == 1);
   const std::string outside = "[fra]\na = { managers = 1, workers = 6 }\nb = { managers = 1, workers = { min = 0 } }\n";
-  CHECK(severities_in(given, outside + rest)["goal-not-checked"] == "info");
-  CHECK(run({"lint", "--fail-on", "warning"}).code == 0);
+  CHECK(severities_in(given, outside + rest)["goal-not-checked"] == "error");
+  CHECK(run({"lint"}).code == 1);
   CHECK(run({"simulate", "--fail", "fra.a"}).code == 0);
 }
 

@@ -22,8 +22,9 @@ namespace planner::test::diagram_svg_test {
 
 namespace {
 
-std::string svg_of(const std::string& spec, const std::vector<std::string>& fail = {}) {
-  const pipeline::DrawnDiagram drawn = pipeline::draw_diagram(spec, "cluster.toml", fail, "svg");
+std::string svg_of(const std::string& spec, const std::vector<std::string>& fail = {},
+                   const model::InputFiles& inputs = {}) {
+  const pipeline::DrawnDiagram drawn = pipeline::draw_diagram(spec, "cluster.toml", fail, "svg", inputs);
   REQUIRE(drawn.valid);
   REQUIRE(drawn.errors.empty());
   return drawn.content;
@@ -79,9 +80,15 @@ TEST_CASE("nothing overlaps in the pictures of all examples, also while a place 
     if (entry.path().parent_path().filename() == "stacks") continue;  // None of these files is whole by itself.
     CAPTURE(entry.path().string());
     const std::string spec = cli::test::read_file(entry.path());
-    check_drawing(svg_of(spec));
+    model::InputFiles beside;
+    beside.read = [&](const std::string& name) {
+      const std::filesystem::path path = entry.path().parent_path() / name;
+      return std::filesystem::is_regular_file(path) ? model::FileReading{cli::test::read_file(path), ""}
+                                                    : model::FileReading{{}, "there is no such file"};
+    };
+    check_drawing(svg_of(spec, {}, beside));
     const model::Cluster cluster = *pipeline::open_layout(spec, "x.toml", {}).cluster;
-    check_drawing(svg_of(spec, {cluster.topology.places.front().id}));
+    check_drawing(svg_of(spec, {cluster.topology.places.front().id}, beside));
     ++drawn;
   }
   CHECK(drawn > 10);

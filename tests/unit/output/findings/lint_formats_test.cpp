@@ -6,6 +6,8 @@
 #include <nlohmann/json.hpp>
 
 #include "planner/commands/lint/findings.hpp"
+#include "planner/rules/explain/form_errors.hpp"
+#include "planner/rules/rule.hpp"
 #include "tests/support/hostile_strings.hpp"
 
 namespace planner::test::lint_formats_test {
@@ -50,6 +52,17 @@ TEST_CASE("SARIF: braces are doubled, and errors of form have all that GitHub re
   CHECK(run["results"][0]["message"]["text"] == "a = {{ b = ${{C}} }}. Fix: write image:");
   for (const char* key : {"shortDescription", "fullDescription", "help"})
     CHECK_FALSE(run["tool"]["driver"]["rules"][0].at(key).at("text").get<std::string>().empty());
+}
+
+TEST_CASE("SARIF: no description has more than the 1,024 characters that GitHub allows") {
+  std::vector<text::Finding> findings;
+  for (const rules::Rule* rule : rules::all_rules()) findings.emplace_back(finding("one")).rule = rule->name;
+  for (const rules::FormError& error : rules::form_errors()) findings.emplace_back(finding("one")).rule = error.name;
+  const json described = json::parse(printed("sarif", findings))["runs"][0]["tool"]["driver"]["rules"];
+  REQUIRE(described.size() == findings.size());
+  for (const json& rule : described)
+    for (const char* key : {"shortDescription", "fullDescription"})
+      CHECK_MESSAGE(rule.at(key).at("text").get<std::string>().size() <= 1024, rule.at("id").dump());
 }
 
 TEST_CASE("JUnit: two findings of one rule at one place have different names") {
