@@ -162,7 +162,7 @@ class Findings(InOwnFolder):
             with self.subTest(inputs):
                 (finding,) = findings("dot-env-unread", *inputs)
                 self.assertIn("LEVEL, TAG get no value", finding["message"])
-                swarmplan("lint", *inputs, "--fail-on", "info")
+                swarmplan("lint", *inputs, "--fail-on", "warning")
         self.assertEqual(findings("dot-env-unread", "compose.yml", "--env-file", ".env"), [])
         write("cluster.toml", AS_WRITTEN + 'env_file = ".env"\n' + NODES)
         self.assertEqual(findings("dot-env-unread"), [])

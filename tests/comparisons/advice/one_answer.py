@@ -90,7 +90,7 @@ class Fitting(InOwnFolder):
         stack_file("s.yml", agent=open_mode)
         self.assertIn("What the stack of s.yml survives was not checked",
                       words("lint", "cluster.toml", "s.yml", codes=(1,)))
-        swarmplan("report", "cluster.toml", "s.yml", "--fail-on", "error", codes=(1,))
+        swarmplan("report", "cluster.toml", "s.yml", codes=(2,))
         write("cluster.toml", NODES)
         swarmplan("lint", "cluster.toml", "s.yml")
         many = {"replicas": 30, "placement": {"max_replicas_per_node": 1}}
@@ -248,11 +248,10 @@ class RunningSwarm(InOwnFolder):
 
 
 class Folders(InOwnFolder):
-    def test_stacks_beside_a_spec_without_any_are_named(self):
+    def test_stacks_beside_a_spec_without_any_are_checked(self):
         write("cluster.toml", NODES)
         stack_file("blog/stack.yml", web=routed("blog"))
-        self.assertIn("leaves out blog/stack.yml. To judge them on its nodes, run: swarmplan report cluster.toml .",
-                      words("report", "."))
+        self.assertIn("blog_web", words("report", ".", "--format", "json"))
         self.assertIn("blog_web", words("report", "cluster.toml", ".", "--format", "json"))
         write("cluster.toml", NODES + listed("blog"))
         self.assertNotIn("leaves out", words("report", "."))
@@ -261,8 +260,9 @@ class Folders(InOwnFolder):
         for name in ("blog", "docs"):
             stack_file(f"{name}.yml", web=routed(name))
         stack_file("mail.yml", smtp={"image": "acme/smtp:1", "mem_limit": "1g"})
+        self.assertIn(("mail.yml", "stack-key-refused", "info"), findings(".", "--fail-on", "warning"))
         write("swarmplan.toml", '[lint]\nseverity = { stack-key-refused = "error" }\n')
-        self.assertIn(("mail.yml", "stack-key-refused", "info"), findings(".", "--fail-on", "info"))
+        self.assertIn(("mail.yml", "stack-key-refused", "error"), findings(".", code=1))
         self.assertEqual(swarmplan("lint", ".", "--diff", "--unsafe").stdout, b"")
 
     def test_one_image_on_one_port_in_two_stacks_is_a_hint(self):

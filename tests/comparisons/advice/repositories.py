@@ -67,8 +67,7 @@ class Init(InOwnFolder):
     def test_a_broken_stack_is_listed(self):
         stack_file("a/stack.yml", web=WEB)
         write("b/stack.yml", BROKEN)
-        self.assertEqual(rows(".", level="node")["b"], "unknown")
-        swarmplan("report", ".", "--fail-on", "error", codes=(1,))
+        self.assertEqual(rows(".", level="node", codes=(2,))["b"], "unknown")
 
 
 class Lint(InOwnFolder):

@@ -100,14 +100,14 @@ class Changes(InOwnFolder):
         self.assertRegex(said(NODES + listed("a").replace("stacks.a", "stacks.b")),
                          "BEHIND in the volume a_up.*The stack b replaces a")
 
-    def test_suggest_keeps_the_name_and_migrate_sees_another(self):
+    def test_suggest_keeps_the_name_and_against_sees_another(self):
         write("old.toml", pools(managers=2))
         write("old.json", json.dumps(report("old.toml")))
         write("new.toml", swarmplan("suggest", "old.toml", "--format", "toml").stdout.decode())
         self.assertEqual(report("new.toml")["cluster"]["name"], "old")
         write("new.toml", pools())
-        for words in (["migrate", "old.toml", "new.toml"], ["report", "new.toml", "--against", "old.json"]):
-            self.assertIn('write name = "old" under [cluster]', one_line(swarmplan(*words).stdout))
+        compared = swarmplan("report", "new.toml", "--against", "old.json", codes=(1,))
+        self.assertIn('write name = "old" under [cluster]', one_line(compared.stdout))
 
     def test_against_sees_what_takes_a_database_away(self):
         def write_stack(subpath="a", major=16, without=None, host="api"):

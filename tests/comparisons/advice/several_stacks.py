@@ -55,7 +55,7 @@ class Verdicts(InOwnFolder):
         stack_file("far/stack.yml", web={"image": "acme/far:1", "deploy": SPREAD, "command": "echo $? $A",
                                          "environment": {"PEER_URL": "http://{{.Node.Hostname}}:80"}})
         write("cluster.toml", NODES + listed("proxy", "app", "far"))
-        self.assertEqual(rows(), {"app": "unknown", "far": "works", "proxy": "unknown"})
+        self.assertEqual(rows(codes=(2,)), {"app": "unknown", "far": "works", "proxy": "unknown"})
 
     def test_unknown_variables_may_hide_a_tie(self):
         swarm()
@@ -107,12 +107,12 @@ class Verdicts(InOwnFolder):
         swarm(listed("mail", "news"))
         write("mail/stack.yml", BROKEN)
         stack_file("news/stack.yml", web=routed("news", environment={"SMTP_HOST": "mail_smtp"}))
-        self.assertEqual([rows()[name] for name in ("mail", "news", "shop")], ["unknown", "unknown", "works"])
-        swarmplan("report", "--fail-on", "error", codes=(1,))
+        verdicts = rows(codes=(2,))
+        self.assertEqual([verdicts[name] for name in ("mail", "news", "shop")], ["unknown", "unknown", "works"])
         swarmplan("report", "--fail-on", "error", "--stack", "shop")
         swarmplan("plan", codes=(2,))
         write("proxy/stack.yml", read("proxy/stack.yml") + "x: [\n")
-        self.assertEqual(rows()["shop"], "unknown")
+        self.assertEqual(rows(codes=(2,))["shop"], "unknown")
         given = ["--stack=mail=mail/stack.yml", "--stack=shop=shop/stack.yml"]
         self.assertEqual(rows(*given, level="node", codes=(2,))["mail"], "unknown")
 

@@ -37,7 +37,7 @@ TEST_CASE("a command that needs the services exits with 2 if one stack cannot be
     for (const char* format : {"text", "json", "markdown", "html"}) {
       const Outcome report = run({"report", "--format", format});
       CHECK(report.code == 2);
-      CHECK(has(report.out, "ams"));
+      CHECK(has(report.out, "managers"));
     }
   }
 }

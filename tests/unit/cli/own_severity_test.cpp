@@ -30,7 +30,7 @@ TEST_CASE("each format of lint has the severity of the option") {
                                                                {"checkstyle", "severity=\"error\""},
                                                                {"github", "::error "},
                                                                {"gitlab", "\"severity\": \"critical\""},
-                                                               {"markdown", "1 error"}};
+                                                               {"markdown", "| error |"}};
   for (const auto& [format, mark] : marks) {
     const Outcome raised = run({"lint", "stack.yml", "--severity", "loopback-address=error", "--format", format});
     INFO(raised.out);
@@ -77,7 +77,8 @@ TEST_CASE("a lower severity passes --fail-on, and does not lift a stop") {
 TEST_CASE("a finding on guessed files fails only with the user's severity, and is never fixed") {
   const TemporaryFolder folder;
   const WorkingFolder working(folder.path);
-  folder.write("stack.yml", "version: '3.8'\nservices: {web: {image: 'web:1', deploy: {mode: global}}}\n");
+  for (const std::string name : {"blog", "docs"})
+    folder.write(name + ".yml", "version: '3.8'\nservices: {" + name + ": {image: 'web:1', deploy: {mode: global}}}");
   const std::string guessed = "version: '3.8'\nservices:\n  api:\n    image: api:1\n    mem_limit: 1g\n";
   folder.write("api.yml", guessed);
   const Names lint{"lint", ".", "--ignore", "all", "--select", "stack-key-refused", "--fail-on", "info"};
