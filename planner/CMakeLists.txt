@@ -42,7 +42,7 @@ module(planner/analysis/distribution USES failure HOT distribution even_spread p
 module(planner/analysis/edges USES failure HOT outage way_home)
 module(planner/analysis/geodns USES edges)
 module(planner/analysis/residency USES capacity)
-module(planner/analysis/advice USES availability distribution residency systems)
+module(planner/analysis/advice USES availability distribution geodns residency systems)
 module(planner/analysis/migration USES drift failure)
 module(planner/analysis/outage USES failure live systems)
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "planner/analysis/failure/application_after.hpp"
+#include "planner/analysis/geodns/dns_in_verdict.hpp"
 #include "planner/commands/pipeline/assess.hpp"
 #include "planner/output/report/story/report.hpp"
 #include "tests/support/layout.hpp"
@@ -19,7 +19,7 @@ inline report::Report report_of(model::Cluster cluster, std::string file = "clus
   report.facts.cluster = std::move(cluster);
   pipeline::judge_quorum(report.facts);
   rules::Facts& facts = report.facts;
-  facts.application = failure::find_application(facts.cluster, facts.stack);
+  facts.application = geodns::find_application(facts.cluster, facts.stack);
   facts.verdict = application::find_verdict(facts.cluster, facts.application);
   return report;
 }

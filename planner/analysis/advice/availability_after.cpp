@@ -7,7 +7,7 @@
 
 #include "planner/analysis/application/member_hosts.hpp"
 #include "planner/analysis/application/outside_parts.hpp"
-#include "planner/analysis/failure/application_after.hpp"
+#include "planner/analysis/geodns/dns_in_verdict.hpp"
 #include "planner/analysis/quorum/quorum.hpp"
 #include "planner/input/stackfile/placement_constraints.hpp"
 #include "planner/input/systems/recipe_pauses.hpp"
@@ -119,7 +119,7 @@ std::optional<AvailabilityAfter> availability_after(const EvaluatedCluster& eval
   if (proxy)
     std::erase_if(cluster.hazards,
                   [&](const model::Hazard& each) { return fixed_by_proxy_recipe(cluster, *proxy, each); });
-  application::Application application = failure::find_application(cluster, stackfile::stack_to_judge(cluster));
+  application::Application application = geodns::find_application(cluster, stackfile::stack_to_judge(cluster));
   const bool same_network = !moves_managers && edit.nodes.empty() && edit.links.empty() && edit.members.empty();
   if (same_network)
     application.links = evaluated.application.links;  // The old links have already cached the partitions.

@@ -5,6 +5,7 @@
 
 #include "planner/analysis/advice/network_storage.hpp"
 #include "planner/analysis/advice/proposals.hpp"
+#include "planner/analysis/application/client_paths.hpp"
 #include "planner/analysis/application/dependencies.hpp"
 #include "planner/analysis/application/part_words.hpp"
 #include "planner/analysis/distribution/advice_words.hpp"
@@ -216,6 +217,14 @@ Advice beyond_nodes(const ProposalContext& context) {
         fmt::format("after the loss of a node, run `docker node rm --force NODE`. Until then, the members of {} keep "
                     "their cluster volumes there",
                     name)};
+  if (context.cause == Cause::no_home)
+    return {.action = part.client_paths->fix_for_edges,
+            .alternative = "or give each edge a second `home` that the same loss spares",
+            .details = "a check with a path fails at an edge without a home, so DNS sends its clients elsewhere"};
+  if (context.cause == Cause::no_answer)
+    return {.action = "add a load balancer in another location that DNS may give to every client",
+            .details = "DNS gives only load balancers with a public address, in regions that have a `location`, and "
+                       "keeps the users of [residency] in its locations"};
   if (part.kind == PartKind::database && part.members.needs == 1)
     return {
         "give the database a standby in another location that takes over by itself. Then name it in `regions` "

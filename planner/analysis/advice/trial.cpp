@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "planner/analysis/failure/application_after.hpp"
+#include "planner/analysis/geodns/dns_in_verdict.hpp"
 #include "planner/analysis/residency/judge_residency.hpp"
 #include "planner/base/text/wording.hpp"
 
@@ -46,7 +46,7 @@ void add_worse(const PartId& id, const PartVerdict& before, const PartVerdict& a
 Trial::Trial(model::Cluster changed)
     : cluster(std::move(changed)),
       stack(stackfile::stack_to_judge(cluster)),
-      application(failure::find_application(cluster, stack)),
+      application(geodns::find_application(cluster, stack)),
       verdict(application::find_verdict(cluster, application)) {}
 
 const std::set<std::string>& VerdictSummary::own_losses(const PartId& id) const {

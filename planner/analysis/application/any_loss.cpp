@@ -19,6 +19,7 @@
 #include <unordered_set>
 #include <utility>
 
+#include "planner/analysis/application/client_paths.hpp"
 #include "planner/analysis/application/loss_choices.hpp"
 #include "planner/analysis/application/member_hosts.hpp"
 #include "planner/analysis/application/part_outcome.hpp"
@@ -53,6 +54,15 @@ quorum::LevelDomains as_voters(const Application& application, const Choice& cho
     if (!domain.managers.empty()) level.domains.push_back(std::move(domain));
   }
   return level;
+}
+
+/// Leaves out the edges, whose own loss harms nobody if their clients can use any other region.
+void drop_edges(const model::Topology& topology, Choice& choice) {
+  std::erase_if(choice.among, [&](const Losable& one) {
+    const std::optional<model::PlaceIndex> place = one.domain ? topology.domains[*one.domain].place : std::nullopt;
+    return place && topology.places[*place].edge;
+  });
+  choice.count = std::min(choice.count, static_cast<int>(choice.among.size()));
 }
 
 class AnyLossEvaluator {
@@ -133,6 +143,7 @@ void AnyLossEvaluator::try_leader() {
 bool AnyLossEvaluator::try_all() {
   std::int64_t singles = 0;  // Every single loss is tried.
   for (Choice& choice : choices_) {
+    if (part_.client_paths && part_.client_paths->needed.empty()) drop_edges(topology_, choice);
     if (choice.machines) drop_alike(application_, part_, before_, choices_.size() > 1, choice);
     singles += std::ssize(choice.among);
   }
@@ -216,7 +227,7 @@ bool AnyLossEvaluator::always_restarts() const {
 /// Returns true if the weights of the choices bound their effect.
 bool AnyLossEvaluator::only_members_count(Partitioning partitioning) const {
   const bool places = !before_.places.empty() || !std::ranges::all_of(choices_, &Choice::machines);
-  return partitioning != Partitioning::sometimes && !part_.uncertainties.unsure &&
+  return partitioning != Partitioning::sometimes && !part_.uncertainties.unsure && !part_.client_paths &&
          !(places && !application_.maybe_in.empty()) &&
          std::ranges::all_of(part_.members.groups, [&](const Group& group) {
            return group.servers.empty() && (!group.free_capacity || !group.free_capacity->at_deploy ||

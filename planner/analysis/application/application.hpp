@@ -137,6 +137,8 @@ enum class Cause {
   partition,      // Enough members are up, but too few reach each other or the managers.
   pinned,         // No eligible node is left for the service.
   data,           // The data is on the lost nodes.
+  no_home,        // DNS keeps sending clients to an edge that reaches no home.
+  no_answer,      // All regions that DNS may give to some clients are down.
   server,         // The server of the network storage is lost.
   no_managers,    // Swarm would restart the tasks elsewhere, but the managers have lost their quorum.
   free_capacity,  // The remaining nodes may be full.
@@ -248,6 +250,8 @@ struct FatalLosses {
   std::vector<model::NodeIndex> nodes;
 };
 
+struct ClientPaths;  // ClientPaths says whether DNS and the edges lead all clients to a load balancer.
+
 struct Part {
   std::string id;  // The id is "swarm", "entry", "database", "storage", or the name of the quorum or service.
   PartKind kind = PartKind::service;
@@ -277,6 +281,8 @@ struct Part {
   PartService service;
   PartDependencies dependencies;
   FatalLosses fatal;
+  /// Only the entry has these, and only if DNS or an edge can keep clients from a load balancer that is left.
+  std::shared_ptr<const ClientPaths> client_paths;
 
   /// Returns true if a lint finding says that the part does not start, or that its clients do not reach it. The result
   /// is false if `uncertainties.always` is set, because the state of the part is then unknown.

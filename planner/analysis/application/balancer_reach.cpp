@@ -157,6 +157,11 @@ bool BalancerReach::counts(model::PoolIndex pool, std::optional<model::NodeIndex
   });
 }
 
+bool BalancerReach::answers(const model::Topology& topology, model::PoolIndex pool,
+                            std::optional<model::NodeIndex> node) const {
+  return !topology.pools[pool].in_swarm || (!none_answers && counts(pool, node));
+}
+
 BalancerReach find_balancer_reach(const model::Cluster& cluster, const stackfile::Stack& stack) {
   const model::Topology& topology = cluster.topology;
   if (cluster.network.own_balancer || std::ranges::none_of(topology.pools, is_balancer)) return {};
@@ -176,14 +181,23 @@ BalancerReach find_balancer_reach(const model::Cluster& cluster, const stackfile
     reach.hazards = hazards_of(cluster, closed, listeners_of(topology, nodes, closed), Certainty::condition);
     return reach;
   }
-  // Without DNS it is not known where clients go. They may also have another way in, or none may need a store.
+  // A running Swarm cannot declare `own_balancer`. Clients may also have another way in, or none may need a store.
   const bool may_be_meant =
-      !cluster.dns || ways.without_port || asked.front().of_store || listeners_of(topology, nodes, ways.all).any();
+      cluster.live || ways.without_port || asked.front().of_store || listeners_of(topology, nodes, ways.all).any();
   const Certainty certainty = may_be_meant                ? Certainty::condition
                               : listeners.by_luck.empty() ? Certainty::certain
                                                           : Certainty::doubt;
+  reach.none_answers = certainty == Certainty::certain;
   reach.hazards = hazards_of(cluster, asked, listeners, certainty);
   return reach;
+}
+
+BalancerReach find_balancer_reach(const model::Cluster& cluster) {
+  const auto has_host_port = [](const model::Service& service) {
+    return std::ranges::any_of(service.ports, &model::PortMapping::is_host);
+  };
+  if (std::ranges::none_of(cluster.services, has_host_port)) return {};
+  return find_balancer_reach(cluster, stackfile::stack_to_judge(cluster));
 }
 
 }  // namespace planner::application

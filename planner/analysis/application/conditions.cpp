@@ -6,6 +6,7 @@
 #include <map>
 #include <tuple>
 
+#include "planner/analysis/application/member_hosts.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/stackfile/read_service.hpp"
 
@@ -36,6 +37,18 @@ std::vector<model::Condition> conditions_of(const Part& part) {
                           "the members can start empty, because no mount covers the data folder of {}",
                           {part.id}});
   return conditions;
+}
+
+/// Returns the kinds of conditions on what follows after a part has lost a member: a restart, a failover or lost data.
+/// The others must hold even before a loss, or speak of things whose place is not known.
+std::set<std::string_view> kinds_after_lost_member(const model::Cluster& cluster) {
+  std::set<std::string_view> kinds{"own-failover",         "host-port-moves",       "restart-variables",
+                                   "replica-not-replaced", "port-of-one-member",    model::kFolderCondition};
+  for (const model::Hazard& hazard : cluster.hazards)
+    if (hazard.harm == model::Harm::comeback) kinds.insert(hazard.rule);
+  for (const model::Hazard& hazard : cluster.hazards)
+    if (hazard.harm != model::Harm::comeback) kinds.erase(hazard.rule);
+  return kinds;
 }
 
 /// Real nodes can be lost in any number, and the evaluator does not know which of them have the labels.
@@ -106,11 +119,39 @@ bool counts_for_verdict(const Part& part, const std::set<std::size_t>& quorums) 
 }
 
 std::vector<OnlyIf> conditions_of(const model::Cluster& cluster, const Application& application) {
-  return conditions_of(cluster, application, find_heartbeat_risk(cluster, application));
+  return conditions_of(cluster, application, all_losses(cluster, application));
+}
+
+LossesInQuestion all_losses(const model::Cluster& cluster, const Application& application) {
+  return {[](const Part&) { return true; }, find_heartbeat_risk(cluster, application)};
+}
+
+/// With links, a loss may also cut off the members that it does not take.
+LossesInQuestion losses_of_goals(const model::Cluster& cluster, const Application& application,
+                                 const std::vector<model::SurvivalGoal>& goals) {
+  const auto is_hit = [&cluster, &application, goals](HostIndex host) {
+    const auto is_named = [&](model::DomainIndex each) { return names_level(goals, cluster.topology.domains[each].level); };
+    return (application.hosts[host].machine && names_level(goals, model::name_of(model::Level::node))) ||
+           std::ranges::any_of(application.domains_of[host], is_named);
+  };
+  const auto hit = [&application, is_hit](const Part& part) {
+    return application.links ||
+           std::ranges::any_of(most_on_hosts(application, part), is_hit, &std::pair<HostIndex, int>::first);
+  };
+  return {hit, find_heartbeat_risk(cluster, application, goals)};
+}
+
+LossesInQuestion one_loss(const Application& application, std::span<const Outcome> outcomes,
+                          const std::optional<HeartbeatRisk>& heartbeat) {
+  const auto hit = [&application, outcomes](const Part& part) {
+    const Outcome& outcome = outcomes[at(&part - application.parts.data())];
+    return outcome.state != State::works || outcome.left < part.members.up;
+  };
+  return {hit, heartbeat};
 }
 
 std::vector<OnlyIf> conditions_of(const model::Cluster& cluster, const Application& application,
-                                  const std::optional<HeartbeatRisk>& risk) {
+                                  const LossesInQuestion& losses) {
   std::vector<OnlyIf> all;
   std::set<std::pair<std::string, std::string>> known;
   std::set<std::string_view> covered{""};
@@ -123,10 +164,12 @@ std::vector<OnlyIf> conditions_of(const model::Cluster& cluster, const Applicati
   for (const model::Hazard& hazard : cluster.hazards)
     if (hazard.service.empty()) add("", hazard.condition);
   const std::set<std::size_t> quorums = required_quorums(application);
+  const std::set<std::string_view> after_lost_member = kinds_after_lost_member(cluster);
   const bool on_hosts = cluster.control == model::Control::decentralized;  // The hosts represent their services.
   for (const Part& part : application.parts)
     if (counts_for_verdict(part, quorums) || (on_hosts && part.kind == PartKind::service))
-      for (const model::Condition& condition : conditions_of(part)) add(part.id, condition);
+      for (const model::Condition& condition : conditions_of(part))
+        if (!after_lost_member.contains(condition.kind) || losses.hit(part)) add(part.id, condition);
   for (const Part& part : application.parts)
     for (const model::Condition& condition : part.basis.conditions)
       if (condition.kind == model::kWaitingCondition && part.optional == model::Optional::no) add("", condition);
@@ -144,7 +187,7 @@ std::vector<OnlyIf> conditions_of(const model::Cluster& cluster, const Applicati
   for (const model::Condition& condition : cluster.conditions) add("", condition);
   for (const model::Condition& condition : conditions_of_closed_stacks(cluster)) add("", condition);
   std::ranges::stable_sort(all, {}, [](const OnlyIf& each) { return std::tie(each.part, each.condition.clause); });
-  if (risk) add("", condition_of(cluster, *risk));
+  if (losses.heartbeat) add("", condition_of(cluster, *losses.heartbeat));
   return all;
 }
 

@@ -6,13 +6,16 @@
 //
 // `cluster` is the parsed input (nodes, services and settings). `application` is built from it, and lists the parts and
 // the hosts on which they may run.
+#include <functional>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <vector>
 
 #include "planner/analysis/application/application.hpp"
 #include "planner/analysis/application/heartbeat_risk.hpp"
+#include "planner/analysis/application/part_outcome.hpp"
 
 namespace planner::application {
 
@@ -26,10 +29,28 @@ struct OnlyIf {
 /// the whole application, from the required parts, and from the member services of required quorums.
 std::vector<OnlyIf> conditions_of(const model::Cluster& cluster, const Application& application);
 
-/// Returns the same conditions as above, except that the caller decides the one about Swarm's heartbeat. Set `risk` if
-/// the heartbeat period is too short for the loss in question, which adds the condition that the user raises it.
+/// Describes the losses of which a promise speaks. A condition belongs only to the losses that it affects.
+struct LossesInQuestion {
+  /// Returns true if one of the losses may take a member of the part, such as a task.
+  std::function<bool(const Part&)> hit;
+  /// The value is set if one of the losses takes too many managers for the heartbeat.
+  std::optional<HeartbeatRisk> heartbeat;
+};
+
+/// Returns all single losses, and those that goals name.
+LossesInQuestion all_losses(const model::Cluster& cluster, const Application& application);
+
+/// Returns the losses that `goals` name. The result refers to `cluster` and `application`.
+LossesInQuestion losses_of_goals(const model::Cluster& cluster, const Application& application,
+                                 const std::vector<model::SurvivalGoal>& goals);
+
+/// Returns the one loss after which the parts have `outcomes`. The result refers to `application` and `outcomes`.
+LossesInQuestion one_loss(const Application& application, std::span<const Outcome> outcomes,
+                          const std::optional<HeartbeatRisk>& heartbeat);
+
+/// Returns those of the conditions above that affect one of `losses`.
 std::vector<OnlyIf> conditions_of(const model::Cluster& cluster, const Application& application,
-                                  const std::optional<HeartbeatRisk>& risk);
+                                  const LossesInQuestion& losses);
 
 /// Adds a condition such as "at least 3 nodes have the label db=true" to each service whose constraints need node
 /// labels that the input does not show.

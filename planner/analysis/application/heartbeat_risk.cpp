@@ -50,9 +50,10 @@ int most_lost_in(const model::SurvivalGoal& goal, const std::map<std::string_vie
   return std::min(lost, swarm.members.up - swarm.members.needs);
 }
 
-}  // namespace
-
-std::optional<HeartbeatRisk> find_heartbeat_risk(const model::Cluster& cluster, const Application& application) {
+/// Considers the losses that `goals` name, and the single domains of the levels that `has_level` accepts.
+std::optional<HeartbeatRisk> worst_heartbeat_risk(const model::Cluster& cluster, const Application& application,
+                                                  std::span<const model::SurvivalGoal> goals,
+                                                  const std::function<bool(const std::string&)>& has_level) {
   const Part* swarm = managers_in(cluster, application);
   if (swarm == nullptr) return std::nullopt;
   const std::vector<HostIndex> managers = member_hosts(application, *swarm);
@@ -69,15 +70,15 @@ std::optional<HeartbeatRisk> find_heartbeat_risk(const model::Cluster& cluster, 
         swarm->members.up - lost >= swarm->members.needs && !std::ranges::binary_search(swarm->fatal.domains, domain);
     has_rate = has_rate || (survived && cluster.topology.domains[domain].p &&
                             docker::is_too_short(docker::heartbeat_of(cluster), lost));
-    if (lost > worst.managers && survived && count_in(workers, inside) < std::ssize(workers))
+    if (lost > worst.managers && survived && has_level(cluster.topology.domains[domain].level) &&
+        count_in(workers, inside) < std::ssize(workers))
       worst = {lost, docker::heartbeat_for(lost), domain, cluster.topology.domains[domain].where};
   }
-  for (const std::vector<model::SurvivalGoal>* goals : {&cluster.goals.survive, &cluster.goals.application})
-    for (const model::SurvivalGoal& goal : *goals) {
-      const bool several = goal.losses.size() > 1 || (!goal.losses.empty() && goal.losses.front().second > 1);
-      if (const int lost = several ? most_lost_in(goal, by_level, *swarm) : 0; lost > worst.managers)
-        worst = {lost, docker::heartbeat_for(lost), std::nullopt, goal.where};
-    }
+  for (const model::SurvivalGoal& goal : goals) {
+    const bool several = goal.losses.size() > 1 || (!goal.losses.empty() && goal.losses.front().second > 1);
+    if (const int lost = several ? most_lost_in(goal, by_level, *swarm) : 0; lost > worst.managers)
+      worst = {lost, docker::heartbeat_for(lost), std::nullopt, goal.where};
+  }
   if (!docker::is_too_short(docker::heartbeat_of(cluster), worst.managers)) return std::nullopt;
   // The managers keep their quorum, so the goal `survive` does not depend on the heartbeat.
   const auto covers_risk = [&](const model::SurvivalGoal& goal) {
@@ -86,6 +87,26 @@ std::optional<HeartbeatRisk> find_heartbeat_risk(const model::Cluster& cluster, 
   worst.endangers_goal =
       (cluster.goals.availability && has_rate) || std::ranges::any_of(cluster.goals.application, covers_risk);
   return worst;
+}
+
+}  // namespace
+
+std::optional<HeartbeatRisk> find_heartbeat_risk(const model::Cluster& cluster, const Application& application) {
+  std::vector<model::SurvivalGoal> goals = cluster.goals.survive;
+  goals.insert(goals.end(), cluster.goals.application.begin(), cluster.goals.application.end());
+  return worst_heartbeat_risk(cluster, application, goals, [](const std::string&) { return true; });
+}
+
+std::optional<HeartbeatRisk> find_heartbeat_risk(const model::Cluster& cluster, const Application& application,
+                                                 std::span<const model::SurvivalGoal> goals) {
+  return worst_heartbeat_risk(cluster, application, goals,
+                              [&](const std::string& level) { return names_level(goals, level); });
+}
+
+bool names_level(std::span<const model::SurvivalGoal> goals, std::string_view level) {
+  return std::ranges::any_of(goals, [&](const model::SurvivalGoal& goal) {
+    return std::ranges::any_of(goal.losses, [&](const auto& loss) { return loss.first == level; });
+  });
 }
 
 std::optional<HeartbeatRisk> heartbeat_risk_of(const model::Cluster& cluster, const Application& application,

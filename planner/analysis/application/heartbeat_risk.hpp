@@ -7,7 +7,9 @@
 // `cluster` is the parsed input (nodes, services and settings). `application` is built from it, and lists the parts
 // (services, managers and so on) and the hosts on which they may run. A HostLoss lists hosts that fail together.
 #include <optional>
+#include <span>
 #include <string>
+#include <string_view>
 
 #include "planner/analysis/application/application.hpp"
 #include "planner/analysis/application/links_after.hpp"
@@ -33,6 +35,13 @@ struct HeartbeatRisk {
 /// find_verdict must have run on `application`, because it records which domains the managers do not survive
 /// (Part::fatal).
 std::optional<HeartbeatRisk> find_heartbeat_risk(const model::Cluster& cluster, const Application& application);
+
+/// Considers only the losses that `goals` name.
+std::optional<HeartbeatRisk> find_heartbeat_risk(const model::Cluster& cluster, const Application& application,
+                                                 std::span<const model::SurvivalGoal> goals);
+
+/// Returns true if one of the goals names a loss of that level, such as "zone".
+bool names_level(std::span<const model::SurvivalGoal> goals, std::string_view level);
 
 /// Returns the risk of one given loss. Returns nullopt if the heartbeat is long enough, if the managers are unknown or
 /// lose their quorum, or if no worker is left.

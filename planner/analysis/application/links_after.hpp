@@ -37,6 +37,8 @@ struct HostLoss {
   HostRuns without_tasks;                           // The set has `down` and the drained hosts.
   std::vector<model::PlaceIndex> places = {};       // These places are down as a whole.
   std::shared_ptr<const Partition> partition = {};  // The pointer is null if all remaining hosts reach each other.
+  /// All traffic between the two places of each pair has stopped. `partition` has the effect on the Swarm.
+  std::vector<std::pair<model::PlaceIndex, model::PlaceIndex>> cuts = {};
 };
 
 /// Describes a family of losses by level and count. For example, {{"zone", 2}, {"node", 1}} means any two zones

@@ -120,7 +120,7 @@ void drop_alike(const Application& application, const Part& part, const HostLoss
   for (std::size_t set = 0; set < sets.size(); ++set) add_trait(*sets[set], static_cast<int>(set), traits);
   if (application.links)  // Each relay serves different regions.
     for (const HostIndex relay : application.links->relays) traits[relay].push_back(-1 - relay.value());
-  joint = joint || (application.links && !application.links->relays.empty());
+  joint = joint || (application.links && !application.links->relays.empty()) || part.client_paths;
   std::map<std::pair<std::vector<int>, std::vector<model::DomainIndex>>, int> seen;
   std::vector<Losable> kept;
   for (const Losable& one : choice.among)

@@ -91,7 +91,7 @@ DataLost lost_outside(const model::Cluster& cluster, const Part& part, const Out
   if (outcome.left == part.members.up) return outcome.promised() ? DataLost::none : DataLost::unknown;
   const bool database = part.kind == PartKind::database;
   const bool has_standby =
-      database && part.members.failover == model::Failover::manual && cluster.database->regions.size() > 1;
+      database && part.members.failover == model::Failover::manual && cluster.database->regions.size() != 1;
   if (outcome.left == 0 && !has_standby) return DataLost::all;
   const bool votes = database && catalogue::find_database_engine(cluster.database->engine)->votes;
   return votes && outcome.promised() ? DataLost::none : DataLost::unknown;

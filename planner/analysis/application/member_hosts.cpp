@@ -5,6 +5,7 @@
 #include <map>
 #include <utility>
 
+#include "planner/analysis/application/client_paths.hpp"
 #include "planner/analysis/quorum/unplaced_managers.hpp"
 
 namespace planner::application {
@@ -188,6 +189,7 @@ std::vector<const std::vector<HostIndex>*> hosts_of(const Application& applicati
                    {&application.sets[group.free_capacity->open], &application.sets[group.free_capacity->safe]});
   }
   if (part.uncertainties.unsure) lists.push_back(&application.sets[*part.uncertainties.unsure]);
+  if (part.client_paths) lists.push_back(&part.client_paths->hosts);
   std::erase_if(lists, [](const auto* hosts) { return hosts->empty(); });
   return lists;
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "planner/analysis/application/balancer_reach.hpp"
 #include "planner/base/catalogue/proxy_labels.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/stackfile/local_image.hpp"
@@ -57,7 +58,8 @@ HazardsByService hazards_by_service(const model::Cluster& cluster) {
   for (model::Hazard hazard : cluster.hazards) {
     const bool decides = hazard.kind != text::Bearing::Kind::condition;
     if (decides && hazard.harm == model::Harm::comeback && disposable.contains(hazard.service)) continue;
-    const bool breaks_public_route = hazard.rule.starts_with("proxy-") && routed.contains(hazard.service);
+    const bool breaks_public_route =
+        hazard.rule == kUnansweredRule || (hazard.rule.starts_with("proxy-") && routed.contains(hazard.service));
     if (decides && hazard.harm == model::Harm::reach && inside.contains(hazard.service) && !breaks_public_route) {
       hazard.kind = text::Bearing::Kind::condition;
       hazard.condition = {hazard.rule, "no client outside the Swarm has to reach {}", {hazard.service}};

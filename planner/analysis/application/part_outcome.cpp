@@ -14,6 +14,7 @@
 #include <limits>
 #include <tuple>
 
+#include "planner/analysis/application/client_paths.hpp"
 #include "planner/analysis/application/largest_side.hpp"
 #include "planner/analysis/application/member_hosts.hpp"
 
@@ -270,6 +271,11 @@ Outcome LossEvaluator::outcome_of(const Part& part) const {
   if (part.basis.coverage == Coverage::idle) return {State::stops, Cause::already};
   if (!part.checked()) return {State::unknown, Cause::not_checked};
   Outcome outcome = PartEvaluator{application_, part, loss_, down_, without_tasks_}.with_unplaced_nodes();
+  if (Outcome clients = part.client_paths ? part.client_paths->after(loss_) : Outcome(); clients.state > outcome.state) {
+    clients.left = outcome.left;
+    clients.left_at_best = outcome.left_at_best;
+    outcome = clients;
+  }
   for (const std::size_t each : part.dependencies.includes)
     include(application_.parts[each], outcome_of(application_.parts[each]), outcome);
   return outcome;

@@ -10,6 +10,7 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -73,6 +74,9 @@ struct Outcome {
   const Part* through = nullptr;
   /// The part counts as stopped only because the managers do not reach it. It still serves clients that reach it.
   bool cut_off = false;
+  /// If the entry stops or pauses because edges reach no home, these are their number and the name of the first.
+  int edges = 0;
+  std::string_view edge = {};
 
   /// Returns true if the part stops with at least one placement.
   bool stops() const { return state >= State::may_stop; }

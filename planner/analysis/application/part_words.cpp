@@ -161,6 +161,8 @@ std::string why_it_stops(const PartOutcome& hit, std::string_view where) {
   const Cause cause = hit.outcome.cause;
   if (const Part* through = hit.outcome.through) return fmt::format("requests come in through {}", through->id);
   if (hit.outcome.state == State::unknown) return why_it_is_unknown(hit);
+  if (cause == Cause::no_home) return "DNS keeps sending clients to " + edges_without_home(hit.outcome);
+  if (cause == Cause::no_answer) return "no load balancer is left in the regions that DNS may give to some clients";
   if (!part.checked()) return part.basis.not_checked;
   if (part.hindered() && cause == Cause::already) return part.basis.hazard->why;
   if (is_cut_off(hit)) return "its nodes are cut off from the managers, and it serves only those who still reach it";
@@ -172,6 +174,11 @@ std::string why_it_stops(const PartOutcome& hit, std::string_view where) {
     case PartKind::entry: return "no load balancer is left for the clients";
     default: return why_a_store_stops(hit, where);
   }
+}
+
+std::string edges_without_home(const Outcome& outcome) {
+  if (outcome.edges == 1) return fmt::format("the edge {}, which reaches no home", outcome.edge);
+  return fmt::format("{} and {}, which reach no home", outcome.edge, text::counted(outcome.edges - 1, "other edge"));
 }
 
 bool is_cut_off(const PartOutcome& hit) { return hit.outcome.stops() && hit.outcome.cut_off; }

@@ -43,4 +43,7 @@ std::string left_and_needed(int left, int members, int needs, std::string_view n
 /// first four and counts the others.
 std::string any_of_names(std::vector<std::string> names, std::string_view last);
 
+/// Returns "the edge pop.bom, which reaches no home". Outcome::edges must be positive.
+std::string edges_without_home(const Outcome& outcome);
+
 }  // namespace planner::application

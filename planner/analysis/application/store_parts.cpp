@@ -1,6 +1,6 @@
 // A database or a bucket counts only for the losses that take a place which its `regions` name. If they name no place
 // of the spec, it is not checked, as if the spec did not mention it. So saying more makes a verdict worse only where
-// the spec puts data into a place that is lost, or misspells one.
+// the spec puts data into a place that is lost, misspells one, or declares that no standby takes over by itself.
 #include "planner/analysis/application/store_parts.hpp"
 
 #include <fmt/format.h>
@@ -120,6 +120,18 @@ void add_servers(const model::Topology& topology, model::PlaceIndex place, int c
   part.members.groups.push_back({{}, count, {}, {{application.sets.push_back(std::move(hosts)), 1, 0, count}}});
 }
 
+/// Adds a primary without a standby that takes over. The spec does not say where it is, so it may be in any zone.
+void add_primary_anywhere(const model::Topology& topology, Application& application, Part& part) {
+  std::vector<HostIndex> hosts;
+  for (const model::PlaceIndex place : topology.places.indices())
+    if (topology.places[place].level == model::Level::zone && !topology.places[place].edge)
+      hosts.push_back(add_host(place, false, application));
+  part.members.failover = model::Failover::manual;
+  if (hosts.size() == 1) return add_fixed(application, std::move(hosts), part);
+  part.members.total = part.members.up = 1;
+  part.members.groups.push_back({{}, 1, {}, {{application.sets.push_back(std::move(hosts)), 1, 0, 1}}});
+}
+
 bool has_zones(const model::Topology& topology, model::PlaceIndex place) {
   return zones_in(topology, place).front() != place;
 }
@@ -173,9 +185,12 @@ Part database_part(const model::Cluster& cluster, Application& application) {
   const model::Database& database = *cluster.database;
   const catalogue::DatabaseEngine& engine = *catalogue::find_database_engine(database.engine);
   const bool manual = database.failover == model::Failover::manual;
+  if (manual && database.regions.empty()) {
+    add_primary_anywhere(cluster.topology, application, part);
+    return part;
+  }
   // Without a failover only the primary counts.
-  const CopyPlaces copies = copies_in(
-      cluster.topology, manual && !database.regions.empty() ? std::vector{database.regions.front()} : database.regions);
+  const CopyPlaces copies = copies_in(cluster.topology, manual ? std::vector{database.regions.front()} : database.regions);
   if (!copies.mistyped.empty()) return without_places(std::move(part), copies);
   if (copies.places.empty()) {
     const bool everywhere =

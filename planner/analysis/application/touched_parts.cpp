@@ -32,7 +32,7 @@ bool is_wide(const Application& application, const Part& part) {
     return std::ranges::any_of(group.branches, is_large, &Branch::hosts) ||
            (group.free_capacity && group.free_capacity->at_deploy && is_large(group.free_capacity->open));
   };
-  return !part.checked() || !part.dependencies.includes.empty() ||
+  return !part.checked() || !part.dependencies.includes.empty() || part.client_paths ||
          std::ranges::any_of(part.members.groups, may_be_anywhere) ||
          (part.uncertainties.unsure && is_large(*part.uncertainties.unsure));
 }

@@ -191,14 +191,15 @@ void VerdictBuilder::evaluate_domains() {
   for (Part& part : application_.parts) std::ranges::sort(part.fatal.domains);
 }
 
-/// Evaluates the loss that each goal names. With links it also tries single domains, whose loss may do more harm than a
-/// larger loss.
+/// Evaluates the loss that each goal names. With links or edges it also tries single domains, whose loss may do more
+/// harm than a larger loss.
 std::vector<MissedGoal> VerdictBuilder::missed(const std::vector<model::SurvivalGoal>& goals,
                                                bool (*covers)(const Part&)) const {
   std::vector<MissedGoal> result;
+  const bool tries_singles = application_.links || find_part(application_, PartKind::entry)->client_paths;
   for (std::size_t goal = 0; goal < goals.size() && std::ranges::any_of(application_.parts, covers); ++goal) {
     std::vector<AnyOutcome> outcomes = outcomes_of_any(application_, topology_, goals[goal].losses, alike_);
-    for (const auto& [level, count] : application_.links ? goals[goal].losses : AnyLoss()) {
+    for (const auto& [level, count] : tries_singles ? goals[goal].losses : AnyLoss()) {
       std::vector<AnyOutcome> single = outcomes_of_any(application_, topology_, {{level, 1}}, alike_);
       for (std::size_t i = 0; i < single.size(); ++i)
         if (!outcomes[i].worst.stops() && single[i].worst.state > outcomes[i].worst.state) outcomes[i] = single[i];
@@ -286,7 +287,8 @@ std::map<const Part*, double> interrupted_parts(const Verdict& verdict) {
   std::map<const Part*, double> parts;
   const auto collect = [&](const PartOutcomes& hits) {
     for (const PartOutcome& hit : hits)
-      if (hit.outcome.state == State::recovers && hit.outcome.through == nullptr && !hit.part->fails_over())
+      if (hit.outcome.state == State::recovers && hit.outcome.through == nullptr && !hit.part->fails_over() &&
+          hit.outcome.edges == 0)
         parts[hit.part] = std::max(parts[hit.part], hit.outcome.seconds.value_or(0));
   };
   collect(verdict.any_node);
@@ -301,6 +303,16 @@ bool database_fails_over(const Verdict& verdict) {
       for (const PartOutcome& hit : hits)
         if (hit.part->fails_over() && hit.outcome.state == State::recovers) return true;
   return false;
+}
+
+std::optional<double> pause_of_edges(const Verdict& verdict) {
+  const auto pauses = [](const PartOutcome& hit) { return hit.outcome.state == State::recovers && hit.outcome.edges > 0; };
+  if (const auto hit = std::ranges::find_if(verdict.any_node, pauses); hit != verdict.any_node.end())
+    return hit->outcome.seconds;
+  for (const LevelLosses& level : verdict.levels)
+    for (const auto& [domain, hits] : level.domains)
+      if (const auto hit = std::ranges::find_if(hits, pauses); hit != hits.end()) return hit->outcome.seconds;
+  return std::nullopt;
 }
 
 ApplicationAfter application_after(const Application& application, std::span<const Outcome> outcomes) {

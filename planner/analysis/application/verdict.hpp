@@ -104,6 +104,10 @@ std::map<const Part*, double> interrupted_parts(const Verdict& verdict);
 /// That time is not known.
 bool database_fails_over(const Verdict& verdict);
 
+/// Returns the seconds until DNS has dropped an edge that some single loss leaves without a home. Returns nullopt if no
+/// single loss interrupts the entry in that way.
+std::optional<double> pause_of_edges(const Verdict& verdict);
+
 /// Describes the state of the whole application after one loss.
 struct ApplicationAfter {
   State state = State::works;        // The state is the worst among the required parts.

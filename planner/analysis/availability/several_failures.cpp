@@ -15,6 +15,8 @@
 #include <map>
 #include <numeric>
 
+#include "planner/analysis/application/client_paths.hpp"
+
 namespace planner::availability {
 namespace {
 
@@ -53,7 +55,9 @@ class SeveralFailures {
       may_lack_capacity = may_lack_capacity || (group.free_capacity && group.free_capacity->at_deploy);
     }
     if (application.links) members_ += static_cast<int>(application.links->relays.size());
-    const bool places_matter = application.links || part_.uncertainties.unsure || part_.members.unseen > 0;
+    if (part_.client_paths) members_ = std::max(members_, static_cast<int>(part_.client_paths->hosts.size()));
+    const bool places_matter =
+        application.links || part_.client_paths || part_.uncertainties.unsure || part_.members.unseen > 0;
 
     for (const RiskIndex index : at_risk.risks) {
       const Risk& risk = risks[index];

@@ -6,6 +6,7 @@
 #include <cmath>
 #include <unordered_map>
 
+#include "planner/analysis/application/balancer_reach.hpp"
 #include "planner/analysis/links/measured_rtts.hpp"
 #include "planner/analysis/links/tunnel_ways.hpp"
 #include "planner/base/text/index.hpp"
@@ -66,15 +67,18 @@ void NetworkMaker::add_places() {
 
 void NetworkMaker::add_entries() {
   const model::Topology& topology = cluster.topology;
+  const application::BalancerReach reach = application::find_balancer_reach(cluster);
   for (const model::PoolIndex i : topology.pools.indices()) {
     const model::Pool& pool = topology.pools[i];
-    if (pool.role != model::Role::loadbalancer) continue;
+    if (pool.role != model::Role::loadbalancer || (pool.in_swarm && pool.availability == model::Availability::drain))
+      continue;
     const Entry entry{region_at[pool.place], zone_at[pool.place], {}, {}};
-    if (pool.scaling && pool.count > 0) {
+    if (pool.scaling && pool.count > 0 && reach.answers(topology, i, std::nullopt)) {
       entry_of_pool.emplace(i.value(), static_cast<int>(network.entries.size()));
       add_entry({entry.region, entry.zone, {}, i});
     }
     for (const model::NodeIndex node : model::nodes_of(pool)) {
+      if (!reach.answers(topology, i, node)) continue;
       entry_of_node.emplace(node.value(), static_cast<int>(network.entries.size()));
       add_entry({entry.region, entry.zone, node, {}});
     }

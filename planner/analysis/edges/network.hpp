@@ -20,7 +20,7 @@ struct Arc {
   bool estimated = false;
 };
 
-/// A load balancer: a node, an autoscaled pool, or (neither) the managed one of a zone.
+/// A load balancer that answers: a node, an autoscaled pool, or (neither) the managed one of a zone.
 struct Entry {
   int region = 0;
   int zone = 0;

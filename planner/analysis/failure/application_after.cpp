@@ -136,6 +136,7 @@ application::HostLoss loss_of(const model::Cluster& cluster, const application::
       application::loss_of(application, topology, failure.drained, failure.drained_pools, {});
   loss.without_tasks = application::united(loss.down, drained.down);
   if (failure.cuts.empty()) return application::with_links(application, std::move(loss));
+  for (const Cut& cut : failure.cuts) loss.cuts.emplace_back(cut.from, cut.to);
   if (std::optional<application::Partition> already_partitioned =
           partition_after(cluster, sites_of(cluster), tunnels_along_links(cluster), application, failure))
     loss.partition = application::seen_by_leaders(application, loss, std::move(*already_partitioned), true);

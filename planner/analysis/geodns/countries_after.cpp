@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "planner/analysis/application/balancer_reach.hpp"
 #include "planner/analysis/edges/edges_after.hpp"
 #include "planner/analysis/geodns/decision_table.hpp"
 #include "planner/analysis/geodns/dns_zone.hpp"
@@ -15,7 +16,30 @@ std::optional<model::PlaceIndex> first_of(const Entrances& entrances, const Orde
   return entrances.regions[order.choices.front().entrance].region;
 }
 
+/// A load balancer on which nothing listens serves nobody, like one that is drained.
+failure::Failure with_silent_balancers(const model::Cluster& cluster, failure::Failure failure) {
+  const model::Topology& topology = cluster.topology;
+  const application::BalancerReach reach = application::find_balancer_reach(cluster);
+  for (const model::PoolIndex pool : topology.pools.indices()) {
+    if (topology.pools[pool].role != model::Role::loadbalancer) continue;
+    if (topology.pools[pool].scaling && !reach.answers(topology, pool, std::nullopt)) failure.drained_pools[pool] = true;
+    for (const model::NodeIndex node : model::nodes_of(topology.pools[pool]))
+      if (!reach.answers(topology, pool, node)) failure.drained[node] = true;
+  }
+  return failure;
+}
+
+failure::Failure no_failure(const model::Cluster& cluster) { return failure::read_failure(cluster.topology, {}).failure; }
+
 }  // namespace
+
+std::vector<Balancer> answering_balancers(const model::Cluster& cluster, const failure::Failure& failure) {
+  return find_balancers(cluster.topology, with_silent_balancers(cluster, failure));
+}
+
+std::vector<Balancer> answering_balancers(const model::Cluster& cluster) {
+  return answering_balancers(cluster, no_failure(cluster));
+}
 
 bool check_reaches_home(const model::Cluster& cluster, std::string_view provider) {
   const PortCheck check = port_check(cluster);
@@ -37,18 +61,18 @@ Entrances entrances_after(const model::Cluster& cluster, const failure::Failure&
 }
 
 Entrances entrances_after(const model::Cluster& cluster, const failure::Failure& failure, bool reaches_home) {
-  Entrances entrances = find_entrances(cluster.topology, failure);
+  Entrances entrances = find_entrances(cluster.topology, with_silent_balancers(cluster, failure));
   if (!reaches_home) return entrances;
   for (const edges::EdgeAfter& edge : edges::edges_after(cluster, failure))
-    if (edge.before && !edge.served.way)
+    if (!edge.served.way)
       std::erase_if(entrances.regions, [&](const Entrance& each) { return each.region == edge.served.edge; });
   return entrances;
 }
 
 std::vector<CountryServed> countries_after(const model::Cluster& cluster, const failure::Failure& failure) {
   if (!cluster.dns) return {};
-  const DecisionTable before = make_decision_table(cluster);
-  if (before.entrances.regions.empty()) return {};
+  if (find_entrances(cluster.topology, no_failure(cluster)).regions.empty()) return {};
+  const DecisionTable before = make_decision_table(cluster, no_failure(cluster));
   const DecisionTable after = make_decision_table(cluster, failure);
   std::vector<CountryServed> countries;
   for (std::size_t i = 0; i < before.rows.size(); ++i)
@@ -60,7 +84,7 @@ std::vector<CountryServed> countries_after(const model::Cluster& cluster, const 
 std::vector<CountryServed> networks_after(const model::Cluster& cluster, const failure::Failure& failure) {
   std::vector<CountryServed> networks;
   if (!cluster.dns) return networks;
-  const Entrances before = find_entrances(cluster.topology, failure::read_failure(cluster.topology, {}).failure);
+  const Entrances before = entrances_after(cluster, no_failure(cluster));
   const Entrances after = entrances_after(cluster, failure);
   for (const model::DnsOverride& each : cluster.dns->overrides)
     if (!each.network.empty() && !before.regions.empty())

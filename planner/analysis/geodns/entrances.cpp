@@ -13,7 +13,8 @@ void add_pools(const model::Topology& topology, const failure::Failure& failure,
   for (const model::PoolIndex index : model::pools_of(topology.places[region])) {
     const model::Pool& pool = topology.pools[index];
     if (pool.role != model::Role::loadbalancer || pool.availability == model::Availability::drain) continue;
-    if (pool.scaling && !failure.down_pools[index]) found.push_back({region, pool.place, index, std::nullopt, ""});
+    if (pool.scaling && !failure.down_pools[index] && !failure.drained_pools[index])
+      found.push_back({region, pool.place, index, std::nullopt, ""});
     for (const model::NodeIndex node : model::nodes_of(pool)) {
       const model::Node& balancer = topology.nodes[node];
       if (failure.down[node] || failure.drained[node]) continue;

@@ -187,11 +187,16 @@ std::optional<model::PlaceIndex> first_left(const DecisionTable& table, const Or
   return std::nullopt;
 }
 
-Serving serving_now(const model::Topology& topology, const DecisionTable& table, const std::vector<Clients>& clients,
-                    const edges::Edges& edges) {
+bool lacks(const Entrances& entrances, model::PlaceIndex region) {
+  return std::ranges::find(entrances.regions, region, &Entrance::region) == entrances.regions.end();
+}
+
+Serving serving_now(const model::Topology& topology, const DecisionTable& table, const Entrances& healthy,
+                    const std::vector<Clients>& clients, const edges::Edges& edges) {
   Serving serving{{}, IndexedVector<model::PlaceIndex, std::optional<model::PlaceIndex>>(topology.places.size())};
   for (const Clients& each : clients)
-    serving.clients.push_back(first_left(table, each.order, [](model::PlaceIndex) { return false; }));
+    serving.clients.push_back(
+        first_left(table, each.order, [&](model::PlaceIndex region) { return lacks(healthy, region); }));
   for (const edges::EdgeReach& reach : edges.edges)
     if (!reach.homes.empty()) serving.homes[reach.edge] = reach.homes.front().home;
   return serving;
@@ -202,8 +207,8 @@ struct LossEvaluator {
   const model::Cluster& cluster;
   const DecisionTable& table;
   const std::vector<Clients> clients = clients_of(cluster, table);
-  const std::vector<Balancer> balancers =
-      find_balancers(cluster.topology, failure::read_failure(cluster.topology, {}).failure);
+  const std::vector<Balancer> balancers = answering_balancers(cluster);
+  const Entrances healthy = entrances_after(cluster, failure::read_failure(cluster.topology, {}).failure);
   const std::vector<std::span<const Balancer>> regions = split_by_region(balancers);
   const bool drops_dark_edges = check_reaches_home(cluster);
   const Hosts hosts{cluster};
@@ -212,7 +217,7 @@ struct LossEvaluator {
   std::map<std::string_view, const edges::EdgeLoss*> losses = {};
 
   LossEvaluator(const model::Cluster& of, const DecisionTable& decisions, const edges::Edges& edges)
-      : cluster(of), table(decisions), serving(serving_now(of.topology, decisions, clients, edges)) {
+      : cluster(of), table(decisions), serving(serving_now(of.topology, decisions, healthy, clients, edges)) {
     for (const edges::EdgeLoss& loss : edges.losses) losses.emplace(loss.id, &loss);
   }
   Load now() const { return load_of(share_out(cluster.topology, clients, serving), carried, hosts, hosts.all); }
@@ -226,7 +231,9 @@ struct LossEvaluator {
 void LossEvaluator::move_on(const std::vector<model::PlaceIndex>& gone, Serving& to) const {
   const auto is_gone = [&](model::PlaceIndex region) { return std::ranges::binary_search(gone, region); };
   for (std::size_t i = 0; i < clients.size(); ++i)
-    if (to.clients[i] && is_gone(*to.clients[i])) to.clients[i] = first_left(table, clients[i].order, is_gone);
+    if (to.clients[i] && is_gone(*to.clients[i]))
+      to.clients[i] = first_left(table, clients[i].order,
+                                 [&](model::PlaceIndex region) { return is_gone(region) || lacks(healthy, region); });
 }
 
 Load LossEvaluator::after(const model::FailureDomain& domain) const {
@@ -271,9 +278,7 @@ Load load_after(const model::Cluster& cluster, const failure::Failure& failure,
   const DecisionTable table = make_decision_table(cluster);
   const std::vector<Clients> clients = clients_of(cluster, table);
   const Entrances left = entrances_after(cluster, before ? nothing : failure);
-  const auto is_gone = [&](model::PlaceIndex region) {
-    return std::ranges::find(left.regions, region, &Entrance::region) == left.regions.end();
-  };
+  const auto is_gone = [&](model::PlaceIndex region) { return lacks(left, region); };
   Serving serving{{}, IndexedVector<model::PlaceIndex, std::optional<model::PlaceIndex>>(topology.places.size())};
   for (const Clients& each : clients) serving.clients.push_back(first_left(table, each.order, is_gone));
   for (const edges::EdgeAfter& edge : edges)
@@ -284,7 +289,7 @@ Load load_after(const model::Cluster& cluster, const failure::Failure& failure,
   for (const model::NodeIndex node : topology.nodes.indices())
     if (!before && (failure.down[node] || failure.drained[node])) lost.push_back(node);
   return load_of(share_out(topology, clients, serving),
-                 carried_now(topology, find_balancers(topology, before ? nothing : failure)), hosts,
+                 carried_now(topology, answering_balancers(cluster, before ? nothing : failure)), hosts,
                  hosts.without(lost));
 }
 
@@ -292,7 +297,7 @@ UnstatedLoad find_unstated_load(const model::Cluster& cluster, const LoadJudged&
   UnstatedLoad unstated;
   if (!cluster.dns || !cluster.dns->requests) return unstated;
   const model::Topology& topology = cluster.topology;
-  const std::vector<Balancer> balancers = find_balancers(topology, failure::read_failure(topology, {}).failure);
+  const std::vector<Balancer> balancers = answering_balancers(cluster);
   for (const std::span<const Balancer> region : split_by_region(balancers)) {
     const model::PlaceIndex index = region.front().region;
     const bool used = std::ranges::find(judged.regions, index, &MostUsers::region) != judged.regions.end();

@@ -10,7 +10,7 @@
 #include "planner/analysis/capacity/unseen_nodes.hpp"
 #include "planner/analysis/distribution/manager_advice.hpp"
 #include "planner/analysis/distribution/quorum_advice.hpp"
-#include "planner/analysis/failure/application_after.hpp"
+#include "planner/analysis/geodns/dns_in_verdict.hpp"
 #include "planner/analysis/links/analyse_quorum.hpp"
 #include "planner/analysis/links/round_trips.hpp"
 #include "planner/base/model/service_origin.hpp"
@@ -270,7 +270,7 @@ void judge_fitting(rules::Facts& facts) {
   if (facts.cluster.topology.labels_unknown && facts.capacity && facts.capacity->now.fits == capacity::Fits::no)
     facts.capacity = capacity::judge_capacity(facts.cluster, capacity::with_fewest_tasks(facts.stack));
   add_hazards_of_tasks(facts);
-  facts.application = failure::find_application(facts.cluster, facts.stack);
+  facts.application = geodns::find_application(facts.cluster, facts.stack);
   facts.verdict = application::find_verdict(facts.cluster, facts.application);
   facts.stacks = application::find_stack_verdicts(facts.cluster, facts.application, facts.verdict);
   facts.workers = application::find_workers(facts.cluster.topology, facts.application, facts.verdict);

@@ -1,6 +1,6 @@
 #include "planner/commands/pipeline/draw_diagram.hpp"
 
-#include "planner/analysis/failure/application_after.hpp"
+#include "planner/analysis/geodns/dns_in_verdict.hpp"
 #include "planner/analysis/quorum/quorum.hpp"
 #include "planner/commands/pipeline/assess.hpp"
 #include "planner/commands/pipeline/find_hazards.hpp"
@@ -23,7 +23,7 @@ DrawnDiagram draw_diagram(std::string_view text, std::string_view file, const st
   if (opened.compose.empty()) {
     stackfile::Stack stack = stackfile::make_stack(cluster);
     find_hazards(*opened.cluster, stack, inputs);
-    parts = failure::find_application(cluster, stack);
+    parts = geodns::find_application(cluster, stack);
     if (quorum) verdict = application::find_verdict(cluster, parts);
   }
   const diagram::Diagram drawn = diagram::make_diagram(cluster, quorum ? &*quorum : nullptr, parts, verdict, failure);

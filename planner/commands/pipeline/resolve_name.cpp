@@ -14,7 +14,6 @@
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/real_number.hpp"
 #include "planner/commands/pipeline/assess.hpp"
-#include "planner/input/guesses/explain_guesses.hpp"
 #include "planner/input/intake/file_kind.hpp"
 #include "planner/output/dns/answers.hpp"
 
@@ -90,9 +89,13 @@ ResolvedName resolve_name(std::string_view text, std::string_view file, const As
   if (std::optional<text::Finding> refused =
           intake::refuse_kind(text, file, intake::Wanted::spec, "dns resolve"))
     return {false, {std::move(*refused)}, {}, {}, false};
-  layout::Reading reading = guesses::read_spec_with_advice(text, file, read);
-  if (!reading.cluster) return {false, std::move(reading.findings), {}, {}, false};
-  const model::Cluster& cluster = *reading.cluster;
+  // The services decide which load balancers pass the health check.
+  model::InputFiles inputs;
+  inputs.read = read;
+  Opened opened = open_layout(text, file, inputs);
+  if (!opened.cluster) return {false, std::move(opened.errors), {}, {}, false};
+  if (!opened.compose.empty()) return {false, std::move(opened.compose), {}, {}, false};
+  const model::Cluster& cluster = *opened.cluster;
   failure::FailureReading failure = failure::read_failure(cluster.topology, {down, {}, {}});
   for (model::QuestionError& error : failure.errors) error.asked = model::Asking::down;
   const Client client = client_of(cluster, from);

@@ -9,6 +9,7 @@
 #include "planner/analysis/capacity/capacity_words.hpp"
 #include "planner/analysis/failure/application_after.hpp"
 #include "planner/analysis/failure/capacity_after.hpp"
+#include "planner/analysis/geodns/dns_in_verdict.hpp"
 #include "planner/base/text/nearest.hpp"
 #include "planner/base/text/terminal_text.hpp"
 #include "planner/base/text/visible_text.hpp"
@@ -161,7 +162,7 @@ WhatIfAnswer simulate(std::string_view text, std::string_view file, const WhatIf
   for (failure::GoalAfter& goal : edges::edge_goals_after(cluster, failure.failure))
     simulated.simulation.goals.push_back(std::move(goal));
 
-  simulated.application = failure::find_application(cluster, stack);
+  simulated.application = geodns::find_application(cluster, stack);
   failure::add_application(cluster, simulated.application, failure.failure, simulated.simulation);
   find_moves(stack, simulated);
   if (!opened.dump || !live::nothing_runs(*opened.dump))

@@ -121,7 +121,7 @@ Terminal answers_text(const model::Cluster& cluster, const AnswersTo& asked) {
                           text::join(ids_of(topology, cluster.residency->places), " and ") +
                           ", where no load balancer is up.\n");
   if (choices.empty())
-    return terminal_lines(out + "\n\nNO ANSWER: no region with a location has a load balancer that is up.\n");
+    return terminal_lines(out + "\n\nNO ANSWER: no region with a location has a load balancer that answers.\n");
   std::size_t width = 6;
   const std::span shown = std::span(choices).first(std::min(choices.size(), kMostRows));
   for (const geodns::Choice& choice : shown) width = std::max(width, topology.places[region(choice).region].id.size());

@@ -1,7 +1,7 @@
 // Evaluates a failure for the managers, each part of the application, the edges and the users. It follows
 // failure/application_after.cpp, and tests/comparisons/page compares the results with those of `simulate`.
-/* global partitionAfter, edgesAfter, sharesAfter, lossOf, withUnplaced, mostReached, placesLeft, sidesOf, outcomeOf,
-   stops, blockersOf */
+/* global partitionAfter, edgesAfter, clientsAfter, sharesAfter, lossOf, withUnplaced, mostReached, placesLeft,
+   sidesOf, outcomeOf, stops, blockersOf, dataLostOf */
 /* exported judgeFailure, judgeSuggestion */
 
 /** @type {(hosts: MemberHost[], swarm: Part, loss: Loss, partition: Partition) => number[]} */
@@ -30,13 +30,17 @@ function judgeFailure(facts, hosts, targets) {
   const split = partition !== null && sidesOf(hosts, loss, partition).length > 1;
   const swarm = facts.parts.find((part) => part.kind === "swarm" && !part.unchecked);
   const leaders = swarm && partition ? leadersOf(hosts, swarm, loss, partition) : [];
-  const after = { facts, hosts, swarm, partition, leaders };
+  const edges = edgesAfter(facts, loss);
+  const after = { facts, hosts, swarm, partition, leaders, clients: clientsAfter(facts, loss, edges) };
   const unplaced = withUnplaced(facts, loss);
   const outcomes = facts.parts.map((part) => outcomeOf(after, part, loss, unplaced));
-  const managers = swarm && facts.hasLayout ? managersAfter(after, loss, outcomes[facts.parts.indexOf(swarm)]) : null;
-  const edges = edgesAfter(facts, loss);
-  const shares = facts.dns && sharesAfter(facts.dns, loss, edges, edgesAfter(facts, lossOf(facts, hosts, [])));
-  return { loss, partition, split, managers, outcomes, blockedBy: blockersOf(facts.parts, outcomes), edges, shares };
+  const counted = swarm ? managersAfter(after, loss, outcomes[facts.parts.indexOf(swarm)]) : null;
+  // Managers that are made up promise nothing, so they are shown only when they lose their quorum.
+  const managers = counted && (facts.hasLayout || !counted.kept) ? counted : null;
+  const shares = facts.dns && sharesAfter(facts.dns, loss, edges);
+  const blockedBy = blockersOf(facts.parts, outcomes);
+  const dataLost = facts.parts.map((part) => (targets.length > 0 ? dataLostOf(after, part, loss) : null));
+  return { loss, partition, split, managers, outcomes, blockedBy, dataLost, edges, shares };
 }
 
 /**

@@ -1,7 +1,7 @@
 // Finds which regions still reach each other after a loss, which home region serves each edge, and where DNS sends the
-// users. It follows failure/reach.cpp, edges/outage.cpp and geodns/region_load.cpp.
+// users. It follows failure/reach.cpp, edges/outage.cpp, geodns/dns_in_verdict.cpp and geodns/region_load.cpp.
 // tests/comparisons/page compares the results.
-/* exported partitionAfter, edgesAfter, sharesAfter, neighbours, flood */
+/* exported partitionAfter, edgesAfter, clientsAfter, sharesAfter, neighbours, flood */
 "use strict";
 
 /** @type {(loss: Loss, holder: Holder) => boolean} */
@@ -95,10 +95,27 @@ function edgesAfter(facts, loss) {
   });
 }
 
-/** @type {(dns: Dns, loss: Loss, edges: EdgeAfter[], edgesBefore: EdgeAfter[]) => Shares} */
-function sharesAfter(dns, loss, edges, edgesBefore) {
+/** @type {(facts: Facts, loss: Loss, edges: EdgeAfter[]) => Clients} */
+function clientsAfter({ clientPaths, dns, failoverSeconds, edgeNames }, loss, edges) {
+  if (!clientPaths) return { state: "works", cause: "", seconds: 0, edges: [] };
+  const { needed, dropsEdges } = clientPaths;
+  const homeless = clientPaths.edges.filter((place) =>
+    edges.some((edge) => edge.place === place && edge.up && edge.home < 0),
+  );
+  const names = homeless.map((place) => edgeNames[place]);
+  if (names.length > 0 && !dropsEdges) return { state: "stops", cause: "no home", seconds: 0, edges: names };
+  const answers = (dns ? dns.entrances : []).some(
+    ({ place, balancers }) =>
+      needed.includes(place) && !homeless.includes(place) && balancers.some((holder) => isUp(loss, holder)),
+  );
+  if (needed.length > 0 && !answers) return { state: "stops", cause: "no answer", seconds: 0, edges: [] };
+  return { state: names.length > 0 ? "recovers" : "works", cause: "", seconds: failoverSeconds, edges: names };
+}
+
+/** @type {(dns: Dns, loss: Loss, edges: EdgeAfter[]) => Shares} */
+function sharesAfter(dns, loss, edges) {
   const homes = new Map(edges.map((edge) => [edge.place, edge.home]));
-  const dark = new Set(edges.filter((edge, i) => edge.home < 0 && edgesBefore[i].home >= 0).map((edge) => edge.place));
+  const dark = new Set(edges.filter((edge) => edge.home < 0).map((edge) => edge.place));
   const answers = dns.entrances.map(
     (entrance) =>
       entrance.balancers.some((holder) => isUp(loss, holder)) && !(dns.dropsDarkEdges && dark.has(entrance.place)),

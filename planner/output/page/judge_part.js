@@ -1,6 +1,6 @@
 // Says what a loss does to one part of the application. It follows application/part_outcome.cpp.
 /* global countIn, withDown, mostReached, placesLeft, largestSide */
-/* exported outcomeOf, stops, gravityOf */
+/* exported outcomeOf, promised, stops, gravityOf */
 
 /** The states go from best to worst. The first two are guarantees. */
 const STATES = ["works", "recovers", "unknown", "may_stop", "stops"];
@@ -183,6 +183,8 @@ function outcomeOf(after, part, loss, unplaced) {
     return { part, state, cause: part.why, left: 0, best: 0, seconds: 0 };
   }
   let outcome = withUnplacedNodes(after, part, loss, unplaced);
+  if (part.kind === "entry" && gravityOf({ ...outcome, ...after.clients }) > gravityOf(outcome))
+    outcome = { ...outcome, ...after.clients, cutOff: false };
   for (const included of part.includes) {
     const its = outcomeOf(after, after.facts.parts[included], loss, unplaced);
     const longer = its.state === "recovers" && outcome.state === "recovers" && its.seconds > outcome.seconds;

@@ -3,6 +3,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
+#include "planner/analysis/application/client_paths.hpp"
 #include "planner/analysis/edges/network.hpp"
 #include "planner/analysis/geodns/countries_after.hpp"
 #include "planner/analysis/links/tunnel_ways.hpp"
@@ -61,8 +62,11 @@ void add_regions(const model::Cluster& cluster, const Holders& holders, Json& js
                                {"relay", network.tunnels && network.relays[i] ? network.relays[i]->value() : -1},
                                {"arcs", linked || place.edge ? arc_facts(network, network.arcs[i]) : Json::array()}});
   }
-  for (const edges::Edge& edge : network.edges)
+  for (const edges::Edge& edge : network.edges) {
     json["edges"].push_back({{"region", edge.region}, {"homes", edge.homes}, {"hops", edge.tunnels}});
+    const model::PlaceIndex place = network.regions[at(edge.region)];
+    json["edgeNames"][std::to_string(place.value())] = cluster.topology.places[place].id;
+  }
   json["tunnels"] = network.tunnels;
   if (linked && links::has_tunnels(cluster)) json["next"] = next_regions(cluster, network.regions.size());
 }
@@ -71,8 +75,7 @@ void add_regions(const model::Cluster& cluster, const Holders& holders, Json& js
 Json dns_facts(const model::Cluster& cluster, const geodns::DecisionTable& table, const Holders& holders) {
   const model::Topology& topology = cluster.topology;
   std::map<model::PlaceIndex, std::vector<int>> balancers;
-  for (const geodns::Balancer& each : geodns::reached_by_clients(
-           topology, geodns::find_balancers(topology, failure::read_failure(topology, {}).failure)))
+  for (const geodns::Balancer& each : geodns::reached_by_clients(topology, geodns::answering_balancers(cluster)))
     balancers[each.region].push_back(holders.of(each.node, each.pool, each.place));
   std::map<std::vector<std::size_t>, double> users;
   for (const geodns::Clients& clients : geodns::clients_of(cluster, table)) {
@@ -89,6 +92,17 @@ Json dns_facts(const model::Cluster& cluster, const geodns::DecisionTable& table
   return json;
 }
 
+Json client_path_facts(const application::Application& application) {
+  const auto& paths = application::find_part(application, application::PartKind::entry)->client_paths;
+  if (!paths) return nullptr;
+  const auto numbers = [](const std::vector<model::PlaceIndex>& places) {
+    Json json = Json::array();
+    for (const model::PlaceIndex place : places) json.push_back(place.value());
+    return json;
+  };
+  return {{"edges", numbers(paths->edges)}, {"dropsEdges", paths->drops_edges}, {"needed", numbers(paths->needed)}};
+}
+
 }  // namespace
 
 void add_network_facts(const rules::Facts& facts, Json& json) {
@@ -96,9 +110,11 @@ void add_network_facts(const rules::Facts& facts, Json& json) {
   const Holders holders(facts.application);
   json["linked"] = !cluster.links.empty();
   json["tunnels"] = false;
+  json["edgeNames"] = Json::object();
   for (const char* list : {"regions", "edges", "next"}) json[list] = Json::array();
   if (!cluster.links.empty() || std::ranges::any_of(cluster.topology.places, &model::Place::edge))
     add_regions(cluster, holders, json);
+  json["clientPaths"] = client_path_facts(facts.application);
   const bool answers = facts.dns && !facts.dns->entrances.regions.empty();
   json["dns"] = answers ? dns_facts(cluster, *facts.dns, holders) : Json(nullptr);
 }

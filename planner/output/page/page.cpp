@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "embedded/judge_data.js.hpp"
 #include "embedded/judge_failure.js.hpp"
 #include "embedded/judge_loss.js.hpp"
 #include "embedded/judge_network.js.hpp"
@@ -31,8 +32,8 @@ constexpr int kRegionsAboveMap = 4;  // The tiles of more regions would push the
 
 Xml page_script() {
   return Xml(embedded::judge_network_js) + embedded::judge_loss_js + embedded::judge_sides_js +
-         embedded::judge_part_js + embedded::judge_users_js + embedded::judge_failure_js + embedded::word_parts_js +
-         embedded::word_failure_js + embedded::show_failure_js;
+         embedded::judge_part_js + embedded::judge_users_js + embedded::judge_data_js +
+         embedded::judge_failure_js + embedded::word_parts_js + embedded::word_failure_js + embedded::show_failure_js;
 }
 
 /// The policy allows this style sheet and this script, and nothing else: no request, and no code in a name.
@@ -51,10 +52,10 @@ Xml map_html(const diagram::Diagram& diagram) {
   diagram::Sheet sheet;
   const diagram::Box box = diagram::draw_map(sheet, diagram, 0, 0, kMapWidth, diagram::Marks::by_script);
   if (box.height == 0) return {};
-  return {
-      "<div class=\"map scrolls\"><svg viewBox=\"0 0 {} {}\" role=\"img\" aria-label=\"A map of the "
-      "sites\">\n{}</svg></div>\n",
-      box.width, box.height, sheet.text};
+  return Xml("<div class=\"map scrolls\"><svg viewBox=\"0 0 {} {}\" role=\"img\" aria-label=\"A map of the "
+             "sites\">\n{}</svg></div>\n",
+             box.width, box.height, sheet.text) +
+         fixed::map_legend + (diagram.edges.empty() ? Xml() : Xml(fixed::map_legend_of_edges)) + "</p>\n";
 }
 
 Xml graph_html(const diagram::PartGraph& graph) {
@@ -88,7 +89,12 @@ Xml board_html(const rules::Facts& facts, const std::vector<Suggestion>& suggest
   const Xml state = quorum == nullptr ? Xml() : Xml(" data-quorum=\"{}\"", diagram.quorum_lost ? "lost" : "kept");
   const Xml tiles = tiles_html(diagram, suggestions) + graph_html(diagram.graph), map = map_html(diagram);
   const bool map_first = model::count_places(facts.cluster.topology, model::Level::region) > kRegionsAboveMap;
-  return fixed::board_start + switch_html(suggestions) +
+  const bool has_places = model::count_places(facts.cluster.topology, model::Level::zone) > 0 && facts.cluster.has_layout();
+  return fixed::board_start +
+         Xml("<p class=\"scripted\" hidden>Click {} to simulate its failure. Click it again to restore it.\n"
+             "The URL saves your selection, so you can share it.</p>\n",
+             has_places ? "a region, a zone or a node" : "a node") +
+         switch_html(suggestions) +
          Xml("<div class=\"board\">\n<div id=\"verdict\" role=\"status\"{}><p>{}</p></div>\n<div "
              "id=\"layout\">\n{}{}</div>\n",
              state, diagram.headline, map_first ? map : tiles, map_first ? tiles : map) +

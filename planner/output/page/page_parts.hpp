@@ -64,4 +64,10 @@ JsonText script_facts(const rules::Facts& facts, const std::vector<Suggestion>& 
 /// script_facts builds.
 void add_network_facts(const rules::Facts& facts, Json& json);
 
+/// Returns what the script needs to know about the data of a part, or null if it has none.
+Json data_facts(const rules::Facts& facts, const application::Part& part);
+
+/// Returns the sentences on the pauses of a data quorum that loses a member and still works.
+Json pause_facts(const rules::Facts& facts, const application::Part& part);
+
 }  // namespace planner::page

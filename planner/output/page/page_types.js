@@ -46,6 +46,29 @@
  * @property {string} note
  * @property {string} why Says why a part stays down although the managers work, or why it is not checked.
  * @property {Group[]} groups
+ * @property {boolean} leavesData Swarm may start a lost task on a node that lacks its data.
+ * @property {string[]} pauses These sentences apply if the part loses a member and still works.
+ * @property {PartData | null} data
+ *
+ * @typedef {object} PartData
+ * @property {string} reach The volumes are reached from one "node", one "place" or "all" nodes, or that is "unknown".
+ * @property {number[]} places A volume of a zone or region is in one of these.
+ * @property {boolean} uncertain
+ * @property {boolean} suspected The tasks may form a cluster of an unknown system.
+ * @property {boolean} cache
+ * @property {number[]} replicas These parts keep a copy if the part loses its own.
+ * @property {boolean} standby The external database has a standby that is no member.
+ * @property {boolean} votes
+ * @property {QuorumData | null} quorum
+ * @property {Record<string, string>} words Maps an amount of lost data to the end of a sentence.
+ *
+ * @typedef {object} QuorumData Mirrors model::DataQuorum.
+ * @property {string} replication
+ * @property {number} copies
+ * @property {number} standbys
+ * @property {boolean} assumed
+ * @property {boolean} emptyPrimary
+ * @property {number[]} arbiters These groups hold no data.
  *
  * @typedef {object} Region Mirrors a region of edges::Network.
  * @property {number} place
@@ -74,7 +97,8 @@
  * @property {string} heartbeatNote The note is empty if the heartbeat is known to be the default.
  * @property {number} failoverSeconds The time is 0 without DNS.
  * @property {boolean} decentralized
- * @property {boolean} hasLayout Without a layout, the nodes are made up, and the managers are not shown.
+ * @property {boolean} hasLayout Without a layout, the nodes are made up, and the managers are shown only
+ *   without a quorum.
  * @property {boolean} hasApplication The input has services of its own that run in a Swarm.
  * @property {number[][]} hosts Each run of equal hosts is [place, role, nodes per host, 1 if down now, length].
  * @property {Runs} workers These nodes run tasks. The list is empty if the report does not count them.
@@ -90,7 +114,10 @@
  * @property {Region[]} regions The list is empty without links and edges.
  * @property {number[][]} next With links and tunnels, next[region][destination] is the next region on the route.
  * @property {{region: number, homes: number[], hops: number[][]}[]} edges
+ * @property {Record<number, string>} edgeNames The key is the place.
  * @property {Dns | null} dns
+ * @property {{edges: number[], dropsEdges: boolean, needed: number[]} | null} clientPaths Mirrors
+ *   application::ClientPaths.
  */
 
 /**
@@ -114,6 +141,10 @@
  * @property {Part | undefined} swarm
  * @property {Partition | null} partition
  * @property {number[]} leaders A manager in one of these regions may lead after a partition.
+ * @property {Clients} clients
+ *
+ * @typedef {{state: string, cause: string, seconds: number, edges: string[]}} Clients Says whether DNS and the edges
+ *   lead all clients to a load balancer.
  *
  * @typedef {object} Undecided Counts the members of a group whose nodes Swarm chooses.
  * @property {number} all
@@ -137,6 +168,7 @@
  * @property {number} best
  * @property {number} seconds
  * @property {boolean} [cutOff] The part counts as stopped only because the managers do not reach it.
+ * @property {string[]} [edges] The entry stops or pauses because these edges reach no home.
  * @property {Part} [through] The entry takes its state from this part, which it includes.
  *
  * @typedef {{kept: boolean, left: number, up: number, members: number, needs: number, doubt: boolean}} Managers
@@ -150,6 +182,7 @@
  * @property {Managers | null} managers
  * @property {Outcome[]} outcomes The index is the part.
  * @property {Outcome[][]} blockedBy Lists the stopped parts that each part cannot work without.
+ * @property {(string | null)[]} dataLost Says how much data of each part is gone if the failure lasts.
  * @property {EdgeAfter[]} edges
  * @property {Shares | null} shares
  *

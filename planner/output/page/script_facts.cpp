@@ -94,6 +94,7 @@ Json part_facts(const application::Part& part) {
           {"ifRestarted", why(part.uncertainties.if_restarted)},
           {"nearData", part.service.restart_blocker == application::RestartBlocker::data &&
                            part.service.data.reach != stackfile::DataReach::node},
+          {"leavesData", part.service.leaves_data && part.service.restart_blocker == application::RestartBlocker::data},
           {"note", part.basis.note},
           {"why", why_it_stays_down(part)},
           {"groups", std::move(groups)}};
@@ -181,7 +182,11 @@ JsonText script_facts(const rules::Facts& facts, const std::vector<Suggestion>& 
     json["levels"].push_back(static_cast<int>(place.level));
   }
   for (const std::vector<application::HostIndex>& set : application.sets) json["sets"].push_back(runs_of(set));
-  for (const application::Part& part : application.parts) json["parts"].push_back(part_facts(part));
+  for (const application::Part& part : application.parts) {
+    json["parts"].push_back(part_facts(part));
+    json["parts"].back()["data"] = data_facts(facts, part);
+    json["parts"].back()["pauses"] = pause_facts(facts, part);
+  }
   for (const Suggestion& suggestion : suggestions) json["suggestions"].push_back(suggestion_facts(suggestion));
   add_network_facts(facts, json);
   return json_text(json, -1);

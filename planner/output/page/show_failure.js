@@ -1,6 +1,6 @@
 // Stores the chosen failure in the page's URL, and shows its result. Names enter the page only as text.
 /* global hostsOf, judgeFailure, judgeSuggestion, neighbours, managersRow, rowsOf, headlineOf, shareWords, listed,
-   countWords, simulateCommand, boxOf, unneededWords */
+   countWords, simulateCommand, boxOf, unneededWords, warningsOf */
 
 /** @type {(selector: string) => HTMLElement[]} */
 const all = (selector) => Array.from(document.querySelectorAll(selector));
@@ -100,7 +100,8 @@ function rowLists(rows) {
 /** @type {(judged: Judged) => HTMLElement[]} */
 function usersElements({ shares, edges }) {
   const homes = new Map(edges.filter((edge) => edge.up).map((edge) => [edge.place, edge.home]));
-  const places = [...new Set([...(shares ? shares.users.keys() : []), ...homes.keys()])].sort((a, b) => a - b);
+  const places = [...new Set([...(shares ? shares.users.keys() : []), ...homes.keys()])];
+  places.sort((a, b) => Number(homes.get(b) === -1) - Number(homes.get(a) === -1) || a - b);
   const items = places.map((place) => {
     const item = element("li", { "data-region": placeNames[place] }, element("b", {}, placeNames[place]));
     const [share, home] = [shares && (shares.users.get(place) || 0), homes.get(place)];
@@ -139,7 +140,8 @@ function countPlaces(loss) {
 }
 
 /** @type {(judged: Judged) => void} */
-function markPlaces({ loss, shares }) {
+function markPlaces({ loss, shares, edges }) {
+  const homeless = new Set(edges.filter((edge) => edge.up && edge.home < 0).map((edge) => edge.place));
   const counts = countPlaces(loss);
   for (const shape of all("[data-place]")) {
     const place = Number(shape.dataset.place);
@@ -149,9 +151,11 @@ function markPlaces({ loss, shares }) {
     // The counts of a place that is down are crossed out.
     const counted = countWords(shape.dataset.state === 'down' ? nodes : up, nodes);
     for (const words of shape.querySelectorAll(':scope>.counts')) words.textContent = counted;
+    shape.toggleAttribute("data-homeless", homeless.has(place));
     const share = shares && shares.users.get(place);
+    const served = homeless.has(place) ? "fails" : "gets";
     for (const words of shape.querySelectorAll(":scope>.users")) {
-      words.textContent = share ? `gets ${shareWords(share)} of the users` : "gets no users";
+      words.textContent = share ? `${served} ${shareWords(share)} of the users` : "gets no users";
     }
   }
   for (const tile of all("[data-domain]"))
@@ -208,6 +212,7 @@ function showVerdict(judged, rows, failed) {
   const verdict = all("#verdict")[0];
   const headline = headlineOf(embedded, rows, judged);
   if (managers) verdict.dataset.quorum = managers.kept ? "kept" : "lost";
+  else delete verdict.dataset.quorum;
   // Before the first click, good news here would contradict a report that begins with bad news.
   const idle = failed.length === 0 && all(PROMISING_SUMMARY).length === 0;
   all("#try")[0].classList.toggle("idle", idle);
@@ -244,6 +249,7 @@ function show() {
     );
   }
   showRows(rows, showSuggestion(judged, layout));
+  all("#warnings")[0].replaceChildren(...warningsOf(judged).map((words) => element("li", {}, words)));
   all("#clients")[0].replaceChildren(...usersElements(judged));
   const words = simulateCommand(embedded, failed).split(/( )/); // A line must not break inside "--fail".
   all("#command")[0].replaceChildren(...words.map((word) => (word === " " ? word : element("span", {}, word))));

@@ -1,6 +1,6 @@
 // Describes the result of a failure with a row for each part of the application and one headline.
-/* global fateOf, fateWords, fateVerb, partName, applicationWords, countIn, withUnplaced */
-/* exported managersRow, rowsOf, headlineOf, shareWords, listed, countWords, simulateCommand */
+/* global fateOf, fateWords, fateVerb, partName, applicationWords, edgesWords, countIn, withUnplaced */
+/* exported managersRow, rowsOf, headlineOf, warningsOf, shareWords, listed, countWords, simulateCommand */
 
 /** The states go from worst to best. */
 const FATES = ["stops", "may-stop", "unknown", "recovers", "works"];
@@ -64,16 +64,19 @@ const CAUSES = {
   partition:
     "the network is partitioned, and the managers may not reach what is left. Tasks that are cut off keep serving " +
     "those who reach them, and Swarm replaces them when the link returns",
+  "no answer": "no load balancer is left in the regions that DNS may give to some clients",
   unplaced: "no label says where some of its nodes are",
 };
 
 /** @type {(facts: Facts, outcome: Outcome) => string} */
-function detailOf(facts, { part, state, cause, left, best, seconds, through }) {
+function detailOf(facts, { part, state, cause, left, best, seconds, through, edges = [] }) {
   if (part.unchecked) return sentence(cause);
   if (part.kind === "entry" && (through || part.members === 0)) {
     const included = through ? [through] : part.includes.map((number) => facts.parts[number]);
     if (included.length > 0) return `Requests come in through ${listed(included.map(partName))}.`;
   }
+  if (cause === "no home") return `DNS keeps sending clients to ${edgesWords(edges)}.`;
+  if (edges.length > 0) return `Within ${Math.ceil(seconds)} s, DNS drops ${edgesWords(edges)}.`;
   if (state === "recovers" && part.failsOver) {
     return "If its primary is lost, a standby takes over by itself. It is unknown how long that takes.";
   }
@@ -146,16 +149,13 @@ function rowsOf(facts, judged) {
  * @type {(facts: Facts, all: Row[], judged: Judged) => {fate: string, words: string}}
  */
 function headlineOf(facts, all, judged) {
-  const { shares, edges, managers } = judged;
+  const { shares, managers } = judged;
   const rows = all.filter((row) => !row.optional && (row.id !== "workers" || !facts.hasApplication));
   const fate = FATES.find((each) => rows.some((row) => row.fate === each)) || "works";
-  if (fate !== 'stops' && shares && shares.served < 1 - 1e-9) {
-    return {fate: 'stops', words: `${shareWords(1 - shares.served)} of the users get no answer.`};
-  }
-  if (fate !== 'stops' && edges.some((edge) => edge.up && edge.home < 0)) {
-    return {fate: 'stops', words: 'Not every edge reaches a home.'};
-  }
-  if (facts.hasApplication && (managers || !facts.hasLayout)) return { fate, words: applicationWords(facts, judged) };
+  const some = shares && shares.served > 0 && shares.served < 1 - 1e-9;
+  const unserved = some ? ` ${shareWords(1 - shares.served)} of the users get no answer.` : "";
+  if (facts.hasApplication && (managers || !facts.hasLayout))
+    return { fate, words: applicationWords(facts, judged) + unserved };
   const worst = rows.filter((row) => row.fate === fate);
   const names = worst
     .filter((row) => row.id !== "swarm" || fate !== "stops")
@@ -169,5 +169,29 @@ function headlineOf(facts, all, judged) {
   const start = fate === "unknown" ? `The result is ${verb} for` : `This ${verb}`;
   const sentences = names.length < worst.length ? ["The Swarm loses its quorum."] : [];
   if (names.length > 0) sentences.push(`${start} ${listed(names)}.`);
-  return { fate, words: sentences.join(" ") };
+  return { fate, words: sentences.join(" ") + unserved };
+}
+
+/**
+ * Returns what `simulate` says beside the states: lost data, paused writes, and when the lost tasks run again.
+ * @type {(judged: Judged) => string[]}
+ */
+function warningsOf({ outcomes, dataLost }) {
+  const data = outcomes.flatMap(({ part }, number) => {
+    const words = part.data && part.data.words[dataLost[number] || ""];
+    return words ? `If what is down never returns${words}` : [];
+  });
+  const hit = outcomes.filter(({ part, left }) => left < part.up && part.optional !== "job");
+  const pauses = hit.flatMap(({ part, state }) => (part.required && state === "works" ? part.pauses : []));
+  /** @type {(some: Outcome[]) => string} */
+  const names = (some) => listed(some.map(({ part }) => part.id));
+  const restarted = hit.filter(({ part, seconds }) => part.kind === "service" && seconds > 0 && !part.ifRestarted);
+  const seconds = Math.ceil(Math.max(...restarted.map((outcome) => outcome.seconds)));
+  const emptied = hit.filter(({ part }) => part.leavesData);
+  return [
+    ...(emptied.length > 0 ? [`Swarm may start lost tasks of ${names(emptied)} on other nodes, without their data.`] : []),
+    ...data,
+    ...pauses,
+    ...(restarted.length > 0 ? [`Swarm restarts lost tasks of ${names(restarted)} on other nodes within ${seconds} s.`] : []),
+  ];
 }

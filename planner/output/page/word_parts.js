@@ -1,6 +1,6 @@
 // Writes the captions of the dependency graph, and the sentence on the application as a whole.
 /* global stops, gravityOf, usedBy, usersOf, listed */
-/* exported fateOf, fateWords, fateVerb, boxOf, partName, applicationWords, unneededWords */
+/* exported fateOf, fateWords, fateVerb, boxOf, partName, edgesWords, applicationWords, unneededWords */
 
 /** @type {(facts: Facts, fate: string, count?: number) => string} */
 function fateWords({ states }, fate, count = 1) {
@@ -17,6 +17,11 @@ function fateVerb({ states }, fate, count = 1) {
 /** @type {(part: Part) => string} */
 function partName({ kind, id }) {
   return kind === "service" || kind === "quorum" ? id : `the ${kind === "entry" ? "ingress" : id}`;
+}
+
+/** @type {(edges: string[]) => string} */
+function edgesWords(edges) {
+  return edges.length === 1 ? `the edge ${edges[0]}, which reaches no home` : `${listed(edges)}, which reach no home`;
 }
 
 /** @type {(outcome: Outcome) => number} A part that stops for all comes before one that is only cut off. */
@@ -66,7 +71,9 @@ function downWords(recovering) {
   const restarted = recovering.filter((outcome) => !outcome.part.failsOver);
   if (restarted.length === 0) return "after an unknown time, because the database fails over";
   const seconds = Math.ceil(Math.max(...restarted.map((outcome) => outcome.seconds)));
-  const restarts = `Swarm restarts ${listed(restarted.map((outcome) => partName(outcome.part)))}`;
+  const names = restarted.filter(({ part }) => part.kind !== "entry").map(({ part }) => partName(part));
+  const causes = restarted.flatMap(({ edges }) => (edges ? `DNS drops ${edgesWords(edges)}` : []));
+  const restarts = [...(names.length > 0 ? [`Swarm restarts ${listed(names)}`] : []), ...causes].join(", and ");
   if (restarted.length === recovering.length) return `within ${seconds} s, because ${restarts}`;
   return `after an unknown time if the database fails over, and within ${seconds} s if ${restarts}`;
 }

@@ -85,7 +85,7 @@ ChosenSteps choose_steps(const ReportContext& context, const std::vector<text::F
   const bool asks = !context.facts.unless_shared.paths.empty();
   const bool survives =
       (context.verdict.weakest == nullptr && !context.facts.workers.weakest) || goals_promise_application(context);
-  if (has_conditions_in_headline(context)) std::erase_if(all, [](const AdviceStep& each) { return each.of_heartbeat; });
+  if (has_heartbeat_in_headline(context)) std::erase_if(all, [](const AdviceStep& each) { return each.of_heartbeat; });
   std::stable_partition(all.begin(), all.end(), [](const AdviceStep& each) { return each.starts_part; });
   if (survives)
     std::stable_partition(all.begin(), all.end(), [](const AdviceStep& each) { return each.before_deploy; });
@@ -128,7 +128,7 @@ Section limits_on_screen(const Report& report, const ReportContext& context) {
   const model::Cluster& cluster = facts.cluster;
   const bool guesses_tasks = cluster.live && cluster.has_given_stacks() && !cluster.assumed.empty();
   if ((is_all_clear(context) && context.verdict.stopped.empty()) || guesses_tasks)
-    std::ranges::move(assumed_in_short(facts.cluster, facts.application), std::back_inserter(section.blocks));
+    std::ranges::move(assumed_in_short(facts), std::back_inserter(section.blocks));
   std::ranges::move(not_checked_in_short(report), std::back_inserter(section.blocks));
   return section;
 }

@@ -227,7 +227,8 @@ JsonText emit_simulation_json(const Simulated& simulated) {
   }
   json["application"]["heartbeat"] = json_heartbeat(simulated.cluster);
   json["application"]["only_if"] =
-      json_conditions(conditions_of(simulated.cluster, simulated.application, simulation.heartbeat_risk));
+      json_conditions(conditions_of(simulated.cluster, simulated.application,
+                                    one_loss(simulated.application, simulation.parts, simulation.heartbeat_risk)));
   json["nodes"] = json_roles(simulation.nodes);
   if (simulated.cluster.has_layout())
     json["workers"] = {{"total", simulation.workers}, {"left", simulation.workers_left.least}};

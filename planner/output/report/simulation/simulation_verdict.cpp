@@ -168,7 +168,7 @@ void add_interrupted(const Simulated& simulated, const PartOutcomes& hits, std::
   double seconds = 0;
   bool certain = true;
   for (const PartOutcome& hit : hits) {
-    if (hit.outcome.state != State::recovers || hit.part->fails_over()) continue;
+    if (hit.outcome.state != State::recovers || hit.part->fails_over() || hit.outcome.edges > 0) continue;
     matters = names.empty() ? why_it_matters(simulated.application, *hit.part) : "";
     names.push_back(hit.part->id);
     seconds = std::max(seconds, hit.outcome.seconds.value_or(0));
@@ -189,11 +189,21 @@ void add_failover(const PartOutcomes& hits, std::vector<Block>& blocks) {
            "if its primary is lost, a standby takes over by itself. It is unknown how long that takes");
 }
 
+void add_dropped_edges(const PartOutcomes& hits, std::vector<Block>& blocks) {
+  for (const PartOutcome& hit : hits)
+    if (hit.outcome.state == State::recovers && hit.outcome.edges > 0)
+      tell(blocks,
+           fmt::format("{} {} WITHIN {:.0f} s:", headline_name(*hit.part),
+                       text::upper(application::pauses_and_recovers()), std::ceil(hit.outcome.seconds.value_or(0))),
+           "DNS drops " + application::edges_without_home(hit.outcome));
+}
+
 /// Adds the conditions of the verdict. If the application is not guaranteed to survive, it adds only those of the parts
 /// that recover by a restart.
 void add_conditions(const Simulated& simulated, const PartOutcomes& hits, std::vector<Block>& blocks) {
   std::vector<application::OnlyIf> conditions =
-      conditions_of(simulated.cluster, simulated.application, simulated.simulation.heartbeat_risk);
+      conditions_of(simulated.cluster, simulated.application,
+                    one_loss(simulated.application, simulated.simulation.parts, simulated.simulation.heartbeat_risk));
   const bool promised = simulated.simulation.application.state <= State::recovers;
   std::set<std::string_view> restarted;
   for (const PartOutcome& hit : hits)
@@ -346,6 +356,7 @@ Section simulation_verdict(const Simulated& simulated) {
   if (simulated.simulation.application.state >= State::may_stop) add_blocked(simulated, blocks);
   add_unknown(hits, blocks);
   add_failover(hits, blocks);
+  add_dropped_edges(hits, blocks);
   add_interrupted(simulated, hits, blocks);
   add_running_twice(simulated, blocks);
   if (!managers && simulated.cluster.control == model::Control::centralized && blocks.empty())

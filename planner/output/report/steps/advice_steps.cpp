@@ -178,10 +178,10 @@ ServicesByFix hindered_services(const application::Application& all, const Proxy
   const std::set<std::size_t> quorums = application::required_quorums(all);
   ServicesByFix by_fix;
   for (const application::Part& part : all.parts)
-    if (part.kind == application::PartKind::service && part.basis.hazard && !part.basis.hazard->fix.empty() &&
+    if (part.kind != application::PartKind::quorum && part.basis.hazard && !part.basis.hazard->fix.empty() &&
         !proxy.covers(*part.basis.hazard) && (part.hindered() || part.is_member()) &&
         application::counts_for_verdict(part, quorums))
-      by_fix[part.basis.hazard->fix].push_back(part.id);
+      by_fix[part.basis.hazard->fix].push_back(part_name(part));
   return by_fix;
 }
 

@@ -233,8 +233,15 @@ Section assumed_section(const model::Cluster& cluster, const application::Applic
   return section;
 }
 
-std::vector<Block> assumed_in_short(const model::Cluster& cluster, const application::Application& application) {
+std::vector<Block> assumed_in_short(const rules::Facts& facts) {
+  const model::Cluster& cluster = facts.cluster;
+  const application::Application& application = facts.application;
   std::vector<std::string> clauses = cluster_clauses(cluster, application);
+  // The way of the clients decides only if the application survives some loss.
+  const auto is_survived = [](const auto& level) { return level.second <= application::State::recovers; };
+  if (const application::Part* entry = application::find_part(application, application::PartKind::entry);
+      entry != nullptr && entry->checked() && std::ranges::any_of(facts.verdict.states, is_survived))
+    clauses.push_back(entry->basis.note);
   if (const std::vector<std::string> unneeded = unneeded_names(cluster, application); !unneeded.empty())
     clauses.push_back("the application does not need " + any_of_names(unneeded, " and "));
   std::ranges::move(declared_data_clauses(cluster), std::back_inserter(clauses));

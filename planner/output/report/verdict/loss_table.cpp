@@ -12,6 +12,7 @@
 
 #include "planner/base/text/wording.hpp"
 #include "planner/output/report/story/lost_data_words.hpp"
+#include "planner/output/report/verdict/goal_headlines.hpp"
 #include "planner/output/report/verdict/verdict_sections.hpp"
 #include "planner/output/report/verdict/workers_column.hpp"
 
@@ -75,6 +76,8 @@ std::string cell_of_one(const PartOutcome& hit, bool numbers) {
                        part.members.total);
   if (outcome.state != State::stops) return verb;
   if (outcome.cause == application::Cause::partition) return verb + ", partitioned";
+  if (outcome.cause == application::Cause::no_home) return verb + " at an edge";
+  if (outcome.cause == application::Cause::no_answer) return verb + " for some";
   return numbers
              ? fmt::format("{}, {} of {}", verb, text::range(outcome.left, outcome.left_at_best), part.members.total)
              : verb;
@@ -326,9 +329,10 @@ void drop_columns_of_parts(const ReportContext& survey, Table& table) {
 std::vector<Block> conditions_of_rows(const ReportContext& survey, bool with_heartbeat = true) {
   if (survey.has_no_weak_part() || has_conditions_in_headline(survey) || !survey.facts.unless_shared.paths.empty())
     return {};
-  return condition_blocks(has_application(survey.facts.cluster) ? "In the rows above, the application survives only if"
-                                                                : "The rows above hold only if",
-                          conditions_told(survey, with_heartbeat));
+  return condition_blocks(goals_promise_application(survey)       ? "Beyond the goals, the rows above hold only if"
+                          : has_application(survey.facts.cluster) ? "In the rows above, the application survives only if"
+                                                                  : "The rows above hold only if",
+                          conditions_beyond_goals(survey, with_heartbeat));
 }
 
 /// What survives the loss of any one zone also survives that of a node.

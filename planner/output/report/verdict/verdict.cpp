@@ -7,7 +7,6 @@
 #include <cmath>
 #include <map>
 
-#include "planner/analysis/application/conditions.hpp"
 #include "planner/analysis/capacity/capacity_words.hpp"
 #include "planner/analysis/quorum/unplaced_managers.hpp"
 #include "planner/base/text/wording.hpp"
@@ -69,7 +68,7 @@ void add_stopped(const ReportContext& survey, Section& section) {
   std::map<std::pair<model::Harm, std::string>, std::vector<std::string>> hindered;  // by the reason
   for (const application::Part* part : facts.verdict.stopped) {
     if (part->hindered())
-      hindered[{part->basis.hazard->harm, part->basis.hazard->why}].push_back(part->id);
+      hindered[{part->basis.hazard->harm, part->basis.hazard->why}].push_back(headline_name(*part));
     else if (!part->checked())
       idle.push_back(part);
     else if (part->kind != application::PartKind::swarm)
@@ -174,8 +173,14 @@ std::string interruption_words(const ReportContext& survey) {
   }
   const bool fails_over = application::database_fails_over(survey.verdict);
   const std::string untimed = fmt::format("it {} after an unknown time", application::pauses_and_recovers());
-  if (interrupted.empty()) return fails_over ? untimed + ", because the database fails over" : "";
-  const std::string restarts = "Swarm restarts " + any_of_names(part_names(interrupted), " and ");
+  std::vector<std::string> causes;
+  if (!interrupted.empty()) causes.push_back("Swarm restarts " + any_of_names(part_names(interrupted), " and "));
+  if (const std::optional<double> pause = application::pause_of_edges(survey.verdict)) {
+    causes.emplace_back("DNS has to drop an edge that reaches no home");
+    seconds = std::max(seconds, *pause);
+  }
+  if (causes.empty()) return fails_over ? untimed + ", because the database fails over" : "";
+  const std::string restarts = text::join(causes, ", or ");
   if (fails_over)
     return fmt::format("{} if the database fails over, and within {:.0f} s if {}", untimed, std::ceil(seconds),
                        restarts);
@@ -215,8 +220,8 @@ std::string loud_largest_losses(const ReportContext& survey) {
 }
 
 void add_conditions_of_promise(const ReportContext& survey, Section& section) {
-  std::ranges::move(condition_blocks("This holds only if", conditions_told(survey)),
-                    std::back_inserter(section.blocks));
+  const char* lead = goals_promise_application(survey) ? "Beyond the goals, this holds only if" : "This holds only if";
+  std::ranges::move(condition_blocks(lead, conditions_beyond_goals(survey)), std::back_inserter(section.blocks));
 }
 
 void add_interruption(const ReportContext& survey, Section& section) {
@@ -245,11 +250,15 @@ void add_all_clear(const ReportContext& survey, bool first, Section& section) {
   else
     say(section, fmt::format("{} THE LOSS OF {}.", loud_survivors(survey), loud_largest_losses(survey)),
         "Nothing else was checked");
-  if (goals_promise_application(survey)) return;  // The conditions follow the goals.
   add_conditions_of_promise(survey, section);
+  if (goals_promise_application(survey)) return;  // The interruption follows the goals.
   if (quiet) add_interruption(survey, section);
-  if (!quiet && !down.empty() && !has_application(survey.facts.cluster))
+  if (quiet || has_application(survey.facts.cluster)) return;
+  if (application::database_fails_over(survey.verdict))
     say(section, "After such a loss, requests may fail for an unknown time while the database fails over");
+  if (const std::optional<double> pause = application::pause_of_edges(survey.verdict))
+    say(section, fmt::format("An edge that loses its homes fails requests for up to {:.0f} s, until DNS drops it",
+                             std::ceil(*pause)));
 }
 
 /// The headline is left out where one on the goals, a service or the managers has the same loss, except for a zone.
@@ -304,7 +313,7 @@ void add_losses(const ReportContext& survey, std::size_t on_goals, Section& sect
   if (is_all_clear(survey) && (!survey.is_short() || survey.verdict.stopped.empty())) {
     if (!goals_say_all(survey))
       add_all_clear(survey, section.blocks.size() == on_goals, section);
-    else if (!goals_promise_application(survey))
+    else
       add_conditions_of_promise(survey, section);
     const Survived survived = survey.managers && !survey.is_short() ? managers_survive(*survey.managers) : Survived();
     if (survived.most > 1) say(section, "The managers survive the loss of " + survived.words);
@@ -391,7 +400,8 @@ Section verdict_section(const ReportContext& survey) {
   const bool leaderless = facts.now && facts.now->up < facts.now->majority;
   Section section{"", goal_headlines(survey), Purpose::verdict};
   if (goals_promise_application(survey)) {
-    add_conditions_of_promise(survey, section);
+    std::ranges::move(condition_blocks("This holds only if", conditions_of_goals(survey)),
+                      std::back_inserter(section.blocks));
     add_interruption(survey, section);
   }
   const std::size_t on_goals = section.blocks.size();
@@ -403,23 +413,6 @@ Section verdict_section(const ReportContext& survey) {
                 section.blocks.end());
   }
   return section;
-}
-
-bool has_conditions_in_headline(const ReportContext& survey) {
-  return goals_promise_application(survey) ||
-         (is_all_clear(survey) && (!survey.is_short() || survey.verdict.stopped.empty()));
-}
-
-std::vector<std::string> conditions_told(const ReportContext& survey, bool with_heartbeat) {
-  const model::Cluster& cluster = survey.facts.cluster;
-  std::optional<application::HeartbeatRisk> risk;
-  if (with_heartbeat) risk = application::find_heartbeat_risk(cluster, survey.facts.application);
-  std::vector<application::OnlyIf> conditions = application::conditions_of(cluster, survey.facts.application, risk);
-  for (application::OnlyIf& each : conditions)
-    if (survey.is_short() && risk && each.condition.kind == model::kHeartbeatCondition)
-      each.condition.clause = fmt::format("you {}, or else {}", application::heartbeat_fix(cluster, *risk),
-                                          application::heartbeat_harm(cluster, *risk));
-  return application::clauses_of(conditions);
 }
 
 }  // namespace planner::report

@@ -46,9 +46,8 @@ std::string weakness_clause(const ReportContext& context, const Weakness& weak) 
                      word_for(lost == any ? State::may_stop : State::stops), lost);
 }
 
-std::string guarantee_clause(const ReportContext& context, const std::string& loss, bool only_managers) {
-  const rules::Facts& facts = context.facts;
-  const int conditions = static_cast<int>(condition_clauses(facts.cluster, facts.application).size());
+std::string guarantee_clause(const std::vector<std::string>& assumed, const std::string& loss, bool only_managers) {
+  const int conditions = static_cast<int>(assumed.size());
   return fmt::format("{} the loss of {}{}", only_managers ? "the managers survive" : "survives", loss,
                      conditions == 0 ? "" : ", with " + text::counted(conditions, "assumption"));
 }
@@ -76,11 +75,11 @@ std::string verdict_in_a_clause(const ReportContext& context) {
   const bool only_managers = verdict.parts.size() == 1 && context.managers && !promised;
   if (!verdict.weaknesses.empty() || (promised && facts.workers.weakest)) {
     const std::string loss = largest_loss_of_goals(context);
-    return guarantee_clause(context, loss.empty() ? "what the goals name" : loss, !promised);
+    return guarantee_clause(conditions_of_goals(context), loss.empty() ? "what the goals name" : loss, !promised);
   }
   if (verdict.parts.empty() && verdict.unchecked.empty()) return "no service was checked";
   if (!is_all_clear(context)) return "it is unknown what it survives";
-  return guarantee_clause(context, largest_losses(context), only_managers) +
+  return guarantee_clause(conditions_told(context), largest_losses(context), only_managers) +
          (only_zone(context) == nullptr ? "" : ", but not of its only zone");
 }
 

@@ -19,7 +19,7 @@ std::string assumed_words(const model::Cluster& cluster, const application::Part
 std::vector<std::string> assumed_storage(const application::Application& application);
 
 /// What a promise takes for granted of this input alone, in one paragraph. Empty if there is nothing.
-std::vector<Block> assumed_in_short(const model::Cluster& cluster, const application::Application& application);
+std::vector<Block> assumed_in_short(const rules::Facts& facts);
 
 Section not_checked_section(const Report& report);
 

@@ -125,11 +125,20 @@ Table node_loss_table(const ReportContext& context);
 /// `heartbeat_in_steps` is set, the notes leave out the condition on the heartbeat, because a step says the same.
 Section losses_section(const ReportContext& context, bool heartbeat_in_steps = false);
 
-/// Returns true if the conditions of the verdict stand below its first sentence, and not below the table.
+/// Returns true if the conditions of all losses stand below the first sentences, and not below the table.
 bool has_conditions_in_headline(const ReportContext& context);
 
-/// Returns the conditions of the verdict as clauses. On one screen, that on the heartbeat also says how to meet it.
-std::vector<std::string> conditions_told(const ReportContext& context, bool with_heartbeat = true);
+/// Returns true if the first sentences already say how long the heartbeat must be.
+bool has_heartbeat_in_headline(const ReportContext& context);
+
+/// Returns the conditions of all losses as clauses. On one screen, that on the heartbeat also says how to meet it.
+std::vector<std::string> conditions_told(const ReportContext& context);
+
+/// Returns the same for the losses of the goals whose promise the report gives.
+std::vector<std::string> conditions_of_goals(const ReportContext& context);
+
+/// Returns the same for all losses, without the conditions that follow the headline on the goals.
+std::vector<std::string> conditions_beyond_goals(const ReportContext& context, bool with_heartbeat = true);
 
 /// "any one region, or of any two zones"; empty if the managers survive no loss.
 struct Survived {

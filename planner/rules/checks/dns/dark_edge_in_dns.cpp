@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include "planner/analysis/geodns/countries_after.hpp"
+#include "planner/analysis/geodns/dns_in_verdict.hpp"
 #include "planner/analysis/geodns/dns_zone.hpp"
 #include "planner/analysis/geodns/provider_limits.hpp"
 #include "planner/base/text/wording.hpp"
@@ -32,9 +33,7 @@ std::vector<text::Finding> check(const Facts& facts) {
                      why},
          .where = facts.cluster.dns->where,
          .place = dark.front(),
-         .help = fmt::format("check = {{ path = \"{}\", port = {} }} under [dns], with the port of a service that runs "
-                             "in the homes alone",
-                             bunny ? "/" : "/health", bunny ? "80" : "PORT")}};
+         .help = geodns::fix_of_health_check(facts.cluster)}};
   }
   return {};
 }

@@ -20,11 +20,10 @@ std::vector<text::Finding> check(const Facts& facts) {
                                                                    : text::Severity::warning,
          .message = {fmt::format("the load balancers do not lead to {}, because {}", hazard.service, hazard.why),
                      is_condition ? "a request to them is refused, unless you forward it"
-                                  : "DNS sends the clients to addresses where the port may be closed"},
+                                  : "clients reach addresses where the port may be closed"},
          .where = service->where,
          .place = hazard.service,
-         .help = hazard.fix,
-         .guessed = is_condition});
+         .help = hazard.fix});
   }
   const application::Part* entry = application::find_part(facts.application, application::PartKind::entry);
   if (facts.cluster.dns && entry != nullptr && entry->members.silent > 0)
@@ -34,8 +33,7 @@ std::vector<text::Finding> check(const Facts& facts) {
                                                 entry->members.silent),
                                     "they always fail its health check, and the report does not count them"},
                         .where = facts.cluster.dns->where,
-                        .help = "run the service that has the port on every load balancer",
-                        .guessed = true});
+                        .help = "run the service that has the port on every load balancer"});
   return findings;
 }
 
