@@ -98,6 +98,7 @@ endforeach()
 # The files of a plan go to the programs that they are written for.
 add_script_test(diagrams COMMAND comparisons/diagram/diagrams_test.py ${SWARMPLAN} ${TOP}/examples)
 add_script_test(page_under_node COMMAND comparisons/page/page_under_node.py ${SWARMPLAN})
+add_script_test(ingress_agrees COMMAND comparisons/page/ingress_agrees.py ${SWARMPLAN})
 add_script_test(state_words COMMAND comparisons/page/state_words.py ${SWARMPLAN})
 add_script_test(page_in_browser PART tools COMMAND comparisons/page/page_in_browser.py ${SWARMPLAN})
 add_script_test(manual_in_browser PART tools COMMAND comparisons/page/manual_in_browser.py)

@@ -203,6 +203,23 @@ Advice on_named_member(const ProposalContext& context) {
                                      context.cluster().prefers_labels() ? "the label swarmplan.uses" : "`uses`")};
 }
 
+/// Advises on an ingress that stops although load balancers are left.
+Advice on_dns(const ProposalContext& context) {
+  if (context.cause == Cause::no_home)
+    return {.action = context.part.client_paths->fix_for_edges,
+            .alternative = "or give each edge a second `home` that the same loss spares",
+            .details = "a check with a path fails at an edge without a home, so DNS sends its clients elsewhere"};
+  if (context.cause == Cause::no_answer)
+    return {.action = "add a load balancer in another location that DNS may give to every client",
+            .details =
+                "DNS gives only load balancers with a public address, in regions that have a `location`, and "
+                "keeps the users of [residency] in its locations"};
+  if (context.cause == Cause::no_failover)
+    return {"set the `port` of `check` under [dns] to one that a service publishes"};
+  if (context.cause == Cause::name_servers) return {"add a DNS server in another location to `servers` under [dns]"};
+  return {};
+}
+
 /// Advises on a part that no placement helps. There is no advice if that is not certain.
 Advice beyond_nodes(const ProposalContext& context) {
   const application::Part& part = context.part;
@@ -217,14 +234,7 @@ Advice beyond_nodes(const ProposalContext& context) {
         fmt::format("after the loss of a node, run `docker node rm --force NODE`. Until then, the members of {} keep "
                     "their cluster volumes there",
                     name)};
-  if (context.cause == Cause::no_home)
-    return {.action = part.client_paths->fix_for_edges,
-            .alternative = "or give each edge a second `home` that the same loss spares",
-            .details = "a check with a path fails at an edge without a home, so DNS sends its clients elsewhere"};
-  if (context.cause == Cause::no_answer)
-    return {.action = "add a load balancer in another location that DNS may give to every client",
-            .details = "DNS gives only load balancers with a public address, in regions that have a `location`, and "
-                       "keeps the users of [residency] in its locations"};
+  if (part.client_paths) return on_dns(context);
   if (part.kind == PartKind::database && part.members.needs == 1)
     return {
         "give the database a standby in another location that takes over by itself. Then name it in `regions` "

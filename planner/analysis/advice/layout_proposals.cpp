@@ -25,7 +25,10 @@ const model::Pool* pool_to_copy(const ProposalContext& context) {
   const bool runs_anywhere =
       context.service && !part.is_member() && part.service.restart_blocker != application::RestartBlocker::data &&
       part.service.data.reach <= stackfile::DataReach::all && context.cause != application::Cause::partition;
-  if (!context.cluster().has_layout() || context.cause == application::Cause::no_home ||
+  const bool in_dns = context.cause == application::Cause::no_home ||
+                      context.cause == application::Cause::no_failover ||
+                      context.cause == application::Cause::name_servers;
+  if (!context.cluster().has_layout() || in_dns ||
       !(runs_anywhere || part.is_hosts() || part.kind == application::PartKind::entry))
     return nullptr;
   const bool worker_will_do = context.service && context.can_add_workers() &&

@@ -143,7 +143,8 @@ void AnyLossEvaluator::try_leader() {
 bool AnyLossEvaluator::try_all() {
   std::int64_t singles = 0;  // Every single loss is tried.
   for (Choice& choice : choices_) {
-    if (part_.client_paths && part_.client_paths->needed.empty()) drop_edges(topology_, choice);
+    if (const auto& paths = part_.client_paths; paths && paths->needed.empty() && paths->name_servers.empty())
+      drop_edges(topology_, choice);
     if (choice.machines) drop_alike(application_, part_, before_, choices_.size() > 1, choice);
     singles += std::ssize(choice.among);
   }

@@ -139,6 +139,8 @@ enum class Cause {
   data,           // The data is on the lost nodes.
   no_home,        // DNS keeps sending clients to an edge that reaches no home.
   no_answer,      // All regions that DNS may give to some clients are down.
+  no_failover,    // Nothing answers the health check, so DNS keeps a region that is down.
+  name_servers,   // All DNS servers of the zone are down.
   server,         // The server of the network storage is lost.
   no_managers,    // Swarm would restart the tasks elsewhere, but the managers have lost their quorum.
   free_capacity,  // The remaining nodes may be full.

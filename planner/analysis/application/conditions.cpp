@@ -42,8 +42,8 @@ std::vector<model::Condition> conditions_of(const Part& part) {
 /// Returns the kinds of conditions on what follows after a part has lost a member: a restart, a failover or lost data.
 /// The others must hold even before a loss, or speak of things whose place is not known.
 std::set<std::string_view> kinds_after_lost_member(const model::Cluster& cluster) {
-  std::set<std::string_view> kinds{"own-failover",         "host-port-moves",       "restart-variables",
-                                   "replica-not-replaced", "port-of-one-member",    model::kFolderCondition};
+  std::set<std::string_view> kinds{"own-failover",         "host-port-moves",    "restart-variables",
+                                   "replica-not-replaced", "port-of-one-member", model::kFolderCondition};
   for (const model::Hazard& hazard : cluster.hazards)
     if (hazard.harm == model::Harm::comeback) kinds.insert(hazard.rule);
   for (const model::Hazard& hazard : cluster.hazards)
@@ -130,7 +130,9 @@ LossesInQuestion all_losses(const model::Cluster& cluster, const Application& ap
 LossesInQuestion losses_of_goals(const model::Cluster& cluster, const Application& application,
                                  const std::vector<model::SurvivalGoal>& goals) {
   const auto is_hit = [&cluster, &application, goals](HostIndex host) {
-    const auto is_named = [&](model::DomainIndex each) { return names_level(goals, cluster.topology.domains[each].level); };
+    const auto is_named = [&](model::DomainIndex each) {
+      return names_level(goals, cluster.topology.domains[each].level);
+    };
     return (application.hosts[host].machine && names_level(goals, model::name_of(model::Level::node))) ||
            std::ranges::any_of(application.domains_of[host], is_named);
   };

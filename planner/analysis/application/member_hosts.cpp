@@ -189,7 +189,8 @@ std::vector<const std::vector<HostIndex>*> hosts_of(const Application& applicati
                    {&application.sets[group.free_capacity->open], &application.sets[group.free_capacity->safe]});
   }
   if (part.uncertainties.unsure) lists.push_back(&application.sets[*part.uncertainties.unsure]);
-  if (part.client_paths) lists.push_back(&part.client_paths->hosts);
+  if (part.client_paths)
+    for (const std::vector<HostIndex>& hosts : part.client_paths->hosts) lists.push_back(&hosts);
   std::erase_if(lists, [](const auto* hosts) { return hosts->empty(); });
   return lists;
 }

@@ -271,7 +271,8 @@ Outcome LossEvaluator::outcome_of(const Part& part) const {
   if (part.basis.coverage == Coverage::idle) return {State::stops, Cause::already};
   if (!part.checked()) return {State::unknown, Cause::not_checked};
   Outcome outcome = PartEvaluator{application_, part, loss_, down_, without_tasks_}.with_unplaced_nodes();
-  if (Outcome clients = part.client_paths ? part.client_paths->after(loss_) : Outcome(); clients.state > outcome.state) {
+  if (Outcome clients = part.client_paths ? part.client_paths->after(loss_) : Outcome();
+      clients.state > outcome.state) {
     clients.left = outcome.left;
     clients.left_at_best = outcome.left_at_best;
     outcome = clients;

@@ -163,6 +163,8 @@ std::string why_it_stops(const PartOutcome& hit, std::string_view where) {
   if (hit.outcome.state == State::unknown) return why_it_is_unknown(hit);
   if (cause == Cause::no_home) return "DNS keeps sending clients to " + edges_without_home(hit.outcome);
   if (cause == Cause::no_answer) return "no load balancer is left in the regions that DNS may give to some clients";
+  if (cause == Cause::no_failover) return "no service answers the health check, so DNS keeps the regions that are down";
+  if (cause == Cause::name_servers) return "no DNS server is left, so clients do not find the load balancers";
   if (!part.checked()) return part.basis.not_checked;
   if (part.hindered() && cause == Cause::already) return part.basis.hazard->why;
   if (is_cut_off(hit)) return "its nodes are cut off from the managers, and it serves only those who still reach it";

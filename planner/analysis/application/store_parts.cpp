@@ -190,7 +190,8 @@ Part database_part(const model::Cluster& cluster, Application& application) {
     return part;
   }
   // Without a failover only the primary counts.
-  const CopyPlaces copies = copies_in(cluster.topology, manual ? std::vector{database.regions.front()} : database.regions);
+  const CopyPlaces copies =
+      copies_in(cluster.topology, manual ? std::vector{database.regions.front()} : database.regions);
   if (!copies.mistyped.empty()) return without_places(std::move(part), copies);
   if (copies.places.empty()) {
     const bool everywhere =

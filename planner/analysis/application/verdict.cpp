@@ -306,7 +306,9 @@ bool database_fails_over(const Verdict& verdict) {
 }
 
 std::optional<double> pause_of_edges(const Verdict& verdict) {
-  const auto pauses = [](const PartOutcome& hit) { return hit.outcome.state == State::recovers && hit.outcome.edges > 0; };
+  const auto pauses = [](const PartOutcome& hit) {
+    return hit.outcome.state == State::recovers && hit.outcome.edges > 0;
+  };
   if (const auto hit = std::ranges::find_if(verdict.any_node, pauses); hit != verdict.any_node.end())
     return hit->outcome.seconds;
   for (const LevelLosses& level : verdict.levels)

@@ -55,7 +55,8 @@ class SeveralFailures {
       may_lack_capacity = may_lack_capacity || (group.free_capacity && group.free_capacity->at_deploy);
     }
     if (application.links) members_ += static_cast<int>(application.links->relays.size());
-    if (part_.client_paths) members_ = std::max(members_, static_cast<int>(part_.client_paths->hosts.size()));
+    if (part_.client_paths)
+      for (const auto& hosts : part_.client_paths->hosts) members_ += static_cast<int>(hosts.size());
     const bool places_matter =
         application.links || part_.client_paths || part_.uncertainties.unsure || part_.members.unseen > 0;
 

@@ -22,14 +22,17 @@ failure::Failure with_silent_balancers(const model::Cluster& cluster, failure::F
   const application::BalancerReach reach = application::find_balancer_reach(cluster);
   for (const model::PoolIndex pool : topology.pools.indices()) {
     if (topology.pools[pool].role != model::Role::loadbalancer) continue;
-    if (topology.pools[pool].scaling && !reach.answers(topology, pool, std::nullopt)) failure.drained_pools[pool] = true;
+    if (topology.pools[pool].scaling && !reach.answers(topology, pool, std::nullopt))
+      failure.drained_pools[pool] = true;
     for (const model::NodeIndex node : model::nodes_of(topology.pools[pool]))
       if (!reach.answers(topology, pool, node)) failure.drained[node] = true;
   }
   return failure;
 }
 
-failure::Failure no_failure(const model::Cluster& cluster) { return failure::read_failure(cluster.topology, {}).failure; }
+failure::Failure no_failure(const model::Cluster& cluster) {
+  return failure::read_failure(cluster.topology, {}).failure;
+}
 
 }  // namespace
 

@@ -1,14 +1,13 @@
 // Question: after a loss, does every client still get an answer from the place to which DNS sends it?
 // Model: an edge that is up and reaches no home accepts connections and fails each request. DNS keeps it, unless the
 // health check goes through it to a home. Without [dns], no such check is known. Clients also get no answer if all
-// regions that DNS may give them are down: it knows only those with a location, and keeps to [residency].
+// regions that DNS may give them are down: it knows only those with a location, and keeps to [residency]. If
+// nothing answers the health check, it drops no region at all. And without a DNS server, no client finds any.
 //
 // Example: bom is at home in sin alone. Without sin, the entry stops. With a check that has a path, it recovers.
 //
 // Cost: each loss takes a look at every zone, load balancer and edge, and a search for each way that it breaks.
 #include "planner/analysis/geodns/dns_in_verdict.hpp"
-
-#include <fmt/format.h>
 
 #include <algorithm>
 #include <memory>
@@ -24,7 +23,8 @@
 #include "planner/analysis/geodns/countries_after.hpp"
 #include "planner/analysis/geodns/decision_table.hpp"
 #include "planner/analysis/geodns/dns_zone.hpp"
-#include "planner/analysis/geodns/provider_limits.hpp"
+#include "planner/analysis/geodns/health_check.hpp"
+#include "planner/base/docker/address.hpp"
 
 namespace planner::geodns {
 namespace {
@@ -62,7 +62,7 @@ class ClientsAfterLoss {
 
   Outcome after(const HostLoss& loss) const;
   /// Returns the machines whose loss may take the answer from clients.
-  std::vector<HostIndex> hosts() const;
+  std::vector<std::vector<HostIndex>> hosts() const;
 
  private:
   struct ListedEdge {
@@ -73,20 +73,20 @@ class ClientsAfterLoss {
   edges::Outage outage_of(const HostLoss& loss) const;
   std::vector<model::PlaceIndex> without_home(const HostLoss& loss) const;
 
+  application::ClientPaths paths_;
   model::Topology topology_;
   edges::Network network_;
   std::vector<BalancerHosts> entries_;  // The order is that of Network::entries.
   std::vector<ListedEdge> edges_;
   std::vector<BalancerHosts> needed_;  // These load balancers are in ClientPaths::needed.
-  bool drops_edges_;
   std::optional<double> failover_s_;
 };
 
 ClientsAfterLoss::ClientsAfterLoss(const model::Cluster& cluster, const application::Application& application,
                                    const application::ClientPaths& paths)
-    : topology_(cluster.topology),
+    : paths_(paths),
+      topology_(cluster.topology),
       network_(edges::map_network(cluster)),
-      drops_edges_(paths.drops_edges),
       failover_s_(application.failover_s) {
   for (const edges::Entry& entry : network_.entries)
     entries_.push_back({network_.regions[at(entry.region)], network_.zones[at(entry.zone)],
@@ -133,28 +133,37 @@ Outcome ClientsAfterLoss::after(const HostLoss& loss) const {
   const std::vector<model::PlaceIndex> homeless = without_home(loss);
   Outcome outcome;
   if (!homeless.empty()) {
-    outcome.state = drops_edges_ ? State::recovers : State::stops;
-    outcome.cause = drops_edges_ ? application::Cause::none : application::Cause::no_home;
-    outcome.seconds = drops_edges_ ? failover_s_ : std::nullopt;
+    outcome.state = paths_.drops_edges ? State::recovers : State::stops;
+    outcome.cause = paths_.drops_edges ? application::Cause::none : application::Cause::no_home;
+    outcome.seconds = paths_.drops_edges ? failover_s_ : std::nullopt;
     outcome.edge = topology_.places[homeless.front()].id;
     outcome.edges = static_cast<int>(homeless.size());
   }
-  const auto answers = [&](const BalancerHosts& each) {
-    return !each.is_lost(topology_, loss) && std::ranges::count(homeless, each.region) == 0;
-  };
-  if (outcome.stops() || needed_.empty() || std::ranges::any_of(needed_, answers)) return outcome;
-  return {State::stops, application::Cause::no_answer};
+  if (outcome.stops()) return outcome;
+  std::set<model::PlaceIndex> answering;
+  for (const BalancerHosts& each : needed_)
+    if (!each.is_lost(topology_, loss) && std::ranges::count(homeless, each.region) == 0) answering.insert(each.region);
+  if (!paths_.needed.empty() && answering.empty()) return {State::stops, application::Cause::no_answer};
+  if (!paths_.fails_over && answering.size() < paths_.needed.size())
+    return {State::stops, application::Cause::no_failover};
+  const std::vector<HostIndex>& servers = paths_.name_servers;
+  if (!servers.empty() && application::count_in(servers, loss.down) == std::ssize(servers))
+    return {State::stops, application::Cause::name_servers};
+  return outcome;
 }
 
-std::vector<HostIndex> ClientsAfterLoss::hosts() const {
-  std::set<HostIndex> hosts;
+std::vector<std::vector<HostIndex>> ClientsAfterLoss::hosts() const {
+  std::set<HostIndex> of_homes, needed, relays;
   for (const BalancerHosts& each : entries_)
-    if (!topology_.places[each.region].edge) hosts.insert(each.machines.begin(), each.machines.end());
-  for (const BalancerHosts& each : needed_) hosts.insert(each.machines.begin(), each.machines.end());
-  for (std::size_t region = 0; region < network_.relays.size(); ++region)
+    if (!topology_.places[each.region].edge) of_homes.insert(each.machines.begin(), each.machines.end());
+  for (const BalancerHosts& each : needed_) needed.insert(each.machines.begin(), each.machines.end());
+  for (std::size_t region = 0; region < network_.relays.size() && !edges_.empty(); ++region)
     if (network_.relays[region] && !topology_.places[network_.regions[region]].edge)
-      hosts.insert(application::host_of(*network_.relays[region]));
-  return {hosts.begin(), hosts.end()};
+      relays.insert(application::host_of(*network_.relays[region]));
+  return {{of_homes.begin(), of_homes.end()},
+          {needed.begin(), needed.end()},
+          {relays.begin(), relays.end()},
+          paths_.name_servers};
 }
 
 /// Without regions in DNS, any edge with a load balancer may get clients.
@@ -191,67 +200,68 @@ bool leaves_clients_out(const model::Cluster& cluster, const Entrances& listed) 
          order_in(cluster, listed, cluster.residency->users.front()).choices.empty();
 }
 
+bool has_only_private_addresses(const Entrances& listed) {
+  const auto is_private = [](const std::string& text) {
+    const std::optional<docker::Subnet> address = docker::parse_subnet(text);
+    return address && docker::is_private(*address);
+  };
+  return !listed.regions.empty() && std::ranges::all_of(listed.regions, [&](const Entrance& each) {
+    return !each.addresses.empty() && std::ranges::all_of(each.addresses, is_private);
+  });
+}
+
+/// The owner may say that a program outside the stack answers the health check.
+bool fails_over(const model::Cluster& cluster) {
+  return !check_is_unanswered(cluster) || cluster.network.own_balancer ||
+         std::ranges::count(cluster.allowances, "dns-check-unanswered", &text::Allowance::rule) > 0;
+}
+
+/// Returns the paths without their function and their hosts.
+application::ClientPaths client_paths_of(const model::Cluster& cluster, const Entrances& listed) {
+  const std::vector<Balancer> balancers = answering_balancers(cluster);
+  application::ClientPaths paths;
+  paths.edges = edges_with_clients(cluster, listed, balancers);
+  paths.fix_for_edges = fix_of_health_check(cluster);
+  if (!cluster.dns) return paths;
+  paths.fails_over = fails_over(cluster);
+  paths.drops_edges = paths.fails_over && check_reaches_home(cluster);
+  if (paths.fails_over)
+    paths.needed = needed_regions(cluster, listed, balancers);
+  else
+    for (const Entrance& entrance : listed.regions) paths.needed.push_back(entrance.region);
+  if (const std::vector<model::NodeIndex> servers = own_servers(cluster); servers.size() == cluster.dns->servers.size())
+    for (const model::NodeIndex node : servers) paths.name_servers.push_back(application::host_of(node));
+  std::ranges::sort(paths.name_servers);
+  return paths;
+}
+
 void mark_unreachable(const std::string& why, const std::string& fix, application::Part& entry) {
   entry = application::unchecked(application::new_part(entry.id, entry.kind), application::Coverage::idle, why);
   entry.basis.hazard = {
       .service = "", .harm = model::Harm::reach, .kind = text::Bearing::Kind::certain, .why = why, .fix = fix};
 }
 
-bool is_published_at_edges(const model::Cluster& cluster, int number) {
-  return std::ranges::any_of(cluster.services, [&](const model::Service& service) {
-    return service.edge &&
-           std::ranges::any_of(service.ports, [&](const model::PortMapping& port) { return port.published == number; });
-  });
-}
-
-/// Returns a port that the edges forward to their homes, preferably the one that is checked now.
-std::optional<int> port_of_homes(const model::Cluster& cluster) {
-  if (const int checked = port_check(cluster).port; !is_published_at_edges(cluster, checked)) return checked;
-  for (const model::Service& service : cluster.services)
-    for (const model::PortMapping& port : service.ports)
-      if (port.published && !port.has_variable() && port.protocol == "tcp" &&
-          !is_published_at_edges(cluster, *port.published))
-        return *port.published;
-  return std::nullopt;
-}
-
 }  // namespace
-
-std::string fix_of_health_check(const model::Cluster& cluster) {
-  if (!cluster.dns)
-    return "add [dns] with check = { path = \"/health\" }, and a path that a service in the homes answers";
-  const bool bunny = !cluster.dns->providers.empty() && names_provider(*cluster.dns, "bunny");
-  const std::optional<int> port = bunny ? kBunnyPort : port_of_homes(cluster);
-  if (!port || is_published_at_edges(cluster, *port))
-    return fmt::format(
-        "publish {} from a service that runs only in the homes, and give it to `check` under [dns], with a path",
-        bunny ? "port 80 only" : "a port");
-  return fmt::format(
-      "set check = {{ path = \"{}\", port = {} }} under [dns], with a path that the service on that port answers",
-      bunny ? "/" : "/health", *port);
-}
 
 application::Application find_application(const model::Cluster& cluster, const stackfile::Stack& stack) {
   application::Application application = failure::find_application(cluster, stack);
   if (!cluster.dns && std::ranges::none_of(cluster.topology.places, &model::Place::edge)) return application;
   // If no load balancer answers, the services with the ports already stop the entry.
   if (application::find_balancer_reach(cluster, stack).none_answers) return application;
-  const std::vector<Balancer> balancers = answering_balancers(cluster);
-  const Entrances listed =
-      cluster.dns ? entrances_after(cluster, failure::read_failure(cluster.topology, {}).failure) : Entrances();
   application::Part& entry =
       *std::ranges::find(application.parts, application::PartKind::entry, &application::Part::kind);
+  const Entrances listed =
+      cluster.dns ? entrances_after(cluster, failure::read_failure(cluster.topology, {}).failure) : Entrances();
   if (leaves_clients_out(cluster, listed)) {
     mark_unreachable("DNS keeps the users of [residency] in locations where no load balancer answers",
                      "add a load balancer in a location of [residency], and give its region a `location`", entry);
     return application;
   }
-  const auto paths = std::make_shared<application::ClientPaths>();
-  paths->edges = edges_with_clients(cluster, listed, balancers);
-  paths->needed = needed_regions(cluster, listed, balancers);
-  if (paths->edges.empty() && paths->needed.empty()) return application;
-  paths->drops_edges = cluster.dns && check_reaches_home(cluster);
-  paths->fix_for_edges = fix_of_health_check(cluster);
+  if (has_only_private_addresses(listed))
+    entry.basis.conditions.push_back(
+        {"loadbalancer-not-public", "your clients reach the private addresses that DNS gives"});
+  const auto paths = std::make_shared<application::ClientPaths>(client_paths_of(cluster, listed));
+  if (paths->edges.empty() && paths->needed.empty() && paths->name_servers.empty()) return application;
   const auto clients = std::make_shared<const ClientsAfterLoss>(cluster, application, *paths);
   paths->hosts = clients->hosts();
   paths->after = [clients](const HostLoss& loss) { return clients->after(loss); };

@@ -1,7 +1,5 @@
 #pragma once
 // Adds DNS and the edges to the model of the application, so that the ingress stops if some clients get no answer.
-#include <string>
-
 #include "planner/analysis/application/application.hpp"
 #include "planner/base/model/cluster.hpp"
 #include "planner/input/stackfile/stack.hpp"
@@ -10,8 +8,5 @@ namespace planner::geodns {
 
 /// Returns the result of failure::find_application, with the paths of the clients in its entry.
 application::Application find_application(const model::Cluster& cluster, const stackfile::Stack& stack);
-
-/// Returns the advice that makes the health check fail at an edge without a home.
-std::string fix_of_health_check(const model::Cluster& cluster);
 
 }  // namespace planner::geodns

@@ -49,7 +49,8 @@ function dataLostOf(after, part, loss) {
   const outcome = outcomeFor(part);
   if (part.kind === "database" || part.kind === "storage") return lostOutside(data, outcome);
   const ofVolumes = lostOfVolumes(part, data, loss, outcome.left);
-  if (ofVolumes === "all" && data.replicas.some((each) => outcomeFor(after.facts.parts[each]).left > 0)) return "recent";
+  const keepsReplica = data.replicas.some((each) => outcomeFor(after.facts.parts[each]).left > 0);
+  if (ofVolumes === "all" && keepsReplica) return "recent";
   if (!data.quorum) {
     if (ofVolumes !== "none") return data.suspected && outcome.left > 0 ? "unknown" : ofVolumes;
     return data.cache && outcome.left < part.up ? "recent" : "none";

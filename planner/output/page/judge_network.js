@@ -98,17 +98,21 @@ function edgesAfter(facts, loss) {
 /** @type {(facts: Facts, loss: Loss, edges: EdgeAfter[]) => Clients} */
 function clientsAfter({ clientPaths, dns, failoverSeconds, edgeNames }, loss, edges) {
   if (!clientPaths) return { state: "works", cause: "", seconds: 0, edges: [] };
-  const { needed, dropsEdges } = clientPaths;
+  const { needed, dropsEdges, failsOver, nameServers } = clientPaths;
   const homeless = clientPaths.edges.filter((place) =>
     edges.some((edge) => edge.place === place && edge.up && edge.home < 0),
   );
   const names = homeless.map((place) => edgeNames[place]);
   if (names.length > 0 && !dropsEdges) return { state: "stops", cause: "no home", seconds: 0, edges: names };
-  const answers = (dns ? dns.entrances : []).some(
+  /** @type {(cause: string) => Clients} */
+  const stopped = (cause) => ({ state: "stops", cause, seconds: 0, edges: [] });
+  const answering = (dns ? dns.entrances : []).filter(
     ({ place, balancers }) =>
       needed.includes(place) && !homeless.includes(place) && balancers.some((holder) => isUp(loss, holder)),
   );
-  if (needed.length > 0 && !answers) return { state: "stops", cause: "no answer", seconds: 0, edges: [] };
+  if (needed.length > 0 && answering.length === 0) return stopped("no answer");
+  if (!failsOver && answering.length < needed.length) return stopped("no failover");
+  if (nameServers.length > 0 && nameServers.every((host) => loss.hosts[host])) return stopped("name servers");
   return { state: names.length > 0 ? "recovers" : "works", cause: "", seconds: failoverSeconds, edges: names };
 }
 

@@ -95,12 +95,16 @@ Json dns_facts(const model::Cluster& cluster, const geodns::DecisionTable& table
 Json client_path_facts(const application::Application& application) {
   const auto& paths = application::find_part(application, application::PartKind::entry)->client_paths;
   if (!paths) return nullptr;
-  const auto numbers = [](const std::vector<model::PlaceIndex>& places) {
+  const auto numbers = [](const auto& indices) {
     Json json = Json::array();
-    for (const model::PlaceIndex place : places) json.push_back(place.value());
+    for (const auto index : indices) json.push_back(index.value());
     return json;
   };
-  return {{"edges", numbers(paths->edges)}, {"dropsEdges", paths->drops_edges}, {"needed", numbers(paths->needed)}};
+  return {{"edges", numbers(paths->edges)},
+          {"dropsEdges", paths->drops_edges},
+          {"needed", numbers(paths->needed)},
+          {"failsOver", paths->fails_over},
+          {"nameServers", numbers(paths->name_servers)}};
 }
 
 }  // namespace

@@ -32,8 +32,8 @@ constexpr int kRegionsAboveMap = 4;  // The tiles of more regions would push the
 
 Xml page_script() {
   return Xml(embedded::judge_network_js) + embedded::judge_loss_js + embedded::judge_sides_js +
-         embedded::judge_part_js + embedded::judge_users_js + embedded::judge_data_js +
-         embedded::judge_failure_js + embedded::word_parts_js + embedded::word_failure_js + embedded::show_failure_js;
+         embedded::judge_part_js + embedded::judge_users_js + embedded::judge_data_js + embedded::judge_failure_js +
+         embedded::word_parts_js + embedded::word_failure_js + embedded::show_failure_js;
 }
 
 /// The policy allows this style sheet and this script, and nothing else: no request, and no code in a name.
@@ -89,7 +89,8 @@ Xml board_html(const rules::Facts& facts, const std::vector<Suggestion>& suggest
   const Xml state = quorum == nullptr ? Xml() : Xml(" data-quorum=\"{}\"", diagram.quorum_lost ? "lost" : "kept");
   const Xml tiles = tiles_html(diagram, suggestions) + graph_html(diagram.graph), map = map_html(diagram);
   const bool map_first = model::count_places(facts.cluster.topology, model::Level::region) > kRegionsAboveMap;
-  const bool has_places = model::count_places(facts.cluster.topology, model::Level::zone) > 0 && facts.cluster.has_layout();
+  const bool has_places =
+      model::count_places(facts.cluster.topology, model::Level::zone) > 0 && facts.cluster.has_layout();
   return fixed::board_start +
          Xml("<p class=\"scripted\" hidden>Click {} to simulate its failure. Click it again to restore it.\n"
              "The URL saves your selection, so you can share it.</p>\n",

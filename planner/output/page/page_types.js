@@ -83,6 +83,9 @@
  * @property {{place: number, balancers: Holder[]}[]} entrances
  * @property {{users: number, order: number[]}[]} clients Each share of the users gets the entrances in this order.
  *
+ * @typedef {{edges: number[], dropsEdges: boolean, needed: number[], failsOver: boolean, nameServers: number[]}}
+ *   ClientPaths Mirrors application::ClientPaths.
+ *
  * @typedef {object} Suggestion
  * @property {string} title
  * @property {number} needs
@@ -116,8 +119,7 @@
  * @property {{region: number, homes: number[], hops: number[][]}[]} edges
  * @property {Record<number, string>} edgeNames The key is the place.
  * @property {Dns | null} dns
- * @property {{edges: number[], dropsEdges: boolean, needed: number[]} | null} clientPaths Mirrors
- *   application::ClientPaths.
+ * @property {ClientPaths | null} clientPaths
  */
 
 /**

@@ -65,6 +65,8 @@ const CAUSES = {
     "the network is partitioned, and the managers may not reach what is left. Tasks that are cut off keep serving " +
     "those who reach them, and Swarm replaces them when the link returns",
   "no answer": "no load balancer is left in the regions that DNS may give to some clients",
+  "no failover": "no service answers the health check, so DNS keeps the regions that are down",
+  "name servers": "no DNS server is left, so clients do not find the load balancers",
   unplaced: "no label says where some of its nodes are",
 };
 
@@ -176,7 +178,7 @@ function headlineOf(facts, all, judged) {
  * Returns what `simulate` says beside the states: lost data, paused writes, and when the lost tasks run again.
  * @type {(judged: Judged) => string[]}
  */
-function warningsOf({ outcomes, dataLost }) {
+function warningsOf({ outcomes, dataLost, managers }) {
   const data = outcomes.flatMap(({ part }, number) => {
     const words = part.data && part.data.words[dataLost[number] || ""];
     return words ? `If what is down never returns${words}` : [];
@@ -187,11 +189,11 @@ function warningsOf({ outcomes, dataLost }) {
   const names = (some) => listed(some.map(({ part }) => part.id));
   const restarted = hit.filter(({ part, seconds }) => part.kind === "service" && seconds > 0 && !part.ifRestarted);
   const seconds = Math.ceil(Math.max(...restarted.map((outcome) => outcome.seconds)));
-  const emptied = hit.filter(({ part }) => part.leavesData);
-  return [
-    ...(emptied.length > 0 ? [`Swarm may start lost tasks of ${names(emptied)} on other nodes, without their data.`] : []),
-    ...data,
-    ...pauses,
-    ...(restarted.length > 0 ? [`Swarm restarts lost tasks of ${names(restarted)} on other nodes within ${seconds} s.`] : []),
-  ];
+  const emptied = hit.filter(({ part }) => part.leavesData && (!managers || managers.kept));
+  const warnings = [...data, ...pauses];
+  if (emptied.length > 0)
+    warnings.unshift(`Swarm may start lost tasks of ${names(emptied)} on other nodes, without their data.`);
+  if (restarted.length > 0)
+    warnings.push(`Swarm restarts lost tasks of ${names(restarted)} on other nodes within ${seconds} s.`);
+  return warnings;
 }

@@ -78,15 +78,14 @@ def check(case, seen):
     findings = swarmplan(case, "lint")["findings"]
     severities = [each["severity"] for each in findings if each["rule"] == RULE and each.get("place") == "web"]
     application = swarmplan(case, "report")["application"]
-    has_condition = any(each["kind"] == RULE for each in application["only_if"])
-    expected = [] if all(arrivals) else ["info"] if not case.dns else ["warning"] if any(arrivals) else ["error"]
+    expected = [] if all(arrivals) else ["warning"] if any(arrivals) else ["error"]
     # With more replicas than workers, one is on a load balancer now, but a loss may leave only the others.
     has_both_roles = len({node.role for node in eligible(case, None)}) == 2
     assert severities == expected or (all(arrivals) and has_both_roles and case.replicas), (severities, expected)
-    assert has_condition == (severities == ["info"])
+    assert all(each["kind"] != RULE for each in application["only_if"])
     assert (application["before_loss"] == "stops") == (severities == ["error"])
     seen.update(severities or ["answers"])
-    for lost in ZONES if not has_condition else ():
+    for lost in ZONES:
         state = swarmplan(case, "simulate", "--fail", f"fra.{lost}")["application"]["state"]
         at_once = [arrives(case, tasks, lost) for tasks in placements(case)]
         after_restarts = [arrives(case, tasks, lost) for tasks in placements(case, lost)]
@@ -111,7 +110,7 @@ def check_other_ways_in():
         assert [each["severity"] for each in findings if each["rule"] == RULE] == [severity], lines
         failed = subprocess.run([sys.argv[1], "lint", "-", *ONLY_THIS_RULE], text=True, check=False,
                                 input=f"{spec_of(case)}[services.other]\n{lines}\n", capture_output=True).returncode
-        assert failed == (severity == "error"), lines
+        assert failed == 1, lines
 
 
 def main():
@@ -127,7 +126,7 @@ def main():
             print(spec_of(case))
             raise
     print(dict(seen))
-    assert seen.keys() >= {"answers", "info", "warning", "error", "works", "recovers", "stops"}
+    assert seen.keys() >= {"answers", "warning", "error", "works", "recovers", "stops"}
 
 
 if __name__ == "__main__":

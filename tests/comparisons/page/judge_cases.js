@@ -1,6 +1,6 @@
 // Collects the results and texts of the page after each failure, for page_under_node.py. This file runs after the
 // page's script.
-/* global hostsOf, judgeFailure, rowsOf, headlineOf, boxOf */
+/* global hostsOf, judgeFailure, rowsOf, headlineOf, warningsOf, boxOf */
 /* exported judgeCases */
 
 /** @type {(facts: Facts, failures: Target[][], boxes: number[][]) => object[]} */
@@ -13,6 +13,7 @@ function judgeCases(facts, failures, boxes) {
       rows,
       headline: headlineOf(facts, rows, judged),
       boxes: boxes.map((parts) => boxOf(facts, judged, parts)),
+      warnings: warningsOf(judged),
       managers: judged.managers,
       parted: judged.partition !== null,
       split: judged.split,
@@ -22,6 +23,7 @@ function judgeCases(facts, failures, boxes) {
         left,
         best,
         spared: state === "may_stop" && best < part.needs && part.needsAtBest < part.needs,
+        data_lost: judged.dataLost[number],
         member: part.member,
         optional: part.optional !== "",
         uses: [...new Set([...part.uses, ...part.routes])].sort((a, b) => a - b).map((used) => facts.parts[used].id),

@@ -41,7 +41,8 @@ EXPECTED = {*CAUSES, *(f"{kind} {state}" for kind in ("application", "service", 
             "database recovers", "database may_stop",
             "swarm unknown", "partition", "lost relay", "users", "served edge", "dark edge", "blocked",
             "may-be-blocked", "optional part stops alone", "entry stops with a service", "cache may be spared",
-            "rows may be spared", "chain", "no layout", "graph", "workers works", "workers stops"}
+            "rows may be spared", "chain", "no layout", "no layout, no quorum", "graph", "workers works",
+            "workers stops", "restart time", *(f"data lost {amount}" for amount in ("none", "recent", "unknown", "all"))}
 
 
 def swarmplan(*words):
@@ -90,7 +91,8 @@ def under_node(pages):
 
 def compare_managers(shown, told, seen):
     managers, quorum = shown["managers"], told["quorum"]
-    assert (managers is None) == (quorum is None)
+    # The managers that are made up for a stack file are shown only if they lose their quorum.
+    assert (managers is None) == (quorum is None) or (managers and not managers["kept"])
     if quorum:
         assert ([managers[key] for key in ("kept", "left", "up", "members", "needs")]
                 == [quorum[key] for key in ("kept", "left", "up", "managers", "majority")]), (managers, quorum)
@@ -138,6 +140,9 @@ def compare_parts(shown, told, seen):
     for outcome in shown["outcomes"]:
         if outcome["part"] != "swarm" and (part := parts.get(outcome["part"])):
             assert (outcome["state"], outcome["left"]) == (part["state"], part["left"]), (outcome, part)
+            if told["failed"]:
+                assert outcome["data_lost"] == part.get("data_lost"), (outcome, part)
+                seen[f"data lost {outcome['data_lost']}"] += 1
     for row in shown["rows"]:
         assert not re.search(r"undefined|NaN|^\.$", row["detail"]), row
         seen.update(cause for cause in CAUSES if cause.lower() in row["detail"].lower())
@@ -149,6 +154,8 @@ def compare_parts(shown, told, seen):
     for quorum in told["quorums"]:
         [outcome] = [each for each in shown["outcomes"] if each["part"] == f"quorum:{quorum['id']}"]
         assert outcome["best"] == quorum["left_at_best"], (outcome, quorum)
+    if told["quorum"] is None:
+        states.pop("swarm", None)
     worst = max(states.values(), key=STATES.index)
     because = [name.split(":")[-1] for name, state in states.items() if state == worst != "works"]
     application = told["application"]
@@ -158,11 +165,12 @@ def compare_parts(shown, told, seen):
         assert "database" in because or shown["headline"]["words"].startswith("The managers have lost"), application
     elif seconds := re.search(r"recovers within (\d+) s", shown["headline"]["words"]):
         assert int(seconds[1]) == application["seconds"], (shown["headline"], application)
-    if not shown["edges"] and shown["users"] is None:  # Otherwise the headline puts users without an answer first.
-        if "the workers" in shown["headline"]["words"]:
-            assert told["workers"]["left"] == 0, told["workers"]
-        else:
-            assert shown["headline"]["fate"].replace("-", "_") == worst, shown["headline"]
+    if "the workers" in shown["headline"]["words"]:
+        assert told["workers"]["left"] == 0, told["workers"]
+    elif shown["managers"] and not told["quorum"]:
+        assert shown["headline"]["fate"] == "stops", shown["headline"]
+    else:
+        assert shown["headline"]["fate"].replace("-", "_") == worst, shown["headline"]
     assert not re.search(r"undefined|NaN|Infinity| 0 s", shown["headline"]["words"]), shown["headline"]
     seen[f"application {worst}"] += 1
 
@@ -191,8 +199,17 @@ def compare_with_words(inputs, refs, boxes, shown, seen):
             shown["headline"], told)
         seen.update(["chain"] * (" it through " in chain))
     if len(inputs) == 1:
-        assert all(row["id"] != "swarm" for row in shown["rows"]) and "no quorum" not in shown["headline"]["words"]
-        seen["no layout"] += 1
+        lost = "THE QUORUM IS LOST" in told
+        assert any(row["id"] == "swarm" for row in shown["rows"]) == lost == ("quorum" in shown["headline"]["words"]), (
+            shown["headline"], told)
+        seen["no layout, no quorum" if lost else "no layout"] += 1
+    warnings = " ".join(shown["warnings"])
+    for start in ("Writes pause if", "Writes pause until"):
+        assert (start in warnings) == (start in told), (warnings, told)
+    if restarts := re.search(r"Swarm restarts lost tasks of (?!replicated services).*? on other nodes within", told):
+        assert "Swarm restarts lost tasks of" in warnings, (warnings, restarts[0])
+        seen["restart time"] += 1
+    assert "without their data." not in told or "without their data." in warnings, (warnings, told)
 
 
 def compare(inputs, targets, boxes, refs, shown, seen):

@@ -127,6 +127,8 @@ def add_stores(chance, tables, regions, zones):
         places = own.sample([*regions, *zones, "far-away"], k=own.randint(1, 3))
         tables["database"] = {"engine": "postgresql", "regions": places,
                               "failover": own.choice(["automatic", "automatic", "manual"])}
+        if tables["database"]["failover"] == "manual" and own.random() < 0.3:
+            del tables["database"]["regions"]
 
 
 def random_spec(chance, path):

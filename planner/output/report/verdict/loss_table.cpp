@@ -77,7 +77,8 @@ std::string cell_of_one(const PartOutcome& hit, bool numbers) {
   if (outcome.state != State::stops) return verb;
   if (outcome.cause == application::Cause::partition) return verb + ", partitioned";
   if (outcome.cause == application::Cause::no_home) return verb + " at an edge";
-  if (outcome.cause == application::Cause::no_answer) return verb + " for some";
+  if (outcome.cause > application::Cause::no_home && outcome.cause <= application::Cause::name_servers)
+    return verb + " in DNS";
   return numbers
              ? fmt::format("{}, {} of {}", verb, text::range(outcome.left, outcome.left_at_best), part.members.total)
              : verb;
@@ -329,9 +330,10 @@ void drop_columns_of_parts(const ReportContext& survey, Table& table) {
 std::vector<Block> conditions_of_rows(const ReportContext& survey, bool with_heartbeat = true) {
   if (survey.has_no_weak_part() || has_conditions_in_headline(survey) || !survey.facts.unless_shared.paths.empty())
     return {};
-  return condition_blocks(goals_promise_application(survey)       ? "Beyond the goals, the rows above hold only if"
-                          : has_application(survey.facts.cluster) ? "In the rows above, the application survives only if"
-                                                                  : "The rows above hold only if",
+  return condition_blocks(goals_promise_application(survey) ? "Beyond the goals, the rows above hold only if"
+                          : has_application(survey.facts.cluster)
+                              ? "In the rows above, the application survives only if"
+                              : "The rows above hold only if",
                           conditions_beyond_goals(survey, with_heartbeat));
 }
 

@@ -2,8 +2,8 @@
 #include <fmt/format.h>
 
 #include "planner/analysis/geodns/countries_after.hpp"
-#include "planner/analysis/geodns/dns_in_verdict.hpp"
 #include "planner/analysis/geodns/dns_zone.hpp"
+#include "planner/analysis/geodns/health_check.hpp"
 #include "planner/analysis/geodns/provider_limits.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
@@ -26,14 +26,13 @@ std::vector<text::Finding> check(const Facts& facts) {
     for (const edges::EdgeServed& served : loss.changed)
       if (!served.way) dark.push_back(facts.cluster.topology.places[served.edge].id);
     if (dark.empty()) continue;
-    return {
-        {.severity = text::Severity::warning,
-         .message = {fmt::format("without {} no home serves {}, and DNS goes on sending clients there", loss.id,
-                                 text::folded(dark, named_at_most)),
-                     why},
-         .where = facts.cluster.dns->where,
-         .place = dark.front(),
-         .help = geodns::fix_of_health_check(facts.cluster)}};
+    return {{.severity = text::Severity::warning,
+             .message = {fmt::format("without {} no home serves {}, and DNS goes on sending clients there", loss.id,
+                                     text::folded(dark, named_at_most)),
+                         why},
+             .where = facts.cluster.dns->where,
+             .place = dark.front(),
+             .help = geodns::fix_of_health_check(facts.cluster)}};
   }
   return {};
 }

@@ -17,6 +17,8 @@ std::span<const std::string_view> same_rules(const application::PartOutcome& hit
   using Names = std::vector<std::string_view>;
   static const Names kEntry{"all-loadbalancers-in-one-domain"};
   static const Names kEdges{"dark-edge-in-dns"};
+  static const Names kCheck{"dns-check-unanswered"};
+  static const Names kServers{"dns-servers-in-one-place"};
   static const Names kDatabase{"database-not-region-free", "database-on-one-host"};
   static const Names kStorage{"storage-not-region-free"};
   static const Names kData{"volume-left-behind", "path-on-each-node", "stack-unplaceable", "hostname-pinned"};
@@ -24,6 +26,8 @@ std::span<const std::string_view> same_rules(const application::PartOutcome& hit
   static const Names kRestart{"replica-not-replaced"};
   static const Names kCapacity{"replicas-do-not-fit-after-loss", "replicas-do-not-fit", "capacity-goal-missed"};
   if (hit.outcome.cause == Cause::no_home) return kEdges;
+  if (hit.outcome.cause == Cause::no_failover) return kCheck;
+  if (hit.outcome.cause == Cause::name_servers) return kServers;
   if (hit.part->kind == PartKind::entry) return kEntry;
   if (hit.part->kind == PartKind::database) return kDatabase;
   if (hit.part->kind == PartKind::storage) return kStorage;

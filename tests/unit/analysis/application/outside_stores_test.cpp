@@ -101,15 +101,22 @@ struct DrawnStore {
     return std::ranges::any_of(lost, [&](const std::string& one) { return place.starts_with(one); });
   }
   Names zones_of(const std::string& name) const { return zones.contains(name) ? zones.at(name) : Names{name}; }
+  /// A primary without an automatic failover is in some zone, even if the spec does not say in which.
+  bool is_anywhere() const { return failover == "manual" && regions.empty(); }
   bool is_touched(const Names& lost) const {
-    return std::ranges::any_of(regions, [&](const std::string& name) {
-      return std::ranges::any_of(zones_of(name), [&](const std::string& zone) { return is_lost(zone, lost); });
-    });
+    return is_anywhere() || std::ranges::any_of(regions, [&](const std::string& name) {
+             return std::ranges::any_of(zones_of(name), [&](const std::string& zone) { return is_lost(zone, lost); });
+           });
   }
 
   /// Returns every assignment of zones to the servers that may become the primary.
   std::vector<Names> placements() const {
     std::vector<Names> assignments;
+    if (is_anywhere()) {
+      for (const auto& place : zones)
+        if (has(place.first, ".")) assignments.push_back({place.first});
+      return assignments;
+    }
     if (failover == "automatic" && regions.size() == 1 && zones_of(regions[0])[0] != regions[0]) {
       Names all = zones_of(regions[0]);
       if (all.size() == 1) all.push_back(regions[0] + ".unseen");
