@@ -42,7 +42,8 @@ def spec_of(layout):
     address = {host: f"198.51.100.{number}" for number, host in enumerate(layout.balancers, 1)}
     links = [{"between": list(REGIONS), "rtt_ms": 100}]
     links += [{"between": [edge, region], "rtt_ms": 20} for edge in EDGES for region in layout.links[edge]]
-    tables = {"": {"links": links}, "goals": {"application": {"region": 1}}, "availability": {"region": 0.99}}
+    tables = {"": {"links": links}, "goals": {"application": {"region": 1}},
+              "availability": {"region": {"p": 0.01}}}
     for site, (lat, lon, _) in SITES.items():
         tables[site] = {"location": {"lat": lat, "lon": lon}}
         tables[site].update({"kind": "edge", "home": layout.homes[site]} if site in EDGES else {})
@@ -163,12 +164,14 @@ def check_advice_for_edges():
     two = {**homes, "bom": ["sin", "fra"]}
     assert "THE GOAL IS MET" in screen(spec_of(layout._replace(homes=two, links=two)))
     both = spec_of(layout._replace(homes=two, links=two)).replace("{ region = 1 }", "{ region = 2 }")
-    assert any("ingress" in each["message"] for each in as_json(both, "lint")["findings"] if each["severity"] == "error")
+    findings = as_json(both, "lint")["findings"]
+    assert any("stops the ingress" in each["message"] for each in findings if each["severity"] == "error"), findings
 
 
 def three_zones(more, **nodes):
     zones = {f"fra.{zone}": {"managers": 1, "workers": 1, **nodes} for zone in "abc"}
-    return toml_text({"goals": {"application": {"zone": 1}}, **zones, "services.web": {**WEB, "ports": ["80:80"]}, **more})
+    web = {**WEB, "ports": ["80:80"]}
+    return toml_text({"goals": {"application": {"zone": 1}}, **zones, "services.web": web, **more})
 
 
 def check_missed(spec, lost, state):

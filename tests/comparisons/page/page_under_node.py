@@ -42,7 +42,8 @@ EXPECTED = {*CAUSES, *(f"{kind} {state}" for kind in ("application", "service", 
             "swarm unknown", "partition", "lost relay", "users", "served edge", "dark edge", "blocked",
             "may-be-blocked", "optional part stops alone", "entry stops with a service", "cache may be spared",
             "rows may be spared", "chain", "no layout", "no layout, no quorum", "graph", "workers works",
-            "workers stops", "restart time", *(f"data lost {amount}" for amount in ("none", "recent", "unknown", "all"))}
+            "workers stops", "restart time",
+            *(f"data lost {amount}" for amount in ("none", "recent", "unknown", "all"))}
 
 
 def swarmplan(*words):

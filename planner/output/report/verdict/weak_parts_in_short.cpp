@@ -80,7 +80,8 @@ std::string stop_reason_sentence(StopReason reason, const WeakParts& parts) {
     case StopReason::other: break;
   }
   const std::string why = why_it_stops(first.hit, same_place(first));
-  return one ? fmt::format("{} may stop, because {}.", at_start(*first.hit.part), why)
+  const bool certain = first.hit.part->kind == application::PartKind::entry && !first.hit.outcome.by_choice();
+  return one ? fmt::format("{} {}, because {}.", at_start(*first.hit.part), certain ? "stops" : "may stop", why)
              : fmt::format("Each of {} may stop, because {}.", names, why);
 }
 
