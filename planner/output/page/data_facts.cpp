@@ -44,13 +44,11 @@ std::set<int> places_of_volumes(const rules::Facts& facts, const application::Pa
   return places;
 }
 
-/// Returns the clause of `simulate` for each amount of lost data. It begins with a comma, and ends with a full stop.
+/// Returns the clause of `simulate` for each amount of lost data.
 Json lost_data_facts(const application::Part& part) {
   Json words;
-  for (const auto lost : {application::DataLost::recent, application::DataLost::unknown, application::DataLost::all}) {
-    const std::string sentence = report::lost_data_sentence("", {{&part, lost}});
-    words[std::string(name_of(lost))] = sentence.substr(sentence.find(','));
-  }
+  for (const auto lost : {application::DataLost::recent, application::DataLost::unknown, application::DataLost::all})
+    words[std::string(name_of(lost))] = report::lost_data_clauses({{&part, lost}});
   return words;
 }
 

@@ -60,7 +60,7 @@
  * @property {boolean} standby The external database has a standby that is no member.
  * @property {boolean} votes
  * @property {QuorumData | null} quorum
- * @property {Record<string, string>} words Maps an amount of lost data to the end of a sentence.
+ * @property {Record<string, string>} words Maps an amount of lost data to a clause on the part.
  *
  * @typedef {object} QuorumData Mirrors model::DataQuorum.
  * @property {string} replication

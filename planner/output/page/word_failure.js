@@ -174,15 +174,20 @@ function headlineOf(facts, all, judged) {
   return { fate, words: sentences.join(" ") + unserved };
 }
 
+/** @type {(outcomes: Outcome[], dataLost: (string | null)[]) => string[]} The largest losses come first. */
+function dataWarnings(outcomes, dataLost) {
+  const clauses = ["all", "recent", "unknown"].flatMap((amount) =>
+    outcomes.flatMap(({ part }, number) => (part.data && dataLost[number] === amount ? part.data.words[amount] : [])),
+  );
+  if (clauses.length > 4) clauses.splice(3, Infinity, `${clauses.length - 3} others can lose data too`);
+  return clauses.length === 0 ? [] : [`If what is down never returns, ${clauses.join("; ")}.`];
+}
+
 /**
  * Returns what `simulate` says beside the states: lost data, paused writes, and when the lost tasks run again.
  * @type {(judged: Judged) => string[]}
  */
 function warningsOf({ outcomes, dataLost, managers }) {
-  const data = outcomes.flatMap(({ part }, number) => {
-    const words = part.data && part.data.words[dataLost[number] || ""];
-    return words ? `If what is down never returns${words}` : [];
-  });
   const hit = outcomes.filter(({ part, left }) => left < part.up && part.optional !== "job");
   const pauses = hit.flatMap(({ part, state }) => (part.required && state === "works" ? part.pauses : []));
   /** @type {(some: Outcome[]) => string} */
@@ -190,7 +195,7 @@ function warningsOf({ outcomes, dataLost, managers }) {
   const restarted = hit.filter(({ part, seconds }) => part.kind === "service" && seconds > 0 && !part.ifRestarted);
   const seconds = Math.ceil(Math.max(...restarted.map((outcome) => outcome.seconds)));
   const emptied = hit.filter(({ part }) => part.leavesData && (!managers || managers.kept));
-  const warnings = [...data, ...pauses];
+  const warnings = [...dataWarnings(outcomes, dataLost), ...pauses];
   if (emptied.length > 0)
     warnings.unshift(`Swarm may start lost tasks of ${names(emptied)} on other nodes, without their data.`);
   if (restarted.length > 0)

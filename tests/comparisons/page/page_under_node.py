@@ -155,8 +155,8 @@ def compare_parts(shown, told, seen):
     for quorum in told["quorums"]:
         [outcome] = [each for each in shown["outcomes"] if each["part"] == f"quorum:{quorum['id']}"]
         assert outcome["best"] == quorum["left_at_best"], (outcome, quorum)
-    if told["quorum"] is None:
-        states.pop("swarm", None)
+    if shown["managers"] and not told["quorum"]:
+        del states["swarm"]
     worst = max(states.values(), key=STATES.index)
     because = [name.split(":")[-1] for name, state in states.items() if state == worst != "works"]
     application = told["application"]
@@ -166,7 +166,7 @@ def compare_parts(shown, told, seen):
         assert "database" in because or shown["headline"]["words"].startswith("The managers have lost"), application
     elif seconds := re.search(r"recovers within (\d+) s", shown["headline"]["words"]):
         assert int(seconds[1]) == application["seconds"], (shown["headline"], application)
-    if "the workers" in shown["headline"]["words"]:
+    if "the nodes that run tasks" in shown["headline"]["words"]:
         assert told["workers"]["left"] == 0, told["workers"]
     elif shown["managers"] and not told["quorum"]:
         assert shown["headline"]["fate"] == "stops", shown["headline"]
@@ -245,6 +245,8 @@ def main():
             page = swarmplan("report", *inputs, "--format", "html")
             targets, boxes = targets_of(page), list(boxes_of(page))
             failures = failures_of(chance, targets, 3 if inputs[-1] in (*LAYOUTS, STACK) else 1)
+            if inputs == [STACK]:
+                failures.append(["manager-1", "manager-2"])
             facts = json.loads(html.unescape(re.search(r'<script data-facts="([^"]*)"', page)[1]))
             cases.append((inputs, targets, failures, boxes))
             pages.append((facts, [[targets[ref] for ref in refs] for refs in failures], boxes))

@@ -43,7 +43,7 @@ Clause clause_for(const Part& part, DataLost lost) {
 
 }  // namespace
 
-std::string lost_data_sentence(const std::string& lost, const PartsLosing& parts) {
+std::string lost_data_clauses(const PartsLosing& parts) {
   std::array<std::vector<std::string>, kUnknown + 1> names;
   for (const auto& [part, what] : parts) names.at(clause_for(*part, what)).push_back(application::part_name(*part));
   std::vector<std::string> clauses;
@@ -55,7 +55,11 @@ std::string lost_data_sentence(const std::string& lost, const PartsLosing& parts
     clauses.push_back(
         fmt::format("it is unknown what {} {}, because the input does not show how the data is replicated",
                     application::any_of_names(own, " and "), own.size() == 1 ? "loses" : "lose"));
-  return fmt::format("if {}, {}.", lost, fmt::join(clauses, "; "));
+  return fmt::to_string(fmt::join(clauses, "; "));
+}
+
+std::string lost_data_sentence(const std::string& lost, const PartsLosing& parts) {
+  return fmt::format("if {}, {}.", lost, lost_data_clauses(parts));
 }
 
 PartsLosing parts_at_risk(const rules::Facts& facts, std::string_view level) {

@@ -20,6 +20,9 @@ using PartsLosing = std::vector<std::pair<const application::Part*, application:
 /// "if".
 std::string lost_data_sentence(const std::string& lost, const PartsLosing& parts);
 
+/// Returns the end of that sentence, such as "db can lose all its data".
+std::string lost_data_clauses(const PartsLosing& parts);
+
 /// Returns the parts that may lose data if one domain of the level never returns, each with its worst case.
 PartsLosing parts_at_risk(const rules::Facts& facts, std::string_view level);
 
