@@ -1,6 +1,6 @@
 #include "planner/commands/pipeline/draw_diagram.hpp"
 
-#include "planner/analysis/failure/application_after.hpp"
+#include "planner/analysis/geodns/dns_in_verdict.hpp"
 #include "planner/analysis/quorum/quorum.hpp"
 #include "planner/commands/pipeline/assess.hpp"
 #include "planner/commands/pipeline/find_hazards.hpp"
@@ -21,7 +21,7 @@ DrawnDiagram draw_diagram(std::string_view text, std::string_view file, const st
   if (fail.empty() && cluster.has_layout()) quorum = quorum::count_single_losses(cluster);
   stackfile::Stack stack = stackfile::make_stack(cluster);
   find_hazards(*opened.cluster, stack, inputs);
-  application::Application parts = failure::find_application(cluster, stack);
+  application::Application parts = geodns::find_application(cluster, stack);
   const application::Verdict verdict = quorum ? application::find_verdict(cluster, parts) : application::Verdict();
   const diagram::Diagram drawn = diagram::make_diagram(cluster, quorum ? &*quorum : nullptr, parts, verdict, failure);
   return {true, {}, {}, diagram::draw(drawn, format)};
