@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 
 #include "planner/analysis/advice/network_storage.hpp"
 #include "planner/analysis/advice/proposals.hpp"
@@ -12,6 +13,7 @@
 #include "planner/base/docker/constraint.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/stackfile/appwrite_database.hpp"
+#include "planner/input/stackfile/read_service.hpp"
 
 namespace planner::advice {
 namespace {
@@ -19,10 +21,10 @@ namespace {
 using application::Cause;
 using application::PartKind;
 
-/// Names the setting with which the user says that the data of a service may be lost.
-std::string disposable_words(const model::Cluster& cluster) {
-  return cluster.prefers_labels() ? "the label swarmplan.data=disposable"
-                                  : "`data = \"disposable\"` in [services.NAME] of the spec";
+/// Names the setting with which the user says which nodes reach the data of a service, or that it may be lost.
+std::string data_words(const model::Cluster& cluster, std::string_view value) {
+  return cluster.prefers_labels() ? fmt::format("the label swarmplan.data={}", value)
+                                  : fmt::format("`data = \"{}\"` in [services.NAME] of the spec", value);
 }
 
 /// A newer release cannot open the files of an older one, wherever they are mounted.
@@ -46,7 +48,7 @@ std::string first_aid(const application::Part& part) {
 }
 
 Advice on_cache(const ProposalContext& context, const Replacement& replacement) {
-  const std::string disposable = disposable_words(context.cluster());
+  const std::string disposable = data_words(context.cluster(), "disposable");
   return {.action = fmt::format("if {} is only a cache, set {}", context.part.id, disposable),
           .alternative = fmt::format("otherwise replace it with {}, or with a managed service",
                                      cluster_words(context.cluster(), replacement)),
@@ -95,7 +97,7 @@ Advice on_store(const ProposalContext& context, const std::string& volume, Fix& 
 
 Advice on_bundled_database(const application::Part& part) {
   return {.action = fmt::format("remove {} from the stack, because Appwrite uses your managed database", part.id),
-          .details =
+          .caution =
               "save its data first. If you use VectorsDB or DocumentsDB, also set _APP_DB_HOST_VECTORSDB or "
               "_APP_DB_HOST_DOCUMENTSDB to a managed server, because they name a bundled one by default",
           .for_several = "remove {} from the stack, because Appwrite uses your managed database"};
@@ -320,6 +322,24 @@ Advice what_it_needs(const ProposalContext& context) {
   return {fmt::format("add machines for {} in other failure domains", name)};
 }
 
+/// The input does not show the options of an external volume, and Docker makes a local one on each node that lacks it.
+std::string external_volume_words(const model::Cluster& cluster, const std::vector<std::string>& services) {
+  std::set<std::string> mounted;
+  for (const model::Service& service : cluster.services)
+    for (const model::Mount& mount : service.volumes)
+      if (mount.type == "volume" && !*mount.read_only && std::ranges::count(services, service.name) > 0)
+        mounted.insert(*mount.source);
+  std::vector<std::string> names;
+  for (const yaml::YamlField& volume : cluster.objects.volumes)
+    if (mounted.contains(volume.key) && stackfile::read_object(volume).external) names.push_back(volume.key);
+  if (names.empty() || cluster.only_runs()) return "";
+  return fmt::format(
+      "if {} is on network storage already, replace `external` with its `driver_opts` and a new name. Or create it "
+      "with these options on every node, and set {}. Either way, first save what tasks wrote to a local volume of "
+      "that name on other nodes",
+      text::join(names, " or "), data_words(cluster, "all"));
+}
+
 }  // namespace
 
 Advice advice_to_share(const model::Cluster& cluster, const std::vector<std::string>& services,
@@ -331,11 +351,12 @@ Advice advice_to_share(const model::Cluster& cluster, const std::vector<std::str
   const std::string some = application::any_of_names(services, " and "), all = text::enumerate(services);
   return {
       .action = fmt::format("move the data of {} to {}", some, where),
+      .alternative = external_volume_words(cluster, services),
       .details = then(some == all ? "" : "these services are " + all,
                       fmt::format("to keep the application up, use a replicated bucket or a file server outside these "
                                   "nodes. If you can afford to lose that data, set {} instead. With shared storage or "
                                   "disposable data, do not pin the service to a node",
-                                  disposable_words(cluster)))};
+                                  data_words(cluster, "disposable")))};
 }
 
 std::string volume_words(const application::Part& part) {

@@ -7,6 +7,7 @@
 #include "planner/base/docker/names.hpp"
 #include "planner/base/docker/short_syntax.hpp"
 #include "planner/base/docker/task_template.hpp"
+#include "planner/base/docker/template.hpp"
 #include "planner/base/text/ascii.hpp"
 
 namespace planner::docker {
@@ -28,6 +29,22 @@ std::string escape_braces(std::string_view value) {
   for (std::size_t at = text.find(kBegin); at != std::string::npos; at = text.find(kBegin, at + kPrinted.size()))
     text.replace(at, kBegin.size(), kPrinted);
   return text;
+}
+
+std::string escape_hashes(std::string_view command, const model::Variables& values) {
+  std::vector<std::size_t> starts = word_starts(command);
+  starts.push_back(command.size());
+  std::string kept(command.substr(0, starts.front()));
+  for (std::size_t i = 0; i + 1 < starts.size(); ++i) {
+    const std::string_view word = command.substr(starts[i], starts[i + 1] - starts[i]);
+    const std::optional<Template> parts = parse_template(word, WordEnd::matching_brace);
+    if (word.starts_with('#'))
+      kept += '\\';
+    else if (parts && evaluate(*parts, values).text.starts_with('#'))
+      kept += "\"\"";
+    kept += word;
+  }
+  return kept;
 }
 
 std::string escape_comments(std::string_view written, std::string_view filled) {

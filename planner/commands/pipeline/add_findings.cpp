@@ -27,7 +27,9 @@ std::vector<text::Finding> unused_comments(const rules::Facts& facts, std::span<
   return rules::run_rules({.unused = rules::unused_allowances(facts.file, own, allowed, facts.today, ran)});
 }
 
-bool counts_addresses(const rules::Rule& rule) { return rule.name == "network-too-small"; }
+bool is_about_networks(const rules::Rule& rule) {
+  return rule.name == "network-too-small" || rule.name == "name-in-several-stacks";
+}
 
 bool counts_tasks(const rules::Rule& rule) { return rule.name == "replicas-do-not-fit"; }
 
@@ -41,12 +43,12 @@ std::vector<text::Finding> run_on_shown_nodes(const rules::Facts& facts) {
   for (text::Finding& finding : findings) {
     const rules::Rule& rule = *rules::find_rule(finding.rule);
     const bool is_proved =
-        shown == NodesShown::all || (shown == NodesShown::names && (counts_tasks(rule) || counts_addresses(rule)));
+        shown == NodesShown::all || (shown == NodesShown::names && (counts_tasks(rule) || is_about_networks(rule)));
     if (!is_proved) finding.severity = text::Severity::info;
     finding.guessed = finding.guessed || !is_proved;
   }
   if (shown == NodesShown::none && is_swarm_judged(facts))
-    std::ranges::move(rules::run_rules({.facts = &facts}, counts_addresses), std::back_inserter(findings));
+    std::ranges::move(rules::run_rules({.facts = &facts}, is_about_networks), std::back_inserter(findings));
   return findings;
 }
 

@@ -24,6 +24,9 @@ bool harms_running_service(const rules::Rule& rule) { return rules::informs_eval
 
 bool harms_planned_service(const rules::Rule& rule) { return rules::informs_evaluator(rule) && !rule.on_layout; }
 
+/// Of the rules on Facts, only this one needs no spec.
+bool harms_across_stacks(const rules::Rule& rule) { return rule.name == "name-in-several-stacks"; }
+
 /// A stack that was read from stack files lacks the keys that deploy refuses or ignores, so these rules check the
 /// files.
 bool is_about_written_keys(const rules::Rule& rule) {
@@ -84,11 +87,12 @@ std::vector<model::Hazard> hazards_in_files(const model::Cluster& cluster, const
   return hazards;
 }
 
-std::vector<text::Finding> findings_in_spec(model::Cluster& cluster, stackfile::Stack& stack) {
+std::vector<text::Finding> findings_in_cluster(model::Cluster& cluster, stackfile::Stack& stack) {
   rules::Facts facts;
   std::swap(facts.cluster, cluster);
   std::swap(facts.stack, stack);
-  std::vector<text::Finding> findings = rules::run_rules({.facts = &facts}, rules::informs_evaluator);
+  const rules::RuleFilter filter = facts.cluster.is_planned() ? rules::informs_evaluator : harms_across_stacks;
+  std::vector<text::Finding> findings = rules::run_rules({.facts = &facts}, filter);
   std::swap(facts.cluster, cluster);
   std::swap(facts.stack, stack);
   return findings;
@@ -144,8 +148,7 @@ void find_hazards(model::Cluster& cluster, stackfile::Stack& stack, const model:
 }
 
 void find_hazards(model::Cluster& cluster, stackfile::Stack& stack, const std::vector<SingleStack>& singles) {
-  std::vector<text::Finding> findings;
-  if (cluster.is_planned()) findings = findings_in_spec(cluster, stack);
+  std::vector<text::Finding> findings = findings_in_cluster(cluster, stack);
   if (cluster.lists_stacks()) leave_to_single_stacks(cluster, findings);
   const bool has_services = !std::ranges::all_of(cluster.services, &model::Service::placeholder);
   if (cluster.control == model::Control::centralized && has_services)

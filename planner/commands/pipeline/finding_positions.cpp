@@ -14,6 +14,7 @@ bool stands_at_name(const text::Finding& finding, const application::Application
     return part.kind == application::PartKind::quorum && part.id == finding.place;
   };
   return finding.rule == "availability-goal-missed" || finding.rule == "data-quorum-lost-with-domain" ||
+         finding.rule == "name-in-several-stacks" ||
          (rules::find_rule(finding.rule)->in_story && std::ranges::any_of(application.parts, is_its_quorum));
 }
 

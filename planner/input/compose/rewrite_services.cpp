@@ -203,18 +203,7 @@ void Rewriter::rewrite_entrypoint() {
 void Rewriter::keep_hashes(std::string_view key) {
   yaml::YamlValue* line = yaml::value_in(service, key);
   if (line == nullptr || !line->is_scalar()) return;
-  std::vector<std::size_t> starts = docker::word_starts(line->text);
-  starts.push_back(line->text.size());
-  std::string kept = line->text.substr(0, starts.front());
-  for (std::size_t i = 0; i + 1 < starts.size(); ++i) {
-    const std::string word = line->text.substr(starts[i], starts[i + 1] - starts[i]);
-    const std::optional<docker::Template> parts = docker::parse_template(word, docker::WordEnd::matching_brace);
-    if (word.starts_with('#'))
-      kept += '\\';
-    else if (parts && docker::evaluate(*parts, conversion.values()).text.starts_with('#'))
-      kept += "\"\"";
-    kept += word;
-  }
+  std::string kept = docker::escape_hashes(line->text, conversion.values());
   if (kept == line->text || !docker::split_words(kept)) return;  // Compose refuses a quote that does not close.
   line->text = std::move(kept);
   conversion.rewritten(*line, fmt::format("{}.{}", path, key),

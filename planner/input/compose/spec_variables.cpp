@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include "planner/base/docker/constraint.hpp"
+#include "planner/base/docker/escapes.hpp"
 #include "planner/base/docker/read_value.hpp"
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
@@ -37,6 +38,12 @@ struct SpecTexts {
 
   void settle(std::vector<model::Text>& texts, std::string_view key) const {
     for (model::Text& each : texts) settle(each, key);
+  }
+
+  /// The value of a variable may begin with #, where Docker would cut a command that is one string.
+  void settle_command(std::vector<model::Text>& words, bool is_line, std::string_view key) const {
+    if (is_line) words.front() = {docker::escape_hashes(*words.front(), conversion.values()), words.front().where};
+    settle(words, key);
   }
 
   void settle(std::vector<model::Pair>& pairs, std::string_view key) const {
@@ -86,8 +93,8 @@ struct SpecTexts {
 void interpolate_service(Conversion& conversion, model::Service& service) {
   const SpecTexts texts{conversion, service};
   texts.settle(service.image, "image");
-  texts.settle(service.command, "command");
-  texts.settle(service.entrypoint, "entrypoint");
+  texts.settle_command(service.command, service.command_is_shell, "command");
+  texts.settle_command(service.entrypoint, service.entrypoint_is_shell, "entrypoint");
   texts.settle(service.env, "environment");
   texts.settle(service.labels, "labels");
   if (service.healthcheck) texts.settle(service.healthcheck->test, "healthcheck.test");

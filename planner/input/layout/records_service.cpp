@@ -4,6 +4,7 @@
 #include <charconv>
 #include <string>
 
+#include "planner/base/docker/escapes.hpp"
 #include "planner/base/docker/template.hpp"
 #include "planner/input/layout/field.hpp"
 #include "planner/input/layout/place_names.hpp"
@@ -101,14 +102,21 @@ void store_test(void* object, Decoded&& value) {
   if (store_words(test, std::move(value))) test.insert(test.begin(), "CMD-SHELL");
 }
 
+/// Works like store_words. As in Compose, a word that begins with # starts no comment.
+bool store_command_line(std::vector<model::Text>& words, Decoded&& value) {
+  const bool one_string = store_words(words, std::move(value));
+  if (one_string) words.front() = {docker::escape_hashes(*words.front(), {}), words.front().where};
+  return one_string;
+}
+
 void store_command(void* object, Decoded&& value) {
   model::Service& service = static_cast<ServiceSpec*>(object)->service;
-  service.command_is_shell = store_words(service.command, std::move(value));
+  service.command_is_shell = store_command_line(service.command, std::move(value));
 }
 
 void store_entrypoint(void* object, Decoded&& value) {
   model::Service& service = static_cast<ServiceSpec*>(object)->service;
-  service.entrypoint_is_shell = store_words(service.entrypoint, std::move(value));
+  service.entrypoint_is_shell = store_command_line(service.entrypoint, std::move(value));
 }
 
 const Field kPortFields[] = {

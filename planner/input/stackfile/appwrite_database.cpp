@@ -9,6 +9,7 @@
 #include "planner/base/catalogue/database_engines.hpp"
 #include "planner/base/text/word_list.hpp"
 #include "planner/input/stackfile/appwrite_services.hpp"
+#include "planner/input/stackfile/contradicting_values.hpp"
 
 namespace planner::stackfile {
 namespace {
@@ -48,7 +49,8 @@ bool is_needless_bundled_database(const model::Cluster& cluster, const model::Se
     return other.stack == service.stack && is_appwrite(other);
   };
   return std::ranges::any_of(cluster.services, is_its_appwrite) &&
-         std::ranges::none_of(cluster.services, keeps_using_it);
+         std::ranges::none_of(cluster.services, keeps_using_it) &&
+         std::ranges::none_of(contradicting_values(cluster), &ContradictingValue::is_of_database);
 }
 
 }  // namespace planner::stackfile

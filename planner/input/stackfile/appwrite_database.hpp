@@ -15,7 +15,7 @@ std::string appwrite_database_problem(const model::Cluster& cluster);
 /// Returns true for a database in Appwrite's own Compose file, if [database] is managed and so takes its place.
 bool is_bundled_beside_managed(const model::Cluster& cluster, const model::Service& service);
 
-/// The same, unless a service keeps using that database.
+/// The same, unless a service keeps using that database, or a variable leads Appwrite away from the managed one.
 bool is_needless_bundled_database(const model::Cluster& cluster, const model::Service& service);
 
 }  // namespace planner::stackfile

@@ -1,8 +1,11 @@
 #include "planner/input/stackfile/contradicting_values.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <optional>
 
+#include "planner/base/catalogue/database_engines.hpp"
 #include "planner/base/docker/read_value.hpp"
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/text/ascii.hpp"
@@ -28,6 +31,14 @@ bool means_the_same(const model::Cluster& cluster, std::string_view name, std::s
   return own.substr(0, own.find_last_not_of('/') + 1) == said.substr(0, said.find_last_not_of('/') + 1);
 }
 
+/// A spec without a port contradicts only the usual port of another engine.
+std::optional<std::string> right_port(const model::Database& database, const std::string& own) {
+  const std::string usual = fmt::to_string(catalogue::find_database_engine(database.engine)->port);
+  const auto has_it = [&](const catalogue::DatabaseEngine& engine) { return fmt::to_string(engine.port) == own; };
+  if (own == usual || std::ranges::none_of(catalogue::database_engines(), has_it)) return std::nullopt;
+  return usual;
+}
+
 /// Returns the value with which a variable agrees with the spec, or nullopt if it does so now. `said` is the value that
 /// the spec gives it, which is null if the spec removes it.
 std::optional<std::string> right_value(const model::Cluster& cluster, const model::Service& service,
@@ -36,7 +47,8 @@ std::optional<std::string> right_value(const model::Cluster& cluster, const mode
   if (said->how() == model::Given::fixed)
     return means_the_same(cluster, *own.name, *own.value, **said) ? std::nullopt : std::optional(**said);
 
-  // The spec gives only a part of these two values.
+  // The spec gives only a part of these values.
+  if (own.name == "_APP_DB_PORT" && cluster.database) return right_port(*cluster.database, *own.value);
   const auto is_its_host = [&](const model::Service& other) {
     return other.stack == service.stack && own.value == other.key() && is_bundled_beside_managed(cluster, other);
   };

@@ -22,16 +22,6 @@ bool is_surely_address(const Setting& setting, const std::string& host) {
          setting.value.find("://" + host) != std::string::npos || setting.value.find("@" + host) != std::string::npos;
 }
 
-/// Returns the variables and the command of a service, and the peers that it joins if it is a member of a cluster.
-std::vector<Setting> settings_with_addresses(const model::Service& service) {
-  ProgramSettings all = settings_of(service);
-  all.settings.push_back({"its command", "", all.command});
-  if (const std::optional<Server> server = server_of(service))
-    for (const std::string& peer : server->config.peers)
-      all.settings.push_back({"its list of peers", "host", peer.substr(0, peer.find(':'))});
-  return std::move(all.settings);
-}
-
 /// Every name is then known to every service.
 bool all_have_same_networks(std::span<const NamedService> services) {
   const auto key = [](const model::Attachment& network) -> const std::string& { return *network.name; };
@@ -76,6 +66,15 @@ class NetworkNames {
 };
 
 }  // namespace
+
+std::vector<Setting> settings_with_addresses(const model::Service& service) {
+  ProgramSettings all = settings_of(service);
+  all.settings.push_back({"its command", "", all.command});
+  if (const std::optional<Server> server = server_of(service))
+    for (const std::string& peer : server->config.peers)
+      all.settings.push_back({"its list of peers", "host", peer.substr(0, peer.find(':'))});
+  return std::move(all.settings);
+}
 
 std::vector<std::string> connected_hosts(const Setting& setting) {
   constexpr std::string_view kNotConnected =

@@ -11,6 +11,9 @@
 
 namespace planner::systems {
 
+/// Returns the variables and the command of a service, and the peers that it joins if it is a member of a cluster.
+std::vector<Setting> settings_with_addresses(const model::Service& service);
+
 /// Returns the hosts that a setting tells its program to connect to.
 std::vector<std::string> connected_hosts(const Setting& setting);
 

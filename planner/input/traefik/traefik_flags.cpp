@@ -77,19 +77,6 @@ std::vector<Flag> flags_in_command(const model::Service& proxy) {
   return flags;
 }
 
-std::vector<Flag> flags_in_environment(const model::Service& proxy) {
-  constexpr std::string_view kPrefix = "TRAEFIK_";
-  std::vector<Flag> flags;
-  for (const auto& [name, value] : proxy.env) {
-    if (!name->starts_with(kPrefix) || name == kPrefix) continue;
-    std::string dotted = text::lower_case(name->substr(kPrefix.size()));
-    std::ranges::replace(dotted, '_', '.');
-    const model::Text& written = value.is_given() ? value : name;
-    flags.push_back({.name = dotted, .value = *value, .written = &written, .how = written.how(), .is_variable = true});
-  }
-  return flags;
-}
-
 }  // namespace
 
 std::string Flag::text() const { return name.empty() ? value : "--" + name + "=" + value; }
@@ -121,6 +108,19 @@ std::vector<Flag> read_flags(std::span<const std::string> words) {
       flags.push_back({name, "true", i, i});
     else
       flags.push_back({name, words[i + 1], i, i + 1});
+  }
+  return flags;
+}
+
+std::vector<Flag> flags_in_environment(const model::Service& proxy) {
+  constexpr std::string_view kPrefix = "TRAEFIK_";
+  std::vector<Flag> flags;
+  for (const auto& [name, value] : proxy.env) {
+    if (!name->starts_with(kPrefix) || name == kPrefix) continue;
+    std::string dotted = text::lower_case(name->substr(kPrefix.size()));
+    std::ranges::replace(dotted, '_', '.');
+    const model::Text& written = value.is_given() ? value : name;
+    flags.push_back({.name = dotted, .value = *value, .written = &written, .how = written.how(), .is_variable = true});
   }
   return flags;
 }

@@ -44,6 +44,9 @@ struct Flag {
 /// Reads "--name", "--name=value" and "--name value" from the words of a command.
 std::vector<Flag> read_flags(std::span<const std::string> words);
 
+/// Returns the TRAEFIK_* variables of `proxy`, whether or not Traefik reads them.
+std::vector<Flag> flags_in_environment(const model::Service& proxy);
+
 /// Returns the flags of `proxy`, also those in a shell script, or else its TRAEFIK_* variables. Traefik ignores the
 /// variables as soon as it has a flag. All results have a name, and point into `proxy`.
 std::vector<Flag> flags_of(const model::Service& proxy);

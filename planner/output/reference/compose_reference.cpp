@@ -81,7 +81,6 @@ Two keys for one setting, such as `env` and `environment`, are an error. These t
 | secrets and configs | are external | are declared at the top level |
 | relative paths | begin at the spec that has them | begin at the first Compose file |
 | `$` | is text, unless the spec has [`variables = "deploy"`](scripts.md#variables) | starts a variable |
-| a word that begins with `#` in a `command` string | starts a comment, so write an array | is kept |
 | `restart` without a Swarm | is `unless-stopped` by default | is `no` by default |
 
 `global = true` and `where` choose among the workers, unless `on` names other roles. `mode = "global"`, and `constraints` that name a role,

@@ -149,6 +149,27 @@ Section goals_kept_section(const Simulated& simulated) {
   return {"", {plain(fmt::format("This failure breaks none of these goals of the spec: {}.", text::enumerate(kept)))}};
 }
 
+/// Says how to shorten the pause of the services that wait for a restart. It is empty if none does.
+std::string shorter_pause_words(const Simulated& simulated) {
+  bool pauses = false;
+  double delay = 0;
+  for (std::size_t i = 0; i < simulated.simulation.parts.size(); ++i) {
+    const application::Part& part = simulated.application.parts[i];
+    if (part.kind != application::PartKind::service || simulated.simulation.parts[i].through != nullptr ||
+        simulated.simulation.parts[i].state != application::State::recovers)
+      continue;
+    pauses = true;
+    for (const application::Group& group : part.members.groups) delay = std::max(delay, group.waits.delay_s);
+  }
+  if (!pauses) return "";
+  const std::string heartbeat =
+      "A node counts as down after three missed heartbeats, so `docker swarm update --dispatcher-heartbeat` can "
+      "shorten the pause, but healthy nodes are then marked down more easily.";
+  if (delay == 0) return heartbeat;
+  return fmt::format("To shorten the pause, lower restart_policy.delay, which is up to {:g} s here. {}", delay,
+                     heartbeat);
+}
+
 /// How soon Swarm replaces the lost tasks. It does not replace those of a global service.
 Section replacement_section(const Simulated& simulated) {
   const failure::Simulation& simulation = simulated.simulation;
@@ -183,6 +204,8 @@ Section replacement_section(const Simulated& simulated) {
     section.blocks.emplace_back(plain(kTimeOnTop));
     if (const std::string note = heartbeat_note(simulated.cluster); !note.empty())
       section.blocks.emplace_back(plain(note));
+    if (const std::string words = shorter_pause_words(simulated); !words.empty())
+      section.blocks.emplace_back(plain(words));
   }
   if (!without_data.empty())
     section.blocks.emplace_back(

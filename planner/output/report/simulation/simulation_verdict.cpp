@@ -106,9 +106,14 @@ void add_workers_left(const Simulated& simulated, std::vector<Block>& blocks) {
   const failure::Simulation& simulation = simulated.simulation;
   const application::WorkersLeft& left = simulation.workers_left;
   if (!counts_workers(simulated) || left.most == 0 || left.least == simulation.workers) return;
+  const model::Topology& topology = simulated.cluster.topology;
+  const bool has_managers = std::ranges::any_of(topology.pools, [&](const model::Pool& pool) {
+    return pool.role == model::Role::manager && application::runs_tasks(topology, pool);
+  });
   tell(blocks, "",
-       fmt::format("{} of {} workers {} left to run tasks", text::range(left.least, left.most), simulation.workers,
-                   left.most == 1 ? "is" : "are"));
+       fmt::format("{} of {} {} {} left to run tasks{}", text::range(left.least, left.most), simulation.workers,
+                   has_managers ? "nodes" : "workers", left.most == 1 ? "is" : "are",
+                   has_managers ? ", counting the active managers" : ""));
 }
 
 /// Returns the outcomes of the required parts, except the managers and parts whose outcome comes from another part.

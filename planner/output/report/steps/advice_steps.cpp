@@ -408,9 +408,12 @@ void add_errors(const ReportContext& context, const std::vector<text::Finding>& 
     const rules::Rule* rule = rules::find_rule(finding.rule);
     // An error that keeps a service from starting comes before the advice that would make it survive.
     const bool first = rule != nullptr && rule->harm == model::Harm::start && fails_now && !context.facts.now;
-    if (shown.size() < kErrorsAtMost &&
-        shown.emplace(finding.rule, runs_nowhere(finding) ? finding.message : "").second)
-      advice.insert(first ? advice.begin() + in_front++ : advice.end(), error_step(context.facts, error));
+    if (shown.size() == kErrorsAtMost ||
+        !shown.emplace(finding.rule, runs_nowhere(finding) ? finding.message : "").second)
+      continue;
+    const std::string& fix = finding.help;  // The step of the error has it too.
+    std::erase_if(advice, [&](const AdviceStep& step) { return !fix.empty() && step.advice.action == fix; });
+    advice.insert(first ? advice.begin() + in_front++ : advice.end(), error_step(context.facts, error));
   }
 }
 

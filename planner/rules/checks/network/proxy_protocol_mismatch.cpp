@@ -5,18 +5,17 @@
 #include <algorithm>
 #include <map>
 #include <optional>
-#include <sstream>
 
 #include "planner/analysis/edges/balancing.hpp"
-#include "planner/base/docker/address.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/input/traefik/traefik_proxy.hpp"
+#include "planner/input/traefik/traefik_proxy_protocol.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::proxy_protocol_mismatch {
 namespace {
 
 using Bearing = text::Bearing::Kind;
+using Receiver = traefik::EntryPoint;
 
 text::Finding warning(text::Statement message, text::Statement help) {
   return {.severity = text::Severity::warning,
@@ -25,39 +24,44 @@ text::Finding warning(text::Statement message, text::Statement help) {
           .bearing = {.kind = Bearing::none}};
 }
 
-/// Describes the entry point of a Traefik that listens on a port.
-struct Receiver {
-  bool expects = false;  // It reads the PROXY protocol.
-  std::vector<docker::Subnet> trusted;
-  std::string setting;  // The flag or variable with this name lists them.
+/// Returns the addresses that the entry point must trust, or a placeholder if HAProxy sends it no PROXY protocol.
+std::string senders_to(const model::Cluster& cluster, const model::Service& proxy, const Receiver& receiver) {
+  const auto is_listed = [&](const model::PortMapping& port) {
+    return cluster.network.proxy_protocol.contains(*port.published) && receiver.listens_on(*port.target);
+  };
+  if (std::ranges::none_of(proxy.ports, is_listed) || !edges::why_not_balanced(cluster).empty())
+    return "ADDRESS,ADDRESS";
+  return fmt::format("{}", fmt::join(edges::haproxy_addresses(cluster), ","));
+}
 
-  bool trusts(const std::string& address) const {
-    return std::ranges::any_of(trusted,
-                               [&](const auto& each) { return docker::inside(each, *docker::parse_subnet(address)); });
+text::Finding finding_on_fault(const model::Cluster& cluster, const model::Service& proxy, const Receiver& receiver) {
+  using Kind = traefik::ProxyProtocolFault::Kind;
+  const traefik::ProxyProtocolFault& fault = *receiver.fault;
+  const std::string line = fmt::format("{}={}", receiver.setting(), senders_to(cluster, proxy, receiver));
+  std::string consequence = "Traefik does not start";
+  std::string help =
+      fmt::format("give {} {} once, without quotes in the value or another option of proxyProtocol", proxy.name, line);
+  if (fault.kind == Kind::by_chance) consequence = "Traefik reads that correctly only at some of its starts";
+  if (fault.kind == Kind::unread_port) {
+    consequence = "Traefik ignores all its variables because it has a flag, and does not listen there";
+    help = fmt::format("configure {} only by flags, or only by variables such as {}", proxy.name, line);
   }
-};
+  const std::string entry = text::shortened(receiver.name);
+  return {.message = {fmt::format("the entry point {} of {} takes the PROXY protocol, but {}", entry, proxy.name,
+                                  fault.what),
+                      consequence},
+          .where = fault.where,
+          .place = proxy.name,
+          .help = help,
+          .bearing = {.kind = fault.kind == Kind::by_chance ? Bearing::doubt : Bearing::certain,
+                      .clause = fmt::format("its entry point {} {}, so {}", entry, fault.what, consequence)}};
+}
 
-/// Returns nullopt if the flags and variables of the service do not show it.
-std::optional<Receiver> receiver_of(const model::Service& proxy, const model::PortMapping& port) {
-  if (!traefik::is_traefik(proxy) || traefik::may_have_static_file(proxy)) return std::nullopt;
-  const std::vector<traefik::Flag> flags = traefik::flags_of(proxy);
-  const auto entry = std::ranges::find_if(flags, [&](const traefik::Flag& flag) {
-    return flag.is("entryPoints.*.address") && (flag.value.ends_with(fmt::format(":{}", *port.target)) ||
-                                                flag.value.ends_with(fmt::format(":{}/tcp", *port.target)));
-  });
-  if (entry == flags.end()) return std::nullopt;
-  const std::string group = fmt::format("entryPoints.{}.proxyProtocol", entry->subject());
-  Receiver receiver{traefik::enables(flags, group), {}, "--" + group + ".trustedIPs"};
-  if (entry->is_variable)
-    receiver.setting = text::upper(fmt::format("TRAEFIK_entryPoints_{}_proxyProtocol_trustedIPs", entry->subject()));
-  for (const traefik::Flag& flag : flags) {
-    if (flag.is_under(group) && flag.how != model::Given::fixed) return std::nullopt;
-    const bool trusts_all = flag.is(group + ".insecure") && flag.is_on();
-    std::istringstream items(trusts_all ? "0.0.0.0/0,::/0" : flag.is(group + ".trustedIPs") ? flag.value : "");
-    for (std::string item; std::getline(items >> std::ws, item, ',');)
-      if (const std::optional<docker::Subnet> subnet = docker::parse_subnet(item)) receiver.trusted.push_back(*subnet);
-  }
-  return receiver;
+std::vector<text::Finding> check_forms(const model::Cluster& cluster, const model::Service& service) {
+  std::vector<text::Finding> findings;
+  for (const Receiver& receiver : traefik::entry_points_of(service))
+    if (receiver.fault) findings.push_back(finding_on_fault(cluster, service, receiver));
+  return findings;
 }
 
 std::optional<text::Finding> check_trust(const model::Cluster& cluster, const std::string& name, int port,
@@ -65,7 +69,7 @@ std::optional<text::Finding> check_trust(const model::Cluster& cluster, const st
   constexpr int kBitsOfWidestPrivateNetwork = 7;  // fc00::/7
   constexpr std::size_t kNamed = 4;
   std::vector<std::string> senders = edges::haproxy_addresses(cluster);
-  const std::string help = fmt::format("give {} {}={}", name, receiver.setting, fmt::join(senders, ","));
+  const std::string help = fmt::format("give {} {}={}", name, receiver.setting(), fmt::join(senders, ","));
   if (!receiver.expects)
     return text::Finding{
         .message = {fmt::format("HAProxy sends the PROXY protocol to port {}, where {} does not expect it", port, name),
@@ -105,14 +109,13 @@ std::optional<text::Finding> check_port(const model::Cluster& cluster, const mod
                                 service.name, *port.published),
                     "if it accepts the PROXY protocol from the edges, it also does so from every client"},
                    fmt::format("publish the port with `mode: host`, and run {} on the load balancers", service.name));
-  const std::optional<Receiver> receiver = receiver_of(service, port);
-  if (!receiver) return std::nullopt;
+  const std::vector<Receiver> receivers = traefik::entry_points_of(service);
+  const auto receiver = std::ranges::find_if(receivers, [&](auto& each) { return each.listens_on(*port.target); });
+  if (receiver == receivers.end() || !receiver->is_known || receiver->fault) return std::nullopt;
   return (is_listed ? check_trust : check_unlisted)(cluster, service.name, *port.published, *receiver);
 }
 
-std::vector<text::Finding> check(const Facts& facts) {
-  const model::Cluster& cluster = facts.cluster;
-  if (cluster.services_unread) return {};
+std::vector<text::Finding> check_ports(const model::Cluster& cluster) {
   const std::map<int, text::SourceRange>& listed = cluster.network.proxy_protocol;
   const std::string why = edges::why_not_balanced(cluster);
   const std::vector<int> forwarded = why.empty() ? edges::balanced_ports(cluster).tcp : std::vector<int>();
@@ -137,6 +140,23 @@ std::vector<text::Finding> check(const Facts& facts) {
   return findings;
 }
 
+/// The services that the plan writes are checked here, also without a Swarm. check_file has all others.
+std::vector<text::Finding> check(const Facts& facts) {
+  const model::Cluster& cluster = facts.cluster;
+  if (cluster.services_unread) return {};
+  std::vector<text::Finding> findings = check_ports(cluster);
+  for (const model::Service& service : cluster.services)
+    if (cluster.is_planned() && !service.as_written)
+      std::ranges::move(check_forms(cluster, service), std::back_inserter(findings));
+  for (text::Finding& finding : findings)
+    if (finding.where.file > 0) finding.file = cluster.compose_source.files[at(finding.where.file)];
+  return findings;
+}
+
+std::vector<text::Finding> check_file(const ServiceInFile& in) {
+  return in.stack.planned ? std::vector<text::Finding>() : check_forms(in.layout, in.service);
+}
+
 }  // namespace
 
 extern const RulePage page;  // proxy_protocol_mismatch.md
@@ -146,8 +166,10 @@ extern const Rule rule{
     .severity = text::Severity::error,
     .harm = model::Harm::reach,
     .only_if = "you make {} accept the PROXY protocol from the load balancers",
+    .running = true,
     .page = page,
     .check = check,
+    .also = check_file,
 };
 
 }  // namespace planner::rules::proxy_protocol_mismatch

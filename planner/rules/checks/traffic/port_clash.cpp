@@ -12,6 +12,11 @@
 namespace planner::rules::port_clash {
 namespace {
 
+constexpr const char* kHelpForOneService = "publish one of them on another port";
+constexpr const char* kHelp =
+    "publish one of them on another port, or put a proxy in front of both. If they run on different nodes, you can "
+    "also publish the port with `mode: host` in both; each then answers only on its own nodes";
+
 struct Published {
   const model::Service* service = nullptr;
   const model::PortMapping* port = nullptr;
@@ -55,7 +60,7 @@ void check_clashes(const stackfile::StackFile& stack, std::vector<text::Finding>
                      "the engine refuses the one created second"},
          .where = at.port->where,
          .place = at.service->name,
-         .help = "publish one of them on another port, or put a proxy in front of both",
+         .help = a.service == b.service ? kHelpForOneService : kHelp,
          .bearing = {.kind = text::Bearing::Kind::certain,
                      .clause = fmt::format("port {}/{} is published twice, and the engine refuses the service that it "
                                            "creates second",
@@ -180,7 +185,7 @@ std::vector<text::Finding> ports_taken(const stackfile::StackFile& stack, const 
                          "in one Swarm the engine refuses the one created second"},
              .where = ours.port->where,
              .place = ours.service->name,
-             .help = "publish one of them on another port, or put a proxy in front of both",
+             .help = port_clash::kHelp,
              .among_stacks = true}));
   return findings;
 }
