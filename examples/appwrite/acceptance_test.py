@@ -2,8 +2,9 @@
 """Tests a running Appwrite through its public API, and exits with 1 at the first step that fails.
 
 It creates a project, a row and a file in several chunks, receives a realtime event, and deletes them again.
-It cannot see whether deleted files have left the object store. It signs in to the console with EMAIL and the password
-in APPWRITE_PASSWORD. To trust your own certificate authority, set SSL_CERT_FILE."""
+It downloads the file and waits for the event on many connections at once, so that the proxy uses every replica.
+It cannot see which replica answered, or whether deleted files have left the object store. It signs in to the console
+with EMAIL and the password in APPWRITE_PASSWORD. To trust your own certificate authority, set SSL_CERT_FILE."""
 import argparse
 import base64
 import contextlib
@@ -18,11 +19,13 @@ import ssl
 import struct
 import sys
 import tarfile
+import threading
 import time
 import urllib.error
 import urllib.parse
 import urllib.request
 from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 CHUNK_BYTES = 5 * 1024 * 1024
@@ -90,6 +93,41 @@ def wait_until(condition: Callable[[], object], what: str, seconds: int = WORKER
         time.sleep(0.3)
 
 
+def connect(url: str, address: str) -> socket.socket:
+    """Connects to one load balancer, under the host name of the URL."""
+    parts = urllib.parse.urlsplit(url)
+    secure = parts.scheme == "https"
+    connection = socket.create_connection((address, parts.port or (443 if secure else 80)), REQUEST_SECONDS)
+    if secure:
+        connection = ssl.create_default_context().wrap_socket(connection, server_hostname=parts.hostname)
+    return connection
+
+
+def check_downloads(api: Client, path: str, content: bytes, addresses: list[str]) -> None:
+    """A proxy sends requests that follow each other over one connection, and so to one replica. These overlap."""
+    parts = urllib.parse.urlsplit(api.url)
+    together = threading.Barrier(len(addresses))
+
+    def fault_at(address: str) -> str:
+        together.wait()
+        try:
+            with contextlib.closing(http.client.HTTPConnection(parts.netloc)) as connection:
+                connection.sock = connect(api.url, address)
+                connection.request("GET", parts.path + path, headers=api.headers)
+                response = connection.getresponse()
+                if response.status != 200:
+                    return f"{address} gave {response.status}"
+                return "" if response.read() == content else f"{address} gave other bytes than were uploaded"
+        except (OSError, http.client.HTTPException) as error:
+            return f"{address} gave no answer: {error}"
+
+    with ThreadPoolExecutor(len(addresses)) as pool:
+        faults = [fault for fault in pool.map(fault_at, addresses) if fault]
+    if faults:
+        raise Failure(f"{len(faults)} of {len(addresses)} downloads of one file failed: {faults[0]}. "
+                      "Check that every replica of the API has the same bucket.")
+
+
 def frames_of(stream: io.BufferedReader) -> Iterator[Any]:
     """Yields the JSON in each text frame of a WebSocket."""
     while head := stream.read(2):
@@ -104,15 +142,11 @@ def frames_of(stream: io.BufferedReader) -> Iterator[Any]:
 
 
 @contextlib.contextmanager
-def realtime(url: str, project: str) -> Iterator[Iterator[Any]]:
+def realtime(url: str, project: str, address: str) -> Iterator[Iterator[Any]]:
     """Subscribes to the rows of the project, and gives the messages that follow."""
     parts = urllib.parse.urlsplit(url)
-    secure = parts.scheme == "https"
     try:
-        connection = socket.create_connection((parts.hostname, parts.port or (443 if secure else 80)), REQUEST_SECONDS)
-        if secure:
-            connection = ssl.create_default_context().wrap_socket(connection, server_hostname=parts.hostname)
-        with connection, connection.makefile("rb") as stream:
+        with connect(url, address) as connection, connection.makefile("rb") as stream:
             connection.sendall(f"GET {parts.path}/realtime?project={project}&channels[]=rows HTTP/1.1\r\n"
                                f"Host: {parts.netloc}\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
                                f"Sec-WebSocket-Key: {base64.b64encode(os.urandom(16)).decode()}\r\n"
@@ -139,7 +173,7 @@ def create_project(console: Client, project: str) -> Client:
     return Client(console.url, {"X-Appwrite-Project": project, "X-Appwrite-Key": key["secret"]})
 
 
-def test_row(api: Client) -> None:
+def test_row(api: Client, addresses: list[str]) -> None:
     table = "/tablesdb/test/tables/notes"
     api.call("POST", "/tablesdb", databaseId="test", name="test")
     api.call("POST", "/tablesdb/test/tables", tableId="notes", name="notes", permissions=['read("any")'])
@@ -147,15 +181,18 @@ def test_row(api: Client) -> None:
     wait_until(lambda: api.call("GET", f"{table}/columns/text")["status"] == "available",
                "the database worker has added a column")
     text = secrets.token_hex(8)
-    with realtime(api.url, api.headers["X-Appwrite-Project"]) as messages:
+    with contextlib.ExitStack() as connections:
+        project = api.headers["X-Appwrite-Project"]
+        subscriptions = [connections.enter_context(realtime(api.url, project, address)) for address in addresses]
         api.call("POST", f"{table}/rows", rowId="first", data={"text": text})
-        next(each for each in messages if each["type"] == "event" and each["data"]["payload"].get("text") == text)
+        for messages in subscriptions:
+            next(each for each in messages if each["type"] == "event" and each["data"]["payload"].get("text") == text)
     if api.call("GET", f"{table}/rows/first")["text"] != text:
         raise Failure("the row has another text than was written")
     api.delete(f"{table}/rows/first")
 
 
-def test_file(api: Client) -> None:
+def test_file(api: Client, addresses: list[str]) -> None:
     files = "/storage/buckets/test/files"
     api.call("POST", "/storage/buckets", bucketId="test", name="test")
     content = os.urandom(2 * CHUNK_BYTES + 1000)
@@ -163,8 +200,7 @@ def test_file(api: Client) -> None:
         chunk = content[start:start + CHUNK_BYTES]
         headers = {"Content-Range": f"bytes {start}-{start + len(chunk) - 1}/{len(content)}"}
         api.upload(files, {"fileId": "large"}, ("file", chunk), headers | ({"X-Appwrite-ID": "large"} if start else {}))
-    if api.call("GET", f"{files}/large/download") != content:
-        raise Failure("the file has other bytes than were uploaded")
+    check_downloads(api, f"{files}/large/download", content, addresses)
     api.delete(f"{files}/large")
     api.upload(files, {"fileId": "small"}, ("file", b"The deletes worker removes this file with its bucket."), {})
     failed = api.call("GET", "/health/queue/failed/v1-deletes")["size"]
@@ -198,16 +234,17 @@ def test_function(api: Client, runtime: str) -> None:
     api.delete("/functions/test")
 
 
-def run(console: Client, runtime: str | None) -> None:
+def run(console: Client, runtime: str | None, addresses: list[str]) -> None:
+    """`addresses` has one entry for each of the simultaneous connections."""
     project = f"acceptance-{secrets.token_hex(4)}"
     print(f"Signed in. Appwrite sees this client as {console.call('GET', '/locale')['ip']}.", flush=True)
     try:
         api = create_project(console, project)
         print(f"Created the project {project}.", flush=True)
-        test_row(api)
-        print("Created a row, received its realtime event, and deleted it.", flush=True)
-        test_file(api)
-        print("Uploaded a file in three chunks, read it, and deleted it.", flush=True)
+        test_row(api, addresses)
+        print(f"Created a row, received its realtime event on {len(addresses)} connections, and deleted it.", flush=True)
+        test_file(api, addresses)
+        print(f"Uploaded a file in three chunks, read it on {len(addresses)} connections, and deleted it.", flush=True)
         if runtime:
             test_function(api, runtime)
             print("Built a function, ran it, and deleted it.", flush=True)
@@ -226,9 +263,15 @@ def main() -> None:
     parser.add_argument("email", metavar="EMAIL", help="the account of the console")
     parser.add_argument("--function", metavar="RUNTIME", help="also build and run a function, with node-22 or the like")
     parser.add_argument("--sign-up", action="store_true", help="create the account; the first one owns the console")
+    parser.add_argument("--address", action="append", help="connect to this load balancer; repeat it for each")
+    parser.add_argument("--connections", type=int, default=24, metavar="N",
+                        help="open so many at once; use four for each replica of the API (default: 24)")
     arguments = parser.parse_args()
     if not arguments.url.startswith(("http://", "https://")):
         parser.error("URL must begin with http:// or https://")
+    balancers = arguments.address or [urllib.parse.urlsplit(arguments.url).hostname]
+    if arguments.connections < len(balancers):
+        parser.error("--connections must be at least the number of addresses")
     if not (password := os.environ.get("APPWRITE_PASSWORD")):
         parser.error("set APPWRITE_PASSWORD to the password of the account")
     console = Client(arguments.url.rstrip("/").removesuffix("/v1") + "/v1", {"X-Appwrite-Project": "console"})
@@ -236,7 +279,7 @@ def main() -> None:
         if arguments.sign_up:
             console.call("POST", "/account", userId="unique()", email=arguments.email, password=password)
         console.call("POST", "/account/sessions/email", email=arguments.email, password=password)
-        run(console, arguments.function)
+        run(console, arguments.function, [balancers[i % len(balancers)] for i in range(arguments.connections)])
     except Failure as failure:
         sys.exit(f"Failed: {failure}")
 

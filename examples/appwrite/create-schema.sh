@@ -19,6 +19,16 @@ try {
 END
 }
 
+# Appwrite skips each table that its metadata or its cache lists, so it neither notices nor repairs one that is gone.
+fail_with_cause() {
+  cat >&2 <<END
+$1
+If this database is new or restored and Redis is not, Appwrite's cache still lists the old tables, so it creates none.
+Then send FLUSHDB to the primary of Redis, which also deletes the waiting jobs, and deploy again.
+END
+  exit 1
+}
+
 redis_takes_writes() {
   printf 'SET create-schema 1 EX 1\r\nQUIT\r\n' | timeout 2 nc "$_APP_REDIS_HOST" "$_APP_REDIS_PORT" | head -n 1 | grep -q '^+OK'
 }
@@ -36,19 +46,20 @@ done
 php app/http.php &
 server=$!
 until curl -fs -m 5 -o /dev/null http://localhost/v1/health/version; do
-  kill -0 "$server" 2>/dev/null || { echo 'The server has ended before it answered.' >&2 && exit 1; }
+  kill -0 "$server" 2>/dev/null || fail_with_cause 'The server has ended before it answered.'
   sleep 1
 done
 kill "$server"
 wait "$server" || true
 
-# Appwrite skips each table that its metadata or its cache lists, so it neither notices nor repairs one that is gone.
 missing=$(query "
   select name || suffix from unnest(array['', '_perms']) as suffix, (
     select '_console_' || unnest(array['projects', 'users', 'keys']) as name
     union select '_console_' || _uid from appwrite._console__metadata
     union select '_console_bucket_' || _id from appwrite._console_buckets
     union select 'logsV1_' || _uid from appwrite.\"logsV1__metadata\") as expected
-  except select tablename::text from pg_tables where schemaname = 'appwrite'")
-[ -z "$missing" ] || { printf 'These tables are missing:\n%s\n' "$missing" >&2 && exit 1; }
+  except select tablename::text from pg_tables where schemaname = 'appwrite'") ||
+  fail_with_cause 'The tables could not be listed.'
+[ -z "$missing" ] || fail_with_cause "These tables are missing:
+$missing"
 echo 'The schema is complete.'

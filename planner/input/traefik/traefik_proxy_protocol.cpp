@@ -19,6 +19,14 @@ namespace {
 
 using Fault = ProxyProtocolFault;
 
+/// A script may go on after the addresses, as in `10.0.0.1, 10.0.0.2" 2>&1`.
+std::string without_rest_of_script(const std::string& value) {
+  std::size_t end = value.find_first_of(" \t\"';&|<>");
+  while (end != std::string::npos && end > 0 && value[end] == ' ' && value[end - 1] == ',')
+    end = value.find_first_of(" \t\"';&|<>", end + 1);
+  return value.substr(0, end);
+}
+
 /// flags_of removes quotes as a shell would. No shell reads the items of an array, so they keep theirs.
 std::string value_as_received(const model::Service& proxy, const Flag& flag) {
   if (flag.is_variable) return flag.value;
@@ -28,7 +36,7 @@ std::string value_as_received(const model::Service& proxy, const Flag& flag) {
   const std::vector<std::string> words = is_line ? docker::split_words(alone.front()).value_or(alone) : alone;
   const std::string start = "--" + flag.name + "=";
   const auto is_its_word = [&](const std::string& word) { return word.starts_with(start); };
-  if (std::ranges::count_if(words, is_its_word) != 1) return flag.value;
+  if (std::ranges::count_if(words, is_its_word) != 1) return without_rest_of_script(flag.value);
   return std::ranges::find_if(words, is_its_word)->substr(start.size());
 }
 

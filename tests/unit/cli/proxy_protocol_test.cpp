@@ -2,6 +2,7 @@
 #include <doctest/doctest.h>
 
 #include <string>
+#include <vector>
 
 #include "tests/support/outcome.hpp"
 
@@ -68,7 +69,6 @@ TEST_CASE("lint compares the addresses that Traefik trusts with those that send 
   CHECK(has(linted(""), "error: HAProxy sends the PROXY protocol to port 443, where proxy does not expect it"));
   CHECK(has(linted(""), "--entryPoints.tls.proxyProtocol.trustedIPs=10.9.0.1"));
   CHECK(has(linted("trustedips=10.8.0.1"), "does not trust the PROXY protocol from 10.9.0.1"));
-  CHECK_FALSE(has(linted("trustedips=10.9.0.1\", \"--entrypoints.tls.proxyprotocol.trustedips=10.2.0.1"), "PROXY"));
   CHECK(has(on_spec("lint", kSwarm + traefik(kHostPort, "trustedips=10.9.0.1")).out,
             "info: proxy trusts the PROXY protocol from the load balancers, which send none on port 443"));
   CHECK(
@@ -83,6 +83,39 @@ TEST_CASE("lint compares the addresses that Traefik trusts with those that send 
 TEST_CASE("the report makes no promise if the proxy refuses every connection") {
   CHECK(has(on_spec("report", kKey + kHosts + traefik(kPort, "")).out, "only if you make proxy accept the PROXY"));
   CHECK_FALSE(has(on_spec("report", kKey + kHosts + traefik(kPort, "trustedips=192.0.2.1")).out, "PROXY"));
+}
+
+TEST_CASE("a form with which Traefik does not start, or works by chance, is an error that changes the verdict") {
+  const std::string again = "\", \"--entrypoints.tls.proxyprotocol.trustedips=";
+  for (const std::string& option : std::vector<std::string>{
+           "trustedips='10.9.0.1'", "trustedips=10.9.0.1,edge", "trustedips=", "trustedips[0]=10.9.0.1",
+           "insecure=false", "trustedips\", \"10.9.0.1", "trustedips=10.9.0.1" + again + "10.2.0.1"}) {
+    CAPTURE(option);
+    const std::string spec = kKey + kSwarm + traefik(kHostPort, option);
+    const Outcome linted = on_spec("lint", spec);
+    CHECK(has(linted.out, "error: the entry point tls of proxy takes the PROXY protocol, but has "));
+    CHECK(has(linted.out, "--entryPoints.tls.proxyProtocol.trustedIPs=10.9.0.1 once"));
+    CHECK(linted.code == 1);
+    CHECK(has(on_spec("report", spec).out, "entry point"));
+  }
+}
+
+TEST_CASE("a shell or Docker removes the quotes around the addresses, and a variable may be right") {
+  const auto is_refused = [](const std::string& keys) {
+    const TemporaryFolder folder;
+    const std::string stack = folder.write("stack.yml", "services:\n  proxy:\n    image: traefik:3.6\n    " + keys);
+    return has(run({"lint", stack}).out, "proxy-protocol-mismatch");
+  };
+  const std::string flag = "--entrypoints.tls.proxyprotocol.trustedips=";
+  const std::string variable = "TRAEFIK_ENTRYPOINTS_TLS_PROXYPROTOCOL_TRUSTEDIPS";
+  CHECK(is_refused("command:\n      - " + flag + "\"10.9.0.1\"\n"));
+  CHECK(is_refused("environment:\n      - " + variable + "=\"10.9.0.1\"\n"));
+  CHECK_FALSE(is_refused("command: " + flag + "\"10.9.0.1\"\n"));
+  CHECK_FALSE(is_refused("command: [sh, -c, 'exec traefik " + flag + "\"10.9.0.1\" 2>&1']\n"));
+  CHECK_FALSE(is_refused("command: [sh, -c, 'exec traefik " + flag + "$$(cat /run/edges)']\n"));
+  CHECK_FALSE(is_refused("command: " + flag + "10.9.0.1 -api\n"));
+  CHECK_FALSE(is_refused("command: ['" + flag + "${EDGES}']\n"));
+  CHECK_FALSE(is_refused("environment: [" + variable + "]\n"));
 }
 
 TEST_CASE("proxy_protocol takes one port or an array of ports") {

@@ -215,6 +215,8 @@ TEST_CASE("only what the spec states can be contradicted") {
   CHECK(contradicts(kDatabase, "_APP_DB_HOST=mongodb"));
   CHECK(contradicts(kDatabase + "host = 'db.example'\n", "_APP_DB_HOST=other.example"));
   CHECK_FALSE(contradicts(kDatabase, "_APP_DB_HOST=db.example"));
+  CHECK(contradicts(kDatabase, "_APP_DB_PORT=27017"));
+  CHECK_FALSE(contradicts(kDatabase, "_APP_DB_PORT=5432"));
   CHECK_FALSE(contradicts(kDatabase, "_APP_DB_PORT=6432"));
   CHECK_FALSE(contradicts(kDatabase + "host = 'db.example:6432'\n", "_APP_DB_PORT=6432"));
 }

@@ -224,6 +224,21 @@ TEST_CASE("the report names the settings with which Appwrite loses tables, files
   }
 }
 
+TEST_CASE("the report advises removing a bundled database only while Appwrite uses the managed one") {
+  const std::string spec = kSwarm + "[database]\nengine = 'postgresql'\nhosting = 'managed'\nhost = 'db.example'\n";
+  const auto report_with = [&](const std::string& host) {
+    return output("report", spec,
+                  "services:\n  api: {image: 'appwrite/appwrite:1.9.6', environment: [_APP_DB_HOST=" + host + "]}\n" +
+                      "  mongodb: {image: 'mongo:8', volumes: ['data:/data/db']}\nvolumes: {data: {}}\n");
+  };
+  CHECK(has(report_with("db.example"), "Remove mongodb from the stack"));
+  for (const char* host : {"mongodb", "shop_mongodb", "tasks.mongodb"}) {
+    const std::string report = report_with(host), fix = "the variables are right";
+    CHECK_FALSE(has(report, "Remove mongodb"));
+    CHECK_FALSE(has(report, "If " + fix));  // The step of the error has this fix.
+  }
+}
+
 TEST_CASE("the row of a stack has no bound on its downtime if it needs a database that fails over") {
   const std::string screen = run({"report", repository("examples/appwrite/cluster.toml")}).out;
   CHECK(has(screen, "appwrite  recovers             the database fails over"));
