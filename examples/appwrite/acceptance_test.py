@@ -242,7 +242,7 @@ def run(console: Client, runtime: str | None, addresses: list[str]) -> None:
         api = create_project(console, project)
         print(f"Created the project {project}.", flush=True)
         test_row(api, addresses)
-        print(f"Created a row, received its realtime event on {len(addresses)} connections, and deleted it.", flush=True)
+        print(f"Created a row, received its event on {len(addresses)} connections, and deleted it.", flush=True)
         test_file(api, addresses)
         print(f"Uploaded a file in three chunks, read it on {len(addresses)} connections, and deleted it.", flush=True)
         if runtime:

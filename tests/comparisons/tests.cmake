@@ -110,18 +110,15 @@ add_script_test(upgrade_on_apt COMMAND comparisons/machines/upgrade_on_apt)
 add_script_test(logins_against_tools COMMAND comparisons/machines/logins_against_tools.py ${SWARMPLAN})
 add_script_test(example_on_opentofu PART tools COMMAND comparisons/machines/example_on_opentofu ${SWARMPLAN})
 
-# Traefik reads the labels that the rules are about.
+# Traefik reads the labels and flags that the rules are about. The tests may run at once, so each installs its own.
 foreach(release 2.11.2 3.0.0 3.7.1)
   add_script_test(routes_on_traefik_${release} PART tools
     COMMAND comparisons/routes/routes_on_traefik.py ${SWARMPLAN} ${DOWNLOADS}/traefiks ${release})
   add_script_test(trusted_ips_on_traefik_${release} PART tools
-    COMMAND comparisons/routes/trusted_ips_on_traefik.py ${SWARMPLAN} ${DOWNLOADS}/traefiks ${release})
-  set_tests_properties(routes_on_traefik_${release} trusted_ips_on_traefik_${release} PROPERTIES
-    RESOURCE_LOCK traefik_${release})
+    COMMAND comparisons/routes/trusted_ips_on_traefik.py ${SWARMPLAN} ${DOWNLOADS}/traefiks/trusted_ips ${release})
 endforeach()
 add_script_test(downloads_on_traefik PART tools
-  COMMAND comparisons/routes/downloads_on_traefik.py ${DOWNLOADS}/traefiks 3.7.1)
-set_tests_properties(downloads_on_traefik PROPERTIES RESOURCE_LOCK traefik_3.7.1)
+  COMMAND comparisons/routes/downloads_on_traefik.py ${DOWNLOADS}/traefiks/downloads 3.7.1)
 
 # The program is installed and called as users and their CI do it.
 add_script_test(install_on_apt COMMAND comparisons/release/install_on_apt)

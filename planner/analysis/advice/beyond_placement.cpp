@@ -335,8 +335,8 @@ std::string external_volume_words(const model::Cluster& cluster, const std::vect
   if (names.empty() || cluster.only_runs()) return "";
   return fmt::format(
       "if {} is on network storage already, replace `external` with its `driver_opts` and a new name. Or create it "
-      "with these options on every node, and set {}. Either way, first save what tasks wrote to a local volume of "
-      "that name on other nodes",
+      "with these options on every node, and set {}; for that, save and remove the local volume that Docker made "
+      "under its name on other nodes",
       text::join(names, " or "), data_words(cluster, "all"));
 }
 

@@ -17,6 +17,35 @@ TEST_CASE("two services on different nodes may publish one port in host mode") {
   CHECK_FALSE(has(linted("host"), "port-clash"));
 }
 
+TEST_CASE("no fix keeps the Docker socket published, or a mount writable that was meant to be read-only") {
+  const std::string linted = GivenStack(
+                                 "  api: {image: 'relay:1', ports: ['2375:2375'], volumes: "
+                                 "['/var/run/docker.sock:/var/run/docker.sock', '/etc:/host:readonly']}\n")
+                                 .words({"lint", "stack.yml"});
+  CHECK(has(linted, "fix: remove the port, because it opens Docker's API"));
+  CHECK(has(linted, "the container may write there"));
+  CHECK(has(linted, "fix: write ro instead"));
+}
+
+TEST_CASE("middlewares on the containers are an error until they are beside their router") {
+  const std::string router =
+      "'traefik.http.routers.web.rule=Path(`/`)', traefik.http.services.web.loadbalancer.server.port=80";
+  const std::string login = "traefik.http.routers.web.middlewares=login@file";
+  const auto linted = [](const std::string& of_containers, const std::string& of_service) {
+    return GivenStack("  web: {image: 'web:1', labels: [" + of_containers + "], deploy: {labels: [" + of_service +
+                      "]}}\n")
+        .words({"lint", "stack.yml"});
+  };
+  CHECK(has(linted(login, router), "error: services.web: the router web has its middlewares only in the labels"));
+  CHECK_FALSE(has(linted("", router + ", " + login), "proxy-labels-unread"));
+  CHECK_FALSE(has(linted(login, router + ", " + login), "proxy-labels-unread"));
+}
+
+TEST_CASE("the jobs of a Compose file are not left out in silence") {
+  const GivenStack given("  web: {image: 'web:1'}\njobs: {backup: {image: 'backup:1'}}\n");
+  CHECK(has(given.words({"lint", "cluster.toml"}), "warning: the top-level key jobs is left out of the stack"));
+}
+
 TEST_CASE("an external volume may be on network storage already") {
   const auto report = [](const std::string& volume, const std::string& labels) {
     const GivenStack given("");

@@ -3,6 +3,7 @@
 
 #include "planner/base/docker/docker_values.hpp"
 #include "planner/base/docker/short_syntax.hpp"
+#include "planner/base/text/word_list.hpp"
 #include "planner/input/stackfile/key_shapes.hpp"
 #include "planner/rules/rule.hpp"
 
@@ -17,19 +18,24 @@ bool is_written_large(std::string_view option) {
   return text::lower_case(option) != option && is_heard(text::lower_case(option));
 }
 
+bool means_read_only(std::string_view option) {
+  return text::is_listed(text::lower_case(option), " ro readonly read-only read_only ");
+}
+
 /// The engine labels a volume for SELinux by itself, as z does.
 bool is_volume(const model::Mount& mount) { return mount.type && mount.type == "volume"; }
 
 std::string consequence(const model::Mount& mount, std::string_view option) {
   if (option == "Z" && is_volume(mount)) return "the volume gets an SELinux label that all containers share";
   if (text::lower_case(option) == "z") return "SELinux keeps the container out, where it is enforced";
-  if (text::lower_case(option) == "ro") return "the container may write there";
+  if (means_read_only(option)) return "the container may write there";
   return "it has no effect";
 }
 
 std::string cure(const model::Mount& mount, std::string_view option) {
   if (option == "Z" && is_volume(mount)) return "remove the option";
   if (is_written_large(option)) return fmt::format("{}, in small letters", text::lower_case(option));
+  if (means_read_only(option)) return "write ro instead";
   if (text::lower_case(option) == "z")
     return "label the folder on each node (chcon -Rt container_file_t), and leave it out";
   return "leave it out; known are ro, rw, nocopy and, for paths, rprivate, rshared, rslave";

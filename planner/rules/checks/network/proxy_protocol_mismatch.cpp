@@ -47,14 +47,17 @@ text::Finding finding_on_fault(const model::Cluster& cluster, const model::Servi
     help = fmt::format("configure {} only by flags, or only by variables such as {}", proxy.name, line);
   }
   const std::string entry = text::shortened(receiver.name);
-  return {.message = {fmt::format("the entry point {} of {} takes the PROXY protocol, but {}", entry, proxy.name,
-                                  fault.what),
-                      consequence},
-          .where = fault.where,
-          .place = proxy.name,
-          .help = help,
-          .bearing = {.kind = fault.kind == Kind::by_chance ? Bearing::doubt : Bearing::certain,
-                      .clause = fmt::format("its entry point {} {}, so {}", entry, fault.what, consequence)}};
+  text::Finding finding{.message = {fmt::format("the entry point {} of {} takes the PROXY protocol, but {}", entry,
+                                                proxy.name, fault.what),
+                                    consequence},
+                        .where = fault.where,
+                        .help = help,
+                        .bearing = {.kind = Bearing::condition, .things = {proxy.name}}};
+  if (cluster.control == model::Control::decentralized) return finding;  // Its verdict has no part for a service.
+  finding.place = proxy.name;
+  finding.bearing = {fault.kind == Kind::by_chance ? Bearing::doubt : Bearing::certain,
+                     fmt::format("its entry point {} {}, so {}", entry, fault.what, consequence)};
+  return finding;
 }
 
 std::vector<text::Finding> check_forms(const model::Cluster& cluster, const model::Service& service) {

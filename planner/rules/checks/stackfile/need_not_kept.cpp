@@ -104,11 +104,23 @@ void add_built_image(const model::Cluster& cluster, const model::ComposeChange& 
   }
 }
 
+text::Finding finding_on_jobs(const model::ComposeChange& change) {
+  return {.severity = text::Severity::warning,
+          .message = {"the top-level key jobs is left out of the stack", "none of these jobs runs"},
+          .file = change.file,
+          .where = change.where,
+          .help =
+              "make each job a service with the label swarmplan.once=true and the restart condition none. Swarm "
+              "has no schedule, so a job that repeats needs a scheduler such as swarm-cronjob",
+          .bearing = {text::Bearing::Kind::none}};
+}
+
 std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
   if (facts.cluster.control != model::Control::centralized) return findings;  // its hosts run the compose file as it is
   for (const model::ComposeChange& change : facts.cluster.changes) {
     if (change.kind != model::ComposeChange::Kind::left_out) continue;
+    if (change.path == "jobs") findings.push_back(finding_on_jobs(change));
     if (change.path.ends_with(".build") && facts.cluster.topology.nodes.size() > 1)
       add_built_image(facts.cluster, change, findings);
     const std::string_view need = need_of(change.path);

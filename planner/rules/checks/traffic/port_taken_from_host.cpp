@@ -62,22 +62,31 @@ std::string consequence_of(const model::PortMapping& port, const HostPort& taken
   return fmt::format("the routing mesh takes it on every node, and {}", taken.loss);
 }
 
+/// On another port, a proxy for the Docker socket would be just as open.
+std::string help_for(const model::Service& service, const model::PortMapping& port, const HostPort& taken) {
+  constexpr int kOfDockerApi = 2375;
+  const auto is_socket = [](const model::Mount& mount) { return mount.source->ends_with("docker.sock"); };
+  if (*port.target == kOfDockerApi && std::ranges::any_of(service.volumes, is_socket))
+    return "remove the port, because it opens Docker's API to every client without a login. Other services reach this "
+           "one over their network";
+  if (!taken.cure.empty()) return std::string(taken.cure);
+  if (*port.published < port.last_published())
+    return fmt::format("leave {} out of the range, or publish another range", taken.port);
+  return fmt::format("publish another port, such as {}:{}", 10000 + taken.port, std::max(*port.target, 1));
+}
+
 text::Finding finding_of(const model::Service& service, const model::PortMapping& port, const HostPort& taken,
                          const model::Cluster& layout) {
   const std::string consequence = consequence_of(port, taken, layout);
   const bool other_nodes_publish = !port.is_host() && !taken.everywhere && mesh_gives_way(layout);
-  return {
-      .severity = taken.severity,
-      .message = text::service_that(service.name, {fmt::format("publishes port {}/{}, which belongs to {}", taken.port,
-                                                               taken.protocol, taken.owner),
-                                                   consequence}),
-      .where = port.where,
-      .place = service.name,
-      .help = !taken.cure.empty() ? std::string(taken.cure)
-              : *port.published < port.last_published()
-                  ? fmt::format("leave {} out of the range, or publish another range", taken.port)
-                  : fmt::format("publish another port, such as {}:{}", 10000 + taken.port, std::max(*port.target, 1)),
-      .bearing = {other_nodes_publish ? text::Bearing::Kind::condition : text::Bearing::Kind::by_severity}};
+  return {.severity = taken.severity,
+          .message = text::service_that(service.name, {fmt::format("publishes port {}/{}, which belongs to {}",
+                                                                   taken.port, taken.protocol, taken.owner),
+                                                       consequence}),
+          .where = port.where,
+          .place = service.name,
+          .help = help_for(service, port, taken),
+          .bearing = {other_nodes_publish ? text::Bearing::Kind::condition : text::Bearing::Kind::by_severity}};
 }
 
 std::vector<text::Finding> check(const FileAndLayout& in) {

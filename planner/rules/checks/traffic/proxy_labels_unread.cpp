@@ -5,6 +5,7 @@
 
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/word_list.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/input/stackfile/read_service.hpp"
 #include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
@@ -82,12 +83,41 @@ std::optional<text::Finding> finding_on(const model::Service& service, const yam
   return setup.reads.containers ? std::nullopt : std::optional(on_containers(service, *route, setup.reads));
 }
 
+/// The route works without its middlewares, such as a login or a list of allowed addresses.
+std::optional<text::Finding> on_middlewares(const model::Service& service, const yaml::YamlField& written,
+                                            const traefik::Setup& setup) {
+  const traefik::Labels own = traefik::read_labels(service.labels);
+  if (is_turned_off(own) || own.has_unseen || (setup.reads.containers && !setup.reads.services)) return std::nullopt;
+  const traefik::Labels of_containers = traefik::read_labels(stackfile::read_pairs(written.value.get("labels")));
+  for (const traefik::Object& router : of_containers.routers) {
+    const model::Text& middlewares = router.option("middlewares");
+    const auto lacks_them = [&](const traefik::Object& each) {
+      return each.protocol == router.protocol && each.name == router.name && !each.option("middlewares").is_given();
+    };
+    if (model::is_blank(middlewares) || std::ranges::none_of(own.routers, lacks_them)) continue;
+    return text::Finding{
+        .severity = text::Severity::error,
+        .message = text::in_service(
+            service.name,
+            {fmt::format("the router {} has its middlewares only in the labels of the containers, which Traefik does "
+                         "not read in a Swarm",
+                         text::shortened(router.name)),
+             fmt::format("requests reach the service without passing {}", text::shortened(*middlewares))}),
+        .where = middlewares.where,
+        .place = service.name,
+        .help = "move this label, and those that define the middlewares, to deploy.labels",
+        .bearing = {text::Bearing::Kind::none}};
+  }
+  return std::nullopt;
+}
+
 std::vector<text::Finding> check(const FileAndLayout& in) {
   const traefik::Setup setup = traefik_setup_of(in);
   std::vector<text::Finding> findings;
   for (std::size_t i = 0; i < in.stack.services.size(); ++i)
-    if (auto finding = finding_on(in.stack.services[i], stackfile::written_services(in.stack)[i], setup))
-      findings.push_back(std::move(*finding));
+    for (const auto find : {finding_on, on_middlewares})
+      if (auto finding = find(in.stack.services[i], stackfile::written_services(in.stack)[i], setup))
+        findings.push_back(std::move(*finding));
   return findings;
 }
 
@@ -97,7 +127,7 @@ extern const RulePage page;  // proxy_labels_unread.md
 
 extern const Rule rule{
     .name = "proxy-labels-unread",
-    .severity = text::Severity::warning,
+    .severity = text::Severity::error,
     .harm = model::Harm::reach,
     .page = page,
     .check = check,
