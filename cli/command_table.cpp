@@ -416,7 +416,7 @@ void add_snapshot(Options& options, Arguments& arguments) {
   SnapshotArguments& snapshot = std::get<SnapshotArguments>(arguments);
   options.push_back({"--context", &snapshot.context, "NAME", kContext});
   options.push_back(
-      {"--env", &snapshot.environment, "", "Include the values of environment variables, which may be secret"});
+      {"--env", &snapshot.environment, "", "Include the values of environment variables, and all passwords"});
 }
 
 /// For commands that need a running Swarm.

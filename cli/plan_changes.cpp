@@ -51,16 +51,18 @@ Message password_words(const Written& written, Artifacts artifacts, const std::s
   constexpr std::size_t kNamed = 2;
   std::vector<std::string> files;
   std::set<std::string> names;
+  bool is_written = false;
   for (const planner::model::Artifact& each : artifacts) {
-    if (each.passwords.empty() || std::ranges::count(written.changed, each.path, &Difference::path) == 0) continue;
+    if (each.passwords.empty()) continue;
+    is_written = is_written || std::ranges::count(written.changed, each.path, &Difference::path) > 0;
     files.push_back(directory + "/" + each.path);
     names.insert(each.passwords.begin(), each.passwords.end());
   }
-  if (files.empty()) return {};
+  if (!is_written) return {};
   Message text;
   for (const std::string& line :
        planner::text::wrap(fmt::format("note: do not commit {}: {} the password in {}.",
-                                       planner::text::folded(files, kNamed), files.size() == 1 ? "it has" : "they have",
+                                       planner::text::join(files, " and "), files.size() == 1 ? "it has" : "they have",
                                        planner::text::folded({names.begin(), names.end()}, kNamed)),
                            planner::text::kPageWidth))
     text += Message("{}\n", line);

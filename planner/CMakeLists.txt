@@ -9,7 +9,7 @@ add_library(planner STATIC $<TARGET_OBJECTS:rule_pages> ${CMAKE_BINARY_DIR}/rule
 module(planner/base/text HOTTEST ascii visible_text)
 module(planner/base/yaml USES text HOT yaml_edit yaml_nodes yaml_tree HOTTEST print_yaml)
 module(planner/base/model USES text yaml)
-module(planner/base/docker USES model HOT compose_keys HOTTEST template)
+module(planner/base/docker USES model HOT compose_keys password_names password_scanner HOTTEST template)
 module(planner/base/toml_text USES text)
 module(planner/base/catalogue USES docker)
 module(planner/base/graph USES text HOT shortest_paths)

@@ -13,6 +13,7 @@
 #include "planner/analysis/drift/setting_comparison.hpp"
 #include "planner/base/docker/csv_options.hpp"
 #include "planner/base/docker/docker_values.hpp"
+#include "planner/base/docker/passwords.hpp"
 #include "planner/base/docker/variables.hpp"
 #include "planner/input/stackfile/read_service.hpp"
 
@@ -69,16 +70,18 @@ void compare_values(Comparison& in, const std::string& what, const std::vector<m
     const bool absent = running == live.end();
     const std::optional<std::string> now = absent || !running->value ? std::nullopt : std::optional(*running->value);
     if (!absent && value && !now) in.found.values_missing = true;
-    if (!absent && (!value || !now || value == now)) continue;
-    in.add(what + " " + key, value.value_or("set at the deploy"), now,
-           value ? by_update({option + "-add", key + "=" + *value}) : by_deploy());
+    if (!absent && (!value || !now || in.matches(*value, *now))) continue;
+    in.add(what + " " + key, value ? docker::masked_value(key, *value) : "set at the deploy",
+           now ? std::optional(docker::masked_value(key, *now)) : std::nullopt,
+           value && !docker::holds_password(key, *value) ? by_update({option + "-add", key + "=" + *value}) : by_deploy());
   }
   for (const auto& [key, value] : live) {
     if (planned.contains(*key)) continue;
     if (!complete)
       in.leave_out(what == "environment" ? "environment" : "labels");
     else
-      in.add(what + " " + *key, std::nullopt, value.value_or("set"), by_update({option + "-rm", *key}));
+      in.add(what + " " + *key, std::nullopt, value ? docker::masked_value(*key, *value) : "set",
+             by_update({option + "-rm", *key}));
   }
 }
 

@@ -144,7 +144,7 @@ class ServiceComparison {
   std::set<std::string, std::less<>> changing_;   // keys of constraints
   std::string stripped_;                          // a service of the stack that a deploy would take settings from
   Texts taken_;                                   // these settings
-  bool has_variables_ = false, values_missing_ = false, networks_missing_ = false;
+  bool has_variables_ = false, values_missing_ = false, passwords_missing_ = false, networks_missing_ = false;
 };
 
 void ServiceComparison::compare(const model::Service& planned, const live::DumpedService& live) {
@@ -190,6 +190,7 @@ ComparedSettings ServiceComparison::compare_settings_of(const model::Service& pl
   const bool from_files = stack != nullptr && !stack->files.empty();
   ComparedSettings compared = compare_settings(stack_, planned, from_files, live, dump_, spec_);
   has_variables_ = has_variables_ || compared.has_variables;
+  passwords_missing_ = passwords_missing_ || compared.passwords_missing;
   values_missing_ = values_missing_ || compared.values_missing;
   networks_missing_ = networks_missing_ || compared.networks_missing;
   if (taken_.empty() && !compared.unstated.empty() && live.stack == stack_.name) {
@@ -204,6 +205,7 @@ std::vector<std::string> ServiceComparison::not_compared() const {
   if (planned_.compose.empty())
     parts.emplace_back(
         "commands, variables, mounts, networks, secrets, configs, labels, limits and policies that the spec omits");
+  if (passwords_missing_) parts.emplace_back("passwords in commands and labels, which the snapshot masks");
   if (values_missing_) parts.emplace_back("values of environment variables, which the snapshot leaves out");
   if (has_variables_) parts.emplace_back("values with a variable, which the deploy replaces");
   if (networks_missing_) parts.emplace_back("networks of services, which the snapshot leaves out");

@@ -25,6 +25,8 @@ struct Comparison {
 
   /// The value of a text of the plan. Returns nullopt, and notes that, if the deploy replaces a variable in it.
   std::optional<std::string> known(const model::Text& text);
+  /// Returns whether the texts are equal. A mask of a snapshot matches any text, which is noted.
+  bool matches(std::string_view plan, std::string_view live);
   void add(std::string what, std::optional<std::string> plan, std::optional<std::string> live, Mend mend);
 
   /// Something of `part` runs that the spec leaves out. Compose files are complete.

@@ -12,6 +12,7 @@
 
 #include "planner/analysis/drift/setting_comparison.hpp"
 #include "planner/base/docker/docker_values.hpp"
+#include "planner/base/docker/passwords.hpp"
 #include "planner/base/docker/read_value.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/shell_word.hpp"
@@ -24,7 +25,17 @@ namespace planner::drift {
 namespace {
 
 std::string words_or(const Texts& words, std::string_view none) {
-  return words.empty() ? std::string(none) : in_shell(words);
+  return words.empty() ? std::string(none) : in_shell(docker::masked_arguments(words));
+}
+
+/// A snapshot masks passwords, which then cannot be compared.
+bool has_same_words(Comparison& in, const Texts& planned, const Texts& live) {
+  return std::ranges::equal(planned, live, [&](const auto& one, const auto& other) { return in.matches(one, other); });
+}
+
+/// A printed command must not show a password, so only a deploy sets one.
+Mend unless_password(const Texts& words, Mend mend) {
+  return docker::masked_arguments(words) == words ? std::move(mend) : by_deploy();
 }
 
 /// Returns nullopt if the plan says nothing of them, or if one has a variable.
@@ -38,9 +49,10 @@ void compare_words(Comparison& in, const char* what, std::vector<model::Text> mo
   const std::optional<Texts> planned = planned_words(in, in.planned.*words);
   const Texts live = model::values_of(in.service.*words);
   if (!planned && !live.empty()) in.leave_out(what);
-  if (!planned || planned == live) return;
+  if (!planned || has_same_words(in, *planned, live)) return;
   constexpr std::string_view none = "that of the image";
-  in.add(what, words_or(*planned, none), words_or(live, none), by_update({option, in_shell(*planned)}));
+  in.add(what, words_or(*planned, none), words_or(live, none),
+         unless_password(*planned, by_update({option, in_shell(*planned)})));
 }
 
 /// An amount that the spec does not state is none, or left alone.
@@ -112,12 +124,12 @@ void compare_check(Comparison& in) {
   const std::optional<Texts> test = planned_words(in, planned.test);
   const Texts live_test = model::values_of(live.test);
   if (!test && !live_test.empty()) in.leave_out("health check");
-  if (test && test != live_test) {
+  if (test && !has_same_words(in, *test, live_test)) {
     constexpr std::string_view none = "that of the image";
     const bool off = test == Texts{"NONE"}, shell = test->size() == 2 && test->front() == "CMD-SHELL";
     in.add("test of the health check", words_or(*test, none), words_or(live_test, none),
            off                      ? by_update({"--no-healthcheck"})
-           : shell || test->empty() ? by_update({"--health-cmd", shell ? test->back() : ""})
+           : shell || test->empty() ? unless_password(*test, by_update({"--health-cmd", shell ? test->back() : ""}))
                                     : by_deploy());
     if (off) return;  // the option removes the other parts
   }
@@ -141,7 +153,8 @@ Logging logging_of(const model::Service& service) {
 void compare_logging(Comparison& in) {
   const Logging planned = logging_of(in.planned), live = logging_of(in.service);
   bool sayable = !planned.driver->empty();
-  for (const auto& [key, value] : planned.options) sayable = in.known(value) && sayable;
+  for (const auto& [key, value] : planned.options)
+    sayable = in.known(value) && !docker::holds_password(key, *value) && sayable;
   if (!in.known(planned.driver) || !in.from_compose) {
     if (!live.driver->empty()) in.leave_out("logging");
     return;
@@ -155,10 +168,11 @@ void compare_logging(Comparison& in) {
   if (planned.driver == *live.driver && same_options) return;
   Texts options{"--log-driver", *planned.driver}, after{*planned.driver}, before{*live.driver};
   for (const auto& [key, value] : planned.options) {
-    after.push_back(key + "=" + in.known(value).value_or("set at the deploy"));
+    after.push_back(key + "=" + (in.known(value) ? docker::masked_value(key, *value) : "set at the deploy"));
     options.insert(options.end(), {"--log-opt", after.back()});
   }
-  for (const auto& [key, value] : live.options) before.push_back(value->empty() ? key : key + "=" + *value);
+  for (const auto& [key, value] : live.options)
+    before.push_back(value->empty() ? key : key + "=" + docker::masked_value(key, *value));
   const auto in_words = [](Texts texts) {
     std::erase(texts, "");
     return texts.empty() ? std::string("that of the engine") : fmt::format("{}", fmt::join(texts, " "));
@@ -287,6 +301,11 @@ std::string in_shell(const Texts& words) {
 std::optional<std::string> Comparison::known(const model::Text& text) {
   found.has_variables = found.has_variables || text.has_variable();
   return text.has_variable() ? std::nullopt : std::optional(*text);
+}
+
+bool Comparison::matches(std::string_view plan, std::string_view live) {
+  found.passwords_missing = found.passwords_missing || live.find(docker::kMask) != std::string_view::npos;
+  return docker::matches_masked(live, plan);
 }
 
 void Comparison::add(std::string what, std::optional<std::string> plan, std::optional<std::string> live, Mend mend) {

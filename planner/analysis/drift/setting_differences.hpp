@@ -26,6 +26,7 @@ struct ComparedSettings {
   std::vector<SettingDifference> differences;  // in the order above
   std::vector<std::string> unstated;           // what runs and the spec leaves out: "environment"; a deploy removes it
   bool values_missing = false;                 // of environment variables, in the snapshot
+  bool passwords_missing = false;              // in commands and labels, which the snapshot masks
   bool networks_missing = false;               // in the snapshot
   bool has_variables = false;                  // some value of the plan is known only at the deploy
 };

@@ -1,28 +1,69 @@
 #pragma once
-// Recognises passwords in the variables of containers: by the names that images give them, or as hashes.
+// Says where a text has passwords, tokens or keys. All code that must not show or share one asks here.
+//
+// A password is recognised by its name (DB_PASSWORD=x, --requirepass x), by the program that gets it (redis-cli -a x),
+// or by its form (a URL, a hash, a private key). A variable, a path or a switch is none, but a variable's default is.
 #include <cstddef>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace planner::docker {
 
-/// Whether `name` ends like a password, token or key, and `value` is one: not a path, a switch, or known only later.
-/// A URL with a password counts under any name.
-bool holds_password(std::string_view name, std::string_view value);
+/// The bytes of a password in a text. Lists of them are sorted, and their entries do not overlap.
+struct Password {
+  std::size_t at = 0;
+  std::size_t size = 0;
+  /// The name is a part of the input, such as "--requirepass", or words such as "a URL". A mere repeat has none.
+  std::string_view name = {};
+};
 
-/// Whether `name` ends like a password, token or key.
+/// Searches the text of a file, which may be YAML, TOML, JSON, an env file or a program's settings, and may be invalid.
+std::vector<Password> passwords_in_file(std::string_view text);
+
+/// Searches the value of a variable, label or option. Without a name, it searches a command line or a message.
+std::vector<Password> passwords_in_value(std::string_view name, std::string_view value);
+
+inline bool holds_password(std::string_view name, std::string_view value) {
+  return !passwords_in_value(name, value).empty();
+}
+
+/// Returns whatever stands between the user and the host in each URL, also a variable. A URL ends at one of `ends`.
+std::vector<Password> passwords_of_urls(std::string_view text, std::string_view ends);
+
+/// Returns whether the name alone says that its value is a password.
 bool is_password_name(std::string_view name);
 
-/// Also true for endings that name a secret only often, such as _KEY. It serves where a mistake costs little.
-bool may_name_password(std::string_view name);
-
-/// Whether a key on the path, such as "services.web.command", is one in which people write secrets.
+/// Returns whether a key on the path, such as "services.web.command", is one in which people write secrets.
 bool may_hold_secret(std::string_view path);
 
-/// Returns a YAML or TOML text without the rest of each line that names a password, unless that is only a variable.
-/// A checksum of the result lets nobody test a guess.
-std::string without_passwords(std::string_view text);
+/// Returns whether the file is a private key, or is named like a file that has only secrets.
+bool is_private_file(std::string_view path, std::string_view content = {});
+
+/// Returns whether the file is private, is a list of logins, or has a password among its settings.
+bool file_holds_password(std::string_view path, std::string_view content = {});
+
+/// This text stands in place of a password. Saved snapshots have it, so it never changes.
+inline constexpr std::string_view kMask = "***masked***";
+
+std::string masked(std::string_view text, std::span<const Password> passwords);
+
+inline std::string masked_value(std::string_view name, std::string_view value) {
+  return masked(value, passwords_in_value(name, value));
+}
+
+/// Masks the passwords in a program's name and its arguments.
+std::vector<std::string> masked_arguments(std::span<const std::string> words);
+
+/// Returns the texts of those passwords that are unusual enough to be recognised wherever else they occur.
+std::vector<std::string> unusual_passwords(std::string_view text, std::span<const Password> passwords);
+
+/// Masks each occurrence of one of the `known` texts.
+std::string masked_repeats(std::string_view text, std::span<const std::string> known);
+
+/// Returns whether the texts are equal, if each mask in `shown` may stand for any text.
+bool matches_masked(std::string_view shown, std::string_view text);
 
 // Hashes of passwords as htpasswd, mkpasswd and their kin print them: $apr1$SALT$HASH. Their dollar signs look like
 // variables of a stack file.

@@ -225,7 +225,7 @@ class SpecWriter {
     if (!as_configs.empty())
       parts_.stacks += fmt::format(
           "# These files travel with the stack, so no node needs them. Remove any that a service writes to.\n"
-          "# Configs are not secret: everyone who can use Docker on a manager can read them.\n"
+          "# A file with a password becomes a secret. The others become configs, which Docker shows on every manager.\n"
           "as_configs = {}\n",
           file_edits::toml_list(as_configs));
   }

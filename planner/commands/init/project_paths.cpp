@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "planner/base/catalogue/stray_files.hpp"
+#include "planner/base/docker/passwords.hpp"
 #include "planner/base/docker/template.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/path.hpp"
@@ -50,10 +51,9 @@ bool is_rewritten(const model::Service& service, const std::string& target) {
          (may_be_rendered && std::ranges::any_of(service.volumes, has_templates));
 }
 
-/// Everyone with access to a manager can read a config.
 bool suits_a_config(const file_edits::WrittenInput& input, const file_edits::ServiceMount& each) {
   const std::string& target = *each.mount->target;
-  if (compose::is_named_like_secret(target)) return false;
+  if (docker::is_private_file(target)) return false;
   if (*each.mount->read_only) return true;
   const stackfile::MountData data = input.index.data_places().of(input.cluster.services[each.service], *each.mount);
   const bool is_settings =
@@ -62,11 +62,12 @@ bool suits_a_config(const file_edits::WrittenInput& input, const file_edits::Ser
          !is_written_as_writable(input, each);
 }
 
-/// Something else fills an empty folder later.
+/// Something else fills an empty folder later. A private file stays a bind mount, which keeps its owner and its mode:
+/// PostgreSQL, MongoDB and SSH refuse a key that others can read.
 bool fits_in_configs(const compose::ConfigFiles& found) {
   constexpr std::size_t kMostFiles = 40;
   return found.trouble.empty() && !found.files.empty() && found.files.size() <= kMostFiles &&
-         std::ranges::none_of(found.files, &compose::ConfigFile::is_secret);
+         std::ranges::none_of(found.files, &compose::ConfigFile::is_private);
 }
 
 /// A volume has no propagation, and the short form has no room for a colon. The owner may have declared the folder as
@@ -113,7 +114,10 @@ class PathSettler {
     const compose::ConfigFiles found = compose::find_config_files(read_, path);
     if (!fits_in_configs(found)) return false;
     settled_.as_configs.push_back(path);
-    for (const compose::ConfigFile& file : found.files) config_files_.push_back(path + file.below);
+    for (const compose::ConfigFile& file : found.files) {
+      const auto is_secret = [&](const auto* each) { return compose::becomes_secret(file, *each->mount->target); };
+      (std::ranges::any_of(users, is_secret) ? secret_files_ : config_files_).push_back(path + file.below);
+    }
     return true;
   }
 
@@ -161,8 +165,11 @@ class PathSettler {
     if (!config_files_.empty())
       settled_.notes.push_back(fmt::format(
           "These files become configs: {}. Configs are not secret: everyone who can use Docker on a manager can read "
-          "them. If a file has a password, remove its path from as_configs.",
+          "them. swarmplan found no password in them. If a file has one, remove its path from as_configs.",
           text::join(config_files_, " and ")));
+    if (!secret_files_.empty())
+      settled_.notes.push_back(fmt::format("These files have passwords, so they become secrets at the same paths: {}.",
+                                           text::join(secret_files_, " and ")));
     if (!new_folders_.empty())
       settled_.notes.push_back(
           fmt::format("These folders are missing or empty here, so the spec mounts named volumes in their place: {}. "
@@ -181,7 +188,7 @@ class PathSettler {
   const model::FileLookup& read_;
   std::set<std::string> volumes_;
   ProjectPaths settled_;
-  std::vector<std::string> config_files_, new_folders_, left_;
+  std::vector<std::string> config_files_, secret_files_, new_folders_, left_;
 };
 
 }  // namespace

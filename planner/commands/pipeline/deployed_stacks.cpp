@@ -1,10 +1,12 @@
 #include "planner/commands/pipeline/deployed_stacks.hpp"
 
+#include <algorithm>
 #include <optional>
 #include <utility>
 
 #include "planner/base/docker/passwords.hpp"
-#include "planner/base/docker/read_value.hpp"
+#include "planner/base/docker/variables.hpp"
+#include "planner/base/text/text_lines.hpp"
 #include "planner/commands/pipeline/merge_stacks.hpp"
 #include "planner/output/deployment/listed_stacks.hpp"
 #include "planner/output/deployment/service_files.hpp"
@@ -59,23 +61,23 @@ void record_other_input(const model::StackInput& input, RecordedStack& stack) {
 }
 
 model::Artifact planned_file(const report::Report& report, const model::StackSource& source) {
-  return file_of_services(report.facts.cluster, deployment::planned_file_of(source),
-                          deployment::emit_stack_yaml(report));
+  return file_of_services(deployment::planned_file_of(source), deployment::emit_stack_yaml(report));
+}
+
+/// Returns the variable whose line has the password, or else what announces the password.
+std::string_view setting_with(std::string_view stack, const docker::Password& password) {
+  std::string_view start = stack.substr(0, password.at).substr(text::line_begin(stack, password.at));
+  start.remove_prefix(std::min(start.find_first_not_of(" -\"'"), start.size()));
+  const std::string_view name = start.substr(0, start.find('='));
+  return name.size() < start.size() && docker::is_variable_name(name) && !password.name.starts_with('-') ? name : password.name;
 }
 
 }  // namespace
 
-model::Artifact file_of_services(const model::Cluster& cluster, std::string path, std::string content) {
+model::Artifact file_of_services(std::string path, std::string content) {
   model::Artifact file{std::move(path), std::move(content)};
-  const auto add_passwords = [&](const std::vector<model::Service>& services) {
-    for (const model::Service& service : services)
-      for (const auto& [name, value] : service.env)
-        if (docker::holds_password(docker::may_name_password(*name) ? "password" : "", docker::written_text(value)))
-          file.passwords.insert(*name);
-  };
-  for (const model::StackSource& stack : cluster.stacks)
-    if (!stack.as_written)
-      add_passwords(stack.input && stack.input->open ? stack.input->open->services : cluster.services);
+  for (const docker::Password& password : docker::passwords_in_file(file.content))
+    if (!password.name.empty()) file.passwords.emplace(setting_with(file.content, password));
   file.secret = !file.passwords.empty();
   return file;
 }

@@ -10,8 +10,8 @@
 
 namespace planner::pipeline {
 
-/// Returns a file that has the services of the cluster. It is private if their sources have passwords.
-model::Artifact file_of_services(const model::Cluster& cluster, std::string path, std::string content);
+/// Returns a file that has services. It is private if it has a password.
+model::Artifact file_of_services(std::string path, std::string content);
 
 /// Also adds the stack files that the plan writes to `artifacts`. The paths for `read` begin at the spec.
 deployment::DeployRecord record_deploy(const report::Report& report, const model::FileLookup& read,

@@ -6,7 +6,6 @@
 #include <array>
 #include <iterator>
 
-#include "planner/base/docker/passwords.hpp"
 #include "planner/base/docker/read_value.hpp"
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/path.hpp"
@@ -115,7 +114,7 @@ void add_artifacts(const report::Report& report, const model::InputFiles& inputs
     if (emitter.name == "stack-yaml")
       add_stack_files(report, inputs, artifacts);
     else if (emitter.needs == emit::Needs::stack && emitter.file.ends_with(".yml"))
-      artifacts.push_back(file_of_services(cluster, std::string(emitter.file), emitter.emit(report)));
+      artifacts.push_back(file_of_services(std::string(emitter.file), emitter.emit(report)));
     else
       artifacts.push_back({std::string(emitter.file), emitter.emit(report), emitter.executable});
     artifacts.back().content.shrink_to_fit();  // The memory limit also counts unused capacity.

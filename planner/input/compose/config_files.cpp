@@ -3,10 +3,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 
 #include "planner/base/catalogue/stray_files.hpp"
 #include "planner/base/docker/names.hpp"
+#include "planner/base/docker/passwords.hpp"
 #include "planner/base/text/visible_text.hpp"
 
 namespace planner::compose {
@@ -17,36 +17,27 @@ constexpr std::size_t kMostConfigFiles = 200, kMostConfigEntries = 1000;
 
 constexpr const char* kKeepTheMount = "remove it from as_configs, and copy it to the nodes or build it into the image";
 
-bool holds_secret(const std::string& path, const std::string& content) {
-  const auto has = [&](const char* sign) { return content.find(sign) != std::string::npos; };
-  return is_named_like_secret(path) ||
-         std::ranges::any_of(
-             std::array{"PRIVATE KEY", "PrivateKey =", "PrivateKey=", "client-key-data", "\"secret_key\""}, has);
-}
-
 void add_config_file(const std::string& path, const std::string& below, const model::FileReading& reading,
                      ConfigFiles& found) {
   const std::string& content = reading.saved ? *reading.saved : *reading.text;
-  if (content.size() > docker::kLargestConfig) {
-    found.trouble = fmt::format("{} has {} bytes, and a config may have at most {}", path + below, content.size(),
-                                docker::kLargestConfig);
+  const bool is_secret = content.size() <= docker::kLargestConfig && docker::file_holds_password(path + below, content);
+  if (const std::size_t most = is_secret ? docker::kLargestSecret : docker::kLargestConfig; content.size() > most) {
+    found.trouble = fmt::format("{} has {} bytes, and {} may have at most {}", path + below, content.size(),
+                                is_secret ? "a secret, which its password needs," : "a config", most);
     found.fix = kKeepTheMount;
   }
   if (text::visible_text(below) != below) {
     found.trouble = fmt::format("the name of {} is not plain text", text::visible_text(path + below));
     found.fix = "rename the file";
   }
-  found.files.push_back({below, reading.is_executable, content.empty(), holds_secret(path + below, content)});
+  found.files.push_back({below, reading.is_executable, content.empty(), is_secret,
+                         docker::is_private_file(path + below, content)});
 }
 
 }  // namespace
 
-bool is_named_like_secret(const std::string& path) {
-  const auto has = [&](const char* part) { return path.find(part) != std::string::npos; };
-  const auto has_ending = [&](const char* ending) { return path.ends_with(ending); };
-  return std::ranges::any_of(std::array{"secret", "credentials", "/.env."}, has) ||
-         std::ranges::any_of(
-             std::array{".env", "password", "password.txt", ".key", ".p12", ".pfx", ".jks", ".keystore"}, has_ending);
+bool becomes_secret(const ConfigFile& file, const std::string& target) {
+  return file.is_secret || docker::file_holds_password(target + file.below);
 }
 
 ConfigFiles find_config_files(const model::FileLookup& read, const std::string& path) {

@@ -1,5 +1,5 @@
 #pragma once
-// Lists the files that a path in `as_configs` stands for, and checks that Swarm accepts them as configs.
+// Lists the files that a path in `as_configs` stands for, and checks that Swarm accepts them.
 #include <string>
 #include <vector>
 
@@ -11,7 +11,8 @@ struct ConfigFile {
   std::string below;  // "/conf.d/site.conf" in a folder. It is empty if the path is the file itself.
   bool is_executable = false;
   bool is_empty = false;
-  bool is_secret = false;  // Its name or its content shows a password or a private key.
+  bool is_secret = false;   // Its name or its content shows a password, so it becomes a secret.
+  bool is_private = false;  // It is a private key, or a file that has only secrets.
 };
 
 struct ConfigFiles {
@@ -21,7 +22,8 @@ struct ConfigFiles {
   std::string fix = {};
 };
 
-bool is_named_like_secret(const std::string& path);
+/// `target` is the path in the container at which the file or its folder is mounted.
+bool becomes_secret(const ConfigFile& file, const std::string& target);
 
 ConfigFiles find_config_files(const model::FileLookup& read, const std::string& path);
 

@@ -49,7 +49,9 @@ struct Conversion {
   model::UnresolvedLines unresolved{};      // of the env files of the stack and of its services
   model::VariableNames divided_services{};  // the plan divides their replicas among zones
   model::OutsideInput outside{};
-  std::set<std::string> added_configs{};  // The keys come from as_configs, so their paths begin at the spec.
+  std::set<std::string> added_objects{};  // The keys come from as_configs, so their paths begin at the spec.
+  std::set<text::SourceRange> mounted_entries{};    // The stack mounts the paths of these entries of as_configs.
+  std::set<text::SourceRange> entries_of_others{};  // Another stack has mounted these, or may do so.
 
   bool keeps_variables() const { return mode >= VariableMode::open; }
   const model::Variables& values() const {

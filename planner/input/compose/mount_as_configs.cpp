@@ -1,4 +1,5 @@
-// Replaces bind mounts with configs, so that the files travel with the stack.
+// Replaces bind mounts with configs, so that the files travel with the stack. A file with a password becomes a secret
+// at the same path. Both belong to root and can be read by every user of the container, whose ID only the image knows.
 //
 // A bind mount of a folder hides what the image has there, such as the default site of nginx. So a folder becomes a
 // read-only tmpfs with one config for each file. Swarm refuses an empty config, so an empty file becomes a mount of
@@ -58,14 +59,21 @@ std::vector<std::string> targets_in(const yaml::YamlValue& service) {
   return targets;
 }
 
+const char* objects_of(const ConfigFiles& found, const std::string& target) {
+  if (std::ranges::none_of(found.files, [&](const ConfigFile& file) { return becomes_secret(file, target); }))
+    return found.is_folder ? "one config for each file" : "a config";
+  return found.is_folder ? "a secret for each file with a password, and a config for each other one" : "a secret";
+}
+
 class ConfigMaker {
  public:
   ConfigMaker(Conversion& conversion, const yaml::YamlValue& root, std::span<const model::ComposeFile> paths)
       : conversion_(conversion), earlier_notes_(std::exchange(conversion.changes, {})) {
     for (const model::ComposeFile& each : paths)
       listed_.emplace(without_end_slash(text::path_from("", each.name)), &each);
-    if (const yaml::YamlValue* configs = root.get("configs"))
-      for (const yaml::YamlField& config : configs->entries) taken_keys_.insert(config.key);
+    for (const std::string_view section : {"configs", "secrets"})
+      if (const yaml::YamlValue* objects = root.get(section))
+        for (const yaml::YamlField& object : objects->entries) taken_keys_.insert(object.key);
   }
 
   void convert(yaml::YamlField& service) {
@@ -86,10 +94,12 @@ class ConfigMaker {
     // Earlier steps have noted that the nodes need each path, and which of its options Docker ignores.
     std::erase_if(earlier_notes_, [&](const model::ComposeChange& note) { return replaced_.contains(note.where); });
     conversion_.changes.insert(conversion_.changes.begin(), earlier_notes_.begin(), earlier_notes_.end());
-    for (auto& [key, definition] : definitions_)
-      yaml::set(yaml::mapping_in(root, "configs"), key, std::move(definition));
+    for (auto& [object, definition] : definitions_)
+      yaml::set(yaml::mapping_in(root, object.first), object.second, std::move(definition));
     for (const auto& [path, entry] : listed_)
-      if (!mounted_.contains(path))
+      if (mounted_.contains(path))
+        conversion_.mounted_entries.insert(entry->where);
+      else if (!conversion_.entries_of_others.contains(entry->where))
         refuse(*entry, "no service has a bind mount of " + entry->name,
                "remove it from as_configs, or write the path as it begins at the spec");
   }
@@ -131,9 +141,9 @@ class ConfigMaker {
     return found;
   }
 
-  /// Defines the config of a file once, and returns its key.
-  const std::string& key_of(const std::string& path, const yaml::YamlValue& at) {
-    const auto [known, is_new] = keys_.try_emplace(path);
+  /// Defines the config or the secret of a file once, and returns its key.
+  const std::string& key_of(std::string_view section, const std::string& path, const yaml::YamlValue& at) {
+    const auto [known, is_new] = keys_.try_emplace({section, path});
     if (!is_new) return known->second;
     std::string stem;
     for (const char letter : path.substr(path.rfind('/') + 1))
@@ -142,16 +152,17 @@ class ConfigMaker {
     if (stem.empty() || stem.ends_with('-')) stem += "file";
     std::string& key = known->second = stem;
     for (int number = 2; !taken_keys_.insert(key).second; ++number) key = fmt::format("{}-{}", stem, number);
-    yaml::set(definitions_[key] = yaml::new_mapping(at), "file", yaml::new_text(docker::escape_dollars(path), at));
-    conversion_.added_configs.insert(key);
+    yaml::YamlValue& definition = definitions_[{section, key}] = yaml::new_mapping(at);
+    yaml::set(definition, "file", yaml::new_text(docker::escape_dollars(path), at));
+    conversion_.added_objects.insert(key);
     return key;
   }
 
-  yaml::YamlValue grant_of(const std::string& path, const ConfigFile& file, const std::string& target,
-                           const yaml::YamlValue& at) {
+  yaml::YamlValue grant_of(std::string_view section, const std::string& path, const ConfigFile& file,
+                           const std::string& target, const yaml::YamlValue& at) {
     constexpr int kReadAndRun = 0555;
     yaml::YamlValue grant = yaml::new_mapping(at);
-    yaml::set(grant, "source", yaml::new_text(key_of(path + file.below, at), at));
+    yaml::set(grant, "source", yaml::new_text(key_of(section, path + file.below, at), at));
     yaml::set(grant, "target", yaml::new_text(target, at));
     if (file.is_executable) yaml::set(grant, "mode", yaml::new_plain(fmt::to_string(kReadAndRun), at));
     return grant;
@@ -163,8 +174,7 @@ class ConfigMaker {
     replaced_.insert(mount.where);
     for (const yaml::YamlField& entry : mount.entries) replaced_.insert(entry.value.where);
     conversion_.rewritten(mount, fmt::format("services.{}.volumes", service.key),
-                          fmt::format("{} becomes {}, because as_configs names it", path,
-                                      found.is_folder ? "one config for each file" : "a config"));
+                          fmt::format("{} becomes {}, because as_configs names it", path, objects_of(found, folder)));
     if (found.is_folder) add_to_list(service.value, "volumes", mount_at("tmpfs", folder, mount));
     for (const ConfigFile& file : found.files) {
       const std::string target = folder + docker::escape_dollars(file.below);
@@ -172,10 +182,11 @@ class ConfigMaker {
         return other.size() > folder.size() && catalogue::lies_under(target, other);
       };
       if (std::ranges::any_of(targets, hides_it)) continue;
+      const char* section = becomes_secret(file, folder) ? "secrets" : "configs";
       if (file.is_empty)
         add_to_list(service.value, "volumes", empty_file_at(target, mount));
       else
-        add_to_list(service.value, "configs", grant_of(path, file, target, mount));
+        add_to_list(service.value, section, grant_of(section, path, file, target, mount));
     }
   }
 
@@ -184,9 +195,9 @@ class ConfigMaker {
   std::set<text::SourceRange> replaced_;
   std::map<std::string, const model::ComposeFile*> listed_;  // These maps and `mounted_` have paths as their keys.
   std::map<std::string, ConfigFiles> files_;
-  std::map<std::string, std::string> keys_;
   std::set<std::string> mounted_, taken_keys_;
-  std::map<std::string, yaml::YamlValue> definitions_;
+  std::map<std::pair<std::string_view, std::string>, std::string> keys_;             // by section and path
+  std::map<std::pair<std::string_view, std::string>, yaml::YamlValue> definitions_;  // by section and key
 };
 
 }  // namespace

@@ -128,7 +128,7 @@ void settle_file(Conversion& conversion, yaml::YamlField& object, const FileKind
     return;
   }
   if (conversion.as_written) return;  // the verdict does not depend on the content
-  const bool is_added = kind.name == "config" && conversion.added_configs.contains(object.key);
+  const bool is_added = conversion.added_objects.contains(object.key);
   const std::string beside_spec =
       text::path_from(is_added ? "" : conversion.project_folder, docker::literal_of(file->text));
   const std::string shown = text::path_from(conversion.spec_folder, beside_spec);

@@ -64,6 +64,9 @@ class StackReader {
     std::ranges::copy(std::span(conversion.source.absent_env_files).subspan(absent_before),
                       std::back_inserter(input.errors));
     stack.input = std::make_shared<const model::StackInput>(std::move(input));
+    if (!conversion.errors.empty())  // It is not known what the stack mounts.
+      for (const model::ComposeFile& entry : stack.as_configs) mounted_entries_.insert(entry.where);
+    mounted_entries_.merge(conversion.mounted_entries);
     bytes_ = conversion.bytes;
     ports_ = conversion.ports;
     cluster_.compose_source = std::move(conversion.source);
@@ -100,7 +103,16 @@ class StackReader {
             .bases = stack.bases,
             .source = std::move(cluster_.compose_source),
             .ports = ports_,
-            .bytes = bytes_};
+            .bytes = bytes_,
+            .entries_of_others = entries_of_others(stack)};
+  }
+
+  /// Several stacks share the entries of as_configs under [stack]. The last one reports an entry that none has mounted.
+  std::set<text::SourceRange> entries_of_others(const model::StackSource& stack) const {
+    std::set<text::SourceRange> entries = mounted_entries_;
+    for (auto later = cluster_.stacks.rbegin(); later != cluster_.stacks.rend() && &*later != &stack; ++later)
+      for (const model::ComposeFile& entry : later->as_configs) entries.insert(entry.where);
+    return entries;
   }
 
   model::StackContent convert_in_mode(VariableMode mode, Conversion& conversion, const model::StackSource& stack) {
@@ -152,6 +164,7 @@ class StackReader {
   std::size_t bytes_ = 0;
   std::int64_t ports_ = 0;
   std::set<std::string> names_;
+  std::set<text::SourceRange> mounted_entries_;
 };
 
 }  // namespace

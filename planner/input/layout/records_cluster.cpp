@@ -188,7 +188,8 @@ const Field kStackFields[] = {
         {.grammar = &kNotEmpty}),
     field<&StackSpec::as_configs>(
         "as_configs", Shape::text_or_texts,
-        "Files and folders whose bind mounts in the Compose files become configs, so that no node needs them.",
+        "Files and folders whose bind mounts in the Compose files of every stack become configs, so that no node "
+        "needs them. A file with a password becomes a secret.",
         {.grammar = &kNotEmpty}),
     field<&StackSpec::env_file>("env_file", Shape::text_or_texts,
                                 "Values for the variables of every stack. A stack's own env_file wins. [] says "
@@ -220,7 +221,7 @@ const Field kNamedStackFields[] = {
     field<&NamedStackSpec::compose>("compose", Shape::text_or_texts,
                                     "Compose files, which the plan converts and spreads. Not with `files`.",
                                     {.grammar = &kNotEmpty}),
-    field<&NamedStackSpec::as_configs>("as_configs", Shape::text_or_texts, "As in [stack]. Requires `compose`.",
+    field<&NamedStackSpec::as_configs>("as_configs", Shape::text_or_texts, "More paths, for this stack. Requires `compose`.",
                                        {.grammar = &kNotEmpty}),
     field<&NamedStackSpec::services>("services", Shape::record_map, "As [services.NAME]. Not with `files`.",
                                      {.grammar = &kServiceName, .record = &kServiceRecord}),

@@ -83,6 +83,7 @@ void add_named_stack(Resolver& resolver, const NamedStackSpec& spec) {
                                          .optional = spec.optional && spec.optional->value,
                                          .after = values_of(spec.after)},
                                         spec.files.empty() ? spec.compose : spec.files, spec.env_file, spec.services);
+  if (resolver.spec.stack && !spec.compose.empty()) add_as_configs(resolver, resolver.spec.stack->as_configs, stack);
   add_as_configs(resolver, spec.as_configs, stack);
   stack.declared = resolve_services(resolver, spec.services, stack);
 }
@@ -128,11 +129,13 @@ void resolve_stacks(Resolver& resolver) {
   const StackSpec own = spec.stack.value_or(StackSpec());
   cluster.shared = values_of(own.shared);
   if (!own.shared.empty() && own.shared.front().where.file < 0) cluster.shared_of_base = own.shared.size();
-  if (spec.stacks.empty() || !spec.services.empty() || !own.compose.empty() || !own.as_configs.empty()) {
+  const auto converts = [](const NamedStackSpec& stack) { return !stack.compose.empty(); };
+  const Texts as_configs = own.compose.empty() && std::ranges::any_of(spec.stacks, converts) ? Texts() : own.as_configs;
+  if (spec.stacks.empty() || !spec.services.empty() || !own.compose.empty() || !as_configs.empty()) {
     add_stack(resolver,
               {.name = cluster.name, .where = cluster.where, .of_cluster = true, .after = values_of(own.after)},
               own.compose, {}, spec.services);
-    add_as_configs(resolver, own.as_configs, cluster.stacks.back());
+    add_as_configs(resolver, as_configs, cluster.stacks.back());
     cluster.services = resolve_services(resolver, spec.services, cluster.stacks.back());
   } else if (!own.after.empty()) {
     resolver.decoder.error("conflicting-keys", own.after.front().where,

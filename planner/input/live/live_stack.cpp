@@ -10,8 +10,10 @@
 #include <optional>
 #include <set>
 
+#include "planner/base/docker/passwords.hpp"
 #include "planner/base/docker/template.hpp"
 #include "planner/base/text/ascii.hpp"
+#include "planner/base/text/visible_text.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/input/live/json_values.hpp"
@@ -51,6 +53,8 @@ class StackWriter {
   yaml::YamlValue service(const DumpJson& service, const std::string& name);
   void add_process(yaml::YamlValue& map, const DumpJson& container, const std::string& name);
   yaml::YamlValue environment(const DumpJson& list, const std::string& name);
+  std::string required_variable(const std::string& words);
+  void ask_for_passwords(yaml::YamlValue& value, const std::string& path);
   yaml::YamlValue mounts(const DumpJson& list, const std::string& name);
   yaml::YamlValue grants(const DumpJson& list, const char* name_key, std::map<std::string, yaml::YamlValue>& objects);
   yaml::YamlValue networks(const DumpJson& list, const std::string& name);
@@ -61,6 +65,7 @@ class StackWriter {
   const std::string& stack_;
   std::map<std::string, const DumpJson*> network_ids_;
   std::map<std::string, yaml::YamlValue> networks_, volumes_, secrets_, configs_;  // by key
+  std::map<std::string, int> masks_;                                              // their number by path
   LiveStack result_;
 };
 
@@ -79,14 +84,34 @@ yaml::YamlValue StackWriter::environment(const DumpJson& list, const std::string
       result.items.push_back(literal(text));
       continue;
     }
-    std::string variable = text::upper(name + "_" + text);
-    for (char& c : variable)
-      if (!text::is_ascii_alnum(c)) c = '_';
-    if (text::is_digit(variable.front())) variable.insert(0, "_");
-    result.items.push_back(yaml::new_text(docker::escape_dollars(text) + "=${" + variable + ":?}"));
-    result_.variables.push_back(std::move(variable));
+    result.items.push_back(yaml::new_text(docker::escape_dollars(text) + "=" + required_variable(name + "_" + text)));
   }
   return result;
+}
+
+std::string StackWriter::required_variable(const std::string& words) {
+  std::string variable = text::upper(words);
+  for (char& c : variable)
+    if (!text::is_ascii_alnum(c)) c = '_';
+  if (text::is_digit(variable.front())) variable.insert(0, "_");
+  result_.variables.push_back(variable);
+  return "${" + variable + ":?}";
+}
+
+/// Puts a variable in place of each password that the snapshot has masked. `path` leads to the value.
+void StackWriter::ask_for_passwords(yaml::YamlValue& value, const std::string& path) {
+  for (yaml::YamlField& entry : value.entries) ask_for_passwords(entry.value, path + "_" + entry.key);
+  for (yaml::YamlValue& item : value.items) ask_for_passwords(item, path);
+  const std::size_t at = value.text.find(docker::kMask), end = at + docker::kMask.size();
+  if (at == std::string::npos) return;
+  const std::string variable = required_variable(fmt::format("{}_{}", path, ++masks_[path]));
+  // Docker asks only for the last variable of a text, so one variable stands for all from the first mask on.
+  const bool is_last =
+      value.text.find(docker::kMask, end) == std::string::npos && value.text.find('$', end) == std::string::npos;
+  if (!is_last)
+    miss(fmt::format("{} stands for this text with its passwords: {}", result_.variables.back(),
+                     text::visible_text(docker::literal_of(value.text.substr(at)))));
+  value.text.replace(at, is_last ? docker::kMask.size() : std::string::npos, variable);
 }
 
 void StackWriter::add_volume(const DumpJson& mount, const std::string& key) {
@@ -384,7 +409,10 @@ LiveStack StackWriter::write() {
   yaml::add(result_.tree, "version", yaml::new_text("3.9"));
   const auto add_all = [&](std::string_view key, std::map<std::string, yaml::YamlValue>& entries) {
     yaml::YamlValue map = yaml::new_mapping();
-    for (auto& [name, value] : entries) yaml::add(map, docker::escape_dollars(name), std::move(value));
+    for (auto& [name, value] : entries) {
+      ask_for_passwords(value, name);
+      yaml::add(map, docker::escape_dollars(name), std::move(value));
+    }
     yaml::add_if_any(result_.tree, key, std::move(map));
   };
   add_all("services", services);

@@ -6,6 +6,7 @@
 #include <charconv>
 #include <climits>
 
+#include "planner/base/docker/passwords.hpp"
 #include "planner/base/docker/template.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
@@ -24,34 +25,15 @@ std::string with_defaults(const docker::Template& parts) {
   return text;
 }
 
-/// Returns the length of the password at the start of `rest`, which follows the colon after the user of a URL, or 0.
-/// People rarely encode a password, so it may have any character.
-std::size_t length_of_password(std::string_view rest) {
-  const std::size_t after_port = rest.find_first_not_of("0123456789");
-  const bool is_port = after_port > 0 && rest.find_first_of("/, ", after_port) == after_port;
-  if (is_port || (rest.starts_with('$') && rest.find('/') < rest.find('@'))) return 0;
-  const std::size_t first = rest.find('@');
-  return first == std::string_view::npos ? 0 : rest.rfind('@', rest.find('/', first));
-}
-
 /// No part of a password may be taken for a host, because reports print hosts. A URL ends at one of `ends`.
-std::string without_url_passwords(std::string text, std::string_view ends) {
-  constexpr std::string_view kMark = "://";
+std::string without_url_passwords(std::string_view text, std::string_view ends) {
   std::string kept;
-  std::string_view rest = text;
-  for (std::size_t at = rest.find(kMark); at != std::string_view::npos; at = rest.find(kMark)) {
-    kept += rest.substr(0, at + kMark.size());
-    rest.remove_prefix(at + kMark.size());
-    std::string_view url = rest.substr(0, rest.find(kMark));
-    url = url.substr(0, url.find_first_of(ends));
-    const std::size_t colon = url.find_first_of(":/@[ ");
-    if (colon == std::string_view::npos || url[colon] != ':') continue;
-    if (const std::size_t length = length_of_password(url.substr(colon + 1)); length > 0) {
-      kept += url.substr(0, colon);
-      rest.remove_prefix(colon + 1 + length);
-    }
+  std::size_t at = 0;
+  for (const docker::Password& password : docker::passwords_of_urls(text, ends)) {
+    kept += text.substr(at, password.at - 1 - at);
+    at = password.at + password.size;
   }
-  return kept.empty() ? text : kept.append(rest);
+  return kept.append(text.substr(at));
 }
 
 /// Replaces variables by their defaults, and removes the spaces in "{{ .Task.Slot }}", so that a template is one word.

@@ -32,7 +32,8 @@ void add_settings(const yaml::YamlValue& mapping, Settings& settings) {
 }  // namespace
 
 std::string checksum_of_source(std::string_view bytes, text::ImageLines images) {
-  return text::source_checksum(docker::without_passwords(text::without_comments(bytes, images)));
+  const std::string text = text::without_comments(bytes, images);
+  return text::source_checksum(docker::masked(text, docker::passwords_in_file(text)));
 }
 
 Settings settings_in(const yaml::YamlValue& mapping) {

@@ -73,14 +73,40 @@ Excerpt show(const std::vector<Cell>& cells, const Window& window) {
   return excerpt;
 }
 
+/// Returns the parts of the passwords that lie in a line, with their offsets in it.
+std::vector<docker::Password> passwords_between(std::span<const docker::Password> passwords, std::size_t begin,
+                                                std::size_t end) {
+  std::vector<docker::Password> parts;
+  for (const docker::Password& each : passwords)
+    if (const std::size_t from = std::max(each.at, begin), to = std::min(each.at + each.size, end); from < to)
+      parts.push_back({from - begin, to - from});
+  return parts;
+}
+
+/// Returns where an offset lies after masking. One inside a password moves to the start of the mask, or to its end.
+std::size_t masked_offset(std::size_t offset, std::span<const docker::Password> passwords, bool is_end) {
+  std::size_t moved = offset;
+  for (const docker::Password& each : passwords) {
+    if (each.at >= offset) break;
+    const std::size_t passed = std::min(offset - each.at, each.size);
+    moved = moved - passed + (passed == each.size || is_end ? docker::kMask.size() : 0);
+  }
+  return moved;
+}
+
 }  // namespace
 
-Excerpt excerpt_at(const text::TextIndex& index, text::SourceRange where, int columns) {
-  std::string_view line = text::line_at(index, where.line);
-  if (line.empty()) return {};
+Excerpt excerpt_at(const text::TextIndex& index, text::SourceRange where, int columns,
+                   std::span<const docker::Password> passwords) {
+  const std::string_view written = text::line_at(index, where.line);
+  if (written.empty()) return {};
   const std::size_t start = text::offset_of(index, where.line, 1);
-  std::size_t from = text::offset_of(index, where.line, where.column) - start;
-  std::size_t to = text::offset_of(index, where.line, where.column + std::max(where.length, 1)) - start;
+  const std::vector<docker::Password> in_line = passwords_between(passwords, start, start + written.size());
+  const std::string whole = docker::masked(written, in_line);
+  std::string_view line = whole;
+  std::size_t from = masked_offset(text::offset_of(index, where.line, where.column) - start, in_line, false);
+  std::size_t to = masked_offset(text::offset_of(index, where.line, where.column + std::max(where.length, 1)) - start,
+                                 in_line, true);
   std::size_t skipped = from > kMostOfLine ? from - kMostOfLine : 0;
   while (skipped > 0 && (static_cast<unsigned char>(line[skipped]) & 0xC0U) == 0x80U) --skipped;
   line = line.substr(skipped, from - skipped + kMostOfLine);

@@ -1,7 +1,9 @@
 #pragma once
 // The line of a finding, with a caret below the position.
+#include <span>
 #include <string>
 
+#include "planner/base/docker/passwords.hpp"
 #include "planner/base/text/source_range.hpp"
 #include "planner/base/text/text_position.hpp"
 
@@ -13,6 +15,8 @@ struct Excerpt {
   int width = 1;     // columns to underline
 };
 
-Excerpt excerpt_at(const text::TextIndex& index, text::SourceRange where, int columns);
+/// The excerpt masks the `passwords` of the indexed text.
+Excerpt excerpt_at(const text::TextIndex& index, text::SourceRange where, int columns,
+                   std::span<const docker::Password> passwords = {});
 
 }  // namespace planner::findings

@@ -49,10 +49,15 @@ std::string shown(std::string_view text) {
   return text::visible_text(text.substr(0, end)) + "...";
 }
 
-Terminal excerpt_text(const text::Finding& finding, const text::TextIndex& index, const Paint& paint,
+struct IndexedFile {
+  text::TextIndex index;
+  std::vector<docker::Password> passwords;
+};
+
+Terminal excerpt_text(const text::Finding& finding, const IndexedFile& file, const Paint& paint,
                       std::optional<int> columns) {
-  const Excerpt excerpt =
-      excerpt_at(index, finding.where, columns ? std::min(kPageColumns, *columns - 2) : kPageColumns);
+  const int width = columns ? std::min(kPageColumns, *columns - 2) : kPageColumns;
+  const Excerpt excerpt = excerpt_at(file.index, finding.where, width, file.passwords);
   if (excerpt.line.empty()) return "";
   const std::string mark = "^" + std::string(static_cast<std::size_t>(excerpt.width - 1), '~');
   return Terminal("  {}\n  {:{}}{}\n", excerpt.line, "", excerpt.caret, paint(colour_of(finding.severity), mark));
@@ -67,7 +72,7 @@ std::string position_words(const text::Finding& finding) {
   return fmt::format("{}:{}:{}", shown(finding.file), finding.where.line, finding.where.column);
 }
 
-Terminal first_position_text(const rules::JoinedFinding& joined, const text::TextIndex* index, const Paint& paint,
+Terminal first_position_text(const rules::JoinedFinding& joined, const IndexedFile* index, const Paint& paint,
                              std::optional<int> columns) {
   const text::Finding& finding = joined.first();
   const std::string place = position_words(finding) + ":";
@@ -159,16 +164,16 @@ struct FixesTold {
 /// Indexes each file when it is first needed.
 struct Indices {
   const text::Sources& sources;
-  std::map<std::string_view, text::TextIndex> made;
+  std::map<std::string_view, IndexedFile> made;
 
-  const text::TextIndex* of(const std::string& file) {
+  const IndexedFile* of(const std::string& file) {
     const auto source = sources.find(file);
     if (source == sources.end()) return nullptr;
     const auto known = made.find(source->first);
     if (known != made.end()) return &known->second;
     std::string_view text = source->second;
     text = text::without_byte_order_mark(text);
-    return &made.emplace(source->first, text::index_text(text)).first->second;
+    return &made.emplace(source->first, IndexedFile{text::index_text(text), docker::passwords_in_file(text)}).first->second;
   }
 };
 
@@ -189,7 +194,7 @@ Terminal text_of_joined(const std::vector<rules::JoinedFinding>& findings, const
     if (fitting < positions) left_out[first.rule] += positions - fitting;
     if (fitting == 0) continue;
     const bool hint = first.severity == text::Severity::info;
-    const text::TextIndex* index = !hint && excerpts++ < kMostExcerpts ? indices.of(first.file) : nullptr;
+    const IndexedFile* index = !hint && excerpts++ < kMostExcerpts ? indices.of(first.file) : nullptr;
     if (!text.empty()) text += "\n";
     text += first_position_text(joined, index, paint, columns);
     text += further_positions_text(std::span(further).first(fitting - 1), columns);

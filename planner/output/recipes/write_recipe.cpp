@@ -8,6 +8,7 @@
 #include <sstream>
 
 #include "embedded/recipe_files.hpp"
+#include "planner/base/docker/passwords.hpp"
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
@@ -16,7 +17,6 @@
 #include "planner/input/traefik/traefik_proxy.hpp"
 #include "planner/output/recipes/fitting.hpp"
 #include "planner/output/recipes/left_over.hpp"
-#include "planner/output/recipes/written_passwords.hpp"
 
 namespace planner::recipes {
 namespace {
@@ -134,6 +134,11 @@ std::vector<OldSetting> fit_and_mark(Fitting fitting) {
   return left;
 }
 
+/// Nothing is known of a setting that is left over. A value from an env file is not written.
+bool may_have_password(const OldSetting& left) {
+  return left.env_file.empty() && std::ranges::any_of(left.path, docker::may_hold_secret);
+}
+
 }  // namespace
 
 WrittenRecipe write_recipe(const stackfile::TestedRecipe& recipe, const std::string& service,
@@ -156,9 +161,9 @@ WrittenRecipe write_recipe(const stackfile::TestedRecipe& recipe, const std::str
     std::vector<OldSetting> left;
     if (old) left = fit_and_mark({recipe, prefix, lines, *old, image_of(*old, recipe), written});
     lines.rename({"services"}, recipe.service, service);
-    written.has_password = may_hold_password(lines.text(), left);
-    written.files.emplace(written.files.begin(), file.name,
-                          lines.text() + (left.empty() ? "" : "\n" + comments_with(left)));
+    std::string whole = lines.text() + (left.empty() ? "" : "\n" + comments_with(left));
+    written.has_password = !docker::passwords_in_file(whole).empty() || std::ranges::any_of(left, may_have_password);
+    written.files.emplace(written.files.begin(), file.name, std::move(whole));
   }
   return written;
 }

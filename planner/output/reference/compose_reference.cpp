@@ -54,6 +54,7 @@ worked example.
   files. They are read-only, belong to root, and keep their executable bit. A folder becomes a read-only tmpfs with one config for each file, up
   to 200, so it still hides the files of the image. An empty file becomes a mount of `/dev/null`, because a config cannot be empty.
   Files that Git, editors and file managers add, such as `.gitkeep`, `.DS_Store` and `*~`, are left out.
+  A file with a password, such as `htpasswd`, becomes a secret at the same path. Every user in the container can read it.
 - A service runs once if it has a job mode, if another one waits for it with `service_completed_successfully`, or if it has the label
   `swarmplan.once=true`. It gets that label, `failure_action: continue`, and the restart condition `none`, or `on-failure` if you set
   `max_attempts`. With several managers, a `replicated-job` with one replica becomes a replicated service, because

@@ -102,6 +102,11 @@ class MockSwarm:
 
     # ---- What the Swarm holds
 
+    def create_service(self, spec: Json) -> None:
+        """Needs no client."""
+        with self._lock:
+            self._control.create_service(spec, "")
+
     def services(self) -> dict[str, Json]:
         """Returns each service by its name, as the API shows it without `insertDefaults`."""
         with self._lock:

@@ -1,6 +1,7 @@
 // Objects stay as docker prints them, without what no report reads and what may be a secret: values of configs, join
 // tokens, certificates of nodes, options of drivers (a volume may have a password there), old versions of services.
-// Commands and labels stay, because they show what a service is, and so does the place of a volume.
+// Commands and labels stay, because they show what a service is, and so does the place of a volume. Only the passwords
+// in them are masked.
 #include "planner/output/report/json/snapshot_json.hpp"
 
 #include <fmt/format.h>
@@ -10,6 +11,7 @@
 
 #include "planner/base/docker/docker_values.hpp"
 #include "planner/output/languages/json_text.hpp"
+#include "planner/output/report/json/snapshot_passwords.hpp"
 
 namespace planner::report {
 namespace {
@@ -80,6 +82,7 @@ struct Trimmer {
   }
   void service(Json& service) {
     drop(service, {}, {"PreviousSpec"});
+    if (!environment) left_out.passwords += mask_passwords(service);
     variables(at_path(service, {"Spec", "TaskTemplate", "ContainerSpec", "Env"}));
     empty(at_path(service, {"Spec", "TaskTemplate", "LogDriver", "Options"}));
     Json* mounts = at_path(service, {"Spec", "TaskTemplate", "ContainerSpec", "Mounts"});
@@ -102,6 +105,7 @@ struct Trimmer {
       spec["ForceUpdate"] = *forced;
     task["Spec"] = spec;
     drop(task, {}, {"NetworksAttachments", "Volumes"});
+    if (!environment) left_out.passwords += mask_passwords(task);
   }
   /// Its plugin's options and context may hold passwords.
   void volume(Json& volume) {
@@ -121,6 +125,8 @@ struct Trimmer {
     drop(value, {"TLSInfo"}, {"CertIssuerSubject", "CertIssuerPublicKey"});  // what is left ends some day
     drop(value, {"Spec", "CAConfig"}, {"SigningCACert", "SigningCAKey", "ExternalCAs"});
     if (Json* data = at_path(value, {"Spec", "Data"}); data != nullptr) *data = "";
+    // The labels of a node decide where tasks run, and constraints repeat them.
+    if (!environment && !value.contains("Description")) left_out.passwords += mask_passwords(value);
   }
 };
 

@@ -11,6 +11,7 @@ namespace planner::report {
 struct LeftOut {
   int variables = 0;  // environment variables whose values are left out
   int options = 0;    // the same for options of log and volume drivers
+  int passwords = 0;  // arguments, labels and messages in which a password is masked
 };
 
 struct Snapshot {
@@ -23,7 +24,7 @@ struct Snapshot {
 std::vector<std::string> services_with_history(std::span<const std::string> answers);
 
 /// `answers`: what `docker … inspect` printed, each an array, or one object. `environment`: keep the values of
-/// environment variables. `options`: those of log and volume drivers too.
+/// environment variables, and all passwords. `options`: keep the options of log and volume drivers too.
 Snapshot make_snapshot(std::span<const std::string> answers, bool environment, bool options = false);
 
 }  // namespace planner::report

@@ -10,6 +10,7 @@
 #include <string_view>
 #include <utility>
 
+#include "planner/base/docker/passwords.hpp"
 #include "planner/base/text/path.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/base/toml_text/key_paths.hpp"
@@ -25,13 +26,27 @@ bool is_before(const text::SourceRange& one, const text::SourceRange& other) {
 }
 
 /// An item of a list by its content, since its number changes with the order: "8080:80", "published=8080,target=80".
-std::string item_name(const YamlValue& item) {
-  if (!item.is_mapping()) return item.text;
+std::string item_name(const YamlValue& item, const std::string& shown) {
+  if (!item.is_mapping()) return shown;
   std::vector<std::string> parts;
   for (const yaml::YamlField& entry : item.entries)
-    if (entry.value.is_scalar()) parts.push_back(entry.key + "=" + entry.value.text);
+    if (entry.value.is_scalar()) parts.push_back(entry.key + "=" + docker::masked_value(entry.key, entry.value.text));
   std::ranges::sort(parts);
   return fmt::format("{}", fmt::join(parts, ","));
+}
+
+/// A key is shared in baselines and reports, so it has no password. The item before may announce one.
+std::string item_name(const YamlValue& list, const YamlValue& item) {
+  std::vector<std::string> words;
+  for (const YamlValue& each : list.items) {
+    words.push_back(each.text);
+    if (&each == &item) break;
+  }
+  const std::size_t equals = item.text.find('=');
+  if (equals != std::string::npos && docker::is_password_name(item.text.substr(0, equals)))
+    words.back().replace(equals + 1, std::string::npos,
+                         docker::masked_value(item.text.substr(0, equals), item.text.substr(equals + 1)));
+  return item_name(item, docker::masked_arguments(words).back());
 }
 
 /// A mapping in a block begins where its first key does. Only the length tells which of them is meant.
@@ -47,17 +62,18 @@ std::string yaml_place(const YamlValue& root, const text::SourceRange& where) {
   text::SourceRange start{};  // merged entries are above their mapping, in another part of the file
   for (const YamlValue* value = &root; value != nullptr && !is_whole(*value, where);) {
     const YamlValue* next = nullptr;
-    std::string name;
+    std::string_view key;
     text::SourceRange nearest = start;
-    const auto consider = [&](const text::SourceRange& at, const YamlValue& child, auto name_of) {
+    const auto consider = [&](const text::SourceRange& at, const YamlValue& child, std::string_view its_key) {
       if (!is_before(nearest, at) || !is_before(at, where)) return;
       next = &child;
       nearest = at;
-      name = name_of();
+      key = its_key;
     };
-    for (const yaml::YamlField& entry : value->entries) consider(entry.where, entry.value, [&] { return entry.key; });
-    for (const YamlValue& item : value->items) consider(item.where, item, [&] { return item_name(item); });
-    if (next != nullptr) place += (place.empty() ? "" : ".") + name;
+    for (const yaml::YamlField& entry : value->entries) consider(entry.where, entry.value, entry.key);
+    for (const YamlValue& item : value->items) consider(item.where, item, "");
+    if (next != nullptr)
+      place += (place.empty() ? "" : ".") + (value->is_sequence() ? item_name(*value, *next) : std::string(key));
     start = nearest;
     value = value->is_sequence() ? nullptr : next;
   }

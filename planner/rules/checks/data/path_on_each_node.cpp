@@ -32,9 +32,15 @@ model::Mount without_volume(const stackfile::StackFile& stack, model::Mount moun
   return mount;
 }
 
-constexpr const char* kRelativePathFix =
-    "put files that the service only reads into a config or into the image. Keep data in a named volume, and pin the "
-    "service to its node";
+/// Only a stack that the plan converts can use as_configs.
+std::string relative_path_fix(const FileAndLayout& in) {
+  const bool is_converted = std::ranges::any_of(in.layout.stacks, [&](const model::StackSource& stack) {
+    return (in.stack_name.empty() || stack.name == in.stack_name) && !stack.as_written && !stack.files.empty();
+  });
+  return fmt::format("{}. Keep data in a named volume, and pin the service to its node",
+                     is_converted ? "list files that the service only reads in as_configs under [stack] in the spec"
+                                  : "put files that the service only reads into a config or into the image");
+}
 
 enum class Kind { relative_device, relative, relative_pinned, with_data, needed, needed_by_member };
 
@@ -52,7 +58,7 @@ std::optional<Kind> kind_of(const model::Service& service, const model::Mount& m
 }
 
 /// The consequence is the same for one path and for several, so that the findings of a stack are joined.
-text::Finding word(const model::Service& service, const model::Cluster& layout, Kind kind,
+text::Finding word(const model::Service& service, const FileAndLayout& in, Kind kind,
                    const std::vector<std::string>& paths) {
   const std::string mounts = fmt::format("services.{} mounts {}", service.name, text::enumerate(paths));
   if (kind == Kind::relative_device)
@@ -67,19 +73,19 @@ text::Finding word(const model::Service& service, const model::Cluster& layout, 
         .message =
             {mounts,
              "docker stack deploy does not copy files to other nodes, and a node without such a path rejects the task"},
-        .help = kRelativePathFix};
+        .help = relative_path_fix(in)};
   if (kind == Kind::relative_pinned)
     return {.severity = text::Severity::warning,
             .message = {mounts,
                         "docker stack deploy does not copy files to other nodes, so the task is rejected unless its "
                         "node has the same path"},
-            .help = kRelativePathFix};
+            .help = relative_path_fix(in)};
   if (kind == Kind::with_data)
     return {
         .severity = text::Severity::warning,
         .message = {mounts,
                     "Swarm may start it on another node, which lacks its data, or lacks the path and rejects the task"},
-        .help = keep_with_data(service, layout)};
+        .help = keep_with_data(service, in.layout)};
   if (kind == Kind::needed_by_member)
     return {.severity = text::Severity::info,
             .message = {mounts, "a node without such a path rejects the task"},
@@ -138,7 +144,7 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
         without_data[*kind].push_back(text::shortened(source));
     }
     for (const auto& [kind, where] : first) {
-      findings.push_back(word(service, in.layout, kind, paths[kind]));
+      findings.push_back(word(service, in, kind, paths[kind]));
       findings.back().where = where;
       findings.back().place = service.name;
       findings.back().bearing = bearing_of(service, kind, without_data[kind]);
