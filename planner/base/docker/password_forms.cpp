@@ -92,8 +92,7 @@ void for_each_url(std::string_view text, std::string_view ends, const auto& visi
 void add_tokens_of_urls(std::string_view text, std::vector<Password>& found) {
   for_each_url(text, kEndsOfUrl, [&](std::size_t at, std::string_view url) {
     const std::size_t end = end_of_user(url);
-    if (end != std::string_view::npos && url[end] == '@')
-      add_password(text, {at, end, "a URL"}, Evidence::weak, found);
+    if (end != std::string_view::npos && url[end] == '@') add_password(text, {at, end, "a URL"}, Evidence::weak, found);
     for (const std::string_view start : {"hooks.slack.com/services/", "discord.com/api/webhooks/"})
       if (url.starts_with(start))
         add_password(text, {at + start.size(), url.size() - start.size(), "a URL"}, Evidence::strong, found);

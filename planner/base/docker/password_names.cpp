@@ -13,14 +13,14 @@ namespace {
 
 // The endings have no separators, so "apikey" also stands for API_KEY, api-key and apiKey.
 constexpr auto kPasswordEndings = std::to_array<std::string_view>(
-    {"accesskey",  "accountkey", "apikey",     "appkey",      "authkey",    "authorization", "authusers",
-     "credentials", "cryptkey",  "cryptionkey", "hmacencoded", "keybase",    "keydata",       "licensekey",
-     "masterauth", "masterkey",  "opensslkey", "pass",        "passphrase", "passwd",        "password",
-     "pepper",     "privatekey", "pw",         "pwd",         "salt",       "secret",        "secretkey",
-     "sharedkey",  "signingkey", "token"});
-constexpr auto kHarmlessEndings = std::to_array<std::string_view>(
-    {"askpass", "bypass", "cachekey", "cgipass", "compass", "foreignkey", "forwardauth", "grpcpass", "partitionkey", "primarykey",
-     "proxypass", "pubkey", "publickey", "publishablekey", "routingkey", "sitekey", "sortkey", "uwsgipass"});
+    {"accesskey",  "accountkey",  "apikey",      "appkey",    "authkey",   "authorization", "authusers",  "credentials",
+     "cryptkey",   "cryptionkey", "hmacencoded", "keybase",   "keydata",   "licensekey",    "masterauth", "masterkey",
+     "opensslkey", "pass",        "passphrase",  "passwd",    "password",  "pepper",        "privatekey", "pw",
+     "pwd",        "salt",        "secret",      "secretkey", "sharedkey", "signingkey",    "token"});
+constexpr auto kHarmlessEndings =
+    std::to_array<std::string_view>({"askpass", "bypass", "cachekey", "cgipass", "compass", "foreignkey", "forwardauth",
+                                     "grpcpass", "partitionkey", "primarykey", "proxypass", "pubkey", "publickey",
+                                     "publishablekey", "routingkey", "sitekey", "sortkey", "uwsgipass"});
 
 /// These words may follow the name of a password, as may a number such as 2 or V1.
 constexpr std::string_view kVariants = " b64 base64 current hash hex new next old previous sha256 value ";
@@ -84,7 +84,10 @@ bool suits(std::string_view value, Evidence evidence) {
   constexpr std::size_t kLongestNumber = 5;
   const bool is_number = low.size() <= kLongestNumber && std::ranges::all_of(low, text::is_digit);
   const bool is_file = text::is_listed(low.substr(low.rfind('.') + 1), " crt json key pem txt ");
-  if (is_number || is_file || low.find("://") != std::string::npos || text::is_listed(low, kWaysToLogIn)) return false;
+  const std::size_t before_port = low.find_last_not_of("0123456789");
+  const bool is_address = low.find("://") != std::string::npos ||
+                          (!is_number && before_port + 1 < low.size() && low.substr(0, before_port + 1).ends_with(':'));
+  if (is_number || is_file || is_address || text::is_listed(low, kWaysToLogIn)) return false;
   return evidence == Evidence::fair || looks_generated(value);
 }
 

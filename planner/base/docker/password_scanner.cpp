@@ -51,7 +51,6 @@ class PasswordScanner {
       begin_ = next_;
       if (!in_setting_name(text_[next_++])) {
         if (ends_command(begin_)) programs_.reset();
-        if (text_.substr(begin_).starts_with("\\n")) ++next_;
         continue;
       }
       while (next_ < text_.size() && in_setting_name(text_[next_])) ++next_;
@@ -127,7 +126,8 @@ class PasswordScanner {
     if (is_quote_mark(at(offset)) && at(offset) != opening) return word_at(text_, offset);
     if (is_quote_mark(opening) && before(begin_ - 1) != '\\') return up_to_quote(text_, offset, opening);
     if (opening == '\0' && is_option) return up_to_quote(text_, offset, '\0');
-    const bool has_own_line = is_first_in_line(begin_) && (!is_option || before(text::before_blanks(text_, begin_)) == '-');
+    const bool has_own_line =
+        is_first_in_line(begin_) && (!is_option || before(text::before_blanks(text_, begin_)) == '-');
     return kind_ == Searched::file && has_own_line ? rest_of_line_at(text_, offset) : word_at(text_, offset);
   }
 
@@ -140,7 +140,8 @@ class PasswordScanner {
     if (before(begin_) == '{' && before(begin_ - 1) == '$') return read_default();
     if (at(sign) == '=') return read_after_equals(sign);
     if (at(sign) == ':') return read_after_colon(sign, is_quoted);
-    if (at(sign) == '>' && before(begin_) == '<') return add(up_to_quote(text_, sign + 1, '<'), evidence_of_name(word()));
+    if (at(sign) == '>' && before(begin_) == '<')
+      return add(up_to_quote(text_, sign + 1, '<'), evidence_of_name(word()));
     if (at(sign) != ',' || !is_quoted || begin_ == 0 || before(begin_ - 1) != '(') return false;
     return add(word_at(text_, text::after_blanks(text_, sign + 1)), evidence_of_name(word()));
   }

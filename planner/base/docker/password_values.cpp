@@ -51,8 +51,8 @@ ValueBounds in_quotes(std::string_view text, std::size_t at) {
 ValueBounds up_to_quote(std::string_view text, std::size_t at, char quote) {
   std::size_t end = at;
   for (; end < text.size() && text[end] != '\0' && (text[end] != '\n' || quote == '\0'); ++end) {
-    const bool is_doubled = quote == '\'' && text.substr(end).starts_with("''") && end + 2 < text.size() &&
-                            in_variable(text[end + 2]);
+    const bool is_doubled =
+        quote == '\'' && text.substr(end).starts_with("''") && end + 2 < text.size() && in_variable(text[end + 2]);
     if (is_doubled || (quote == '"' && text[end] == '\\' && end + 1 < text.size() && text[end + 1] != '\0'))
       ++end;
     else if (text[end] == quote)

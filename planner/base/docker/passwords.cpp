@@ -6,6 +6,7 @@
 
 #include "planner/base/docker/password_search.hpp"
 #include "planner/base/docker/template.hpp"
+#include "planner/base/text/text_lines.hpp"
 #include "planner/base/text/word_list.hpp"
 
 namespace planner::docker {
@@ -29,6 +30,28 @@ std::vector<Password> search_passwords(std::string_view text, Searched kind) {
   return sorted_and_joined(std::move(found));
 }
 
+/// Searches a line again as the text that its escapes stand for, because a string of YAML or JSON may be a script.
+void add_escaped(std::string_view text, std::size_t begin, std::size_t end, std::vector<Password>& found) {
+  std::string plain;
+  std::vector<std::size_t> offsets;
+  for (std::size_t at = begin; at < end; ++at) {
+    offsets.push_back(at);
+    const bool is_escape =
+        text[at] == '\\' && at + 1 < end && std::string_view("n\"\\").find(text[at + 1]) != plain.npos;
+    plain += is_escape && text[++at] == 'n' ? '\n' : text[at];
+  }
+  offsets.push_back(end);
+  for (const Password& each : search_passwords(plain, Searched::command))
+    found.push_back({offsets[each.at], offsets[each.at + each.size] - offsets[each.at], "a string"});
+}
+
+std::vector<Password> search_file(std::string_view text) {
+  std::vector<Password> found = search_passwords(text, Searched::file);
+  for (std::size_t at = text.find('\\'); at != std::string_view::npos; at = text.find('\\', text::next_line(text, at)))
+    add_escaped(text, text::line_begin(text, at), text::end_of_line(text, at), found);
+  return found;
+}
+
 void add_repeats(std::string_view text, std::span<const std::string> known, std::vector<Password>& found) {
   for (const std::string& each : known)
     for (std::size_t at = text.find(each); at != std::string_view::npos; at = text.find(each, at + each.size()))
@@ -38,7 +61,7 @@ void add_repeats(std::string_view text, std::span<const std::string> known, std:
 }  // namespace
 
 std::vector<Password> passwords_in_file(std::string_view text) {
-  std::vector<Password> found = search_passwords(text, Searched::file);
+  std::vector<Password> found = search_file(text);
   add_repeats(text, unusual_passwords(text, found), found);
   return sorted_and_joined(std::move(found));
 }
@@ -71,7 +94,7 @@ bool is_private_file(std::string_view path, std::string_view content) {
 bool file_holds_password(std::string_view path, std::string_view content) {
   const auto ends_path = [&](const char* ending) { return path.ends_with(ending); };
   return std::ranges::any_of(std::array{"passwd", "htdigest", "pgpass", "netrc", "userlist.txt", ".acl"}, ends_path) ||
-         is_private_file(path, content) || !search_passwords(content, Searched::file).empty();
+         is_private_file(path, content) || !search_file(content).empty();
 }
 
 std::string masked(std::string_view text, std::span<const Password> passwords) {

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "planner/base/docker/passwords.hpp"
 #include "planner/base/text/nearest.hpp"
 #include "planner/base/toml_text/typed_number.hpp"
 #include "planner/input/layout/decode.hpp"
@@ -163,7 +164,8 @@ bool read_assignments(const Reader& reader, const toml::node& node, TextMap& to)
     const std::size_t equals = line.value.find('=');
     if (equals == 0 || equals == std::string::npos) {
       reader.decoder.error("invalid-value", line.where,
-                           fmt::format("{}: \"{}\" is not NAME=VALUE", reader.name(), line.value));
+                           fmt::format("{}: \"{}\" is not NAME=VALUE", reader.name(),
+                                       docker::masked_value("", line.value)));
       return false;
     }
     to.push_back({{line.value.substr(0, equals), line.where}, {line.value.substr(equals + 1), line.where}});

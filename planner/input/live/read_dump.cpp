@@ -7,6 +7,7 @@
 #include <set>
 
 #include "planner/base/docker/node_match.hpp"
+#include "planner/base/docker/passwords.hpp"
 #include "planner/base/text/byte_order_mark.hpp"
 #include "planner/base/text/size_limits.hpp"
 #include "planner/base/text/text_position.hpp"
@@ -125,7 +126,7 @@ DumpedTask read_task(const JsonValue& value) {
           count_in(value["Slot"]),
           status["State"].text,
           value["DesiredState"].text,
-          status["Err"].text.empty() ? status["Message"].text : status["Err"].text,
+          status["Err"].text.empty() ? status["Message"].text : docker::masked_value("", status["Err"].text),
           value["Spec"]["ContainerSpec"]["Image"].text,
           moment_of(value["CreatedAt"].text),
           -1,

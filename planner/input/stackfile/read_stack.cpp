@@ -10,6 +10,8 @@
 
 #include "planner/base/docker/compose_keys.hpp"
 #include "planner/base/docker/docker_values.hpp"
+#include "planner/base/docker/masked_yaml.hpp"
+#include "planner/base/docker/passwords.hpp"
 #include "planner/base/docker/template.hpp"
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/text/size_limits.hpp"
@@ -120,6 +122,24 @@ StackTrouble not_cast(const yaml::YamlValue& value, const std::string& text, con
       .detail = fmt::format("{}, not \"{}\"", docker::words_of_shapes(docker::cast_of(key)), text::shortened(text))};
 }
 
+/// A detail may quote its value, or the part of it that begins with a dollar sign. It must not show a password.
+void mask_details(const yaml::YamlValue& root, std::vector<StackTrouble>& troubles) {
+  const auto quotes = [](const StackTrouble& each) { return each.detail.find_first_of("\"$") != std::string::npos; };
+  if (std::ranges::none_of(troubles, quotes)) return;
+  const docker::MaskedScalars masked = docker::masked_scalars(root);
+  for (StackTrouble& trouble : troubles) {
+    const auto found = masked.find(trouble.where);
+    if (found == masked.end()) continue;
+    const auto& [written, shown] = found->second;
+    const std::string quoted = '"' + text::shortened(written) + '"';
+    const bool is_method_of_hash = trouble.kind == Kind::lost_dollar && !docker::dollars_of_hashes(written).empty();
+    if (const std::size_t at = trouble.detail.find(quoted); at != std::string::npos)
+      trouble.detail.replace(at + 1, quoted.size() - 2, text::shortened(shown));
+    else if (trouble.detail.starts_with('$') && !is_method_of_hash && shown.find(trouble.detail) == std::string::npos)
+      trouble.detail = fmt::format("{}{}", trouble.detail.starts_with("${") ? "${" : "$", docker::kMask);
+  }
+}
+
 }  // namespace
 
 StackFile read_stack(yaml::YamlValue root, std::string_view file) {
@@ -149,6 +169,7 @@ StackFile read_stack(yaml::YamlValue root, std::string_view file) {
   append(stack.troubles, find_rejected_values(stack.root));
   for (const std::string_view section : {"networks", "volumes", "secrets", "configs"})
     report_conflicts(stack.root, section, stack.troubles);
+  mask_details(stack.root, stack.troubles);
   return stack;
 }
 

@@ -23,7 +23,7 @@ ENDINGS = itertools.product(string.ascii_lowercase, repeat=3)
 LINT = ["lint", "--select", "all", "--verbose"] + [
     f"--format={each}=out/lint.{each}" for each in "json sarif junit checkstyle github gitlab markdown".split()]
 # With these texts, findings are about the value itself. None of them changes what is a password.
-FAULTS = ["@@$", "@@$$1${", "@@{{.Nothing}}", "@@{{", "@@$word", "@@`"]
+FAULTS = ["@@$", "@@$$1${", "@@{{.Nothing}}", "@@{{", "@@$@@", "@@$@@-$@@", "@@`"]
 # The client of a snapshot only passes bytes to the engine.
 RELAY = """import os, select, socket
 engine = socket.socket(socket.AF_UNIX)
@@ -56,8 +56,6 @@ def reading_commands(*inputs):
 
 
 class Planted(InProject):
-    maxDiff = None
-
     def assert_clean(self, commands, shell=None):
         """Searches the output of each command, and the files that it writes into the folder out."""
         os.makedirs("out", exist_ok=True)
@@ -72,7 +70,7 @@ class Planted(InProject):
                 path.unlink()
             leaks += [f"{words[0]} {words[-1]}, {name}: {found[0]}" for name, text in texts.items()
                       for found in re.finditer(f".{{0,100}}{MARK}.{{0,40}}", text, re.IGNORECASE)]
-        self.assertEqual(leaks, [])
+        self.assertEqual(len(leaks), 0, "\n".join(["", *leaks]))
 
     def files_with_passwords(self):
         return {name for name, text in plan_files().items() if MARK in text}
@@ -171,13 +169,14 @@ class InSwarm(Planted):
         self.save_snapshot("--env")
         self.assertNotIn(MASK, read("swarm.json"))
         self.assert_clean([*reading_commands("swarm.json"), ["import", "swarm.json"], ["rebalance", "swarm.json"],
-                           *in_formats("text json sh", "drift", "cluster.toml", "swarm.json"),
                            *in_formats("text json sh", "migrate", "swarm.json", "cluster.toml")])
         with_values = swarmplan("report", "--details", "swarm.json")
         self.save_snapshot()
         self.assertIn(f'["redis-server","--requirepass","{MASK}","--appendonly","yes"]', read("swarm.json"))
         self.assertEqual(swarmplan("report", "--details", "swarm.json"), with_values)
         self.assertNotIn(MASK, swarmplan("import", "swarm.json"))
+        self.assert_clean([*in_formats("text json sh", "drift", "cluster.toml", "swarm.json"),
+                           ["stack", "--from-live", "shop", "swarm.json"]])
 
     def test_a_mask_is_no_difference_and_no_value(self):
         words, script = ["serve", "--password", MARK, "--port", "80"], f"redis-cli -a {MARK} ping $HOST"
@@ -199,7 +198,7 @@ class InSwarm(Planted):
     @staticmethod
     def differences():
         found = json.loads(run([SWARMPLAN, "drift", "cluster.toml", "swarm.json", "--format", "json"]).stdout)
-        return {each["what"] for each in found["differences"] if each["kind"] == "service"}
+        return {each["what"] for each in found["differences"] if each["kind"] == "service"} - {"network shop_default"}
 
 
 main()

@@ -3,12 +3,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 #include <nlohmann/json.hpp>
 #include <set>
 
 #include "planner/analysis/application/member_hosts.hpp"
 #include "planner/analysis/left_data/stored_data.hpp"
 #include "planner/base/docker/names.hpp"
+#include "planner/base/docker/passwords.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/input/layout/place_names.hpp"
 #include "planner/input/systems/named_hosts.hpp"
@@ -101,6 +103,24 @@ std::map<std::string, std::set<std::string>> words_of_stacks(const model::Cluste
   return words;
 }
 
+/// Any word of a setting may be taken for a host, so the passwords are masked first.
+systems::ProgramSettings settings_without_passwords(const model::Service& service) {
+  model::Service shown;
+  std::vector<std::string> words = model::values_of(service.entrypoint);
+  std::ranges::copy(model::values_of(service.command), std::back_inserter(words));
+  words = docker::masked_arguments(words);
+  for (const auto* texts : {&service.entrypoint, &service.command})
+    for (const model::Text& each : *texts)
+      shown.command.emplace_back(words[shown.command.size()], each.where, each.how());
+  for (const auto& [name, value] : service.env) {
+    const std::string masked = docker::masked_value(*name, *value);
+    // The name of a variable may show that its default is a password.
+    if (masked != *value || !value.is_assumed() || !docker::holds_password(*name, value.written))
+      shown.env.push_back({name, {masked, value.where, value.how()}});
+  }
+  return systems::settings_of(shown);
+}
+
 /// Lists for each service the hosts that it names, that could be services, and that no service answers to.
 Json missing_hosts(const model::Cluster& cluster) {
   std::set<std::string> names{"localhost", cluster.database ? cluster.database->host : ""};
@@ -114,7 +134,8 @@ Json missing_hosts(const model::Cluster& cluster) {
   for (std::size_t i = 0; i < cluster.roles.size(); ++i) {
     const model::ServiceRole& role = cluster.roles[i];
     std::set<std::string> hosts;
-    for (const systems::HostWord& word : systems::host_words_of(systems::settings_of(cluster.services[i]))) {
+    for (const systems::HostWord& word : systems::host_words_of(settings_without_passwords(cluster.services[i]))) {
+      if (!word.is_address && cluster.live) continue;
       const auto in_files = written.find(cluster.services[i].stack);
       if (!word.is_address && in_files != written.end() && !in_files->second.contains(word.name)) continue;
       std::string host = word.name.substr(word.name.starts_with("tasks.") ? word.name.find('.') + 1 : 0);

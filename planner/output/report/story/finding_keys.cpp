@@ -10,7 +10,7 @@
 #include <string_view>
 #include <utility>
 
-#include "planner/base/docker/passwords.hpp"
+#include "planner/base/docker/masked_yaml.hpp"
 #include "planner/base/text/path.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/base/toml_text/key_paths.hpp"
@@ -26,27 +26,13 @@ bool is_before(const text::SourceRange& one, const text::SourceRange& other) {
 }
 
 /// An item of a list by its content, since its number changes with the order: "8080:80", "published=8080,target=80".
-std::string item_name(const YamlValue& item, const std::string& shown) {
-  if (!item.is_mapping()) return shown;
+std::string item_name(const YamlValue& item, const docker::MaskedScalars& masked) {
+  if (!item.is_mapping()) return docker::shown_text(masked, item);
   std::vector<std::string> parts;
   for (const yaml::YamlField& entry : item.entries)
-    if (entry.value.is_scalar()) parts.push_back(entry.key + "=" + docker::masked_value(entry.key, entry.value.text));
+    if (entry.value.is_scalar()) parts.push_back(entry.key + "=" + docker::shown_text(masked, entry.value));
   std::ranges::sort(parts);
   return fmt::format("{}", fmt::join(parts, ","));
-}
-
-/// A key is shared in baselines and reports, so it has no password. The item before may announce one.
-std::string item_name(const YamlValue& list, const YamlValue& item) {
-  std::vector<std::string> words;
-  for (const YamlValue& each : list.items) {
-    words.push_back(each.text);
-    if (&each == &item) break;
-  }
-  const std::size_t equals = item.text.find('=');
-  if (equals != std::string::npos && docker::is_password_name(item.text.substr(0, equals)))
-    words.back().replace(equals + 1, std::string::npos,
-                         docker::masked_value(item.text.substr(0, equals), item.text.substr(equals + 1)));
-  return item_name(item, docker::masked_arguments(words).back());
 }
 
 /// A mapping in a block begins where its first key does. Only the length tells which of them is meant.
@@ -57,23 +43,22 @@ bool is_whole(const YamlValue& value, const text::SourceRange& where) {
 
 /// The keys from the top of the file to the value at `where`: "services.web.ports.8080:80". It ends at an item of a
 /// list, whose name has its keys already.
-std::string yaml_place(const YamlValue& root, const text::SourceRange& where) {
+std::string yaml_place(const YamlValue& root, const docker::MaskedScalars& masked, const text::SourceRange& where) {
   std::string place;
   text::SourceRange start{};  // merged entries are above their mapping, in another part of the file
   for (const YamlValue* value = &root; value != nullptr && !is_whole(*value, where);) {
     const YamlValue* next = nullptr;
-    std::string_view key;
+    std::string name;
     text::SourceRange nearest = start;
-    const auto consider = [&](const text::SourceRange& at, const YamlValue& child, std::string_view its_key) {
+    const auto consider = [&](const text::SourceRange& at, const YamlValue& child, auto name_of) {
       if (!is_before(nearest, at) || !is_before(at, where)) return;
       next = &child;
       nearest = at;
-      key = its_key;
+      name = name_of();
     };
-    for (const yaml::YamlField& entry : value->entries) consider(entry.where, entry.value, entry.key);
-    for (const YamlValue& item : value->items) consider(item.where, item, "");
-    if (next != nullptr)
-      place += (place.empty() ? "" : ".") + (value->is_sequence() ? item_name(*value, *next) : std::string(key));
+    for (const yaml::YamlField& entry : value->entries) consider(entry.where, entry.value, [&] { return entry.key; });
+    for (const YamlValue& item : value->items) consider(item.where, item, [&] { return item_name(item, masked); });
+    if (next != nullptr) place += (place.empty() ? "" : ".") + name;
     start = nearest;
     value = value->is_sequence() ? nullptr : next;
   }
@@ -92,6 +77,7 @@ std::string toml_place(const std::vector<toml_text::KeyPath>& paths, const text:
 struct File {
   std::optional<std::vector<toml_text::KeyPath>> toml;
   std::optional<YamlValue> yaml;
+  docker::MaskedScalars masked = {};  // Baselines and reports have the keys, so no key has a password.
 };
 
 File open_file(const std::string& name, const text::Sources& sources) {
@@ -99,12 +85,14 @@ File open_file(const std::string& name, const text::Sources& sources) {
   if (found == sources.end()) return {};
   if (name.ends_with(".toml")) return {toml_text::key_paths(found->second), std::nullopt};
   if (name.ends_with(".json")) return {};
-  return {std::nullopt, yaml::read_yaml(found->second, name).root};
+  File file{std::nullopt, yaml::read_yaml(found->second, name).root};
+  if (file.yaml) file.masked = docker::masked_scalars(*file.yaml);
+  return file;
 }
 
 std::string place_of(const text::Finding& finding, const File& file) {
   if (file.yaml)
-    if (std::string place = yaml_place(*file.yaml, finding.where); !place.empty()) return place;
+    if (std::string place = yaml_place(*file.yaml, file.masked, finding.where); !place.empty()) return place;
   if (!finding.place.empty() || !file.toml) return finding.place;
   return toml_place(*file.toml, finding.where);
 }

@@ -4,8 +4,10 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <set>
 
+#include "planner/base/docker/masked_yaml.hpp"
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/rules/lint_fix/mend.hpp"
@@ -77,6 +79,8 @@ bool swallows_dollar(std::string_view text, const docker::VariableUse& use) {
 /// Finds defaults with variables, which the client takes for texts.
 struct NestedVariables {
   std::vector<text::Finding>& findings;
+  const yaml::YamlValue& root;
+  std::optional<docker::MaskedScalars> masked = {};
   std::vector<std::string_view> path = {};
   std::set<text::SourceRange> seen = {};  // an alias repeats its anchor
 
@@ -98,7 +102,10 @@ struct NestedVariables {
   void add(const yaml::YamlValue& value, const docker::VariableUse& use) {
     const bool of_service = path.size() > 1 && path.front() == "services";
     const std::string key = text::shortened(fmt::format("{}", fmt::join(path, ".")));
-    const std::string written = text::shortened(std::string_view(value.text).substr(use.at));
+    if (!masked) masked = docker::masked_scalars(root);
+    const std::string& shown = docker::shown_text(*masked, value);
+    const bool follows_mask = shown.compare(0, use.at, value.text, 0, use.at) != 0;
+    const std::string written = text::shortened(std::string_view(shown).substr(follows_mask ? 0 : use.at));
     text::Finding finding{.severity = text::Severity::warning,
                           .where = value.where,
                           .place = of_service ? text::shortened(path[1]) : ""};
@@ -144,7 +151,7 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
                        stackfile::StackTrouble::Kind::lost_dollar, stackfile::StackTrouble::Kind::kept_dollar,
                        stackfile::StackTrouble::Kind::unasked_variable},
                       word);
-  NestedVariables{findings}.find(stack.root);
+  NestedVariables{findings, stack.root}.find(stack.root);
   if (!findings.empty()) name_all_users(stack, findings);
   return findings;
 }

@@ -4,6 +4,7 @@
 
 #include "planner/base/docker/docker_values.hpp"
 #include "planner/base/docker/engine_facts.hpp"
+#include "planner/base/docker/passwords.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/base/yaml/yaml_scalar.hpp"
 #include "planner/rules/lint_fix/mend.hpp"
@@ -46,11 +47,13 @@ std::vector<text::Finding> check_numbers(const ServiceInFile& in) {
   for (const yaml::YamlField& variable : environment->value.entries) {
     const std::string read = changed(variable.value);
     if (read.empty()) continue;
-    const std::string written = text::shortened(variable.value.text);
+    const bool is_password = docker::holds_password(variable.key, variable.value.text);
+    const std::string written = is_password ? std::string(docker::kMask) : text::shortened(variable.value.text);
     findings.push_back(
         {.severity = is_zero_lost(variable.value.text, read) ? text::Severity::info : text::Severity::warning,
          .message = {fmt::format("services.{}.environment.{}", in.service.name, text::shortened(variable.key)),
-                     fmt::format("{} without quotes reaches the container as {}", written, text::shortened(read))},
+                     fmt::format("{} without quotes reaches the container as {}", written,
+                                 is_password ? "another number" : text::shortened(read))},
          .where = variable.value.where,
          .help = fmt::format("write \"{}\" with quotes", written)});
   }
