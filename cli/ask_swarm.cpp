@@ -156,7 +156,7 @@ std::vector<std::string> cluster_in(const std::string& body) {
 
 }  // namespace
 
-planner::report::Snapshot ask_swarm(const std::string& context, bool environment, bool options) {
+planner::report::Snapshot ask_swarm(const std::string& context, bool environment, bool options, bool digests) {
   Engine engine(context);
   // This request goes alone, because without a leader each one takes 20 seconds to fail.
   const std::string nodes = get_all(engine, {"/nodes"}, HttpRequest().limit).front();
@@ -178,7 +178,7 @@ planner::report::Snapshot ask_swarm(const std::string& context, bool environment
   append_objects(objects_in(secrets), answers);
   append_objects(objects_in(configs), answers);
 
-  planner::report::Snapshot snapshot = planner::report::make_snapshot(answers, environment, options);
+  planner::report::Snapshot snapshot = planner::report::make_snapshot(answers, environment, options, digests);
   if (snapshot.text.empty()) refuse_other_than_json();
   return snapshot;
 }
@@ -186,7 +186,7 @@ planner::report::Snapshot ask_swarm(const std::string& context, bool environment
 LayoutText read_layout(const std::string& spec, const LiveArguments& swarm, Streams& streams) {
   if (swarm.asked() && !spec.empty())
     throw Error(ExitCode::bad_input, fmt::format("give either {} or --context, not both", spec));
-  if (swarm.asked()) return {"swarm", ask_swarm(swarm.context, false).text.text()};
+  if (swarm.asked()) return {"swarm", ask_swarm(swarm.context, false, false, true).text.text()};
   return {shown_name(spec), read_with_parts(spec, swarm.parts, streams)};
 }
 

@@ -152,7 +152,11 @@ void compare_grants(Comparison& in, const std::string& what, std::vector<model::
   if (std::erase_if(planned, has_variable) > 0) complete = false;
   std::map<std::string, std::array<std::set<std::string>, 2>> uses;  // planned, live
   for (const model::FileGrant& grant : planned) uses[*grant.source][0].insert(grant_text(grant));
-  for (const model::FileGrant& grant : live) uses[*grant.source][1].insert(grant_text(grant));
+  for (const model::FileGrant& grant : live) {  // A snapshot masks the digest in the name of a secret.
+    const auto same =
+        std::ranges::find_if(planned, [&](const auto& each) { return in.matches(*each.source, *grant.source); });
+    uses[same == planned.end() ? *grant.source : *same->source][1].insert(grant_text(grant));
+  }
   const auto words = [](const std::set<std::string>& texts) {
     return texts.empty() ? std::nullopt : std::optional(fmt::format("{}", fmt::join(texts, ", ")));
   };
@@ -171,7 +175,8 @@ void compare_grants(Comparison& in, const std::string& what, std::vector<model::
                                        {"gid", *grant.gid},
                                        {"mode", fmt::format("0{:o}", static_cast<unsigned>(*grant.mode))}})});
     const bool exists = each[0].empty() || std::ranges::find(objects, name, &live::DumpedObject::name) != objects.end();
-    in.add(what + " " + name, words(each[0]), words(each[1]), exists ? by_update(std::move(options)) : by_deploy());
+    in.add(what + " " + name, words(each[0]), words(each[1]),
+           exists && name.find(docker::kMask) == std::string::npos ? by_update(std::move(options)) : by_deploy());
   }
 }
 

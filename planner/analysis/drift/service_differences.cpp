@@ -205,7 +205,7 @@ std::vector<std::string> ServiceComparison::not_compared() const {
   if (planned_.compose.empty())
     parts.emplace_back(
         "commands, variables, mounts, networks, secrets, configs, labels, limits and policies that the spec omits");
-  if (passwords_missing_) parts.emplace_back("passwords in commands and labels, which the snapshot masks");
+  if (passwords_missing_) parts.emplace_back("passwords and contents of secrets, which the snapshot masks");
   if (values_missing_) parts.emplace_back("values of environment variables, which the snapshot leaves out");
   if (has_variables_) parts.emplace_back("values with a variable, which the deploy replaces");
   if (networks_missing_) parts.emplace_back("networks of services, which the snapshot leaves out");

@@ -89,7 +89,8 @@ ValueBounds argument_after(std::string_view text, std::size_t end) {
   at = text::after_blanks(text, at + (text[at] == ',' ? 1 : 0));
   if (text::has_at(text, at, '\\') && text::is_end_of_line(text, at + 1)) ++at;
   if (text::is_end_of_line(text, at) || text.substr(at).starts_with("# ")) {
-    at = text::next_token(text, at);
+    constexpr std::size_t kMostSkipped = 2000;  // This limit keeps the time linear.
+    at = text::next_token(text.substr(0, at + kMostSkipped), at);
     if (text.substr(at).starts_with("- ")) return rest_of_line_at(text, text::after_blanks(text, at + 1));
     if (begins_with_key(text, at)) return {end, end};
   }

@@ -85,7 +85,8 @@ bool is_private_file(std::string_view path, std::string_view content) {
   const auto ends_path = [&](const char* ending) { return path.ends_with(ending); };
   return std::ranges::any_of(std::array{"secret", "credentials", "/.env."}, is_in(path)) ||
          std::ranges::any_of(
-             std::array{".env", "password", "password.txt", ".key", ".p12", ".pfx", ".jks", ".keystore"}, ends_path) ||
+             std::array{".env", "password", "password.txt", ".key", ".p12", ".pfx", ".jks", ".keystore", "pgpass"},
+             ends_path) ||
          std::ranges::any_of(
              std::array{"PRIVATE KEY", "PrivateKey =", "PrivateKey=", "client-key-data", "\"secret_key\""},
              is_in(content));
@@ -93,7 +94,7 @@ bool is_private_file(std::string_view path, std::string_view content) {
 
 bool file_holds_password(std::string_view path, std::string_view content) {
   const auto ends_path = [&](const char* ending) { return path.ends_with(ending); };
-  return std::ranges::any_of(std::array{"passwd", "htdigest", "pgpass", "netrc", "userlist.txt", ".acl"}, ends_path) ||
+  return std::ranges::any_of(std::array{"passwd", "htdigest", "userlist.txt", ".acl"}, ends_path) ||
          is_private_file(path, content) || !search_file(content).empty();
 }
 

@@ -63,7 +63,7 @@ bool suits_a_config(const file_edits::WrittenInput& input, const file_edits::Ser
 }
 
 /// Something else fills an empty folder later. A private file stays a bind mount, which keeps its owner and its mode:
-/// PostgreSQL, MongoDB and SSH refuse a key that others can read.
+/// PostgreSQL and SSH refuse a key or a .pgpass that others can read.
 bool fits_in_configs(const compose::ConfigFiles& found) {
   constexpr std::size_t kMostFiles = 40;
   return found.trouble.empty() && !found.files.empty() && found.files.size() <= kMostFiles &&

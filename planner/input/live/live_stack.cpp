@@ -172,13 +172,15 @@ yaml::YamlValue StackWriter::grants(const DumpJson& list, const char* name_key,
     const std::string name = text_at(grant, {name_key});
     if (!value_at(grant, {"File"}).is_object()) continue;
     yaml::YamlValue item = yaml::new_mapping();
-    yaml::add(item, "source", literal(name));
+    const std::size_t mask = name.find(docker::kMask);  // It stands for the digest after a dash.
+    const std::string key = mask == std::string::npos ? name : name.substr(0, mask - 1);
+    yaml::add(item, "source", literal(key));
     add_text(item, "target", text_at(grant, {"File", "Name"}));
     add_text(item, "uid", text_at(grant, {"File", "UID"}));
     add_text(item, "gid", text_at(grant, {"File", "GID"}));
     add_integer(item, "mode", value_at(grant, {"File", "Mode"}));
     result.items.push_back(std::move(item));
-    objects.emplace(name, external(name));
+    objects.emplace(key, external(name));
   }
   return result;
 }

@@ -259,11 +259,12 @@ class ProjectFolders(InOwnFolder):
         self.assertNotIn(b"in place of", swarmplan("init", "-").stdout)
 
     def test_it_lists_the_configs_and_says_that_they_are_not_secret(self):
-        for name in "conf/a.conf", "conf/sub/b.conf", "conf/.DS_Store", "conf/a.conf~", ".pgpass":
+        for name in "conf/a.conf", "conf/sub/b.conf", "conf/.DS_Store", "conf/a.conf~", "htpasswd":
             write(name, "text")
-        compose(web={"image": "web", "volumes": ["./conf:/conf:ro", "./.pgpass:/root/.pgpass:ro"]})
-        self.assertIn("configs: ./.pgpass, ./conf/a.conf and ./conf/sub/b.conf. Configs are not secret",
-                      one_line(swarmplan("init").stderr))
+        compose(web={"image": "web", "volumes": ["./conf:/conf:ro", "./htpasswd:/etc/users:ro"]})
+        said = one_line(swarmplan("init").stderr)
+        self.assertIn("configs: ./conf/a.conf and ./conf/sub/b.conf. Configs are not secret", said)
+        self.assertIn("secrets at the same paths: ./htpasswd.", said)
 
 
 class Jobs(InOwnFolder):

@@ -85,6 +85,34 @@ class AsConfigs(WithValues):
             names.add(configs()["/page.md"]["name"])
         self.assertEqual(len(names), 4)
 
+    def test_a_file_with_a_password_becomes_a_secret_at_the_same_path(self):
+        self.project('as_configs = ["./conf"]\n', volumes=["./conf:/conf"])
+        write("conf/site.conf", "proxy_pass http://api;\n")
+        write("conf/start.sh", "exec serve --password first-secret\n")
+        os.chmod("conf/start.sh", 0o700)
+        swarmplan("plan")
+        self.assertEqual((list(configs()), [(each["target"], each["mode"]) for each in planned_web()["secrets"]]),
+                         (["/conf/site.conf"], [("/conf/start.sh", 0o555)]))
+        first = filled()["secrets"]
+        self.deployed_web()
+        edit("conf/start.sh", "first", "second")
+        swarmplan("plan", "--check")
+        self.assertNotEqual(filled()["secrets"], first)
+
+    @without_client
+    def test_the_list_of_the_stack_table_reaches_every_stack(self):
+        for name in "abc":
+            write(f"{name}.yml", f"services: {{web: {{image: web, volumes: ['./{name}.conf:/site.conf:ro']}}}}\n")
+            write(f"{name}.conf", "text")
+        write("cluster.toml", LAYOUT + '[stack]\nas_configs = ["a.conf", "b.conf"]\n'
+              + "".join(f'[stacks.{name}]\ncompose = "{name}.yml"\n' for name in "abc"))
+        swarmplan("plan")
+        self.assertEqual(["configs" in yaml.safe_load(read(f"plan/stacks/{name}.yml")) for name in "abc"],
+                         [True, True, False])
+        self.assertIn("in as_configs under [stack]", swarmplan("lint"))
+        edit("cluster.toml", '"b.conf"', '"b.conf", "d.conf"')
+        self.assertEqual(swarmplan("plan", code=2).count("no service has a bind mount of d.conf"), 1)
+
     @without_client
     def test_paths_begin_at_the_spec(self):
         self.project()

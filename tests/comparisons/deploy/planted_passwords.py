@@ -120,6 +120,13 @@ class InFiles(Planted):
                 self.assertEqual("do not commit plan/stack.yml" in said, has_password)
                 self.assertNotIn(MARK, said)
 
+    def test_the_note_names_every_file_with_a_password(self):
+        for name in "abcd":
+            write(f"{name}.yml", stack_of(["user: app" if name == "c" else "environment: [_APP_OPENSSL_KEY_V1=@@]"]))
+        write("cluster.toml", LAYOUT + "".join(f'[stacks.{name}]\ncompose = "{name}.yml"\n' for name in "abcd"))
+        self.assertIn("do not commit plan/stacks/a.yml, plan/stacks/b.yml and plan/stacks/d.yml: they have the "
+                      "password in _APP_OPENSSL_KEY_V1.", swarmplan("plan"))
+
     def test_a_message_about_the_value_itself(self):
         write("cluster.toml", LAYOUT + '[stack]\ncompose = "stack.yml"\n')
         for fault in FAULTS:
@@ -194,6 +201,22 @@ class InSwarm(Planted):
         self.assertEqual(self.differences(), set())
         edit("stack.yml", "'80'", "'81'")
         self.assertEqual(self.differences(), {"command"})
+
+    def test_a_snapshot_lets_nobody_test_a_guess_of_a_secret(self):
+        write("compose.yml", "services: {web: {image: 'web:1', secrets: [key]}}\nsecrets: {key: {file: key.txt}}\n")
+        write("key.txt", "summer2026")
+        write("cluster.toml", LAYOUT + '[stack]\ncompose = "compose.yml"\n')
+        name = yaml.safe_load(run([SWARMPLAN, "stack", "--values"]).stdout)["secrets"]["key"]["name"]
+        grant = {"SecretName": name, "SecretID": self.swarm.create_secret(name),
+                 "File": {"Name": "key", "UID": "0", "GID": "0", "Mode": 0o444}}
+        self.start("web", {"Secrets": [grant]})
+        self.save_snapshot()
+        self.assertNotIn(name.rpartition("-")[2], read("swarm.json"))
+        self.assertEqual([each for each in self.differences() if "secret" in each], [])
+        written = yaml.safe_load(run([SWARMPLAN, "stack", "--from-live", "shop", "swarm.json"]).stdout)
+        self.assertEqual(written["secrets"], {"shop_key": {"external": True, "name": "shop_key-${SHOP_KEY_NAME_1:?}"}})
+        write("key.txt", "winter2027")
+        self.assertIn(f"secret {name}", run([SWARMPLAN, "drift", "--live"], self.swarm.environment).stdout)
 
     @staticmethod
     def differences():

@@ -107,6 +107,11 @@ class MockSwarm:
         with self._lock:
             self._control.create_service(spec, "")
 
+    def create_secret(self, name: str) -> str:
+        """Needs no client. Returns the ID."""
+        with self._lock:
+            return self._control.create_data("secret", {"Name": name, "Data": "eA=="})
+
     def services(self) -> dict[str, Json]:
         """Returns each service by its name, as the API shows it without `insertDefaults`."""
         with self._lock:

@@ -149,12 +149,13 @@ std::vector<std::string> services_with_history(std::span<const std::string> answ
   return ids;
 }
 
-Snapshot make_snapshot(std::span<const std::string> answers, bool environment, bool options) {
+Snapshot make_snapshot(std::span<const std::string> answers, bool environment, bool options, bool digests) {
   Trimmer trimmer{environment, options};
   JsonText text;
   const auto add = [&](Json& value) {
     if (!value.is_object() || is_record_of_deploy(value)) return;
     trimmer.trim(value);
+    if (!environment && !digests) mask_digests_of_secrets(value);
     text += text.empty() ? JsonText("[\n") : JsonText(",\n");
     text += json_text(value, -1);
   };

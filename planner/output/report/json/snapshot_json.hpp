@@ -25,6 +25,8 @@ std::vector<std::string> services_with_history(std::span<const std::string> answ
 
 /// `answers`: what `docker … inspect` printed, each an array, or one object. `environment`: keep the values of
 /// environment variables, and all passwords. `options`: keep the options of log and volume drivers too.
-Snapshot make_snapshot(std::span<const std::string> answers, bool environment, bool options = false);
+/// `digests`: keep those in the names of secrets, as `environment` does too.
+Snapshot make_snapshot(std::span<const std::string> answers, bool environment, bool options = false,
+                       bool digests = false);
 
 }  // namespace planner::report

@@ -81,7 +81,27 @@ class ObjectMasker {
   int changed_ = 0;
 };
 
+void mask_digest(Json& name) {
+  constexpr std::size_t kDigits = 12;
+  if (!name.is_string()) return;
+  auto& text = name.get_ref<std::string&>();
+  const std::size_t dash = text.find_last_not_of("0123456789abcdef");
+  if (dash != std::string::npos && text[dash] == '-' && text.size() - dash - 1 == kDigits)
+    text.replace(dash + 1, kDigits, docker::kMask);
+}
+
 }  // namespace
+
+void mask_digests_of_secrets(Json& object) {
+  const Json::json_pointer name("/Spec/Name"), grants("/Spec/TaskTemplate/ContainerSpec/Secrets");
+  if (object.contains(grants))
+    for (Json& grant : object[grants])
+      if (grant.contains("SecretName")) mask_digest(grant["SecretName"]);
+  // Among the objects with a name, only a secret has none of these keys.
+  const auto has = [&](const char* key) { return object["Spec"].contains(key); };
+  if (object.contains(name) && !has("Data") && !has("TaskTemplate") && !has("Role") && !has("Orchestration"))
+    mask_digest(object[name]);
+}
 
 int mask_passwords(Json& object) {
   ObjectMasker masker;

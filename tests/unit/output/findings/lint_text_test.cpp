@@ -99,7 +99,8 @@ TEST_CASE("control characters from a file never reach the terminal") {
 
 /// The characters above the underline.
 std::string marked(std::string_view text, text::SourceRange where, int columns = 118) {
-  const findings::Excerpt excerpt = findings::excerpt_at(text::index_text(text), where, columns);
+  const findings::Excerpt excerpt =
+      findings::excerpt_at(text::index_text(text), where, columns, docker::passwords_in_file(text));
   std::string result;
   int column = 0;
   for (std::size_t at = 0; at < excerpt.line.size();) {
@@ -120,6 +121,14 @@ TEST_CASE("the caret is below its character after tabs, wide, combining and invi
   CHECK(marked("a\x1b key", {1, 4, 3}) == "key");
   CHECK(marked("😀 key", {1, 3, 3}) == "key");
   CHECK(marked("\xFF key", {1, 2, 4}) == " key");
+}
+
+TEST_CASE("the caret is below its word before, in and after a masked password") {
+  const std::string line = "env: {A_TOKEN: \u00e4b, B_TOKEN: a-much-longer-password-than-the-mask, DEBUG: no}";
+  CHECK(marked(line, {1, 7, 7}) == "A_TOKEN");
+  CHECK(marked(line, {1, 20, 7}) == "B_TOKEN");
+  CHECK(marked(line, {1, 31, 4}) == "***masked***");
+  CHECK(marked(line, {1, 74, 2}) == "no");
 }
 
 TEST_CASE("a caret after the end of the line directly follows it") {
