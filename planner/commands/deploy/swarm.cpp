@@ -4,6 +4,7 @@
 #include <functional>
 #include <nlohmann/json.hpp>
 
+#include "planner/base/docker/passwords.hpp"
 #include "planner/base/text/word_list.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
@@ -113,7 +114,7 @@ class SwarmParser {
               number_at(json, "Slot"),
               text_at(json, "Status/State"),
               text_at(json, "DesiredState"),
-              text_at(json, "Status/Err"),
+              docker::masked_value("", text_at(json, "Status/Err")),
               text_at(json, "CreatedAt"),
               live::moment_of(text_at(json, "UpdatedAt")),
               share(own)};

@@ -69,7 +69,9 @@ std::string_view setting_with(std::string_view stack, const docker::Password& pa
   std::string_view start = stack.substr(0, password.at).substr(text::line_begin(stack, password.at));
   start.remove_prefix(std::min(start.find_first_not_of(" -\"'"), start.size()));
   const std::string_view name = start.substr(0, start.find('='));
-  return name.size() < start.size() && docker::is_variable_name(name) && !password.name.starts_with('-') ? name : password.name;
+  return name.size() < start.size() && docker::is_variable_name(name) && !password.name.starts_with('-')
+             ? name
+             : password.name;
 }
 
 }  // namespace

@@ -30,8 +30,8 @@ void add_config_file(const std::string& path, const std::string& below, const mo
     found.trouble = fmt::format("the name of {} is not plain text", text::visible_text(path + below));
     found.fix = "rename the file";
   }
-  found.files.push_back({below, reading.is_executable, content.empty(), is_secret,
-                         docker::is_private_file(path + below, content)});
+  found.files.push_back(
+      {below, reading.is_executable, content.empty(), is_secret, docker::is_private_file(path + below, content)});
 }
 
 }  // namespace

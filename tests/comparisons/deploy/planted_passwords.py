@@ -160,7 +160,8 @@ class InSwarm(Planted):
     def start(self, name, container, labels=None):
         self.swarm.create_service({
             "Name": f"shop_{name}", "Labels": {"com.docker.stack.namespace": "shop", **(labels or {})},
-            "TaskTemplate": {"ContainerSpec": {"Image": "web:1", **container}}, "Mode": {"Replicated": {"Replicas": 1}}})
+            "TaskTemplate": {"ContainerSpec": {"Image": "web:1", **container}},
+            "Mode": {"Replicated": {"Replicas": 1}}})
 
     def save_snapshot(self, *options):
         write("swarm.json", run([SWARMPLAN, "snapshot", *options], self.swarm.environment).stdout)
