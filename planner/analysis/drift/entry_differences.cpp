@@ -73,7 +73,8 @@ void compare_values(Comparison& in, const std::string& what, const std::vector<m
     if (!absent && (!value || !now || in.matches(*value, *now))) continue;
     in.add(what + " " + key, value ? docker::masked_value(key, *value) : "set at the deploy",
            now ? std::optional(docker::masked_value(key, *now)) : std::nullopt,
-           value && !docker::holds_password(key, *value) ? by_update({option + "-add", key + "=" + *value}) : by_deploy());
+           value && !docker::holds_password(key, *value) ? by_update({option + "-add", key + "=" + *value})
+                                                         : by_deploy());
   }
   for (const auto& [key, value] : live) {
     if (planned.contains(*key)) continue;

@@ -32,7 +32,8 @@ deployment::Settings settings_to_compare(const yaml::YamlValue& service) {
   deployment::Settings settings = deployment::settings_in(service);
   settings.emplace("replicas", "1");
   for (auto& [name, text] : settings)
-    if (name.starts_with(deployment::kVariableSetting) || docker::may_hold_secret(name))
+    if (name.starts_with(deployment::kVariableSetting) || docker::may_hold_secret(name) || name == "build" ||
+        name.starts_with("x-"))
       text.clear();
     else if (name != "image" && name != "replicas" && !text.empty())
       text = text::hash_of(text);

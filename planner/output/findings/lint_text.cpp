@@ -173,7 +173,7 @@ struct Indices {
     if (known != made.end()) return &known->second;
     std::string_view text = source->second;
     text = text::without_byte_order_mark(text);
-    return &made.emplace(source->first, IndexedFile{text::index_text(text), docker::passwords_in_file(text)}).first->second;
+    return &(made[source->first] = {text::index_text(text), docker::passwords_in_file(text)});
   }
 };
 

@@ -81,7 +81,6 @@ class InFiles(Planted):
         write("stack.yml", stack_of(SETTINGS, SECTIONS))
         write("cluster.toml", LAYOUT + '[stacks.shop]\nfiles = "stack.yml"\n')
         self.assert_clean([*reading_commands("stack.yml"), ["init", "-"]])
-        write("stack.yml", stack_of([each for each in SETTINGS if "x-login" not in each], SECTIONS))
         swarmplan("plan")
         self.assertEqual(self.files_with_passwords(), set())
         first = plan_files()

@@ -116,7 +116,8 @@ struct NestedVariables {
           "it stays as it is written"};
       finding.help = "write the default without a variable, or set the outer variable where you deploy";
     } else {
-      const std::string name = text::shortened(use.name);
+      const bool is_in_password = shown.find("$" + std::string(use.name)) == std::string::npos;
+      const std::string name = is_in_password ? "NAME" : text::shortened(use.name);
       finding.message = {key, fmt::format("in \"{0}\", docker stack deploy reads the text after ${1} as part of that "
                                           "variable, and drops it if {1} is set",
                                           written.substr(0, written.find('\n')), name)};
