@@ -34,12 +34,9 @@ model::Mount without_volume(const stackfile::StackFile& stack, model::Mount moun
 
 /// Only a stack that the plan converts can use as_configs.
 std::string relative_path_fix(const FileAndLayout& in) {
-  const bool is_converted = std::ranges::any_of(in.layout.stacks, [&](const model::StackSource& stack) {
-    return (in.stack_name.empty() || stack.name == in.stack_name) && !stack.as_written && !stack.files.empty();
-  });
   return fmt::format("{}. Keep data in a named volume, and pin the service to its node",
-                     is_converted ? "list files that the service only reads in as_configs under [stack] in the spec"
-                                  : "put files that the service only reads into a config or into the image");
+                     in.stack.planned ? "list files that the service only reads in as_configs under [stack] in the spec"
+                                      : "put files that the service only reads into a config or into the image");
 }
 
 enum class Kind { relative_device, relative, relative_pinned, with_data, needed, needed_by_member };
