@@ -2,6 +2,7 @@
 #include "planner/analysis/geodns/region_load.hpp"
 
 #include <doctest/doctest.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
