@@ -84,11 +84,10 @@ bool suits(std::string_view value, Evidence evidence) {
   constexpr std::size_t kLongestNumber = 5;
   const bool is_number = low.size() <= kLongestNumber && std::ranges::all_of(low, text::is_digit);
   const bool is_file = text::is_listed(low.substr(low.rfind('.') + 1), " crt json key pem txt ");
-  const std::size_t before_port = low.find_last_not_of("0123456789");
-  const bool is_address = low.find("://") != std::string::npos ||
-                          (!is_number && before_port + 1 < low.size() && low.substr(0, before_port + 1).ends_with(':'));
+  const bool is_address =
+      low.find("://") != std::string::npos || low.substr(0, low.find_last_not_of("0123456789") + 1).ends_with(':');
   if (is_number || is_file || is_address || text::is_listed(low, kWaysToLogIn)) return false;
-  return evidence == Evidence::fair || looks_generated(value);
+  return evidence == Evidence::fair || (looks_generated(value) && value.find('(') == value.npos);
 }
 
 /// Narrows "${NAME:-word}" to its default. The candidate becomes empty if the variable has none.

@@ -16,7 +16,7 @@ namespace {
 
 /// After one of `programs`, each of `words` announces a password. Source: the manual page of each program.
 struct ProgramOption {
-  enum class Form { argument, attached, after_user };
+  enum class Form { argument, attached, after_user, subcommand };
   std::string_view programs, words;
   Form form = Form::argument;
   int skipped = 0;  // This many arguments stand between the word and the password.
@@ -36,7 +36,7 @@ constexpr auto kProgramOptions = std::to_array<ProgramOption>({
     {" rabbitmqctl ", " add_user authenticate_user change_password ", ProgramOption::Form::argument, 1},
     {" htpasswd ", " -nb -bn -nbB -Bbn ", ProgramOption::Form::argument, 1},
     {" htpasswd ", " -b -bc -cb -bB -Bb -Bbc ", ProgramOption::Form::argument, 2},
-    {" alias host ", " set add ", ProgramOption::Form::argument, 3},  // These are commands of MinIO's client.
+    {" alias host ", " set add ", ProgramOption::Form::subcommand, 3},  // These are commands of MinIO's client.
 });
 
 constexpr bool in_setting_name(char c) { return in_variable(c) || c == '-' || c == '.'; }
@@ -91,6 +91,7 @@ class PasswordScanner {
   bool read_program_option() {
     for (std::size_t i = 0; i < kProgramOptions.size(); ++i) {
       if (programs_[i] && read_option(kProgramOptions[i])) return true;
+      if (kProgramOptions[i].form == ProgramOption::Form::subcommand) programs_.reset(i);  // It must follow directly.
       if (at(end_) != ':' && text::is_listed(word(), kProgramOptions[i].programs)) programs_.set(i);
     }
     return false;
@@ -185,9 +186,11 @@ class PasswordScanner {
   }
 
   bool read_yaml_value(std::size_t key, std::size_t offset, Evidence evidence) {
+    for (const std::string_view tag : {"!override", "!reset"})
+      if (text_.substr(offset).starts_with(tag)) offset = text::after_blanks(text_, offset + tag.size());
     ValueBounds value = rest_of_line_at(text_, offset);
     const std::string_view line = text_.substr(offset, std::max(value.end, offset) - offset);
-    if (line.starts_with('{') || line.starts_with('[') || text::is_listed(line, " !reset !override ")) return false;
+    if (line.starts_with('{') || line.starts_with('[')) return false;
     if (line.starts_with('*')) aliases_.insert(line.substr(1));
     const bool is_block = (line.starts_with('|') || line.starts_with('>')) && line.size() <= 3;
     const bool is_anchor = line.starts_with('&') && line.find(' ') == std::string_view::npos;

@@ -63,7 +63,8 @@ TEST_CASE("names of secrets, hosts and images are no passwords") {
                R"(secrets: ["db_password", "other"])", "secrets:\n  - db_password\n  - other\n", "user: 1000:1000",
                "run: mongod --auth --port 27017", "run: psql --no-password shop", "run: mysql -p -h db",
                "run: mysql -V && mkdir -pv /a", "run: echo $1$2", "url: http://web:80/a@b", "X_AUTH: login:3000",
-               "proxy_pass http://api;", "failed to fetch the token: access denied"});
+               "proxy_pass http://api;", "tls-key: !override {external: true}", "key = base64.b64encode(name)",
+               "run: ping host; set -e -o pipefail -u x", "failed to fetch the token: access denied"});
 }
 
 TEST_CASE("a mask matches any text") {
