@@ -31,8 +31,9 @@ planner::deploy::Problem problem_of(const planner::text::Finding& finding) {
 
 planner::deploy::Doubt doubt_of(const planner::pipeline::StoppingFinding& stop) {
   planner::deploy::Doubt doubt{problem_of(stop.finding), {}};
-  doubt.problem.fix += fmt::format("\nTo deploy it anyway, write this comment above line {}:\n# swarmplan: allow {} because REASON",
-                                   stop.finding.where.line, stop.finding.rule);
+  doubt.problem.fix +=
+      fmt::format("\nTo deploy it anyway, write this comment above line {}:\n# swarmplan: allow {} because REASON",
+                  stop.finding.where.line, stop.finding.rule);
   for (const auto& [service, setting, when] : stop.settings) doubt.settings.push_back({service, setting, when});
   return doubt;
 }
@@ -92,7 +93,8 @@ void add_stacks(SpecWithValues& values, DeployInput& input) {
   for (const planner::model::Service& service : facts.stack.services)
     services[service.stack.empty() ? implied : service.stack].push_back(&service);
   for (FilledStack& filled : values.stacks) {
-    const planner::pipeline::StopsForDeploy in_files = planner::pipeline::stops_for_deploy(facts, filled, input.request.shared);
+    const planner::pipeline::StopsForDeploy in_files =
+        planner::pipeline::stops_for_deploy(facts, filled, input.request.shared);
     RequestedStack stack{filled.name, filled.services_table, filled.as_written ? filled.files.back() : "", filled.after,
                          std::move(filled.read)};
     stack.stages = planner::deploy::stages_of(services[stack.name]);

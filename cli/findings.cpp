@@ -34,8 +34,8 @@ ExitCode report_invalid(std::span<const planner::text::Finding> findings, const 
 ExitCode report_stops(std::span<const planner::text::Finding> stops, const planner::text::Sources& sources,
                       Streams& streams) {
   report_invalid(stops, sources, streams);
-  tell(streams, "Nothing was written. Fix {}, or write {} above its line:\n", stops.size() == 1 ? "the error" : "each error",
-       stops.size() == 1 ? "this comment" : "a comment");
+  tell(streams, "Nothing was written. Fix {}, or write {} above its line:\n",
+       stops.size() == 1 ? "the error" : "each error", stops.size() == 1 ? "this comment" : "a comment");
   std::set<std::string_view> rules;
   for (const planner::text::Finding& stop : stops)
     if (rules.insert(stop.rule).second) tell(streams, "# swarmplan: allow {} because REASON\n", stop.rule);

@@ -165,6 +165,16 @@ std::vector<UnusedAllowance> unused_allowances(std::string_view file, std::span<
   return unused;
 }
 
+bool is_allowed_anywhere(const Facts& facts, std::string_view rule, std::span<const text::Allowance> more) {
+  const auto has_comment = [&](std::span<const text::Allowance> comments) {
+    return std::ranges::any_of(comments, [&](const text::Allowance& each) {
+      return each.rule == rule && !each.reason.empty() && !is_over(each, facts.today);
+    });
+  };
+  return has_comment(facts.cluster.allowances) || has_comment(more) ||
+         std::ranges::any_of(facts.cluster.compose_source.allowances, has_comment);
+}
+
 Checked apply_allowances(std::vector<text::Finding> findings, const stackfile::StackFile& stack, std::string_view today,
                          RuleFilter ran) {
   std::vector<Allowed> allowed = silence(findings, stack.file, stack.allowances, today);

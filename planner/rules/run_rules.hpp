@@ -62,6 +62,10 @@ std::vector<UnusedAllowance> unused_allowances(std::string_view file, std::span<
                                                std::span<const Allowed> allowed, std::string_view today,
                                                RuleFilter ran);
 
+/// Returns true if a comment on any line of the spec, of its files, or in `more` allows the rule. That is for a finding
+/// that has no line, because only the machines show it.
+bool is_allowed_anywhere(const Facts& facts, std::string_view rule, std::span<const text::Allowance> more = {});
+
 /// Checked separates the findings to report from the silenced ones.
 struct Checked {
   std::vector<text::Finding> findings;

@@ -71,10 +71,10 @@ void compare_values(Comparison& in, const std::string& what, const std::vector<m
     const std::optional<std::string> now = absent || !running->value ? std::nullopt : std::optional(*running->value);
     if (!absent && value && !now) in.found.values_missing = true;
     if (!absent && (!value || !now || in.matches(*value, *now))) continue;
-    in.add(what + " " + key, value ? docker::masked_value(key, *value) : "set at the deploy",
-           now ? std::optional(docker::masked_value(key, *now)) : std::nullopt,
-           value && !docker::holds_password(key, *value) ? by_update({option + "-add", key + "=" + *value})
-                                                         : by_deploy());
+    in.add(
+        what + " " + key, value ? docker::masked_value(key, *value) : "set at the deploy",
+        now ? std::optional(docker::masked_value(key, *now)) : std::nullopt,
+        value && !docker::holds_password(key, *value) ? by_update({option + "-add", key + "=" + *value}) : by_deploy());
   }
   for (const auto& [key, value] : live) {
     if (planned.contains(*key)) continue;

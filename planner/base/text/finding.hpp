@@ -75,7 +75,7 @@ struct Finding {
   std::string key{};             // The texts call the service in `place` by this key. Empty: by that name.
   bool among_stacks = false;     // Each of the stacks can be deployed by itself.
   bool for_compose_too = false;  // It is also a mistake for docker compose, although its rule is about Swarm.
-  bool guessed = false;          // It is about files that may not be deployed together, so it fails no check.
+  bool guessed = false;  // It is about files that may not be deployed together, so by default it fails no check.
   std::vector<HarmfulSetting> settings{};  // Every finding that stops a stack has some.
 };
 

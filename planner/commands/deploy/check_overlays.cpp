@@ -50,7 +50,8 @@ std::set<std::string> plain_overlays(const Check& check) {
 
 std::set<std::string> networks_of_spec(const ServiceSpec& spec) {
   std::set<std::string> names;
-  for (const Spec& network : list_at(*spec.comparable, "TaskTemplate/Networks")) names.insert(text_at(network, "Target"));
+  for (const Spec& network : list_at(*spec.comparable, "TaskTemplate/Networks"))
+    names.insert(text_at(network, "Target"));
   return names;
 }
 
@@ -79,16 +80,17 @@ bool is_exposed(const PublicUsers& users, const std::string& service, bool calls
 }
 
 Problem plain_overlay_problem(const std::string& network, const PublicUsers& users, bool exists) {
-  return {"",
-          fmt::format("The network {} is not encrypted, and {} have public addresses. Calls of {} could be read on their "
-                      "way through the Internet.",
-                      network, text::folded({users.nodes.begin(), users.nodes.end()}, 4),
-                      text::folded({users.services.begin(), users.services.end()}, 4)),
-          fmt::format("Connect the nodes by a private network or a VPN. Or {}:\n  driver_opts: {{encrypted: \"\"}}\n"
-                      "If the services use TLS, write this comment in the spec or the stack's file:\n"
-                      "  # swarmplan: allow overlay-unencrypted because REASON",
-                      exists ? "move the services to a new network, with this under it in the stack's file"
-                             : "write this under the network in the stack's file")};
+  return {
+      "",
+      fmt::format("The network {} is not encrypted, and {} have public addresses. Calls of {} could be read on their "
+                  "way through the Internet.",
+                  network, text::folded({users.nodes.begin(), users.nodes.end()}, 4),
+                  text::folded({users.services.begin(), users.services.end()}, 4)),
+      fmt::format("Connect the nodes by a private network or a VPN. Or {}:\n  driver_opts: {{encrypted: \"\"}}\n"
+                  "If the services use TLS, write this comment in the spec or the stack's file:\n"
+                  "  # swarmplan: allow overlay-unencrypted because REASON",
+                  exists ? "move the services to a new network, with this under it in the stack's file"
+                         : "write this under the network in the stack's file")};
 }
 
 }  // namespace
@@ -107,7 +109,8 @@ void check_overlays(const Check& check) {
       for (const std::string& network : networks_of_spec(change.target))
         if (plain.contains(network) && is_exposed(after[network], change.name(), calls_itself) &&
             !is_exposed(before[network], change.name(), calls_itself))
-          check.refuse(plain_overlay_problem(network, after[network], check.swarm.objects.contains({"network", network})));
+          check.refuse(
+              plain_overlay_problem(network, after[network], check.swarm.objects.contains({"network", network})));
     }
 }
 

@@ -51,7 +51,7 @@ struct RequestedStack {
   std::vector<Doubt> doubts = {};
   /// A comment lets the services with these keys run on several nodes, although their data is local.
   std::set<std::string> unpinned = {};
-  bool allows_plain_overlays = false;  // A comment lets its services use them between public addresses.
+  bool allows_plain_overlays = false;        // A comment lets its services use them between public addresses.
   std::map<std::string, Stage> stages = {};  // by the key of the service; empty if there is only one
 
   // add_recorded fills the rest, only for the stacks that the deploy needs.

@@ -67,7 +67,8 @@ class SwarmParser {
     if (!is_valid_) return;
     for (const live::DumpedNode& node : reading.dump->nodes)
       swarm_.nodes.push_back({node.id, live::name_of(node), live::attributes_of(node),
-                              node.state == "ready" && node.availability == "active", outage::has_public_address(node)});
+                              node.state == "ready" && node.availability == "active",
+                              outage::has_public_address(node)});
     std::ranges::stable_sort(swarm_.nodes, {}, &Node::name);
   }
 

@@ -304,7 +304,8 @@ class SpecWriter {
     if (!assessed.report) return;
     const std::vector<text::Finding> stops = pipeline::stops_among(assessed.report->findings);
     if (!stops.empty())
-      spec_.notes.emplace_back("Decide this first, because swarmplan plan stops for it. swarmplan lint prints the fix.");
+      spec_.notes.emplace_back(
+          "Decide this first, because swarmplan plan stops for it. swarmplan lint prints the fix.");
     for (const text::Finding& stop : stops)
       spec_.notes.push_back(fmt::format("  {}:{}: {}", stop.file, stop.where.line, stop.message));
   }

@@ -49,17 +49,6 @@ rules::Checked check_filled_stack(const rules::Facts& facts, const FilledStack& 
   return checked;
 }
 
-/// Only the running Swarm may show public addresses, so the comment can stand on any line.
-bool allows_plain_overlays(const model::Cluster& cluster, const stackfile::StackFile& file) {
-  const auto has_comment = [](const std::vector<text::Allowance>& comments) {
-    return std::ranges::any_of(comments, [](const text::Allowance& each) {
-      return each.rule == "overlay-unencrypted" && !each.reason.empty();
-    });
-  };
-  return has_comment(cluster.allowances) || has_comment(file.allowances) ||
-         std::ranges::any_of(cluster.compose_source.allowances, has_comment);
-}
-
 }  // namespace
 
 std::vector<text::Finding> stops_among(const std::vector<text::Finding>& findings) {
@@ -93,17 +82,20 @@ std::vector<text::Finding> stops_on_spec(const rules::Facts& facts, const Filled
   if (!stack.read) return {};
   model::Cluster layout = model::infrastructure_of(facts.cluster);
   layout.shared = facts.cluster.shared;
-  return check_filled_stack(facts, stack, std::move(layout), capacity::rooms_of(facts.cluster.topology, stack.read->services))
+  return check_filled_stack(facts, stack, std::move(layout),
+                            capacity::rooms_of(facts.cluster.topology, stack.read->services))
       .findings;
 }
 
-StopsForDeploy stops_for_deploy(const rules::Facts& facts, const FilledStack& stack, std::span<const std::string> shared) {
+StopsForDeploy stops_for_deploy(const rules::Facts& facts, const FilledStack& stack,
+                                std::span<const std::string> shared) {
   if (!stack.read) return {};
   model::Cluster layout;
   layout.shared.assign(shared.begin(), shared.end());
-  rules::Checked checked = check_filled_stack(facts, stack, std::move(layout),
-                                              std::vector(stack.read->services.size(), capacity::StackRoom{.may_grow = true}));
-  StopsForDeploy result{.allows_plain_overlays = allows_plain_overlays(facts.cluster, *stack.read)};
+  rules::Checked checked = check_filled_stack(
+      facts, stack, std::move(layout), std::vector(stack.read->services.size(), capacity::StackRoom{.may_grow = true}));
+  StopsForDeploy result;
+  result.allows_plain_overlays = rules::is_allowed_anywhere(facts, "overlay-unencrypted", stack.read->allowances);
   for (const text::Finding& finding : checked.findings) {
     result.stops.push_back({finding, stack.name, {}});
     for (const text::HarmfulSetting& each : finding.settings)

@@ -44,6 +44,7 @@ struct StopsForDeploy {
 
 /// Runs the rules on files that stop a stack, as if every service could run on several nodes. `facts` is empty if there
 /// is no spec. All nodes reach the folders in `shared`.
-StopsForDeploy stops_for_deploy(const rules::Facts& facts, const FilledStack& stack, std::span<const std::string> shared);
+StopsForDeploy stops_for_deploy(const rules::Facts& facts, const FilledStack& stack,
+                                std::span<const std::string> shared);
 
 }  // namespace planner::pipeline

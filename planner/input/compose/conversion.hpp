@@ -51,7 +51,7 @@ struct Conversion {
   model::VariableNames divided_services{};  // the plan divides their replicas among zones
   model::OutsideInput outside{};
   std::map<text::SourceRange, std::string> port_addresses{};  // The ports at these positions were written with one.
-  std::set<std::string> added_objects{};  // The keys come from as_configs, so their paths begin at the spec.
+  std::set<std::string> added_objects{};            // The keys come from as_configs, so their paths begin at the spec.
   std::set<text::SourceRange> mounted_entries{};    // The stack mounts the paths of these entries of as_configs.
   std::set<text::SourceRange> entries_of_others{};  // Another stack has mounted these, or may do so.
 

@@ -59,12 +59,13 @@ void note_ports_of(Conversion& conversion, const yaml::YamlField& service, const
       limit = docker::is_every_address(address->second) ? "" : "is meant for the address " + address->second;
     if (limit.empty()) continue;
     const std::string port = short_form_of(*first, *std::prev(end));
-    conversion.changes.push_back({.kind = model::ComposeChange::Kind::left_out,
-                                  .file = conversion.file_of(first->where),
-                                  .where = first->where,
-                                  .path = fmt::format("services.{}.ports.host_ip", service.key),
-                                  .explanation = fmt::format("the port {} {}", port.substr(port.starts_with(':') ? 1 : 0), limit),
-                                  .opened_port = is_on_host ? "host_ip: 0.0.0.0" : "\"0.0.0.0:" + port + "\""});
+    conversion.changes.push_back(
+        {.kind = model::ComposeChange::Kind::left_out,
+         .file = conversion.file_of(first->where),
+         .where = first->where,
+         .path = fmt::format("services.{}.ports.host_ip", service.key),
+         .explanation = fmt::format("the port {} {}", port.substr(port.starts_with(':') ? 1 : 0), limit),
+         .opened_port = is_on_host ? "host_ip: 0.0.0.0" : "\"0.0.0.0:" + port + "\""});
   }
 }
 

@@ -163,9 +163,9 @@ bool read_assignments(const Reader& reader, const toml::node& node, TextMap& to)
   for (const Located<std::string>& line : lines) {
     const std::size_t equals = line.value.find('=');
     if (equals == 0 || equals == std::string::npos) {
-      reader.decoder.error("invalid-value", line.where,
-                           fmt::format("{}: \"{}\" is not NAME=VALUE", reader.name(),
-                                       docker::masked_value("", line.value)));
+      reader.decoder.error(
+          "invalid-value", line.where,
+          fmt::format("{}: \"{}\" is not NAME=VALUE", reader.name(), docker::masked_value("", line.value)));
       return false;
     }
     to.push_back({{line.value.substr(0, equals), line.where}, {line.value.substr(equals + 1), line.where}});

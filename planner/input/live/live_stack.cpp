@@ -65,7 +65,7 @@ class StackWriter {
   const std::string& stack_;
   std::map<std::string, const DumpJson*> network_ids_;
   std::map<std::string, yaml::YamlValue> networks_, volumes_, secrets_, configs_;  // by key
-  std::map<std::string, int> masks_;                                              // their number by path
+  std::map<std::string, int> masks_;                                               // their number by path
   LiveStack result_;
 };
 

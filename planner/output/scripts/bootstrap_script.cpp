@@ -14,7 +14,7 @@
 #include "planner/output/scripts/label_groups.hpp"
 #include "planner/output/scripts/machine_lines.hpp"
 #include "planner/output/scripts/script_files.hpp"
-#include "planner/rules/rule.hpp"
+#include "planner/rules/run_rules.hpp"
 
 namespace planner::scripts {
 namespace {
@@ -100,20 +100,10 @@ void append_plan(Shell& script, const model::Cluster& cluster) {
   script += Shell("ingress_mtu={}\n", mtu && *mtu < docker::kDefaultMtu ? Shell("{}", *mtu) : "");
 }
 
-bool is_allowed_by_comment(const rules::Facts& facts, std::string_view rule) {
-  const auto has_comment = [&](const std::vector<text::Allowance>& comments) {
-    return std::ranges::any_of(comments, [&](const text::Allowance& each) {
-      return each.rule == rule && !each.reason.empty() && !rules::is_over(each, facts.today);
-    });
-  };
-  return has_comment(facts.cluster.allowances) ||
-         std::ranges::any_of(facts.cluster.compose_source.allowances, has_comment);
-}
-
 /// Only the script knows the addresses of --hosts, so the rule is asked what it would say if all were public.
 bool needs_private_addresses(const rules::Facts& facts) {
   const rules::Rule& rule = *rules::find_rule("overlay-unencrypted");
-  if (is_allowed_by_comment(facts, rule.name)) return false;
+  if (rules::is_allowed_anywhere(facts, rule.name)) return false;
   rules::Facts in_public;
   in_public.cluster = facts.cluster;
   in_public.stack = facts.stack;

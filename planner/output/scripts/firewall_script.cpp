@@ -51,12 +51,9 @@ struct AddressSet {
 };
 
 std::vector<AddressSet> address_sets(const model::Cluster& cluster) {
-  std::vector<AddressSet> sets{{Origin::operators, "operators", {}},
-                               {Origin::swarm, "swarm", {}},
-                               {Origin::loadbalancers, "loadbalancers", {}},
-                               {Origin::tunnel_ends, "tunnel_ends", {}},
-                               {Origin::name_servers, "name_servers", {}},
-                               {Origin::in_tunnels, "in_tunnels", {}}};
+  std::vector<AddressSet> sets{{Origin::operators, "operators", {}},         {Origin::swarm, "swarm", {}},
+                               {Origin::loadbalancers, "loadbalancers", {}}, {Origin::tunnel_ends, "tunnel_ends", {}},
+                               {Origin::name_servers, "name_servers", {}},   {Origin::in_tunnels, "in_tunnels", {}}};
   for (AddressSet& set : sets) set.addresses = addresses_of(cluster, set.origin);
   return sets;
 }

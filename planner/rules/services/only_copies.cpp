@@ -57,8 +57,9 @@ std::string line_to_write(const stackfile::StackFile& stack, const model::Servic
 }
 
 std::string_view or_disposable(const stackfile::StackFile& stack) {
-  return stack.services_table.empty() ? "or add swarmplan.data=disposable to deploy.labels if you can afford to lose the data"
-                                      : "or give it data = \"disposable\" if you can afford to lose the data";
+  return stack.services_table.empty()
+             ? "or add swarmplan.data=disposable to deploy.labels if you can afford to lose the data"
+             : "or give it data = \"disposable\" if you can afford to lose the data";
 }
 
 }  // namespace planner::rules

@@ -22,8 +22,8 @@ const std::string kPublicZones =
 const std::string kPostgres = "image: 'postgres:17', environment: [POSTGRES_PASSWORD_FILE=/run/password]";
 const std::string kRows = ", volumes: ['data:/var/lib/postgresql/data']";
 const std::string kPin = "placement: {constraints: [node.hostname == fra-a-worker-1]}";
-const Rules kNone, kUnpinned{"volume-left-behind"}, kUnmounted{"data-folder-not-mounted"},
-    kTwice{"database-run-twice"}, kOpened{"port-misread"}, kPlain{"overlay-unencrypted"};
+const Rules kNone, kUnpinned{"volume-left-behind"}, kUnmounted{"data-folder-not-mounted"}, kTwice{"database-run-twice"},
+    kOpened{"port-misread"}, kPlain{"overlay-unencrypted"};
 
 struct Project : GivenStack {
   Project() : GivenStack("") {}
@@ -64,7 +64,8 @@ struct Project : GivenStack {
   /// Returns the last line of the fix for the rule.
   static std::string line_for(const Rules& rules) {
     for (const nlohmann::json findings = json_of({"lint", "cluster.toml"})["findings"]; const auto& finding : findings)
-      if (const std::string help = finding["help"]; rules.contains(finding["rule"])) return help.substr(help.rfind('\n') + 1);
+      if (const std::string help = finding["help"]; rules.contains(finding["rule"]))
+        return help.substr(help.rfind('\n') + 1);
     return "";
   }
 
@@ -144,7 +145,8 @@ TEST_CASE_FIXTURE(Project, "the printed lines for the spec let a database plan")
 
 TEST_CASE_FIXTURE(Project, "report --fix pins a database, also an optional one") {
   for (const std::string labels : {"", "swarmplan.optional=true"}) {
-    write("web: {image: 'web:1'}\n  db: {image: 'mongo:8', volumes: ['data:/data/db'], deploy: {labels: [" + labels + "]}}");
+    write("web: {image: 'web:1'}\n  db: {image: 'mongo:8', volumes: ['data:/data/db'], deploy: {labels: [" + labels +
+          "]}}");
     REQUIRE(stops() == kUnpinned);
     run({"report", "cluster.toml", "--fix"});
     CHECK(stops() == kNone);
@@ -168,7 +170,8 @@ TEST_CASE_FIXTURE(Project, "SQLite on several nodes stops") {
 
 TEST_CASE_FIXTURE(Project, "a password that reaches only the proxy of a recipe stops") {
   const auto proxy = [](const std::string& variable) {
-    return "db: {image: 'haproxy:3.2', environment: [" + variable + "], deploy: {labels: [swarmplan.recipe=postgres/2]}}";
+    return "db: {image: 'haproxy:3.2', environment: [" + variable +
+           "], deploy: {labels: [swarmplan.recipe=postgres/2]}}";
   };
   expect(proxy("POSTGRES_PASSWORD_FILE=/run/password"), {"settings-reach-only-proxy"});
   expect(proxy("POSTGRES_DB=shop"), kNone);

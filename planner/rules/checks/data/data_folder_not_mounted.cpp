@@ -85,12 +85,14 @@ text::Finding unless_env_file(text::Finding finding) {
 }
 
 /// The owner wants a folder in memory to start empty.
-bool has_data_in_memory(const model::Service& service, const stackfile::DataFolder& folder, const yaml::YamlValue& written) {
+bool has_data_in_memory(const model::Service& service, const stackfile::DataFolder& folder,
+                        const yaml::YamlValue& written) {
   const auto covers = [&](const std::string& path) { return catalogue::lies_under(folder.path, path); };
   const auto is_in_memory = [&](const model::Mount& mount) { return mount.type == "tmpfs" && covers(*mount.target); };
   const yaml::YamlValue* paths = written.get("tmpfs");
   return std::ranges::any_of(service.volumes, is_in_memory) ||
-         (paths != nullptr && (covers(paths->text) || std::ranges::any_of(paths->items, covers, &yaml::YamlValue::text)));
+         (paths != nullptr &&
+          (covers(paths->text) || std::ranges::any_of(paths->items, covers, &yaml::YamlValue::text)));
 }
 
 /// Makes an error of the finding, with the lines that mount the folders.
@@ -103,16 +105,18 @@ void stop_stack(const FileAndLayout& in, const model::Service& service, const st
   if (paths.empty() || !folder.refusal.empty()) return;
   std::vector<std::string> volumes, in_file, in_spec;
   for (const std::string& path : paths) {
-    volumes.push_back(fmt::format("{}-data{}", service.name, volumes.empty() ? "" : fmt::format("-{}", volumes.size() + 1)));
+    volumes.push_back(
+        fmt::format("{}-data{}", service.name, volumes.empty() ? "" : fmt::format("-{}", volumes.size() + 1)));
     in_file.push_back(fmt::format("- {}:{}", volumes.back(), path));
     in_spec.push_back(toml_text::TomlLanguage::quote(volumes.back() + ":" + path));
   }
   finding.has_lines = true;
   finding.help = fmt::format(
-      "mount a volume at {}, {}. If it already runs, save its data first. {}{}",
-      text::enumerate(paths), or_disposable(in.stack),
-      in.stack.services_table.empty() ? fmt::format("For the volume, define {} under the top-level volumes, and ", text::enumerate(volumes))
-                                      : "For the volume, ",
+      "mount a volume at {}, {}. If it already runs, save its data first. {}{}", text::enumerate(paths),
+      or_disposable(in.stack),
+      in.stack.services_table.empty()
+          ? fmt::format("For the volume, define {} under the top-level volumes, and ", text::enumerate(volumes))
+          : "For the volume, ",
       line_to_write(in.stack, service,
                     {"volumes", text::join(in_file, "\n"), fmt::format("volumes = [{}]", text::join(in_spec, ", "))}));
 }
@@ -147,7 +151,8 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
     const stackfile::DataFolder folder = stackfile::data_folder_of(service);
     // A PostgreSQL without a version in its tag may be an older one, which has its data in that mount.
     if (!folder.refusal.empty() && stackfile::postgres_major_of(service) == 0) continue;
-    if (needs_own_volume(in, service) && only_copies.has(service, data) && !has_data_in_memory(service, folder, written[i].value))
+    if (needs_own_volume(in, service) && only_copies.has(service, data) &&
+        !has_data_in_memory(service, folder, written[i].value))
       stop_stack(in, service, folder, findings.back());
   }
   return findings;

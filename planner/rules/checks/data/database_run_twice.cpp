@@ -45,8 +45,8 @@ text::Finding on_each_node(const ServiceInFile& in, std::string_view database) {
 text::Finding with_replicas(const ServiceInFile& in, std::string_view database) {
   const model::Service& service = in.service;
   const bool may_meet = shares_files(service) && service.max_per_node != 1;
-  const bool is_split = stackfile::stated_reach(service) != stackfile::DataReach::none &&
-                        is_seen_to_spread(service, in.room, in.layout);
+  const bool is_split =
+      stackfile::stated_reach(service) != stackfile::DataReach::none && is_seen_to_spread(service, in.room, in.layout);
   return stop_if(
       (may_meet || is_split) && !service.replicas.is_assumed(),
       {"", service.name, "deploy.replicas", may_meet ? When::changed : When::spread},
@@ -77,7 +77,8 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   const std::string_view database = catalogue::database_served(service);
   if (!systems::is_database_without_replication(service)) return {};
   if (model::is_run_once(service)) return {};
-  if (service.mode == "global" && (in.room == nullptr ? service.constraints.empty() : is_seen_to_spread(service, in.room, in.layout)))
+  if (service.mode == "global" &&
+      (in.room == nullptr ? service.constraints.empty() : is_seen_to_spread(service, in.room, in.layout)))
     return {on_each_node(in, database)};
   if (service.mode == "replicated" && service.replicas.value_or(1) > 1) return {with_replicas(in, database)};
   if (service.replicas.value_or(1) != 1 || std::ranges::none_of(service.volumes, is_writable)) return {};

@@ -48,9 +48,9 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
        .where = data->where,
        .help = "if the broker already has data, export its definitions and empty its queues first. Then " +
                line_to_write(in.stack, service, {"", "hostname: " + hostname, "hostname = " + hostname}),
-       .bearing = {
-           text::Bearing::Kind::certain,
-           "RabbitMQ keeps its queues, messages and users under its host name, and each new task gets another one"},
+       .bearing =
+           {text::Bearing::Kind::certain,
+            "RabbitMQ keeps its queues, messages and users under its host name, and each new task gets another one"},
        .has_lines = true,
        .settings = {{"", service.name, "volumes"}, {"", service.name, "hostname"}}}};
 }

@@ -54,7 +54,8 @@ std::optional<text::Finding> finding_on_sqlite(const ServiceInFile& in) {
           {fmt::format("has several tasks and {} its data in SQLite", is_certain ? "keeps" : "may keep"), kResult}),
       .help = "use a database server, or run one replica of " + service.name,
       .bearing = std::move(bearing)};
-  if (is_certain && is_seen_to_spread(service, in.room, in.layout) && stackfile::stated_reach(service) != stackfile::DataReach::none) {
+  if (is_certain && is_seen_to_spread(service, in.room, in.layout) &&
+      stackfile::stated_reach(service) != stackfile::DataReach::none) {
     finding.severity = text::Severity::error;
     finding.settings = {{"", service.name, "", text::HarmfulSetting::When::spread}};
   }

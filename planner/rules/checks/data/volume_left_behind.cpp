@@ -131,13 +131,12 @@ bool is_part_in_zone(const model::Service& service) {
 text::Finding unpinned_store(const FileAndLayout& in, std::size_t index, const model::Mount& mount,
                              const stackfile::MountData& data) {
   const model::Service& service = in.stack.services[index];
-  text::Finding finding{
-      .message = {fmt::format("services.{} has the data of {} in {}, but may run on several nodes", service.name,
-                              catalogue::product_served(service)->name, data.name),
-                  "after the loss of its node, Swarm starts it on another one without that data"},
-      .where = mount.where,
-      .place = service.name,
-      .settings = {{"", service.name, "", text::HarmfulSetting::When::spread}}};
+  text::Finding finding{.message = {fmt::format("services.{} has the data of {} in {}, but may run on several nodes",
+                                                service.name, catalogue::product_served(service)->name, data.name),
+                                    "after the loss of its node, Swarm starts it on another one without that data"},
+                        .where = mount.where,
+                        .place = service.name,
+                        .settings = {{"", service.name, "", text::HarmfulSetting::When::spread}}};
   if (service.count() > 1) {
     finding.help = *pin_apart(service, in.layout);
   } else if (in.stack.planned && is_part_in_zone(service)) {
@@ -170,7 +169,8 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
     if (service.mode != "replicated" || model::is_run_once(service) || stays || states_no_data_stays(in, service))
       continue;
     const model::Mount* mount = local_data_of_store(service, places);
-    if (mount != nullptr && is_seen_to_spread(service, room, in.layout, homes) && only_copies.has(service, places.of(service)))
+    if (mount != nullptr && is_seen_to_spread(service, room, in.layout, homes) &&
+        only_copies.has(service, places.of(service)))
       findings.push_back(unpinned_store(in, i, *mount, places.of(service, *mount)));
     else
       check_service(in, i, places, defined, findings);

@@ -51,7 +51,8 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   for (const model::Pair& each : service.env) {
     if (!is_for_store(*each.name) || reaches_members(in, each)) continue;
     add(*each.name, each.name.where);
-    if (stackfile::is_password_variable(*each.name)) passwords.push_back({"", service.name, "environment." + *each.name});
+    if (stackfile::is_password_variable(*each.name))
+      passwords.push_back({"", service.name, "environment." + *each.name});
   }
   if (!service.command.empty()) add("a command", service.command.front().where);
   for (const model::Mount& mount : service.volumes)
@@ -67,8 +68,7 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
                                service.name, copy->recipe->product),
                    text::enumerate(names)},
        .where = where,
-       .help =
-           "give them to the members. To use one recipe for several environments, write variables under x-settings",
+       .help = "give them to the members. To use one recipe for several environments, write variables under x-settings",
        .settings = std::move(passwords)}};
 }
 

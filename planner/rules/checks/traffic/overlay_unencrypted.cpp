@@ -49,7 +49,8 @@ std::vector<model::NodeIndex> public_nodes(const Facts& facts) {
 
 /// Returns the services of a network whose calls certainly may cross between two of the nodes.
 std::vector<const model::Service*> exposed_among(const Facts& facts, const std::vector<std::size_t>& users,
-                                                 const std::set<model::NodeIndex>& nodes, stackfile::EligibleNodes& eligible) {
+                                                 const std::set<model::NodeIndex>& nodes,
+                                                 stackfile::EligibleNodes& eligible) {
   const model::Topology& topology = facts.cluster.topology;
   std::vector<const model::Service*> exposed;
   std::set<model::NodeIndex> used;
@@ -80,7 +81,8 @@ std::vector<const model::Service*> exposed_among(const Facts& facts, const std::
 
 std::string lines_for(const Facts& facts, const std::vector<std::string>& networks) {
   const std::string tunnels =
-      "connect the nodes by WireGuard: write each node's present address as `public`, and give it an `address` in an unused "
+      "connect the nodes by WireGuard: write each node's present address as `public`, and give it an `address` in an "
+      "unused "
       "private network";
   if (facts.cluster.compose.empty()) return tunnels + ". Then write this under [network]:\nwireguard_port = 51820";
   return fmt::format(
@@ -96,12 +98,11 @@ std::vector<text::Finding> check(const Facts& facts) {
   const Users users = nodes.size() < 2 ? Users() : users_of_plain_networks(facts.stack);
   if (users.empty()) return {};
 
-  text::Finding finding{
-      .severity = text::Severity::info,
-      .message = {fmt::format("overlay traffic between {} with public addresses is not encrypted",
-                              text::counted(static_cast<int>(nodes.size()), "node")),
-                  "calls between services can be read on their way through the Internet"},
-      .where = cluster.topology.pools[cluster.topology.nodes[nodes.front()].pool].where};
+  text::Finding finding{.severity = text::Severity::info,
+                        .message = {fmt::format("overlay traffic between {} with public addresses is not encrypted",
+                                                text::counted(static_cast<int>(nodes.size()), "node")),
+                                    "calls between services can be read on their way through the Internet"},
+                        .where = cluster.topology.pools[cluster.topology.nodes[nodes.front()].pool].where};
   const std::set<model::NodeIndex> sorted(nodes.begin(), nodes.end());
   stackfile::EligibleNodes eligible(cluster.topology);
   std::vector<std::string> networks;
@@ -111,16 +112,20 @@ std::vector<text::Finding> check(const Facts& facts) {
     if (exposed.empty()) continue;
     if (networks.empty()) first = exposed.front();
     const std::string prefix = exposed.front()->stack + "_";
-    networks.push_back(network.starts_with(prefix) ? network.substr(prefix.size()) + " of the stack " + exposed.front()->stack : network);
+    networks.push_back(network.starts_with(prefix)
+                           ? network.substr(prefix.size()) + " of the stack " + exposed.front()->stack
+                           : network);
     finding.severity = text::Severity::error;
     for (const model::Service* service : exposed)
       finding.settings.push_back({service->stack.empty() ? model::implied_stack(cluster) : service->stack,
                                   service->key(), "", text::HarmfulSetting::When::joined});
   }
   finding.has_lines = !facts.dump && !networks.empty();
-  finding.help = finding.has_lines ? lines_for(facts, networks)
-                                   : fmt::format("connect the nodes by {}, or give each network the option encrypted under driver_opts",
-                                                 facts.dump ? "a VPN" : "WireGuard, with `wireguard_port` under [network]");
+  finding.help =
+      finding.has_lines
+          ? lines_for(facts, networks)
+          : fmt::format("connect the nodes by {}, or give each network the option encrypted under driver_opts",
+                        facts.dump ? "a VPN" : "WireGuard, with `wireguard_port` under [network]");
   if (cluster.has_given_stacks()) finding.services = {first->name};
   return {std::move(finding)};
 }

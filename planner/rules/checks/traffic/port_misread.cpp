@@ -53,28 +53,28 @@ std::string name_of_port(const yaml::YamlValue& port) {
 text::Finding opened_port(text::Statement message, const std::string& line, text::HarmfulSetting setting) {
   setting.when = text::HarmfulSetting::When::published;
   return {.message = std::move(message),
-          .help = "remove the port if only other services use it. If it may be public, or your own firewall protects "
-                  "it, give it the address 0.0.0.0:\n" + line,
+          .help =
+              "remove the port if only other services use it. If it may be public, or your own firewall protects "
+              "it, give it the address 0.0.0.0:\n" +
+              line,
           .has_lines = true,
           .settings = {std::move(setting)}};
 }
 
 /// Returns the short form without its address: "8080:80/udp", or ":80" if Swarm chooses the published port.
-std::string without_address(const std::string& port) {
-  return port.substr(port.rfind(':', port.rfind(':') - 1) + 1);
-}
+std::string without_address(const std::string& port) { return port.substr(port.rfind(':', port.rfind(':') - 1) + 1); }
 
 std::optional<text::Finding> bound_port(const std::string& service, const yaml::YamlValue& port) {
-  if (!port.is_scalar()) return std::nullopt;  // Docker refuses host_ip.
+  if (!port.is_scalar()) return std::nullopt;                             // Docker refuses host_ip.
   const std::optional<std::string> text = docker::default_of(port.text);  // nullopt: a variable without a default
   const std::optional<docker::ShortPort> read =
       text && !docker::has_bare_ipv6(*text) ? docker::parse_port(*text) : std::nullopt;  // deploy refuses a bare one
   if (!read || docker::is_every_address(read->address)) return std::nullopt;
-  text::Finding finding = opened_port(
-      {fmt::format("services.{}: the port {} is meant for the address {}", text::shortened(service), name_of_port(port),
-                   read->address),
-       "docker stack deploy ignores it, and every node answers on all its addresses"},
-      "\"0.0.0.0:" + without_address(*text) + "\"", {"", service, std::to_string(read->target.first)});
+  text::Finding finding =
+      opened_port({fmt::format("services.{}: the port {} is meant for the address {}", text::shortened(service),
+                               name_of_port(port), read->address),
+                   "docker stack deploy ignores it, and every node answers on all its addresses"},
+                  "\"0.0.0.0:" + without_address(*text) + "\"", {"", service, std::to_string(read->target.first)});
   finding.where = port.where;
   return finding;
 }
@@ -115,10 +115,10 @@ std::vector<text::Finding> check_conversions(const Facts& facts) {
         const auto port = std::ranges::find(service.ports, change.where, &model::PortMapping::where);
         if (port == service.ports.end() || change.path != "services." + service.name + ".ports.host_ip") continue;
         const std::string name = stackfile::deployed_name(stack.prefix, service.name);
-        text::Finding& finding = findings.emplace_back(opened_port(
-            {fmt::format("services.{}: {}", name, change.explanation),
-             "Swarm would open it on all addresses of every node"},
-            change.opened_port, {stack.name, service.name, std::to_string(port->target.value_or(0))}));
+        text::Finding& finding = findings.emplace_back(
+            opened_port({fmt::format("services.{}: {}", name, change.explanation),
+                         "Swarm would open it on all addresses of every node"},
+                        change.opened_port, {stack.name, service.name, std::to_string(port->target.value_or(0))}));
         finding.file = change.file;
         finding.where = change.where;
         finding.place = name;

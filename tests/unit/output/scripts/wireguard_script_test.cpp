@@ -35,7 +35,8 @@ TEST_CASE("wireguard.sh prints the configuration of a node, with every peer that
 }
 
 TEST_CASE("the dry run of wireguard.sh fails if a node does not answer") {
-  const Run run = FakeSwarm().run(scripts::emit_wireguard_script(planned(three_zones)), "--dry-run", "SWARMPLAN_ON=false");
+  const Run run =
+      FakeSwarm().run(scripts::emit_wireguard_script(planned(three_zones)), "--dry-run", "SWARMPLAN_ON=false");
   CHECK(run.code == 1);
   CHECK(contains(run.output, "3 of 3 nodes gave no key"));
 }
