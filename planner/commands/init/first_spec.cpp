@@ -227,7 +227,7 @@ class SpecWriter {
     if (!as_configs.empty())
       parts_.stacks += fmt::format(
           "# These files travel with the stack, so no node needs them. Remove any that a service writes to.\n"
-          "# Configs are not secret: everyone who can use Docker on a manager can read them.\n"
+          "# A file with a password becomes a secret. The others become configs, which Docker shows on every manager.\n"
           "as_configs = {}\n",
           file_edits::toml_list(as_configs));
   }
@@ -302,11 +302,12 @@ class SpecWriter {
     const pipeline::Assessed assessed =
         pipeline::assess(parts_.text(), "cluster.toml", project_.inputs, {.depth = pipeline::Depth::findings});
     if (!assessed.report) return;
-    std::string lines;
-    for (const text::Finding& stop : pipeline::stops_among(assessed.report->findings))
-      lines += fmt::format("\n  {}:{}: {}", stop.file, stop.where.line, stop.message);
-    if (!lines.empty())
-      spec_.notes.push_back("Decide this first, because swarmplan plan stops for it. swarmplan lint shows each fix." + lines);
+    const std::vector<text::Finding> stops = pipeline::stops_among(assessed.report->findings);
+    if (!stops.empty())
+      spec_.notes.emplace_back(
+          "Decide this first, because swarmplan plan stops for it. swarmplan lint prints the fix.");
+    for (const text::Finding& stop : stops)
+      spec_.notes.push_back(fmt::format("  {}:{}: {}", stop.file, stop.where.line, stop.message));
   }
 
   void tell_of_missing(const model::ComposeSource& source) {

@@ -10,6 +10,7 @@
 #include <string_view>
 #include <utility>
 
+#include "planner/base/docker/masked_yaml.hpp"
 #include "planner/base/text/path.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/base/toml_text/key_paths.hpp"
@@ -25,11 +26,11 @@ bool is_before(const text::SourceRange& one, const text::SourceRange& other) {
 }
 
 /// An item of a list by its content, since its number changes with the order: "8080:80", "published=8080,target=80".
-std::string item_name(const YamlValue& item) {
-  if (!item.is_mapping()) return item.text;
+std::string item_name(const YamlValue& item, const docker::MaskedScalars& masked) {
+  if (!item.is_mapping()) return docker::shown_text(masked, item);
   std::vector<std::string> parts;
   for (const yaml::YamlField& entry : item.entries)
-    if (entry.value.is_scalar()) parts.push_back(entry.key + "=" + entry.value.text);
+    if (entry.value.is_scalar()) parts.push_back(entry.key + "=" + docker::shown_text(masked, entry.value));
   std::ranges::sort(parts);
   return fmt::format("{}", fmt::join(parts, ","));
 }
@@ -42,7 +43,7 @@ bool is_whole(const YamlValue& value, const text::SourceRange& where) {
 
 /// The keys from the top of the file to the value at `where`: "services.web.ports.8080:80". It ends at an item of a
 /// list, whose name has its keys already.
-std::string yaml_place(const YamlValue& root, const text::SourceRange& where) {
+std::string yaml_place(const YamlValue& root, const docker::MaskedScalars& masked, const text::SourceRange& where) {
   std::string place;
   text::SourceRange start{};  // merged entries are above their mapping, in another part of the file
   for (const YamlValue* value = &root; value != nullptr && !is_whole(*value, where);) {
@@ -56,7 +57,7 @@ std::string yaml_place(const YamlValue& root, const text::SourceRange& where) {
       name = name_of();
     };
     for (const yaml::YamlField& entry : value->entries) consider(entry.where, entry.value, [&] { return entry.key; });
-    for (const YamlValue& item : value->items) consider(item.where, item, [&] { return item_name(item); });
+    for (const YamlValue& item : value->items) consider(item.where, item, [&] { return item_name(item, masked); });
     if (next != nullptr) place += (place.empty() ? "" : ".") + name;
     start = nearest;
     value = value->is_sequence() ? nullptr : next;
@@ -76,6 +77,7 @@ std::string toml_place(const std::vector<toml_text::KeyPath>& paths, const text:
 struct File {
   std::optional<std::vector<toml_text::KeyPath>> toml;
   std::optional<YamlValue> yaml;
+  docker::MaskedScalars masked = {};  // Baselines and reports have the keys, so no key has a password.
 };
 
 File open_file(const std::string& name, const text::Sources& sources) {
@@ -83,12 +85,14 @@ File open_file(const std::string& name, const text::Sources& sources) {
   if (found == sources.end()) return {};
   if (name.ends_with(".toml")) return {toml_text::key_paths(found->second), std::nullopt};
   if (name.ends_with(".json")) return {};
-  return {std::nullopt, yaml::read_yaml(found->second, name).root};
+  File file{std::nullopt, yaml::read_yaml(found->second, name).root};
+  if (file.yaml) file.masked = docker::masked_scalars(*file.yaml);
+  return file;
 }
 
 std::string place_of(const text::Finding& finding, const File& file) {
   if (file.yaml)
-    if (std::string place = yaml_place(*file.yaml, finding.where); !place.empty()) return place;
+    if (std::string place = yaml_place(*file.yaml, file.masked, finding.where); !place.empty()) return place;
   if (!finding.place.empty() || !file.toml) return finding.place;
   return toml_place(*file.toml, finding.where);
 }
