@@ -67,8 +67,15 @@ TEST_CASE("the bad example of a rule that stops a stack stops plan, stack and a 
     ++count;
     INFO(rule->name);
     if (rule->page.bad.front().name != "cluster.toml") continue;  // stopped_stacks_test.cpp has the rules on files.
+    const model::InputFiles inputs = planner::test::input_files_of(rule->page.bad);
+    const pipeline::Assessed assessed =
+        pipeline::assess(rule->page.bad.front().text, "cluster.toml", inputs, {.depth = pipeline::Depth::stack});
+    REQUIRE(assessed.report);
+    const bool has_swarm = assessed.report->facts.cluster.control == model::Control::centralized;
+
     const Project project("", {rule->page.bad.begin(), rule->page.bad.end()});
-    for (const char* command : {"plan", "stack"}) {
+    for (const std::string command : {"plan", "stack"}) {
+      if (command == "stack" && !has_swarm) continue;
       const Outcome outcome = run({command, "cluster.toml"});
       CHECK(outcome.code == 1);
       CHECK(outcome.out == "");
@@ -77,13 +84,11 @@ TEST_CASE("the bad example of a rule that stops a stack stops plan, stack and a 
     CHECK(run({"plan", "cluster.toml", "--fail-on", "never", "--force"}).code == 1);
     CHECK_FALSE(std::filesystem::exists("plan"));
     CHECK(run({"lint", "cluster.toml"}).code == 1);
-    for (const char* command : {"report", "labels", "bootstrap"}) CHECK(run({command, "cluster.toml"}).code == 0);
+    CHECK(run({"report", "cluster.toml"}).code == 0);
+    for (const char* command : {"labels", "bootstrap"})
+      CHECK(run({command, "cluster.toml"}).code == (has_swarm ? 0 : 2));
     CHECK(has(Project::words({"explain", std::string(rule->name)}), "this stops the stack"));
 
-    const model::InputFiles inputs = planner::test::input_files_of(rule->page.bad);
-    const pipeline::Assessed assessed =
-        pipeline::assess(rule->page.bad.front().text, "cluster.toml", inputs, {.depth = pipeline::Depth::stack});
-    REQUIRE(assessed.report);
     const std::vector<pipeline::StoppingFinding> stops = pipeline::stopping_findings(*assessed.report);
     REQUIRE(stops.size() == 1);
     CHECK(stops.front().finding.rule == rule->name);
