@@ -97,8 +97,8 @@ void narrow_to_default(std::string_view text, Password& candidate) {
     if (brace == std::string_view::npos || value[brace] != '{') return;
     std::size_t at = brace + 1;
     while (at < value.size() && (in_variable(value[at]) || value[at] == ':')) ++at;
-    const std::size_t end = value.size() - (value.ends_with('}') ? 1 : 0);
-    value = at < end && value[at] == '-' ? value.substr(at + 1, end - at - 1) : "";
+    value = at < value.size() && value[at] == '-' ? value.substr(at + 1) : "";
+    if (!value.starts_with("${") && !value.starts_with("$${")) value = value.substr(0, value.find('}'));
     candidate.at += at + 1;
     candidate.size = value.size();
   }

@@ -41,8 +41,9 @@ TEST_CASE("a name announces a password in any spelling, and with a version") {
 }
 
 TEST_CASE("a variable, a path or a switch is no password") {
-  for (const char* value : {"", "${P}", "${P:?set it}", "${P:-}", "$DB_PW", "$$DB_PW", "$$(cat /run/secrets/p)",
-                            "{{.Task.ID}}", "/run/secrets/p", "yes", "Bearer ${TOKEN}", "***masked***"})
+  for (const char* value :
+       {"", "${P}", "${P:?set it}", "${P:-}", "${P:-};x", "${P:-${Q}}", "$DB_PW", "$$DB_PW", "$$(cat /run/secrets/p)",
+        "{{.Task.ID}}", "/run/secrets/p", "yes", "Bearer ${TOKEN}", "***masked***"})
     CHECK_MESSAGE(!docker::holds_password("PASSWORD", value), value);
   for (const char* value : {"${P:-word}", "pa$word", "$ecret", "/Qm9hcmQ+a2V5=", "123456"})
     CHECK_MESSAGE(docker::holds_password("PASSWORD", value), value);
