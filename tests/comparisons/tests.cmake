@@ -89,6 +89,7 @@ endfunction()
 add_mock_test(behaviour comparisons/deploy/mock_behaviour.py)
 add_mock_test(changes comparisons/deploy/changes.py ${SWARMPLAN})
 add_mock_test(rollouts comparisons/deploy/rollouts.py ${SWARMPLAN})
+add_mock_test(stops comparisons/deploy/stops.py ${SWARMPLAN})
 add_script_test(plan_in_git PROGRAM git COMMAND comparisons/deploy/plan_in_git.py ${SWARMPLAN})
 add_script_test(planted_passwords COMMAND comparisons/deploy/planted_passwords.py ${SWARMPLAN})
 foreach(name variables written_files guards as_configs)
@@ -99,6 +100,7 @@ endforeach()
 # The files of a plan go to the programs that they are written for.
 add_script_test(diagrams COMMAND comparisons/diagram/diagrams_test.py ${SWARMPLAN} ${TOP}/examples)
 add_script_test(page_under_node COMMAND comparisons/page/page_under_node.py ${SWARMPLAN})
+add_script_test(ingress_agrees COMMAND comparisons/page/ingress_agrees.py ${SWARMPLAN})
 add_script_test(state_words COMMAND comparisons/page/state_words.py ${SWARMPLAN})
 add_script_test(page_in_browser PART tools COMMAND comparisons/page/page_in_browser.py ${SWARMPLAN})
 add_script_test(manual_in_browser PART tools COMMAND comparisons/page/manual_in_browser.py)
@@ -111,11 +113,15 @@ add_script_test(upgrade_on_apt COMMAND comparisons/machines/upgrade_on_apt)
 add_script_test(logins_against_tools COMMAND comparisons/machines/logins_against_tools.py ${SWARMPLAN})
 add_script_test(example_on_opentofu PART tools COMMAND comparisons/machines/example_on_opentofu ${SWARMPLAN})
 
-# Traefik reads the labels that the rules are about.
+# Traefik reads the labels and flags that the rules are about. The tests may run at once, so each installs its own.
 foreach(release 2.11.2 3.0.0 3.7.1)
   add_script_test(routes_on_traefik_${release} PART tools
     COMMAND comparisons/routes/routes_on_traefik.py ${SWARMPLAN} ${DOWNLOADS}/traefiks ${release})
+  add_script_test(trusted_ips_on_traefik_${release} PART tools
+    COMMAND comparisons/routes/trusted_ips_on_traefik.py ${SWARMPLAN} ${DOWNLOADS}/traefiks/trusted_ips ${release})
 endforeach()
+add_script_test(downloads_on_traefik PART tools
+  COMMAND comparisons/routes/downloads_on_traefik.py ${DOWNLOADS}/traefiks/downloads 3.7.1)
 
 # The program is installed and called as users and their CI do it.
 add_script_test(install_on_apt COMMAND comparisons/release/install_on_apt)

@@ -21,13 +21,18 @@ namespace {
 
 /// Reports the allow comments of the spec that silenced nothing in `allowed`.
 std::vector<text::Finding> unused_comments(const rules::Facts& facts, std::span<const rules::Allowed> allowed) {
-  const auto ran = [](const rules::Rule& rule) { return rules::runs_by_default(rule) && !rule.on_layout; };
+  const auto ran = [](const rules::Rule& rule) {
+    const bool may_stop_deploy = rule.stops_stack && rule.wider;  // The deploy sees more of the nodes.
+    return rules::runs_by_default(rule) && !rule.on_layout && !may_stop_deploy;
+  };
   std::vector<text::Allowance> own = facts.cluster.allowances;
   std::erase_if(own, [](const text::Allowance& each) { return each.where.file < 0; });  // Others may need those.
   return rules::run_rules({.unused = rules::unused_allowances(facts.file, own, allowed, facts.today, ran)});
 }
 
-bool counts_addresses(const rules::Rule& rule) { return rule.name == "network-too-small"; }
+bool is_about_networks(const rules::Rule& rule) {
+  return rule.name == "network-too-small" || rule.name == "name-in-several-stacks";
+}
 
 bool counts_tasks(const rules::Rule& rule) { return rule.name == "replicas-do-not-fit"; }
 
@@ -41,12 +46,11 @@ std::vector<text::Finding> run_on_shown_nodes(const rules::Facts& facts) {
   for (text::Finding& finding : findings) {
     const rules::Rule& rule = *rules::find_rule(finding.rule);
     const bool is_proved =
-        shown == NodesShown::all || (shown == NodesShown::names && (counts_tasks(rule) || counts_addresses(rule)));
+        shown == NodesShown::all || (shown == NodesShown::names && (counts_tasks(rule) || is_about_networks(rule)));
     if (!is_proved) finding.severity = text::Severity::info;
-    finding.guessed = finding.guessed || !is_proved;
   }
   if (shown == NodesShown::none && is_swarm_judged(facts))
-    std::ranges::move(rules::run_rules({.facts = &facts}, counts_addresses), std::back_inserter(findings));
+    std::ranges::move(rules::run_rules({.facts = &facts}, is_about_networks), std::back_inserter(findings));
   return findings;
 }
 
@@ -183,7 +187,8 @@ void keep_to_one_stack(const rules::Facts& facts, std::vector<text::Finding>& fi
     if (!is_kept(cluster.roles[i].stack))
       other_services.insert({cluster.services[i].name, cluster.services[i].declared_name()});
   std::erase_if(findings, [&](const text::Finding& finding) {
-    if (!finding.settings.empty()) return std::ranges::none_of(finding.settings, is_kept, &text::HarmfulSetting::stack);
+    if (!finding.settings.empty() && !finding.settings.front().stack.empty())
+      return std::ranges::none_of(finding.settings, is_kept, &text::HarmfulSetting::stack);
     const auto is_of_kept_stack = [&](const std::string& name) { return !other_services.contains(name); };
     if (std::ranges::any_of(finding.services, is_of_kept_stack)) return false;
     return other_services.contains(finding.place) ||

@@ -1,6 +1,7 @@
 #pragma once
 // The state that all conversion steps share: paths, input files, changes and errors.
 #include <cstdint>
+#include <map>
 #include <set>
 #include <string>
 #include <string_view>
@@ -49,7 +50,8 @@ struct Conversion {
   model::UnresolvedLines unresolved{};      // of the env files of the stack and of its services
   model::VariableNames divided_services{};  // the plan divides their replicas among zones
   model::OutsideInput outside{};
-  std::set<std::string> added_objects{};  // The keys come from as_configs, so their paths begin at the spec.
+  std::map<text::SourceRange, std::string> port_addresses{};  // The ports at these positions were written with one.
+  std::set<std::string> added_objects{};            // The keys come from as_configs, so their paths begin at the spec.
   std::set<text::SourceRange> mounted_entries{};    // The stack mounts the paths of these entries of as_configs.
   std::set<text::SourceRange> entries_of_others{};  // Another stack has mounted these, or may do so.
 

@@ -67,7 +67,8 @@ worked example.
 - `swarmplan explain too-large` lists the limits on the size of the files. Past one, a command exits with 2.
 - Overlay networks get the MTU of `[network] mtu`, else the smallest MTU in `[[links]]`.
 
-Swarm cannot bind a port to 127.0.0.1, so swarmplan drops such a port rather than expose it on every address. `network_mode: none`
+Swarm cannot bind a port to 127.0.0.1, so swarmplan drops such a port rather than expose it on every address. Any other address
+[stops the stack](rules.md#port-misread). `network_mode: none`
 and networks of one node (macvlan, ipvlan, host) are errors: no engine attaches a service to one. Bridges become overlays.
 
 ## Services in the spec
@@ -82,7 +83,6 @@ Two keys for one setting, such as `env` and `environment`, are an error. These t
 | secrets and configs | are external | are declared at the top level |
 | relative paths | begin at the spec that has them | begin at the first Compose file |
 | `$` | is text, unless the spec has [`variables = "deploy"`](scripts.md#variables) | starts a variable |
-| a word that begins with `#` in a `command` string | starts a comment, so write an array | is kept |
 | `restart` without a Swarm | is `unless-stopped` by default | is `no` by default |
 
 `global = true` and `where` choose among the workers, unless `on` names other roles. `mode = "global"`, and `constraints` that name a role,

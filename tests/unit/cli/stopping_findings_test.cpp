@@ -66,6 +66,7 @@ TEST_CASE("the bad example of a rule that stops a stack stops plan, stack and a 
     if (!rule->stops_stack) continue;
     ++count;
     INFO(rule->name);
+    if (rule->page.bad.front().name != "cluster.toml") continue;  // stopped_stacks_test.cpp has the rules on files.
     const Project project("", {rule->page.bad.begin(), rule->page.bad.end()});
     for (const char* command : {"plan", "stack"}) {
       const Outcome outcome = run({command, "cluster.toml"});
@@ -215,6 +216,8 @@ TEST_CASE("only what the spec states can be contradicted") {
   CHECK(contradicts(kDatabase, "_APP_DB_HOST=mongodb"));
   CHECK(contradicts(kDatabase + "host = 'db.example'\n", "_APP_DB_HOST=other.example"));
   CHECK_FALSE(contradicts(kDatabase, "_APP_DB_HOST=db.example"));
+  CHECK(contradicts(kDatabase, "_APP_DB_PORT=27017"));
+  CHECK_FALSE(contradicts(kDatabase, "_APP_DB_PORT=5432"));
   CHECK_FALSE(contradicts(kDatabase, "_APP_DB_PORT=6432"));
   CHECK_FALSE(contradicts(kDatabase + "host = 'db.example:6432'\n", "_APP_DB_PORT=6432"));
 }

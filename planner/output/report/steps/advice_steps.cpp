@@ -178,10 +178,10 @@ ServicesByFix hindered_services(const application::Application& all, const Proxy
   const std::set<std::size_t> quorums = application::required_quorums(all);
   ServicesByFix by_fix;
   for (const application::Part& part : all.parts)
-    if (part.kind == application::PartKind::service && part.basis.hazard && !part.basis.hazard->fix.empty() &&
+    if (part.kind != application::PartKind::quorum && part.basis.hazard && !part.basis.hazard->fix.empty() &&
         !proxy.covers(*part.basis.hazard) && (part.hindered() || part.is_member()) &&
         application::counts_for_verdict(part, quorums))
-      by_fix[part.basis.hazard->fix].push_back(part.id);
+      by_fix[part.basis.hazard->fix].push_back(part_name(part));
   return by_fix;
 }
 
@@ -362,7 +362,10 @@ AdviceStep error_step(const rules::Facts& facts, const rules::JoinedFinding& err
                 .edit = file_edits::change_for_error(file_edits::WrittenInput(facts), first)};
   if (const int others = static_cast<int>(error.all.size()) - 1; others > 0)
     advice.action += "; the same error occurs " + text::counted(others, "more time");
-  if (!first.help.empty()) advice.action = then(advice.action, "fix: " + first.help);
+  if (first.has_lines)  // A step is wrapped, so it cannot show them.
+    advice.action = then(advice.action, "`swarmplan lint` prints the lines that fix it");
+  else if (!first.help.empty())
+    advice.action = then(advice.action, "fix: " + first.help);
   std::set<std::string> places;
   for (const text::Finding* finding : error.all)
     if (!finding->place.empty() && finding->place != first.place) places.insert(finding->place);
@@ -408,9 +411,12 @@ void add_errors(const ReportContext& context, const std::vector<text::Finding>& 
     const rules::Rule* rule = rules::find_rule(finding.rule);
     // An error that keeps a service from starting comes before the advice that would make it survive.
     const bool first = rule != nullptr && rule->harm == model::Harm::start && fails_now && !context.facts.now;
-    if (shown.size() < kErrorsAtMost &&
-        shown.emplace(finding.rule, runs_nowhere(finding) ? finding.message : "").second)
-      advice.insert(first ? advice.begin() + in_front++ : advice.end(), error_step(context.facts, error));
+    if (shown.size() == kErrorsAtMost ||
+        !shown.emplace(finding.rule, runs_nowhere(finding) ? finding.message : "").second)
+      continue;
+    const std::string& fix = finding.help;  // The step of the error has it too.
+    std::erase_if(advice, [&](const AdviceStep& step) { return !fix.empty() && step.advice.action == fix; });
+    advice.insert(first ? advice.begin() + in_front++ : advice.end(), error_step(context.facts, error));
   }
 }
 
@@ -419,8 +425,8 @@ void add_remarks(const std::vector<text::Finding>& findings, std::vector<AdviceS
   std::set<std::string_view> shown;
   for (const text::Finding& finding : findings) {
     const rules::Rule* rule = rules::find_rule(finding.rule);
-    if (rule == nullptr || !rule->in_advice || rules::is_minor_hint(finding) || !shown.insert(rule->name).second)
-      continue;
+    if (rule == nullptr || !rule->in_advice || finding.severity == text::Severity::error) continue;
+    if (rules::is_minor_hint(finding) || !shown.insert(rule->name).second) continue;
     advice.push_back(
         step_to(fmt::format("{} {}: {}. Fix: {}", finding.severity == text::Severity::info ? "info" : "warning",
                             finding.rule, finding.message, finding.help)));
