@@ -54,8 +54,8 @@ std::vector<std::string> words_of_name(std::string_view name) {
 /// A key in Base64 may begin with a slash too, but has capitals and no dot.
 bool is_path_of_password(std::string_view value) {
   if (value.starts_with("./") || value.starts_with("../") || value.starts_with("file:")) return true;
-  return value.starts_with('/') &&
-         (value.find_first_of("._$") != std::string_view::npos || text::lower_case(value) == value);
+  const bool has_folder = value.find('/', 1) != std::string_view::npos && text::lower_case(value) == value;
+  return value.starts_with('/') && (has_folder || value.find_first_of("._$") != std::string_view::npos);
 }
 
 /// A shell, a template or the program itself fills in such a value.
@@ -117,6 +117,8 @@ Evidence evidence_of_name(std::string_view name) {
   if (std::ranges::any_of(kPasswordEndings, ends_name)) return Evidence::strong;
   if (text::is_listed(words.back(), " auth basicauth cookie key psk "))
     return words.size() > 1 || name.starts_with('-') ? Evidence::fair : Evidence::weak;
+  // A header that a proxy adds often proves to the service where a request comes from.
+  if (std::ranges::count(words, "customrequestheaders") > std::ranges::count(words, "forwarded")) return Evidence::fair;
   if (text::is_listed(words.back(), kAboutPasswords)) return Evidence::none;
   // The earlier parts of a label are names that the user has chosen, as in traefik.http.routers.secret.rule.
   const auto hints = [](const std::string& word) {

@@ -134,6 +134,13 @@ std::vector<OldSetting> fit_and_mark(Fitting fitting) {
   return left;
 }
 
+/// The name decides, because a value such as 1 could also be a switch.
+bool is_written_password(const OldSetting& setting) {
+  const std::string& value = setting.value.text;
+  return setting.kind == OldSetting::Kind::variable && setting.env_file.empty() && !value.empty() &&
+         value.find('$') == std::string::npos && docker::holds_password(setting.name, "word");
+}
+
 /// Nothing is known of a setting that is left over. A value from an env file is not written.
 bool may_have_password(const OldSetting& left) {
   return left.env_file.empty() && std::ranges::any_of(left.path, docker::may_hold_secret);
@@ -159,10 +166,12 @@ WrittenRecipe write_recipe(const stackfile::TestedRecipe& recipe, const std::str
     RecipeLines lines(text);
     if (const std::string script = file_of(recipe, kMemberScript); !script.empty()) put_script_inline(lines, script);
     std::vector<OldSetting> left;
+    const bool sets_password = old && std::ranges::any_of(old->remaining(), is_written_password);
     if (old) left = fit_and_mark({recipe, prefix, lines, *old, image_of(*old, recipe), written});
     lines.rename({"services"}, recipe.service, service);
     std::string whole = lines.text() + (left.empty() ? "" : "\n" + comments_with(left));
-    written.has_password = !docker::passwords_in_file(whole).empty() || std::ranges::any_of(left, may_have_password);
+    written.has_password =
+        sets_password || !docker::passwords_in_file(whole).empty() || std::ranges::any_of(left, may_have_password);
     written.files.emplace(written.files.begin(), file.name, std::move(whole));
   }
   return written;
