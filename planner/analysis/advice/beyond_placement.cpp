@@ -2,7 +2,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <set>
 
 #include "planner/analysis/advice/network_storage.hpp"
 #include "planner/analysis/advice/proposals.hpp"
@@ -13,19 +12,12 @@
 #include "planner/base/docker/constraint.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/stackfile/appwrite_database.hpp"
-#include "planner/input/stackfile/read_service.hpp"
 
 namespace planner::advice {
 namespace {
 
 using application::Cause;
 using application::PartKind;
-
-/// Names the setting with which the user says which nodes reach the data of a service, or that it may be lost.
-std::string data_words(const model::Cluster& cluster, std::string_view value) {
-  return cluster.prefers_labels() ? fmt::format("the label swarmplan.data={}", value)
-                                  : fmt::format("`data = \"{}\"` in [services.NAME] of the spec", value);
-}
 
 /// A newer release cannot open the files of an older one, wherever they are mounted.
 std::string release_words(const application::Part& part) {
@@ -320,24 +312,6 @@ Advice what_it_needs(const ProposalContext& context) {
     return {
         fmt::format("add managers in more locations and do not drain them, because {} runs only on managers", name)};
   return {fmt::format("add machines for {} in other failure domains", name)};
-}
-
-/// The input does not show the options of an external volume, and Docker makes a local one on each node that lacks it.
-std::string external_volume_words(const model::Cluster& cluster, const std::vector<std::string>& services) {
-  std::set<std::string> mounted;
-  for (const model::Service& service : cluster.services)
-    for (const model::Mount& mount : service.volumes)
-      if (mount.type == "volume" && !*mount.read_only && std::ranges::count(services, service.name) > 0)
-        mounted.insert(*mount.source);
-  std::vector<std::string> names;
-  for (const yaml::YamlField& volume : cluster.objects.volumes)
-    if (mounted.contains(volume.key) && stackfile::read_object(volume).external) names.push_back(volume.key);
-  if (names.empty() || cluster.only_runs()) return "";
-  return fmt::format(
-      "if {} is on network storage already, replace `external` with its `driver_opts` and a new name. Or create it "
-      "with these options on every node, and set {}; for that, save and remove the local volume that Docker made "
-      "under its name on other nodes",
-      text::join(names, " or "), data_words(cluster, "all"));
 }
 
 }  // namespace

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "planner/analysis/advice/network_storage.hpp"
 #include "planner/analysis/application/asked_node.hpp"
 #include "planner/analysis/application/part_words.hpp"
 #include "planner/analysis/quorum/quorum.hpp"
@@ -135,8 +136,10 @@ Advice advice_to_resolve(const model::Cluster& cluster, const Part& part, Cause 
   if (cause != Cause::cluster) return {words_to_resolve(cluster, part, cause)};
   const std::string disposable =
       cluster.prefers_labels() ? "the label swarmplan.data=disposable" : "data = \"disposable\"";
+  const std::vector<std::string> services = part.quorum ? cluster.quorums[*part.quorum].services : std::vector{part.id};
   return {.action = fmt::format("if {} is a cluster, declare its members and how many of them must stay up", part.id),
           .alternative = "if its tasks are independent and may lose their data, say that with " + disposable,
+          .caution = external_volume_words(cluster, services),
           .details = "one member is enough only if failover is automatic",
           .for_several =
               "if {} are clusters, declare for each how many of its members must stay up. If their tasks are "

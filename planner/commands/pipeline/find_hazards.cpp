@@ -179,8 +179,10 @@ void add_hazards_of_tasks(rules::Facts& facts) {
            (std::holds_alternative<rules::CheckOf<rules::JudgedStack>>(rule.check) ||
             std::holds_alternative<rules::CheckOf<live::Dump>>(rule.also) || rules::group_of(rule).name == "live");
   };
-  std::ranges::move(rules::hazards_of(rules::run_rules({.facts = &facts}, is_about_tasks), facts.stack.services),
-                    std::back_inserter(facts.cluster.hazards));
+  std::vector<text::Finding> findings = rules::run_rules({.facts = &facts}, is_about_tasks);
+  if (facts.cluster.only_runs())  // find_hazards has no dump.
+    std::ranges::move(rules::run_rules({.facts = &facts}, harms_across_stacks), std::back_inserter(findings));
+  std::ranges::move(rules::hazards_of(findings, facts.stack.services), std::back_inserter(facts.cluster.hazards));
 }
 
 }  // namespace planner::pipeline

@@ -45,9 +45,10 @@ struct Stacks : GivenStack {
   }
 };
 
-json running(const std::string& stack, const std::string& key, const Names& variables) {
+json running(const std::string& stack, const std::string& key, const Names& variables,
+             const std::string& network = "edge") {
   const json task = {{"ContainerSpec", {{"Image", key + ":1"}, {"Env", variables}}},
-                     {"Networks", json::array({{{"Target", "edge"}, {"Aliases", json::array({key})}}})}};
+                     {"Networks", json::array({{{"Target", network}, {"Aliases", json::array({key})}}})}};
   return {{"ID", stack + key},
           {"Spec",
            {{"Name", stack + "_" + key},
@@ -77,7 +78,8 @@ TEST_CASE("a call to a name of two stacks is a warning and an assumption, for st
 TEST_CASE("a call to a name of two stacks is a warning and an assumption for a running Swarm") {
   const GivenStack given("");
   json swarm =
-      json::array({running("test", "web", {"DB_HOST=db"}), running("test", "db", {}), running("prod", "db", {})});
+      json::array({running("test", "web", {"DB_HOST=db"}), running("test", "db", {}), running("prod", "db", {}),
+                   running("far", "web", {"DB_HOST=db"}, "other"), running("far", "db", {}, "other")});
   for (const std::string name : {"m1", "m2", "m3"})
     swarm.push_back({{"ID", name},
                      {"Spec", {{"Role", "manager"}, {"Availability", "active"}}},

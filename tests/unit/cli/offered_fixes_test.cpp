@@ -47,9 +47,10 @@ TEST_CASE("the jobs of a Compose file are not left out in silence") {
 }
 
 TEST_CASE("an external volume may be on network storage already") {
-  const auto report = [](const std::string& volume, const std::string& labels) {
+  const auto report = [](const std::string& volume, const std::string& labels,
+                         const std::string& image = "nginx:1.27") {
     const GivenStack given("");
-    given.folder.write("stack.yml", "services:\n  web:\n    image: web:1\n    volumes: ['files:/srv']\n" +
+    given.folder.write("stack.yml", "services:\n  web:\n    image: " + image + "\n    volumes: ['files:/srv']\n" +
                                         ("    deploy: {replicas: 3, labels: [" + labels + "]}\n") +
                                         "volumes:\n  files: " + volume + "\n");
     return given.words({"report", "nodes.txt", "stack.yml"});
@@ -57,6 +58,7 @@ TEST_CASE("an external volume may be on network storage already") {
   const std::string external = report("{external: true}", "");
   CHECK(has(external, "If files is on network storage already, replace `external` with its `driver_opts`"));
   CHECK(has(external, "set the label swarmplan.data=all"));
+  CHECK(has(report("{external: true}", "", "own:1"), "If files is on network storage already"));
   CHECK_FALSE(has(report("{}", ""), "network storage already"));
   CHECK(has(report("{external: true}", "swarmplan.data=all"), "SURVIVES"));
   CHECK(has(report("{name: files-2, driver_opts: {type: nfs, o: addr=nas, device: ':/files'}}", ""), "SURVIVES"));

@@ -96,7 +96,8 @@ TEST_CASE("a form with which Traefik does not start, or works by chance, is an e
     CHECK(has(linted.out, "error: the entry point tls of proxy takes the PROXY protocol, but has "));
     CHECK(has(linted.out, "--entryPoints.tls.proxyProtocol.trustedIPs=10.9.0.1 once"));
     CHECK(linted.code == 1);
-    CHECK(has(on_spec("report", spec).out, " WORK"));
+    const std::string report = on_spec("report", spec).out;
+    CHECK((has(report, "proxy CANNOT BE REACHED") || has(report, "proxy MAY NOT WORK")));
     CHECK(has(on_spec("report", kKey + kHosts + traefik(kPort, option)).out, "only if you make proxy accept"));
   }
 }

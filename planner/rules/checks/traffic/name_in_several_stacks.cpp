@@ -1,6 +1,8 @@
 // Reports a service that calls a name which services of several stacks have on its networks.
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "planner/base/text/wording.hpp"
 #include "planner/input/systems/ambiguous_hosts.hpp"
 #include "planner/rules/rule.hpp"
@@ -36,11 +38,27 @@ text::Finding finding_of(const systems::AmbiguousHost& found) {
       .help = help_for(found)};
 }
 
-std::vector<text::Finding> check(const Facts& facts) {
+std::vector<text::Finding> findings_among(std::span<const model::Service> services) {
   std::vector<text::Finding> findings;
-  for (const systems::AmbiguousHost& found : systems::find_ambiguous_hosts(facts.cluster.services))
+  for (const systems::AmbiguousHost& found : systems::find_ambiguous_hosts(services))
     findings.push_back(finding_of(found));
   return findings;
+}
+
+/// Only the dump has the aliases of running services. It names their networks by ID.
+std::vector<model::Service> running_services(const live::Dump& dump) {
+  std::vector<model::Service> services(dump.services.begin(), dump.services.end());
+  for (model::Service& service : services)
+    for (model::Attachment& network : service.networks)
+      if (const auto known = std::ranges::find(dump.networks, *network.name, &live::DumpedNetwork::id);
+          known != dump.networks.end())
+        network.name = known->name;
+  return services;
+}
+
+std::vector<text::Finding> check(const Facts& facts) {
+  if (!facts.cluster.only_runs()) return findings_among(facts.cluster.services);
+  return facts.dump ? findings_among(running_services(*facts.dump)) : std::vector<text::Finding>();
 }
 
 }  // namespace

@@ -66,4 +66,4 @@ networks:
 configs:
   create-schema:
     file: "./create-schema.sh"
-    name: schema_create-schema-5c66afb50c44
+    name: schema_create-schema-0e21f7295e41
