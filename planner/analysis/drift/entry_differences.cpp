@@ -13,6 +13,7 @@
 #include "planner/analysis/drift/setting_comparison.hpp"
 #include "planner/base/docker/csv_options.hpp"
 #include "planner/base/docker/docker_values.hpp"
+#include "planner/base/docker/passwords.hpp"
 #include "planner/base/docker/variables.hpp"
 #include "planner/input/stackfile/read_service.hpp"
 
@@ -69,16 +70,19 @@ void compare_values(Comparison& in, const std::string& what, const std::vector<m
     const bool absent = running == live.end();
     const std::optional<std::string> now = absent || !running->value ? std::nullopt : std::optional(*running->value);
     if (!absent && value && !now) in.found.values_missing = true;
-    if (!absent && (!value || !now || value == now)) continue;
-    in.add(what + " " + key, value.value_or("set at the deploy"), now,
-           value ? by_update({option + "-add", key + "=" + *value}) : by_deploy());
+    if (!absent && (!value || !now || in.matches(*value, *now))) continue;
+    in.add(
+        what + " " + key, value ? docker::masked_value(key, *value) : "set at the deploy",
+        now ? std::optional(docker::masked_value(key, *now)) : std::nullopt,
+        value && !docker::holds_password(key, *value) ? by_update({option + "-add", key + "=" + *value}) : by_deploy());
   }
   for (const auto& [key, value] : live) {
     if (planned.contains(*key)) continue;
     if (!complete)
       in.leave_out(what == "environment" ? "environment" : "labels");
     else
-      in.add(what + " " + *key, std::nullopt, value.value_or("set"), by_update({option + "-rm", *key}));
+      in.add(what + " " + *key, std::nullopt, value ? docker::masked_value(*key, *value) : "set",
+             by_update({option + "-rm", *key}));
   }
 }
 
@@ -149,7 +153,11 @@ void compare_grants(Comparison& in, const std::string& what, std::vector<model::
   if (std::erase_if(planned, has_variable) > 0) complete = false;
   std::map<std::string, std::array<std::set<std::string>, 2>> uses;  // planned, live
   for (const model::FileGrant& grant : planned) uses[*grant.source][0].insert(grant_text(grant));
-  for (const model::FileGrant& grant : live) uses[*grant.source][1].insert(grant_text(grant));
+  for (const model::FileGrant& grant : live) {  // A snapshot masks the digest in the name of a secret.
+    const auto same =
+        std::ranges::find_if(planned, [&](const auto& each) { return in.matches(*each.source, *grant.source); });
+    uses[same == planned.end() ? *grant.source : *same->source][1].insert(grant_text(grant));
+  }
   const auto words = [](const std::set<std::string>& texts) {
     return texts.empty() ? std::nullopt : std::optional(fmt::format("{}", fmt::join(texts, ", ")));
   };
@@ -168,7 +176,8 @@ void compare_grants(Comparison& in, const std::string& what, std::vector<model::
                                        {"gid", *grant.gid},
                                        {"mode", fmt::format("0{:o}", static_cast<unsigned>(*grant.mode))}})});
     const bool exists = each[0].empty() || std::ranges::find(objects, name, &live::DumpedObject::name) != objects.end();
-    in.add(what + " " + name, words(each[0]), words(each[1]), exists ? by_update(std::move(options)) : by_deploy());
+    in.add(what + " " + name, words(each[0]), words(each[1]),
+           exists && name.find(docker::kMask) == std::string::npos ? by_update(std::move(options)) : by_deploy());
   }
 }
 

@@ -42,9 +42,19 @@ struct Bearing {
 
 /// A setting through which a finding does its harm.
 struct HarmfulSetting {
-  std::string stack;    // its name in Docker
+  /// Says when the deploy of a service that runs already does a harm that the service does not have yet.
+  enum class When {
+    changed,    // The deploy changes the setting.
+    restarted,  // It replaces the tasks.
+    spread,     // It lets the service run on several nodes, which only the running Swarm shows.
+    unmounted,  // The running service has a mount for its data, or has no data that must last.
+    joined,     // It joins an unencrypted network between public addresses, which the deploy finds by itself.
+    published,  // The running service does not publish the container's port with the number in `path`.
+  };
+  std::string stack;    // its name in Docker; empty: the one whose file the finding is about
   std::string service;  // its key in the stack; empty: any
   std::string path;     // below the service: "image", "environment.DB_HOST"; empty: any
+  When when = When::changed;
 };
 
 struct Finding {
@@ -65,7 +75,7 @@ struct Finding {
   std::string key{};             // The texts call the service in `place` by this key. Empty: by that name.
   bool among_stacks = false;     // Each of the stacks can be deployed by itself.
   bool for_compose_too = false;  // It is also a mistake for docker compose, although its rule is about Swarm.
-  bool guessed = false;          // It is about files that may not be deployed together, so it fails no check.
+  bool guessed = false;  // It is about files that may not be deployed together, so by default it fails no check.
   std::vector<HarmfulSetting> settings{};  // Every finding that stops a stack has some.
 };
 

@@ -4,6 +4,8 @@
 #include <functional>
 #include <nlohmann/json.hpp>
 
+#include "planner/analysis/outage/private_managers.hpp"
+#include "planner/base/docker/passwords.hpp"
 #include "planner/base/text/word_list.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
@@ -65,7 +67,8 @@ class SwarmParser {
     if (!is_valid_) return;
     for (const live::DumpedNode& node : reading.dump->nodes)
       swarm_.nodes.push_back({node.id, live::name_of(node), live::attributes_of(node),
-                              node.state == "ready" && node.availability == "active"});
+                              node.state == "ready" && node.availability == "active",
+                              outage::has_public_address(node)});
     std::ranges::stable_sort(swarm_.nodes, {}, &Node::name);
   }
 
@@ -113,7 +116,7 @@ class SwarmParser {
               number_at(json, "Slot"),
               text_at(json, "Status/State"),
               text_at(json, "DesiredState"),
-              text_at(json, "Status/Err"),
+              docker::masked_value("", text_at(json, "Status/Err")),
               text_at(json, "CreatedAt"),
               live::moment_of(text_at(json, "UpdatedAt")),
               share(own)};

@@ -55,6 +55,18 @@ void settle_default_ports(Conversion& scratch, yaml::YamlValue& service) {
     }
 }
 
+/// Compose keeps some ports from clients, such as those on one address. No load balancer or firewall may open them.
+void drop_private_ports(Conversion& scratch, yaml::YamlValue& root) {
+  note_opened_ports(scratch, root);
+  for (const model::ComposeChange& change : scratch.changes) {
+    if (change.opened_port.empty()) continue;
+    for (yaml::YamlField& service : yaml::mapping_in(root, "services").entries)
+      if (change.path == fmt::format("services.{}.ports.host_ip", service.key))
+        std::erase_if(yaml::value_in(service.value, "ports")->items,
+                      [&](const yaml::YamlValue& port) { return port.where == change.where; });
+  }
+}
+
 }  // namespace
 
 void settle_for_hosts(Conversion& conversion, yaml::YamlValue& root, const model::Cluster& cluster) {
@@ -82,6 +94,7 @@ yaml::YamlValue as_analysed(const Conversion& conversion, yaml::YamlValue root) 
   std::erase_if(services, [](const yaml::YamlField& service) { return service.value.find("profiles") != nullptr; });
   for (yaml::YamlField& service : services) settle_default_ports(scratch, service.value);
   lengthen(scratch, root);
+  drop_private_ports(scratch, root);
   rewrite_services(scratch, root);
   return root;
 }

@@ -54,6 +54,7 @@ worked example.
   files. They are read-only, belong to root, and keep their executable bit. A folder becomes a read-only tmpfs with one config for each file, up
   to 200, so it still hides the files of the image. An empty file becomes a mount of `/dev/null`, because a config cannot be empty.
   Files that Git, editors and file managers add, such as `.gitkeep`, `.DS_Store` and `*~`, are left out.
+  A file with a password, such as `htpasswd`, becomes a secret at the same path. Every user in the container can read it.
 - A service runs once if it has a job mode, if another one waits for it with `service_completed_successfully`, or if it has the label
   `swarmplan.once=true`. It gets that label, `failure_action: continue`, and the restart condition `none`, or `on-failure` if you set
   `max_attempts`. With several managers, a `replicated-job` with one replica becomes a replicated service, because
@@ -66,7 +67,8 @@ worked example.
 - `swarmplan explain too-large` lists the limits on the size of the files. Past one, a command exits with 2.
 - Overlay networks get the MTU of `[network] mtu`, else the smallest MTU in `[[links]]`.
 
-Swarm cannot bind a port to 127.0.0.1, so swarmplan drops such a port rather than expose it on every address. `network_mode: none`
+Swarm cannot bind a port to 127.0.0.1, so swarmplan drops such a port rather than expose it on every address. Any other address
+[stops the stack](rules.md#port-misread). `network_mode: none`
 and networks of one node (macvlan, ipvlan, host) are errors: no engine attaches a service to one. Bridges become overlays.
 
 ## Services in the spec

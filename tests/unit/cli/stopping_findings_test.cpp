@@ -66,6 +66,7 @@ TEST_CASE("the bad example of a rule that stops a stack stops plan, stack and a 
     if (!rule->stops_stack) continue;
     ++count;
     INFO(rule->name);
+    if (rule->page.bad.front().name != "cluster.toml") continue;  // stopped_stacks_test.cpp has the rules on files.
     const Project project("", {rule->page.bad.begin(), rule->page.bad.end()});
     for (const char* command : {"plan", "stack"}) {
       const Outcome outcome = run({command, "cluster.toml"});

@@ -94,7 +94,6 @@ void add_built_image(const model::Cluster& cluster, const model::ComposeChange& 
     if (!finding) continue;
     if (pin != service.constraints.end()) {
       finding->severity = text::Severity::info;
-      finding->guessed = true;
       finding->bearing.clause = "you build or load the image {} on the node of its service";
     }
     finding->file = change.file;
@@ -120,6 +119,7 @@ std::vector<text::Finding> check(const Facts& facts) {
   if (facts.cluster.control != model::Control::centralized) return findings;  // its hosts run the compose file as it is
   for (const model::ComposeChange& change : facts.cluster.changes) {
     if (change.kind != model::ComposeChange::Kind::left_out) continue;
+    if (!change.opened_port.empty()) continue;  // port-misread reports it.
     if (change.path == "jobs") findings.push_back(finding_on_jobs(change));
     if (change.path.ends_with(".build") && facts.cluster.topology.nodes.size() > 1)
       add_built_image(facts.cluster, change, findings);
