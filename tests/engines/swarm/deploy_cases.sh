@@ -225,8 +225,8 @@ case_data() {
   store shop rows '"c"'
   run 1 labels.sh
   says 'b has the label db=true' 'docker node update --label-rm db b'
-  swarmplan labels cluster.toml --format commands >commands
-  expect 1 sh <commands
+  swarmplan labels cluster.toml --format commands >label-commands
+  expect 1 sh <label-commands
   says 'b has the label db=true'
   spec '[cluster.labels]' '"db=true" = ["c"]'
   run 1 labels.sh
@@ -242,7 +242,7 @@ case_data() {
 
   store shop rows '"c"' 'node.hostname == c' && deploy 0 --allow data:db
   engine_change b node update --label-rm db b
-  expect 0 sh <commands
+  expect 0 sh <label-commands
   inside c shop_db sh -c 'echo kept >/data/row'
   store shop rows '"c"' 'node.hostname == c' renamed && deploy 0 --prune
   [[ $(docker service ls --format '{{.Name}}') == shop_renamed && $(inside c shop_renamed cat /data/row) == kept ]] ||
