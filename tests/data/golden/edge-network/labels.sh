@@ -74,6 +74,9 @@ plan() {
   labelled group=ap region=ap.syd role=worker zone=ap.syd.b
   nodes syd-5
 }
+check_pins() {
+  only_on data=accounts fra-3
+}
 
 # ==== The plan ends here. The rest of this script is the same in every plan of this swarmplan release. ====
 
@@ -92,7 +95,7 @@ and changes nothing. Autoscaled nodes are identified by their pool's `match`.
 The script is safe to run again: it only adds missing labels and corrects wrong ones, and it never
 removes one. To remove a label that is no longer in the spec, run `docker node update --label-rm KEY NODE`.
 Changing a label that a placement constraint uses can move running tasks. If a label pins a service to its local data,
-the script refuses to move that label or to add it to a second node.
+the script refuses to move that label or to add it to a second node, and fails while another node has it.
 
 Exit code: 0 done, 1 refused or failed, 2 unknown arguments.
 END
@@ -768,6 +771,19 @@ label_all() {
   fi
 }
 
+# only_on LABEL NODE...: the label pins a service to its data, so it fails if another node has the label.
+only_on() (
+  label=$1 && shift
+  found=$(docker node ls --filter "node.label=$label" --format '{{.Hostname}}') || exit
+  printf '%s\n' "$found" | while read -r node; do
+    case " $* " in *" ${node:-$1} "*) continue ;; esac
+    printf '%s\n' >&2 "Nothing was labelled: $node has the label $label, which the spec gives only to $*." \
+      "With the label on both, a service could start without its data. If the data is on $node, correct the spec." \
+      "If you have moved the data, run: docker node update --label-rm ${label%%=*} $node"
+    exit 1
+  done
+)
+
 main() {
   dry_run=''
   while (($#)); do
@@ -786,7 +802,7 @@ main() {
   plan
   share_connections
   [[ ${accepted[swarm]-} ]] || is_planned_swarm '--allow swarm' || exit 1
-  label_all || exit 1
+  check_pins && label_all || exit 1
 }
 
 main "$@"

@@ -163,9 +163,9 @@ quorums.q = { members = ["east.a", "west.a"] }
       pipeline::simulate(text, "spec.toml", {{}, {}, {}, "region", 1}, "json").content)["max"]["with_services"];
   CHECK(largest["set"].dump() == "[\"north\"]");
   CHECK(largest["largest"].get<int>() == 1);
-  // However three members are placed on two sides, one side has two.
+  // However three members are placed on two sides, one side has two. Whether the leader reaches it is unknown.
   const json two_sides =
-      answer_to(kZones + kQuorum + "replicas = 3\n", {{}, {}, {"eu.a:eu.b", "eu.a:eu.c"}, "", 1}, true);
+      answer_to(kZones + kQuorum + "replicas = 3\n", {{}, {}, {"eu.a:eu.b", "eu.a:eu.c"}, "", 1}, false);
   CHECK(two_sides["quorums"][0]["left"].get<int>() == 2);
 }
 
