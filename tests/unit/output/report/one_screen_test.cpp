@@ -151,9 +151,8 @@ TEST_CASE("text that is the same in every report is left to --details") {
   const GivenStack given("  web: {image: shop/web:1, ports: ['80:80']}\n");
   const std::string screen = GivenStack::words({"report", "stack.yml"});
   const std::string details = GivenStack::words({"report", "stack.yml", "--details"});
-  for (const char* sentence :
-       {"These times do not include pulling the image", "Your DNS or load balancer skips dead nodes",
-        "The Swarm has enough nodes", "The times assume the default heartbeat"}) {
+  for (const char* sentence : {"These times do not include pulling the image", "The Swarm has enough nodes",
+                               "The times assume the default heartbeat"}) {
     CHECK_FALSE(has(screen, sentence));
     CHECK(has(details, sentence));
   }
@@ -164,8 +163,8 @@ TEST_CASE("text that is the same in every report is left to --details") {
 TEST_CASE("a green report says what it takes for granted of this input") {
   const GivenStack given(kTwoWebs + "  cache: {image: redis:7}\n  portainer: {image: portainer/portainer-ce:2.21.0}\n");
   CHECK(has(GivenStack::words({"report", "stack.yml"}),
-            "Assumed: the application does not need portainer; cache has no volume, and the application works "
-            "if it comes back empty."));
+            "Assumed: your DNS or load balancer skips dead nodes; the application does not need portainer; cache has "
+            "no volume, and the application works if it comes back empty."));
 }
 
 TEST_CASE("a green report keeps what the verdict on a cluster rests on") {
