@@ -72,7 +72,7 @@ TEST_CASE("a host that the spec lacks is required at deploy time, unless the def
   CHECK(has(stack, "_APP_DB_HOST=${_APP_DB_HOST:?"));
   CHECK(has(stack, "_APP_DB_PORT=${_APP_DB_PORT:-26257}"));
   CHECK(has(stack, "_APP_DB_USER=${_APP_DB_USER:-user}"));
-  const std::string running = kSwarm + "[services.mariadb]\nreplicas = 1\n[database]\n";
+  const std::string running = kSwarm + "[services.mariadb]\ndata = \"disposable\"\n[database]\n";
   CHECK(has(output("stack", running + "engine = \"mariadb\"\n", kApi), "${_APP_DB_HOST:-mariadb}"));
   CHECK(has(output("stack", running + "engine = \"mariadb\"\nhosting = \"managed\"\n", kApi), "${_APP_DB_HOST:?"));
   CHECK(has(output("stack", running + "engine = \"postgresql\"\n", kApi), "${_APP_DB_HOST:?"));
