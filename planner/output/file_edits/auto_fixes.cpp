@@ -12,6 +12,7 @@
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/output/file_edits/data_pins.hpp"
 #include "planner/output/file_edits/open_questions.hpp"
 #include "planner/output/file_edits/shared_storage.hpp"
 #include "planner/output/recipes/write_recipe.hpp"
@@ -92,6 +93,8 @@ class AutoFixFinder {
     for (const text::Finding& finding : findings)
       if (advice::Edit change = change_for_error(input_, finding); !advice::is_empty(change))
         add({finding.place, AutoFix::Kind::settings, std::move(change)});
+    for (const text::Finding& finding : findings)
+      if (finding.rule == "volume-left-behind" && finding.severity == text::Severity::error) pin_optional(finding.place);
     add_heartbeat();
     add_restarts();
     return std::move(auto_fixes_);
@@ -122,6 +125,15 @@ class AutoFixFinder {
       if (std::exchange(own.restarts, false)) restarted_.insert(index);
     if (advice::is_empty(edit) || (fix.pins && part.service.data.unmounted)) return;
     add(fix.pins ? pin_fix(part, std::move(edit), fix.readers) : settings_fix(part, std::move(edit)));
+  }
+
+  /// The verdict has no advice for a service that the application does not need, but its data stops the stack.
+  void pin_optional(const std::string& name) {
+    const std::optional<std::size_t> service = input_.index.service(name);
+    if (!service || facts_.cluster.roles[*service].optional == model::Optional::no) return;
+    const Part* part = input_.part_of(facts_.cluster.services[*service]);
+    if (advice::Edit edit = missing_pin(input_, *service); part != nullptr && !advice::is_empty(edit))
+      add(pin_fix(*part, std::move(edit), {}));
   }
 
   void add_restarts() {

@@ -116,6 +116,13 @@ std::vector<DataSet> sets_of_data(const WrittenInput& input) {
   return sets;
 }
 
+advice::Edit missing_pin(const WrittenInput& input, std::size_t service) {
+  advice::Edit edit;
+  for (const DataSet& users : sets_of_data(input))
+    if (users.contains(service)) PinFinder(input).pin(users, edit);
+  return edit;
+}
+
 advice::Edit missing_pins(const WrittenInput& input) {
   advice::Edit edit;
   PinFinder finder(input);

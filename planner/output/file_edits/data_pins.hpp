@@ -18,4 +18,7 @@ std::vector<DataSet> sets_of_data(const WrittenInput& input);
 /// The nodes are guesses. A set is left alone if no node suits all of its users.
 advice::Edit missing_pins(const WrittenInput& input);
 
+/// Returns only the pin of the service with this index, and of those that share its data.
+advice::Edit missing_pin(const WrittenInput& input, std::size_t service);
+
 }  // namespace planner::file_edits

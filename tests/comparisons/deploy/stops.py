@@ -17,7 +17,7 @@ def with_deploy(service, **keys):
 
 
 class Converted(OnSwarm):
-    options = ("-d",)
+    options = ()
 
     def passes(self, **shell):
         return self.deploy(0, *self.options, **shell)
@@ -98,7 +98,7 @@ class PublicNodes(OnSwarm):
     network = "198.51.100"
 
     def test_services_do_not_begin_to_talk_in_plain_text(self):
-        for options in ("-d",), PLAIN:
+        for options in (), PLAIN:
             with self.subTest(options):
                 self.shop(web=WEB, cache=CACHE)
                 self.refuses("shop_default is not encrypted", *options)
@@ -116,12 +116,12 @@ class PublicNodes(OnSwarm):
     def test_services_that_talk_already_can_be_changed(self):
         self.shop(web=WEB, cache=CACHE)
         allow("overlay-unencrypted", "services:")
-        self.deploy(0, "-d")
+        self.deploy(0)
         self.shop(web=WEB, cache=CACHE)
-        self.deploy(0, "-d", TAG="2")
+        self.deploy(0, TAG="2")
         self.assertEqual(self.sent, {"shop_web"})
         self.shop(web=WEB, cache=CACHE, mailer={"image": "mailer:1"})
-        self.refuses("move the services to a new network", "-d", TAG="2")
+        self.refuses("move the services to a new network", TAG="2")
 
 
 if __name__ == "__main__":
