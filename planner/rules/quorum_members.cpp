@@ -10,6 +10,7 @@
 #include "planner/base/text/wording.hpp"
 #include "planner/input/systems/recognise_quorums.hpp"
 #include "planner/input/systems/suspect_clusters.hpp"
+#include "planner/input/systems/traps.hpp"
 
 namespace planner::rules {
 
@@ -89,7 +90,7 @@ bool may_be_member(const model::Service& service, const model::Cluster& layout) 
 }
 
 std::optional<std::string> pin_apart(const model::Service& service, const model::Cluster& layout) {
-  if (service.count() > 1 && systems::is_web_application(service))
+  if (service.count() > 1 && (systems::is_web_application(service) || systems::is_database_without_replication(service)))
     return "run one replica, on the node that has the data";
   if (service.count() > 1 || service.replicas.how() == model::Given::at_deploy)
     return "label one node for each replica, constrain the service to that label (node.labels.NAME == true), and set "

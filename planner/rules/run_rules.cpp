@@ -144,6 +144,11 @@ void drop_copies(std::vector<text::Finding>& findings) {
   });
 }
 
+bool stops_its_stack(const text::Finding& finding) {
+  const Rule* rule = find_rule(finding.rule);
+  return rule != nullptr && rule->stops_stack && finding.severity == text::Severity::error;
+}
+
 void sort_findings(std::vector<text::Finding>& findings) {
   std::ranges::stable_sort(findings, {}, [](const text::Finding& finding) {
     return std::tie(finding.file, finding.where.line, finding.where.column, finding.rule);

@@ -53,6 +53,9 @@ void drop_repeated(std::vector<text::Finding>& findings, std::span<const Allowed
 /// Removes the findings that an earlier one equals. Specs may share files, and so may stacks.
 void drop_copies(std::vector<text::Finding>& findings);
 
+/// Returns true for an error of a rule with Rule::stops_stack.
+bool stops_its_stack(const text::Finding& finding);
+
 /// Sorts by file, position and rule.
 void sort_findings(std::vector<text::Finding>& findings);
 

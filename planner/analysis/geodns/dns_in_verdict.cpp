@@ -24,6 +24,7 @@
 #include "planner/analysis/geodns/decision_table.hpp"
 #include "planner/analysis/geodns/dns_zone.hpp"
 #include "planner/analysis/geodns/health_check.hpp"
+#include "planner/analysis/geodns/provider_limits.hpp"
 #include "planner/base/docker/address.hpp"
 
 namespace planner::geodns {
@@ -210,12 +211,6 @@ bool has_only_private_addresses(const Entrances& listed) {
   });
 }
 
-/// The owner may say that a program outside the stack answers the health check.
-bool fails_over(const model::Cluster& cluster) {
-  return !check_is_unanswered(cluster) || cluster.network.own_balancer ||
-         std::ranges::count(cluster.allowances, "dns-check-unanswered", &text::Allowance::rule) > 0;
-}
-
 /// Returns the paths without their function and their hosts.
 application::ClientPaths client_paths_of(const model::Cluster& cluster, const Entrances& listed) {
   const std::vector<Balancer> balancers = answering_balancers(cluster);
@@ -261,6 +256,9 @@ application::Application find_application(const model::Cluster& cluster, const s
     entry.basis.conditions.push_back(
         {"loadbalancer-not-public", "your clients reach the private addresses that DNS gives"});
   const auto paths = std::make_shared<application::ClientPaths>(client_paths_of(cluster, listed));
+  if (!paths->edges.empty() && paths->drops_edges && !check_reaches_home(cluster, "bunny") && why_no_file(cluster, "bunny").empty())
+    entry.basis.conditions.push_back(
+        {"dark-edge-in-dns", "you do not use bunny.json, whose health check keeps an edge without a home"});
   if (paths->edges.empty() && paths->needed.empty() && paths->name_servers.empty()) return application;
   const auto clients = std::make_shared<const ClientsAfterLoss>(cluster, application, *paths);
   paths->hosts = clients->hosts();

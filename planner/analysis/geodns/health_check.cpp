@@ -52,6 +52,12 @@ std::string fix_of_health_check(const model::Cluster& cluster) {
       bunny ? "/" : "/health", *port);
 }
 
+/// The owner may say that a program outside the stack answers the health check.
+bool fails_over(const model::Cluster& cluster) {
+  return !check_is_unanswered(cluster) || cluster.network.own_balancer ||
+         std::ranges::count(cluster.allowances, "dns-check-unanswered", &text::Allowance::rule) > 0;
+}
+
 bool check_is_unanswered(const model::Cluster& cluster) {
   if (!cluster.dns || !cluster.dns->check.port || cluster.services_unread || cluster.services.empty()) return false;
   // A managed load balancer has ports of its own.

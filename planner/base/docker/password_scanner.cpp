@@ -81,9 +81,11 @@ class PasswordScanner {
     return start.empty() || start.ends_with('\n');
   }
 
-  bool add(ValueBounds value, Evidence evidence) {
+  bool add(ValueBounds value, Evidence evidence) { return add(value, evidence, word()); }
+
+  bool add(ValueBounds value, Evidence evidence, std::string_view name) {
     constexpr std::size_t kLongestReadTwice = 1000;  // This limit keeps the time linear.
-    const bool is_added = add_password(text_, {value.begin, value.end - value.begin, word()}, evidence, found_);
+    const bool is_added = add_password(text_, {value.begin, value.end - value.begin, name}, evidence, found_);
     if (is_added || value.end - value.begin > kLongestReadTwice) next_ = std::max(next_, value.end);
     return is_added;
   }
@@ -110,7 +112,7 @@ class PasswordScanner {
     if (is_attached) value = attached_value(end_ + (at(end_) == '=' ? 1 : 0));
     for (int i = 0; i < option.skipped && value.begin < value.end; ++i) value = argument_after(text_, value.end);
     if (option.form == ProgramOption::Form::after_user) skip_user(value);
-    if (at(value.begin) != '-') add(value, Evidence::strong);
+    if (at(value.begin) != '-') add(value, Evidence::strong, name.starts_with('-') ? name : "a command");
     return true;
   }
 
@@ -172,7 +174,8 @@ class PasswordScanner {
     const std::size_t start = begin_ - (is_quoted && begin_ > 0 ? 1 : 0), offset = text::after_blanks(text_, sign + 1);
     const char lead = before(text::before_blanks(text_, start));
     const bool is_header = text::same_word(word(), "authorization") || word().starts_with("X-");
-    if (offset == sign + 1 && !is_quoted && !is_header && !text::is_end_of_line(text_, offset)) return false;
+    const bool is_in_object = (lead == '{' || lead == ',') && is_quote_mark(at(offset));
+    if (offset == sign + 1 && !is_quoted && !is_header && !is_in_object && !text::is_end_of_line(text_, offset)) return false;
     if (is_first_in_line(start)) return read_yaml_value(start, offset, evidence);
     if (!is_quoted && (is_quote_mark(before(begin_)) || before(begin_) == '\0'))
       return add(up_to_quote(text_, offset, before(begin_)), evidence);

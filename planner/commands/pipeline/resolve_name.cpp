@@ -2,12 +2,14 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <limits>
 #include <utility>
 
 #include "planner/analysis/geodns/countries_after.hpp"
 #include "planner/analysis/geodns/country_database.hpp"
 #include "planner/analysis/geodns/decision_table.hpp"
+#include "planner/analysis/geodns/health_check.hpp"
 #include "planner/analysis/geodns/provider_answers.hpp"
 #include "planner/base/catalogue/countries.hpp"
 #include "planner/base/docker/address.hpp"
@@ -103,10 +105,16 @@ ResolvedName resolve_name(std::string_view text, std::string_view file, const As
   if (!cluster.dns)
     failure.errors.push_back({{}, "", "the spec has no [dns]: add it, with the zone of your load balancers' names"});
   if (!failure.errors.empty()) return {true, {}, model::visible(std::move(failure.errors)), {}, false};
-  geodns::Entrances entrances = geodns::entrances_after(cluster, failure.failure);
+  geodns::Entrances entrances =
+      geodns::fails_over(cluster) ? geodns::entrances_after(cluster, failure.failure)
+                                  : geodns::find_entrances(cluster.topology, failure::read_failure(cluster.topology, {}).failure);
   geodns::Order order = client.network != nullptr ? geodns::order_in(cluster, entrances, *client.network)
                                                   : geodns::order_in(cluster, entrances, client.country, client.points);
-  const bool answered = !order.choices.empty();
+  const bool first_is_dead =
+      !order.choices.empty() && std::ranges::count(geodns::entrances_after(cluster, failure.failure, true).regions,
+                                                   entrances.regions[order.choices.front().entrance].region,
+                                                   &geodns::Entrance::region) == 0;
+  const bool answered = !order.choices.empty() && !first_is_dead;
   geodns::ClientAt at{client.country, std::nullopt, client.network};
   if (client.guessed) at.point = client.points.front();
   const dns::AnswersTo asked{std::string(file),
@@ -117,7 +125,8 @@ ResolvedName resolve_name(std::string_view text, std::string_view file, const As
                              client.network != nullptr ? client.network->network : "",
                              client.guessed ? client.country : "",
                              client.country,
-                             geodns::provider_answers(cluster, failure.failure, at)};
+                             geodns::provider_answers(cluster, failure.failure, at),
+                             first_is_dead};
   return {true,
           {},
           {},

@@ -1,6 +1,7 @@
 #include "planner/commands/pipeline/stopping_findings.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 
 #include "planner/base/model/derived_cluster.hpp"
@@ -53,10 +54,7 @@ rules::Checked check_filled_stack(const rules::Facts& facts, const FilledStack& 
 
 std::vector<text::Finding> stops_among(const std::vector<text::Finding>& findings) {
   std::vector<text::Finding> stops;
-  for (const text::Finding& finding : findings) {
-    const rules::Rule* rule = rules::find_rule(finding.rule);
-    if (rule != nullptr && rule->stops_stack && finding.severity == text::Severity::error) stops.push_back(finding);
-  }
+  std::ranges::copy_if(findings, std::back_inserter(stops), rules::stops_its_stack);
   return stops;
 }
 

@@ -14,6 +14,7 @@
 #include "planner/analysis/geodns/geo_rules.hpp"
 #include "planner/analysis/geodns/provider_limits.hpp"
 #include "planner/base/docker/address.hpp"
+#include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/terminal_text.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/base/text/wording.hpp"
@@ -130,6 +131,11 @@ Terminal answers_text(const model::Cluster& cluster, const AnswersTo& asked) {
     out += fmt::format("  {:<{}}  {:>6}  {}\n", topology.places[region(choice).region].id, width, choice.km,
                        text::visible_text(addresses_of(region(choice))));
   if (choices.size() > kMostRows) out += fmt::format("  and {} more: --format json\n", choices.size() - kMostRows);
+  if (asked.first_is_dead)
+    return terminal_lines(fmt::format("{}\nNO ANSWER: DNS keeps sending these clients to {}, which {}.\nThe fix: swarmplan lint {}\n", out,
+                                      topology.places[region(choices.front()).region].id,
+                                      topology.places[region(choices.front()).region].edge ? "cannot serve them" : "is down",
+                                      text::shell_word(asked.file)));
   std::string notes = who_serves(topology, asked) +
                       fmt::format(" Clients keep an answer for {} s, so at worst they notice after {:g} s.",
                                   cluster.dns->ttl, cluster.dns->failover_s);

@@ -19,6 +19,7 @@ struct AnswersTo {
   std::string nearest_country = {};  // of coordinates: the spec's words on this country count
   std::string country = {};          // of the client; empty in a network
   std::vector<geodns::ProviderAnswer> providers = {};
+  bool first_is_dead = false;  // DNS keeps the first region, although it is down or reaches no home.
 };
 
 Terminal answers_text(const model::Cluster& cluster, const AnswersTo& asked);

@@ -17,6 +17,7 @@
 #include "planner/output/report/story/input_words.hpp"
 #include "planner/output/report/verdict/verdict_sections.hpp"
 #include "planner/rules/wording/placement_fix.hpp"
+#include "planner/rules/run_rules.hpp"
 
 namespace planner::report {
 namespace {
@@ -86,8 +87,15 @@ void add_unpinned(const rules::Facts& facts, const FixRecord& record, std::vecto
   }
 }
 
-Section left_alone_section(const rules::Facts& facts, const FixRecord& record) {
+Section left_alone_section(const Report& report, const FixRecord& record) {
+  const rules::Facts& facts = report.facts;
   Section section{"Left alone", {}};
+  std::set<std::string> stops;
+  for (const text::Finding& finding : report.findings)
+    if (rules::stops_its_stack(finding)) stops.insert(finding.rule);
+  if (!stops.empty())
+    section.blocks.emplace_back(Paragraph{fmt::format("No stack is written or deployed until you fix {}. `swarmplan lint` says how.",
+                                                      text::enumerate({stops.begin(), stops.end()})), "", "-", 0});
   std::vector<file_edits::Phrase> without_lines;
   for (const DeclinedFix& declined_fix : record.declined)
     if (declined_fix.lines.empty() && !declined_fix.question) without_lines.push_back(declined_phrase(declined_fix));
@@ -182,7 +190,7 @@ Story fixed_story(const Report& report, const FixRecord& record, bool written) {
   if (!record.files.empty() || !record.labels.empty()) first.push_back(before_deploy_section(report.facts, record));
   for (const std::string& sentence : record.shared_files) first.push_back({"", {plain(sentence)}});
   if (Section asked = questions_section(record); !asked.blocks.empty()) first.push_back(std::move(asked));
-  Section left = left_alone_section(report.facts, record);
+  Section left = left_alone_section(report, record);
   for (const std::string& sentence :
        {managers_left(report.facts), needs_more ? "" : steps_left(report, context, record)})
     if (!sentence.empty()) left.blocks.emplace_back(Paragraph{sentence, "", "-", 0});

@@ -48,6 +48,20 @@ bool is_seen_to_spread(const model::Service& service, const capacity::StackRoom*
   return layout.topology.nodes.empty() || stackfile::EligibleNodes(layout.topology).of(service).undecided.empty();
 }
 
+std::string node_for_pin(const FileAndLayout& in, const model::Service& service, const capacity::StackRoom& room) {
+  const model::Topology& topology = in.layout.topology;
+  if (in.layout.live) {
+    for (const model::RunningTask& task : in.layout.live->tasks)
+      if (in.layout.services[task.service].name == service.name) return topology.nodes[task.node].id;
+    return "NODE";
+  }
+  std::vector<capacity::RoomRun> runs = room.runs;
+  std::erase_if(runs, [&](const capacity::RoomRun& run) { return topology.pools[run.pool].scaling.has_value(); });
+  const auto worker = std::ranges::find(runs, model::Role::worker,
+                                        [&](const capacity::RoomRun& run) { return topology.pools[run.pool].role; });
+  return runs.empty() ? "NODE" : topology.nodes[(worker == runs.end() ? runs.front() : *worker).first].id;
+}
+
 std::string line_to_write(const stackfile::StackFile& stack, const model::Service& service, const AdvisedLine& line) {
   if (stack.services_table.empty() || line.in_spec.empty())
     return fmt::format("write this under services.{}{}{}:\n{}", service.name, line.keys.empty() ? "" : ".", line.keys,

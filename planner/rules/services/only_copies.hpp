@@ -30,6 +30,9 @@ class OnlyCopies {
 bool is_seen_to_spread(const model::Service& service, const capacity::StackRoom* room, const model::Cluster& layout,
                        int homes = 1);
 
+/// Returns the node of the running task, or else one that may run the service, preferably a worker.
+std::string node_for_pin(const FileAndLayout& in, const model::Service& service, const capacity::StackRoom& room);
+
 /// A setting as a stack file has it below its service, and as the spec has it.
 struct AdvisedLine {
   std::string_view keys;  // "deploy.placement.constraints"

@@ -61,11 +61,11 @@ struct Project : GivenStack {
     }
   }
 
-  /// Returns the last line of the fix for the rule.
+  /// Returns the lines of the fix for the rule.
   static std::string line_for(const Rules& rules) {
     for (const nlohmann::json findings = json_of({"lint", "cluster.toml"})["findings"]; const auto& finding : findings)
       if (const std::string help = finding["help"]; rules.contains(finding["rule"]))
-        return help.substr(help.rfind('\n') + 1);
+        return help.substr(help.find('\n') + 1);
     return "";
   }
 
@@ -116,6 +116,7 @@ TEST_CASE_FIXTURE(Project, "data that must last stops without a mount") {
 TEST_CASE_FIXTURE(Project, "two writers on one volume stop") {
   const auto with = [](const std::string& keys) { return "db: {" + kPostgres + kRows + ", deploy: {" + keys + "}}"; };
   expect(with(kPin + ", replicas: 2"), kTwice);
+  expect(with("replicas: 3"), kTwice);
   expect(with("mode: global"), kTwice);
   CHECK(severity_alone("database-run-twice") == "warning");
   expect(with(kPin + ", mode: global"), kNone);
@@ -131,15 +132,14 @@ TEST_CASE_FIXTURE(Project, "the printed lines for the spec let a database plan")
   for (const std::string table : {"services", "stacks.blog.services"}) {
     INFO(table);
     const std::string key = table == "services" ? "stack.compose" : "stacks.blog.compose";
-    std::string tables = kZones + "[" + table + ".db]\n";
     for (const Rules& rules : {kUnmounted, kUnpinned}) {
-      write("db: {" + kPostgres + "}", key, tables);
+      const std::string database = "db: {" + kPostgres + (rules == kUnpinned ? kRows : "") + "}";
+      write(database, key);
       REQUIRE(stops() == rules);
       CHECK(has(words({"plan"}), "under [" + table + ".db] in the spec"));
-      tables += line_for(rules) + "\n";
+      write(database, key, kZones + "[" + table + ".db]\n" + line_for(rules) + "\n");
+      CHECK(stops() == kNone);
     }
-    write("db: {" + kPostgres + "}", key, tables);
-    CHECK(stops() == kNone);
   }
 }
 

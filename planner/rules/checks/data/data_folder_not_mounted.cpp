@@ -96,8 +96,9 @@ bool has_data_in_memory(const model::Service& service, const stackfile::DataFold
 }
 
 /// Makes an error of the finding, with the lines that mount the folders.
-void stop_stack(const FileAndLayout& in, const model::Service& service, const stackfile::DataFolder& folder,
-                text::Finding& finding) {
+void stop_stack(const FileAndLayout& in, std::size_t index, const stackfile::DataFolder& folder, text::Finding& finding) {
+  const model::Service& service = in.stack.services[index];
+  const capacity::StackRoom* room = in.judged == nullptr ? nullptr : &in.judged->rooms[index];
   finding.severity = text::Severity::error;
   finding.same_as = {};
   finding.settings = {{"", service.name, "", text::HarmfulSetting::When::unmounted}};
@@ -110,15 +111,15 @@ void stop_stack(const FileAndLayout& in, const model::Service& service, const st
     in_file.push_back(fmt::format("- {}:{}", volumes.back(), path));
     in_spec.push_back(toml_text::TomlLanguage::quote(volumes.back() + ":" + path));
   }
+  AdvisedLine line{"volumes", text::join(in_file, "\n"), fmt::format("volumes = [{}]", text::join(in_spec, ", "))};
+  const bool needs_pin = service.count() == 1 && !service.is_global() && is_seen_to_spread(service, room, in.layout);
+  if (needs_pin) line.in_spec += fmt::format("\nwhere = \"node.hostname == {}\"", node_for_pin(in, service, *room));
   finding.has_lines = true;
   finding.help = fmt::format(
-      "mount a volume at {}, {}. If it already runs, save its data first. {}{}", text::enumerate(paths),
-      or_disposable(in.stack),
-      in.stack.services_table.empty()
-          ? fmt::format("For the volume, define {} under the top-level volumes, and ", text::enumerate(volumes))
-          : "For the volume, ",
-      line_to_write(in.stack, service,
-                    {"volumes", text::join(in_file, "\n"), fmt::format("volumes = [{}]", text::join(in_spec, ", "))}));
+      "mount a volume at {}{}, {}. If it already runs, save its data first. Then {}{}", text::enumerate(paths),
+      needs_pin ? " and pin it to one node" : "", or_disposable(in.stack),
+      in.stack.services_table.empty() ? fmt::format("define {} under the top-level volumes, and ", text::enumerate(volumes)) : "",
+      line_to_write(in.stack, service, line));
 }
 
 model::Service with_other_keys(model::Service service, const yaml::YamlField& written) {
@@ -153,7 +154,7 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
     if (!folder.refusal.empty() && stackfile::postgres_major_of(service) == 0) continue;
     if (needs_own_volume(in, service) && only_copies.has(service, data) &&
         !has_data_in_memory(service, folder, written[i].value))
-      stop_stack(in, service, folder, findings.back());
+      stop_stack(in, i, folder, findings.back());
   }
   return findings;
 }

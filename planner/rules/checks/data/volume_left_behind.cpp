@@ -9,6 +9,7 @@
 #include "planner/base/text/wording.hpp"
 #include "planner/input/stackfile/data_folder.hpp"
 #include "planner/input/stackfile/placement_constraints.hpp"
+#include "planner/input/systems/traps.hpp"
 #include "planner/rules/file_on_layout.hpp"
 #include "planner/rules/quorum_members.hpp"
 #include "planner/rules/rule.hpp"
@@ -105,21 +106,6 @@ bool stays_by_constraints(const model::Service& service) {
          (catalogue::database_served(service).empty() || !stackfile::asks_only_for_places(service));
 }
 
-/// Returns the node of the running task, or else one that may run the service, preferably a worker.
-std::string node_for_pin(const FileAndLayout& in, const model::Service& service, const capacity::StackRoom& room) {
-  const model::Topology& topology = in.layout.topology;
-  if (in.layout.live) {
-    for (const model::RunningTask& task : in.layout.live->tasks)
-      if (in.layout.services[task.service].name == service.name) return topology.nodes[task.node].id;
-    return "NODE";
-  }
-  std::vector<capacity::RoomRun> runs = room.runs;
-  std::erase_if(runs, [&](const capacity::RoomRun& run) { return topology.pools[run.pool].scaling.has_value(); });
-  const auto worker = std::ranges::find(runs, model::Role::worker,
-                                        [&](const capacity::RoomRun& run) { return topology.pools[run.pool].role; });
-  return runs.empty() ? "NODE" : topology.nodes[(worker == runs.end() ? runs.front() : *worker).first].id;
-}
-
 /// The parts of a service that is split into zones have its name as an alias.
 bool is_part_in_zone(const model::Service& service) {
   return std::ranges::any_of(service.networks, [&](const model::Attachment& network) {
@@ -147,8 +133,8 @@ text::Finding unpinned_store(const FileAndLayout& in, std::size_t index, const m
     const bool may_be_shared = !data.path.empty() || (volume != in.stack.volumes.end() && volume->external);
     finding.has_lines = true;
     finding.help = fmt::format(
-        "pin it to one node, {}{}. If it has run before, name the node that has its data. For the pin, {}",
-        or_disposable(in.stack), may_be_shared ? "; the value all says that every node reaches it" : "",
+        "pin it to one node, {}. {}If it has run before, name the node that has its data. For the pin, {}",
+        or_disposable(in.stack), may_be_shared ? "If every node reaches it, write all in place of disposable. " : "",
         line_to_write(in.stack, service, {"deploy.placement.constraints", "- " + pin, "where = \"" + pin + "\""}));
   }
   return finding;
@@ -168,7 +154,9 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
         room != nullptr && room->known ? room->nodes <= homes && !room->may_grow : stays_by_constraints(service);
     if (service.mode != "replicated" || model::is_run_once(service) || stays || states_no_data_stays(in, service))
       continue;
-    const model::Mount* mount = local_data_of_store(service, places);
+    // The rule database-run-twice stops several servers that do not replicate, and no pin helps them.
+    const bool runs_twice = service.count() > 1 && systems::is_database_without_replication(service);
+    const model::Mount* mount = runs_twice ? nullptr : local_data_of_store(service, places);
     if (mount != nullptr && is_seen_to_spread(service, room, in.layout, homes) &&
         only_copies.has(service, places.of(service)))
       findings.push_back(unpinned_store(in, i, *mount, places.of(service, *mount)));

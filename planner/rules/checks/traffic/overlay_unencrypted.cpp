@@ -82,12 +82,11 @@ std::vector<const model::Service*> exposed_among(const Facts& facts, const std::
 std::string lines_for(const Facts& facts, const std::vector<std::string>& networks) {
   const std::string tunnels =
       "connect the nodes by WireGuard: write each node's present address as `public`, and give it an `address` in an "
-      "unused "
-      "private network";
+      "unused private network";
   if (facts.cluster.compose.empty()) return tunnels + ". Then write this under [network]:\nwireguard_port = 51820";
   return fmt::format(
-      "{}, with `wireguard_port = 51820` under [network]. Or write this under the top-level network {}; if that "
-      "exists already, it needs a new name too:\ndriver_opts: {{encrypted: \"\"}}",
+      "{}, with `wireguard_port = 51820` under [network]. Or write this under {} in your Compose or stack file; a network "
+      "that runs already needs a new name too:\ndriver_opts: {{encrypted: \"\"}}",
       tunnels, text::enumerate(networks));
 }
 
@@ -113,8 +112,8 @@ std::vector<text::Finding> check(const Facts& facts) {
     if (networks.empty()) first = exposed.front();
     const std::string prefix = exposed.front()->stack + "_";
     networks.push_back(network.starts_with(prefix)
-                           ? network.substr(prefix.size()) + " of the stack " + exposed.front()->stack
-                           : network);
+                           ? fmt::format("networks.{} of {}", network.substr(prefix.size()), exposed.front()->stack)
+                           : "networks." + network);
     finding.severity = text::Severity::error;
     for (const model::Service* service : exposed)
       finding.settings.push_back({service->stack.empty() ? model::implied_stack(cluster) : service->stack,
