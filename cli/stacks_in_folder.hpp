@@ -21,8 +21,7 @@ void tell_of_specs(const std::filesystem::path& folder, Streams& streams);
 void tell_of_skipped(const planner::lint::FoundStacks& found, Streams& streams);
 
 /// If an argument is a folder, replaces it with its spec, and with the stacks that `lint` checks beside that spec, as
-/// if
-/// --stack named them. Returns the folder if it stands for all stacks, and otherwise an empty string.
+/// if --stack named them. Returns the folder if it stands for all stacks, and otherwise an empty string.
 std::string replace_folder_by_stacks(ReportArguments& arguments, Streams& streams);
 
 /// A verdict on two applications that were merged by mistake means nothing, so that finding is always printed.

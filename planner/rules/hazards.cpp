@@ -32,6 +32,7 @@ model::Hazard hazard_of(const Rule& rule, const text::Finding& finding, const st
   else
     hazard.why = finding.bearing.clause.empty() ? finding.message.without_subject() : finding.bearing.clause;
   if (finding.severity != text::Severity::info) hazard.fix = finding.help;
+  std::ranges::replace(hazard.fix, '\n', ' ');  // A report wraps it.
   return hazard;
 }
 

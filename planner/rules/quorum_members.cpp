@@ -90,7 +90,8 @@ bool may_be_member(const model::Service& service, const model::Cluster& layout) 
 }
 
 std::optional<std::string> pin_apart(const model::Service& service, const model::Cluster& layout) {
-  if (service.count() > 1 && (systems::is_web_application(service) || systems::is_database_without_replication(service)))
+  if (service.count() > 1 &&
+      (systems::is_web_application(service) || systems::is_database_without_replication(service)))
     return "run one replica, on the node that has the data";
   if (service.count() > 1 || service.replicas.how() == model::Given::at_deploy)
     return "label one node for each replica, constrain the service to that label (node.labels.NAME == true), and set "

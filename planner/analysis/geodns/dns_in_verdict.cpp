@@ -256,7 +256,8 @@ application::Application find_application(const model::Cluster& cluster, const s
     entry.basis.conditions.push_back(
         {"loadbalancer-not-public", "your clients reach the private addresses that DNS gives"});
   const auto paths = std::make_shared<application::ClientPaths>(client_paths_of(cluster, listed));
-  if (!paths->edges.empty() && paths->drops_edges && !check_reaches_home(cluster, "bunny") && why_no_file(cluster, "bunny").empty())
+  if (!paths->edges.empty() && paths->drops_edges && !check_reaches_home(cluster, "bunny") &&
+      why_no_file(cluster, "bunny").empty())
     entry.basis.conditions.push_back(
         {"dark-edge-in-dns", "you do not use bunny.json, whose health check keeps an edge without a home"});
   if (paths->edges.empty() && paths->needed.empty() && paths->name_servers.empty()) return application;

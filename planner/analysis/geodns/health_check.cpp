@@ -54,8 +54,11 @@ std::string fix_of_health_check(const model::Cluster& cluster) {
 
 /// The owner may say that a program outside the stack answers the health check.
 bool fails_over(const model::Cluster& cluster) {
+  const auto says_so = [](const text::Allowance& each) {
+    return each.rule == "dns-check-unanswered" && !each.reason.empty();
+  };
   return !check_is_unanswered(cluster) || cluster.network.own_balancer ||
-         std::ranges::count(cluster.allowances, "dns-check-unanswered", &text::Allowance::rule) > 0;
+         std::ranges::any_of(cluster.allowances, says_so);
 }
 
 bool check_is_unanswered(const model::Cluster& cluster) {

@@ -175,7 +175,8 @@ class PasswordScanner {
     const char lead = before(text::before_blanks(text_, start));
     const bool is_header = text::same_word(word(), "authorization") || word().starts_with("X-");
     const bool is_in_object = (lead == '{' || lead == ',') && is_quote_mark(at(offset));
-    if (offset == sign + 1 && !is_quoted && !is_header && !is_in_object && !text::is_end_of_line(text_, offset)) return false;
+    if (offset == sign + 1 && !is_quoted && !is_header && !is_in_object && !text::is_end_of_line(text_, offset))
+      return false;
     if (is_first_in_line(start)) return read_yaml_value(start, offset, evidence);
     if (!is_quoted && (is_quote_mark(before(begin_)) || before(begin_) == '\0'))
       return add(up_to_quote(text_, offset, before(begin_)), evidence);

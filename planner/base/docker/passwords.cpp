@@ -84,9 +84,9 @@ bool is_private_file(std::string_view path, std::string_view content) {
   };
   const auto ends_path = [&](const char* ending) { return path.ends_with(ending); };
   return std::ranges::any_of(std::array{"secret", "credentials", "/.env."}, is_in(path)) ||
-         std::ranges::any_of(
-             std::array{".env", "password", "password.txt", ".key", ".p12", ".pfx", ".jks", ".keystore", "pgpass", "keyfile", ".cookie"},
-             ends_path) ||
+         std::ranges::any_of(std::array{".env", "password", "password.txt", ".key", ".p12", ".pfx", ".jks", ".keystore",
+                                        "pgpass", "keyfile", ".cookie"},
+                             ends_path) ||
          std::ranges::any_of(
              std::array{"PRIVATE KEY", "PrivateKey =", "PrivateKey=", "client-key-data", "\"secret_key\""},
              is_in(content));

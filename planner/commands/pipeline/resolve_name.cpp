@@ -106,14 +106,15 @@ ResolvedName resolve_name(std::string_view text, std::string_view file, const As
     failure.errors.push_back({{}, "", "the spec has no [dns]: add it, with the zone of your load balancers' names"});
   if (!failure.errors.empty()) return {true, {}, model::visible(std::move(failure.errors)), {}, false};
   geodns::Entrances entrances =
-      geodns::fails_over(cluster) ? geodns::entrances_after(cluster, failure.failure)
-                                  : geodns::find_entrances(cluster.topology, failure::read_failure(cluster.topology, {}).failure);
+      geodns::fails_over(cluster)
+          ? geodns::entrances_after(cluster, failure.failure)
+          : geodns::find_entrances(cluster.topology, failure::read_failure(cluster.topology, {}).failure);
   geodns::Order order = client.network != nullptr ? geodns::order_in(cluster, entrances, *client.network)
                                                   : geodns::order_in(cluster, entrances, client.country, client.points);
   const bool first_is_dead =
-      !order.choices.empty() && std::ranges::count(geodns::entrances_after(cluster, failure.failure, true).regions,
-                                                   entrances.regions[order.choices.front().entrance].region,
-                                                   &geodns::Entrance::region) == 0;
+      !order.choices.empty() &&
+      std::ranges::count(geodns::entrances_after(cluster, failure.failure, true).regions,
+                         entrances.regions[order.choices.front().entrance].region, &geodns::Entrance::region) == 0;
   const bool answered = !order.choices.empty() && !first_is_dead;
   geodns::ClientAt at{client.country, std::nullopt, client.network};
   if (client.guessed) at.point = client.points.front();

@@ -132,10 +132,11 @@ Terminal answers_text(const model::Cluster& cluster, const AnswersTo& asked) {
                        text::visible_text(addresses_of(region(choice))));
   if (choices.size() > kMostRows) out += fmt::format("  and {} more: --format json\n", choices.size() - kMostRows);
   if (asked.first_is_dead)
-    return terminal_lines(fmt::format("{}\nNO ANSWER: DNS keeps sending these clients to {}, which {}.\nThe fix: swarmplan lint {}\n", out,
-                                      topology.places[region(choices.front()).region].id,
-                                      topology.places[region(choices.front()).region].edge ? "cannot serve them" : "is down",
-                                      text::shell_word(asked.file)));
+    return terminal_lines(
+        fmt::format("{}\nNO ANSWER: DNS keeps sending these clients to {}, which {}.\nThe fix: swarmplan lint {}\n",
+                    out, topology.places[region(choices.front()).region].id,
+                    topology.places[region(choices.front()).region].edge ? "cannot serve them" : "is down",
+                    text::shell_word(asked.file)));
   std::string notes = who_serves(topology, asked) +
                       fmt::format(" Clients keep an answer for {} s, so at worst they notice after {:g} s.",
                                   cluster.dns->ttl, cluster.dns->failover_s);

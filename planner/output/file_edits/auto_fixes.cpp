@@ -94,7 +94,8 @@ class AutoFixFinder {
       if (advice::Edit change = change_for_error(input_, finding); !advice::is_empty(change))
         add({finding.place, AutoFix::Kind::settings, std::move(change)});
     for (const text::Finding& finding : findings)
-      if (finding.rule == "volume-left-behind" && finding.severity == text::Severity::error) pin_optional(finding.place);
+      if (finding.rule == "volume-left-behind" && finding.severity == text::Severity::error)
+        pin_optional(finding.place);
     add_heartbeat();
     add_restarts();
     return std::move(auto_fixes_);

@@ -16,8 +16,8 @@
 #include "planner/output/report/steps/changes_section.hpp"
 #include "planner/output/report/story/input_words.hpp"
 #include "planner/output/report/verdict/verdict_sections.hpp"
-#include "planner/rules/wording/placement_fix.hpp"
 #include "planner/rules/run_rules.hpp"
+#include "planner/rules/wording/placement_fix.hpp"
 
 namespace planner::report {
 namespace {
@@ -94,8 +94,10 @@ Section left_alone_section(const Report& report, const FixRecord& record) {
   for (const text::Finding& finding : report.findings)
     if (rules::stops_its_stack(finding)) stops.insert(finding.rule);
   if (!stops.empty())
-    section.blocks.emplace_back(Paragraph{fmt::format("No stack is written or deployed until you fix {}. `swarmplan lint` says how.",
-                                                      text::enumerate({stops.begin(), stops.end()})), "", "-", 0});
+    section.blocks.emplace_back(
+        Paragraph{fmt::format("No stack is written or deployed until you fix {}. `swarmplan lint` says how.",
+                              text::enumerate({stops.begin(), stops.end()})),
+                  "", "-", 0});
   std::vector<file_edits::Phrase> without_lines;
   for (const DeclinedFix& declined_fix : record.declined)
     if (declined_fix.lines.empty() && !declined_fix.question) without_lines.push_back(declined_phrase(declined_fix));

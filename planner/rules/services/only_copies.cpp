@@ -48,6 +48,18 @@ bool is_seen_to_spread(const model::Service& service, const capacity::StackRoom*
   return layout.topology.nodes.empty() || stackfile::EligibleNodes(layout.topology).of(service).undecided.empty();
 }
 
+std::string split_service_of(const stackfile::StackFile& stack, const model::Service& service) {
+  if (!stack.planned) return "";
+  for (const model::Attachment& network : service.networks)
+    for (const model::Text& alias : network.aliases) {
+      const auto is_other_part = [&](const model::Service& other) {
+        return &other != &service && other.where == service.where && other.name.starts_with(*alias + "-");
+      };
+      if (service.name.starts_with(*alias + "-") && std::ranges::any_of(stack.services, is_other_part)) return *alias;
+    }
+  return "";
+}
+
 std::string node_for_pin(const FileAndLayout& in, const model::Service& service, const capacity::StackRoom& room) {
   const model::Topology& topology = in.layout.topology;
   if (in.layout.live) {

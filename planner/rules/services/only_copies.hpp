@@ -30,6 +30,9 @@ class OnlyCopies {
 bool is_seen_to_spread(const model::Service& service, const capacity::StackRoom* room, const model::Cluster& layout,
                        int homes = 1);
 
+/// Returns the name of the service that a plan has split into this part and those of other zones, or an empty string.
+std::string split_service_of(const stackfile::StackFile& stack, const model::Service& service);
+
 /// Returns the node of the running task, or else one that may run the service, preferably a worker.
 std::string node_for_pin(const FileAndLayout& in, const model::Service& service, const capacity::StackRoom& room);
 

@@ -181,6 +181,7 @@ TEST_CASE("the lint command of a report gives the findings that the report count
   given.folder.write("bad.env", "DIR=/srv/db\nCOUNT=many\n");
   CHECK(GivenStack::json_of({"report", "--env-file", "bad.env"})["findings"].size() ==
         GivenStack::json_of({"lint", "--no-config", "--env-file", "bad.env"})["findings"].size());
+  given.folder.write("v.env", "DIR=/mnt/nfs/db\nCOUNT=1\n");
   CHECK(lint_command_in(run({"plan", "--env-file", "v.env"}).out) ==
         Names{"lint", "cluster.toml", "--env-file", "v.env"});
 }

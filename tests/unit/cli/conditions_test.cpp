@@ -58,7 +58,7 @@ TEST_CASE("a RabbitMQ whose name changes comes back empty, also if a comment all
     const GivenStack given(comment + broker + "}\n");
     CHECK(GivenStack::application()["verdict"]["node"] == "may_stop");
     CHECK(GivenStack::part(GivenStack::application(), "jobs")["restarts_empty"] == true);
-    CHECK(has(report(), "set hostname: jobs"));
+    CHECK(has(report(), "hostname: \"jobs\""));
     CHECK(run({"simulate", "stack.yml", "--fail", "worker-1"}).code == 1);
   }
   const GivenStack given(broker + ", hostname: jobs}\n");

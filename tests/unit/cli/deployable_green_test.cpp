@@ -86,7 +86,9 @@ networks:
 }
 
 TEST_CASE("the stack file warns its reviewer of a database that comes back empty") {
-  const GivenStack given("  db: {image: 'postgres:17', volumes: ['data:/var/lib/postgresql/data']}\n");
+  const GivenStack given(
+      "  # swarmplan: allow volume-left-behind because it is new\n"
+      "  db: {image: 'postgres:17', volumes: ['data:/var/lib/postgresql/data']}\n");
   CHECK(has(GivenStack::words({"stack", "cluster.toml"}), "Swarm may start db without the data"));
 }
 

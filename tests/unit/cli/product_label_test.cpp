@@ -45,7 +45,7 @@ TEST_CASE("the label makes an image of one's own a database, by any name of the 
   // The tag 12 is not a release of PostgreSQL, so the folder of release 18 may be right too.
   CHECK(verdict_on(labelled("postgres", "volumes: ['/mnt/nfs/a:/var/lib/postgresql']")) == "recovers");
   const GivenStack given(labelled("postgres", "ports: ['5432:5432']"));
-  CHECK(findings_of("data-folder-not-mounted") == Names{"warning"});
+  CHECK(findings_of("data-folder-not-mounted") == Names{"error"});
   CHECK(findings_of("database-without-password").empty());
   CHECK(findings_of("dependency-label-unusable").empty());
 }

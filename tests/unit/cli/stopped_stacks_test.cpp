@@ -128,6 +128,17 @@ TEST_CASE_FIXTURE(Project, "two writers on one volume stop") {
   }
 }
 
+TEST_CASE_FIXTURE(Project, "two servers stop if they have one volume, or one name in several zones") {
+  const auto server = [](const std::string& name, const std::string& zone) {
+    return name + ": {" + kPostgres + kRows + ", deploy: {placement: {constraints: [node.hostname == fra-" + zone +
+           "-worker-1]}}}";
+  };
+  expect(server("db", "a") + "\n  " + server("other", "a"), kTwice);
+  expect(server("db", "a") + "\n  " + server("other", "b"), kNone);
+  write("db: {" + kPostgres + kRows + "}", "stack.compose", kZones + "[services.db]\nper_zone = 1\n");
+  CHECK(stops() == kTwice);
+}
+
 TEST_CASE_FIXTURE(Project, "the printed lines for the spec let a database plan") {
   for (const std::string table : {"services", "stacks.blog.services"}) {
     INFO(table);

@@ -31,6 +31,8 @@ nlohmann::json promises_for(const rules::Rule& rule, std::span<const text::Sourc
   const cli::test::Outcome outcome = cli::test::run(arguments);
   if (outcome.code == 2 && rule.refused) return {{"refused", true}};
   REQUIRE_MESSAGE(!outcome.out.empty(), rule.name, ": ", outcome.err);
+  const bool lacks_services = nlohmann::json::parse(outcome.out)["application"]["verdict"]["node"] == "unknown";
+  REQUIRE_MESSAGE((outcome.code == 0 || (outcome.code == 2 && lacks_services)), rule.name, ": ", outcome.err);
   const nlohmann::json application = nlohmann::json::parse(outcome.out)["application"];
   // Harm that the evaluator finds by itself may change just one part of an application that stops in any case.
   return {{"verdict", application["verdict"]},

@@ -61,7 +61,7 @@ bool is_record_of_deploy(Json& value) {
 }
 
 struct Trimmer {
-  bool environment, options;
+  bool environment, options, masks;
   LeftOut left_out = {};
 
   void empty(Json* values) {
@@ -82,7 +82,7 @@ struct Trimmer {
   }
   void service(Json& service) {
     drop(service, {}, {"PreviousSpec"});
-    if (!environment) left_out.passwords += mask_passwords(service);
+    if (masks) left_out.passwords += mask_passwords(service);
     variables(at_path(service, {"Spec", "TaskTemplate", "ContainerSpec", "Env"}));
     empty(at_path(service, {"Spec", "TaskTemplate", "LogDriver", "Options"}));
     Json* mounts = at_path(service, {"Spec", "TaskTemplate", "ContainerSpec", "Mounts"});
@@ -105,7 +105,7 @@ struct Trimmer {
       spec["ForceUpdate"] = *forced;
     task["Spec"] = spec;
     drop(task, {}, {"NetworksAttachments", "Volumes"});
-    if (!environment) left_out.passwords += mask_passwords(task);
+    if (masks) left_out.passwords += mask_passwords(task);
   }
   /// Its plugin's options and context may hold passwords.
   void volume(Json& volume) {
@@ -126,7 +126,7 @@ struct Trimmer {
     drop(value, {"Spec", "CAConfig"}, {"SigningCACert", "SigningCAKey", "ExternalCAs"});
     if (Json* data = at_path(value, {"Spec", "Data"}); data != nullptr) *data = "";
     // The labels of a node decide where tasks run, and constraints repeat them.
-    if (!environment && !value.contains("Description")) left_out.passwords += mask_passwords(value);
+    if (masks && !value.contains("Description")) left_out.passwords += mask_passwords(value);
   }
 };
 
@@ -149,13 +149,13 @@ std::vector<std::string> services_with_history(std::span<const std::string> answ
   return ids;
 }
 
-Snapshot make_snapshot(std::span<const std::string> answers, bool environment, bool options, bool digests) {
-  Trimmer trimmer{environment, options};
+Snapshot make_snapshot(std::span<const std::string> answers, bool environment, bool options, bool in_memory) {
+  Trimmer trimmer{environment, options, !environment && !in_memory};
   JsonText text;
   const auto add = [&](Json& value) {
     if (!value.is_object() || is_record_of_deploy(value)) return;
     trimmer.trim(value);
-    if (!environment && !digests) mask_digests_of_secrets(value);
+    if (trimmer.masks) mask_digests_of_secrets(value);
     text += text.empty() ? JsonText("[\n") : JsonText(",\n");
     text += json_text(value, -1);
   };

@@ -25,8 +25,8 @@ std::vector<std::string> services_with_history(std::span<const std::string> answ
 
 /// `answers`: what `docker … inspect` printed, each an array, or one object. `environment`: keep the values of
 /// environment variables, and all passwords. `options`: keep the options of log and volume drivers too.
-/// `digests`: keep those in the names of secrets, as `environment` does too.
+/// `in_memory`: mask no password, because nobody saves the result, and `drift` must compare them.
 Snapshot make_snapshot(std::span<const std::string> answers, bool environment, bool options = false,
-                       bool digests = false);
+                       bool in_memory = false);
 
 }  // namespace planner::report

@@ -56,7 +56,8 @@ class ObjectMasker {
  private:
   void mask_member(const std::string& key, Json& member) {
     if (!member.is_object() || !text::is_listed(key, " DriverOpts Labels Options ")) return mask(member);
-    for (const auto& [name, value] : member.items()) mask_value(name, value);
+    for (const auto& [name, value] : member.items())  // A password may equal the name of a stack, which must stay.
+      if (!name.starts_with("com.docker.") && !name.starts_with("swarmplan.")) mask_value(name, value);
   }
 
   void mask_value(std::string_view name, Json& value) {

@@ -96,7 +96,8 @@ bool has_data_in_memory(const model::Service& service, const stackfile::DataFold
 }
 
 /// Makes an error of the finding, with the lines that mount the folders.
-void stop_stack(const FileAndLayout& in, std::size_t index, const stackfile::DataFolder& folder, text::Finding& finding) {
+void stop_stack(const FileAndLayout& in, std::size_t index, const stackfile::DataFolder& folder,
+                text::Finding& finding) {
   const model::Service& service = in.stack.services[index];
   const capacity::StackRoom* room = in.judged == nullptr ? nullptr : &in.judged->rooms[index];
   finding.severity = text::Severity::error;
@@ -115,11 +116,13 @@ void stop_stack(const FileAndLayout& in, std::size_t index, const stackfile::Dat
   const bool needs_pin = service.count() == 1 && !service.is_global() && is_seen_to_spread(service, room, in.layout);
   if (needs_pin) line.in_spec += fmt::format("\nwhere = \"node.hostname == {}\"", node_for_pin(in, service, *room));
   finding.has_lines = true;
-  finding.help = fmt::format(
-      "mount a volume at {}{}, {}. If it already runs, save its data first. Then {}{}", text::enumerate(paths),
-      needs_pin ? " and pin it to one node" : "", or_disposable(in.stack),
-      in.stack.services_table.empty() ? fmt::format("define {} under the top-level volumes, and ", text::enumerate(volumes)) : "",
-      line_to_write(in.stack, service, line));
+  finding.help =
+      fmt::format("mount a volume at {}{}, {}. If it already runs, save its data first. Then {}{}",
+                  text::enumerate(paths), needs_pin ? " and pin it to one node" : "", or_disposable(in.stack),
+                  in.stack.services_table.empty()
+                      ? fmt::format("define {} under the top-level volumes, and ", text::enumerate(volumes))
+                      : "",
+                  line_to_write(in.stack, service, line));
 }
 
 model::Service with_other_keys(model::Service service, const yaml::YamlField& written) {

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "planner/base/catalogue/served_product.hpp"
+#include "planner/input/stackfile/appwrite_database.hpp"
 #include "planner/input/stackfile/kept_data.hpp"
 #include "planner/input/systems/traps.hpp"
 #include "planner/rules/rule.hpp"
@@ -18,9 +19,10 @@ bool is_declared_member(const model::Cluster& cluster, const model::Service& ser
   });
 }
 
-/// A Compose file may bring a database that [database] replaces.
+/// Appwrite's Compose file brings databases that [database] replaces.
 bool is_replaced(const model::Cluster& cluster, const model::Service& service) {
-  return cluster.database && std::ranges::none_of(cluster.roles, [&](const model::ServiceRole& role) {
+  return stackfile::is_bundled_beside_managed(cluster, service) &&
+         std::ranges::none_of(cluster.roles, [&](const model::ServiceRole& role) {
            return std::ranges::count(role.uses, service.name) > 0;
          });
 }

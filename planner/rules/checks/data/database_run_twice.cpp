@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "planner/base/catalogue/served_product.hpp"
+#include "planner/input/stackfile/data_folder.hpp"
 #include "planner/input/systems/traps.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/services/only_copies.hpp"
@@ -15,13 +16,21 @@ using When = text::HarmfulSetting::When;
 
 bool is_writable(const model::Mount& mount) { return mount.type && mount.type != "tmpfs" && !*mount.read_only; }
 
-/// Returns true if two tasks on one node would write to the same data files.
+/// Returns true if the mount has data that must last, and a second task on the node would get the same files.
+bool has_data_files(const model::Service& service, const model::Mount& mount) {
+  if (!is_writable(mount) || mount.source->empty() || mount.source->find("{{") != std::string::npos) return false;
+  if (mount.type == "cluster" || stackfile::stated_reach(service) == stackfile::DataReach::none) return false;
+  const std::string folder = stackfile::data_folder_of(service).path;
+  return folder.empty() ? !stackfile::is_beside_database(mount) : catalogue::lies_under(folder, *mount.target);
+}
+
 bool shares_files(const model::Service& service) {
-  return stackfile::stated_reach(service) != stackfile::DataReach::none &&
-         std::ranges::any_of(service.volumes, [](const model::Mount& mount) {
-           return is_writable(mount) && !mount.source->empty() && mount.source->find("{{") == std::string::npos &&
-                  mount.type != "cluster" && !stackfile::is_beside_database(mount);
-         });
+  return std::ranges::any_of(service.volumes,
+                             [&](const model::Mount& mount) { return has_data_files(service, mount); });
+}
+
+bool runs_always(const model::Service& service) {
+  return !model::is_run_once(service) && service.replicas.value_or(1) > 0;
 }
 
 text::Finding stop_if(bool is_certain, text::HarmfulSetting setting, text::Finding finding) {
@@ -34,12 +43,46 @@ text::Finding stop_if(bool is_certain, text::HarmfulSetting setting, text::Findi
 text::Finding on_each_node(const ServiceInFile& in, std::string_view database) {
   const model::Service& service = in.service;
   const bool is_disposable = stackfile::stated_reach(service) == stackfile::DataReach::none;
-  return stop_if(!is_disposable && is_seen_to_spread(service, in.room, in.layout), {"", service.name, "", When::spread},
-                 {.message = {fmt::format("services.{} runs {} on each node that it may use", service.name, database),
+  return stop_if(
+      !is_disposable && is_seen_to_spread(service, in.room, in.layout), {"", service.name, "", When::spread},
+      {.message = {fmt::format("services.{} runs {} on each node that it may use", service.name, database),
+                   "each task is a separate database, and clients reach any of them"},
+       .where = service.mode.where,
+       .help = "remove its global mode, so that it has one replica, and pin it to the node that has the data"});
+}
+
+text::Finding in_each_zone(const ServiceInFile& in, std::string_view database, const std::string& whole) {
+  return stop_if(stackfile::stated_reach(in.service) != stackfile::DataReach::none, {"", in.service.name, "volumes"},
+                 {.message = {fmt::format("services.{} runs {} in each zone", whole, database),
                               "each task is a separate database, and clients reach any of them"},
-                  .where = service.mode.where,
-                  .help = "run one replica, and pin it to the node that has the data. First " +
-                          line_to_write(in.stack, service, {"deploy", "mode: replicated", "mode = \"replicated\""})});
+                  .where = in.service.where,
+                  .help = "replace per_zone with replicas = 1, and pin it to the node that has the data"});
+}
+
+/// Reports an earlier server of the file that has the same data files. Servers with other constraints may
+/// each have a volume of that name on a node of their own.
+std::optional<text::Finding> with_files_of_other(const ServiceInFile& in, std::string_view database) {
+  const model::Service& service = in.service;
+  for (const model::Mount& own : service.volumes) {
+    if (!has_data_files(service, own)) continue;
+    for (const model::Service* other = in.stack.services.data(); other != &service; ++other) {
+      const auto is_same = [&](const model::Mount& mount) {
+        return mount.source == *own.source && mount.target == *own.target && mount.other_keys.empty() &&
+               has_data_files(*other, mount);
+      };
+      if (!own.other_keys.empty() || std::ranges::none_of(other->volumes, is_same)) continue;
+      if (catalogue::database_served(*other) != database || !runs_always(*other) ||
+          !std::ranges::is_permutation(model::values_of(service.constraints), model::values_of(other->constraints)))
+        continue;
+      return text::Finding{.message = {fmt::format("services.{} and {} both run {} on {}", service.name, other->name,
+                                                   database, *own.source),
+                                       "on one node, they damage each other's files"},
+                           .where = own.where,
+                           .help = "give each server a volume or folder of its own",
+                           .settings = {{"", service.name, "volumes"}, {"", other->name, "volumes"}}};
+    }
+  }
+  return std::nullopt;
 }
 
 text::Finding with_replicas(const ServiceInFile& in, std::string_view database) {
@@ -75,8 +118,11 @@ text::Finding started_first(const ServiceInFile& in, std::string_view database, 
 std::vector<text::Finding> check(const ServiceInFile& in) {
   const model::Service& service = in.service;
   const std::string_view database = catalogue::database_served(service);
+  if (database.empty() || !runs_always(service)) return {};
+  if (std::optional<text::Finding> finding = with_files_of_other(in, database)) return {std::move(*finding)};
   if (!systems::is_database_without_replication(service)) return {};
-  if (model::is_run_once(service)) return {};
+  if (const std::string whole = split_service_of(in.stack, service); !whole.empty())
+    return {in_each_zone(in, database, whole)};
   if (service.mode == "global" &&
       (in.room == nullptr ? service.constraints.empty() : is_seen_to_spread(service, in.room, in.layout)))
     return {on_each_node(in, database)};

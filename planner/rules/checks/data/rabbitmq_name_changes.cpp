@@ -52,7 +52,7 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
            {text::Bearing::Kind::certain,
             "RabbitMQ keeps its queues, messages and users under its host name, and each new task gets another one"},
        .has_lines = true,
-       .settings = {{"", service.name, "volumes"}, {"", service.name, "hostname"}}}};
+       .settings = {{"", service.name, "", text::HarmfulSetting::When::restarted}}}};
 }
 
 }  // namespace

@@ -106,14 +106,6 @@ bool stays_by_constraints(const model::Service& service) {
          (catalogue::database_served(service).empty() || !stackfile::asks_only_for_places(service));
 }
 
-/// The parts of a service that is split into zones have its name as an alias.
-bool is_part_in_zone(const model::Service& service) {
-  return std::ranges::any_of(service.networks, [&](const model::Attachment& network) {
-    return std::ranges::any_of(network.aliases,
-                               [&](const model::Text& alias) { return service.name.starts_with(*alias + "-"); });
-  });
-}
-
 text::Finding unpinned_store(const FileAndLayout& in, std::size_t index, const model::Mount& mount,
                              const stackfile::MountData& data) {
   const model::Service& service = in.stack.services[index];
@@ -125,7 +117,7 @@ text::Finding unpinned_store(const FileAndLayout& in, std::size_t index, const m
                         .settings = {{"", service.name, "", text::HarmfulSetting::When::spread}}};
   if (service.count() > 1) {
     finding.help = *pin_apart(service, in.layout);
-  } else if (in.stack.planned && is_part_in_zone(service)) {
+  } else if (!split_service_of(in.stack, service).empty()) {
     finding.help = "give one node in each zone a label under [cluster.labels], and add that label to its `where`";
   } else {
     const std::string pin = "node.hostname == " + node_for_pin(in, service, in.judged->rooms[index]);
@@ -155,7 +147,9 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
     if (service.mode != "replicated" || model::is_run_once(service) || stays || states_no_data_stays(in, service))
       continue;
     // The rule database-run-twice stops several servers that do not replicate, and no pin helps them.
-    const bool runs_twice = service.count() > 1 && systems::is_database_without_replication(service);
+    const bool has_several =
+        (service.count() > 1 && !service.replicas.is_assumed()) || !split_service_of(in.stack, service).empty();
+    const bool runs_twice = has_several && systems::is_database_without_replication(service);
     const model::Mount* mount = runs_twice ? nullptr : local_data_of_store(service, places);
     if (mount != nullptr && is_seen_to_spread(service, room, in.layout, homes) &&
         only_copies.has(service, places.of(service)))

@@ -83,9 +83,11 @@ std::string lines_for(const Facts& facts, const std::vector<std::string>& networ
   const std::string tunnels =
       "connect the nodes by WireGuard: write each node's present address as `public`, and give it an `address` in an "
       "unused private network";
-  if (facts.cluster.compose.empty()) return tunnels + ". Then write this under [network]:\nwireguard_port = 51820";
+  if (facts.cluster.compose.empty())
+    return tunnels + ". Then add this line to the table [network]:\nwireguard_port = 51820";
   return fmt::format(
-      "{}, with `wireguard_port = 51820` under [network]. Or write this under {} in your Compose or stack file; a network "
+      "{}, with `wireguard_port = 51820` under [network]. Or write this under {} in your Compose or stack file; a "
+      "network "
       "that runs already needs a new name too:\ndriver_opts: {{encrypted: \"\"}}",
       tunnels, text::enumerate(networks));
 }

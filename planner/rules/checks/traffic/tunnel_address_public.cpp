@@ -26,7 +26,8 @@ std::vector<text::Finding> check(const Facts& facts) {
   if (nodes.size() < 2) return {};
 
   std::vector<text::HarmfulSetting> settings;
-  for (const model::StackSource& stack : facts.cluster.stacks) settings.push_back({stack.name, "", ""});
+  for (const model::StackSource& stack : facts.cluster.stacks)
+    settings.push_back({stack.name, "", "", text::HarmfulSetting::When::joined});
   const model::Node& first = *nodes.front();
   return {{.message = {fmt::format("{} have a public `address` and no `public`, so no tunnel joins them",
                                    text::folded(names, 4)),

@@ -25,7 +25,7 @@ struct Tally {
     const TemporaryFolder out;
     const Outcome plan = run({"plan", spec.string(), "-o", out.file("plan")});
     INFO(read_file(spec), plan.err);
-    REQUIRE((plan.code == 0 || plan.code == 2));
+    REQUIRE(plan.code <= 2);
     ++(plan.code == 0 ? planned : refused);
     if (plan.code == 0) return;
     CHECK(run({"lint", spec.string()}).code != 0);

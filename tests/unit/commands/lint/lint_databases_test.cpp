@@ -16,13 +16,14 @@ std::string placed(const std::string& constraint) {
 void check_both(const Names& files, bool empty) {
   Names lint{"lint"};
   lint.insert(lint.end(), files.begin(), files.end());
-  CHECK(GivenStack::json_of(lint)["summary"]["warning"] == (empty ? 1 : 0));
+  const nlohmann::json summary = GivenStack::json_of(lint)["summary"];
+  CHECK(summary["warning"].get<int>() + summary["error"].get<int>() == (empty ? 1 : 0));
   CHECK(GivenStack::part(GivenStack::application(files), "db")["restarts_empty"] == empty);
 }
 
 }  // namespace
 
-TEST_CASE("a database that may move, or has no volume, gets one warning") {
+TEST_CASE("a database that may move, or has no volume, gets one finding") {
   for (const std::string& keys :
        {kWithVolume, kWithVolume + placed("node.role == manager"), kWithVolume + placed("node.role == worker"),
         kWithVolume + placed("node.labels.zone == fra.a"), std::string("image: 'mongo:7'"),

@@ -54,7 +54,7 @@ TEST_CASE("an address in the default of a variable counts: a private port does n
   }
   const ComposeResult one = run({service("    ports: ['${P:-192.0.2.1:80}:80']\n")});
   CHECK(value_at(one, "services.a.ports.0") == "{target: 80, published: 80, protocol: tcp, mode: ingress}");
-  CHECK(says(reported(one, "services.a.ports.host_ip"), "publishes on every address"));
+  CHECK(says(reported(one, "services.a.ports.host_ip"), "is meant for the address 192.0.2.1"));
   CHECK(value_at(run({service("    ports: ['${P:-}:80']\n")}), "services.a.ports.0") ==
         "{target: 80, protocol: tcp, mode: ingress}");
 }

@@ -230,7 +230,7 @@ TEST_CASE("among equally weak parts, the database and the proxy come before a si
 }
 
 TEST_CASE("plan ends with the result and one line for the files, and report.txt has everything") {
-  const GivenStack given(kWeb + kDatabase);
+  const GivenStack given(kWeb + kDatabase, "[services.db]\nwhere = 'node.hostname == a1'\n");
   const Outcome planned = run({"plan", "cluster.toml", "-o", "out"});
   check_fits(planned.out, 24);
   CHECK(has(planned.out, "Full report    out/report.txt"));
