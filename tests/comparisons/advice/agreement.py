@@ -12,6 +12,7 @@ STATES = ["works", "recovers", "unknown", "may_stop", "stops"]
 DO_NOT_FIT = {"replicas-do-not-fit", "network-too-small"}
 # These rules judge the whole Swarm, and need no key of a file.
 ON_SWARM = DO_NOT_FIT | {"replicas-do-not-fit-after-loss", "start-first-deadlock"}
+LEFT_BEHIND = "# swarmplan: allow volume-left-behind because a backup restores it"
 
 
 def write(name, text):
@@ -71,10 +72,26 @@ class Swarm:
             if "compose" in self.listed[name] and "web" in content["services"] and chance.random() < 0.4:
                 self.listed[name]["services"] = {key: {"per_zone": 1} for key in content["services"]
                                                  if key in ("web", "cache")}
-        self.report = run_json("report", self.spec("listed.toml", stacks=self.listed))
+        self.spec("listed.toml", stacks=self.listed)
+        self.unpinned = [name for name, content in self.stacks.items()
+                         if "db" in content["services"] and "deploy" not in content["services"]["db"]]
+        if self.unpinned:
+            self.allow_unpinned()
+        self.report = run_json("report", "listed.toml")
         run("plan", "listed.toml")
         # In a running Swarm, a stack of tools beside an application has its row and is optional.
         self.has_tools_apart = len({"web" in content["services"] for content in self.stacks.values()}) > 1
+
+    def allow_unpinned(self):
+        """A database without a pin stops the plan. A comment lets it through, so that its verdict is compared too."""
+        stops = {each["file"] for each in judged("listed.toml")["findings"]
+                 if (each["rule"], each["severity"]) == ("volume-left-behind", "error")}
+        same("stopped stacks", {f"{name}.yml" for name in self.unpinned}, stops)
+        run("plan", "listed.toml", codes=(1,))
+        assert not pathlib.Path("plan").exists(), "a plan that stops has written files"
+        mount = "    - type: volume\n      source: db\n"
+        for file in stops:
+            write(file, pathlib.Path(file).read_text().replace(mount, f"    {LEFT_BEHIND}\n{mount}"))
 
     def spec(self, name, **tables):
         return write(name, toml_of({**self.layout, "goals": self.goals, **tables}))
@@ -186,11 +203,11 @@ def one_run(seed):
         except AssertionError as failure:
             failures.append(f"\nFAILED {check.__name__} of seed {seed}: {failure}")
     assert not failures, "".join(failures)
-    return {"per_zone": "per_zone" in str(swarm.listed),
+    return {"per_zone": "per_zone" in str(swarm.listed), "unpinned": bool(swarm.unpinned),
             "survives": swarm.report["application"]["verdict"]["zone"] in STATES[:2],
             **{rule: 1 for rule, _ in rules(swarm.report, DO_NOT_FIT | {"port-clash"})}}
 
 
 if __name__ == "__main__":
     run_seeds(one_run, {"per_zone": 0.15, "survives": 0.15, "port-clash": 0.02, "network-too-small": 0.05,
-                        "replicas-do-not-fit": 0.02})
+                        "replicas-do-not-fit": 0.02, "unpinned": 0.05})

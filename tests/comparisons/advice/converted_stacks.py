@@ -28,6 +28,14 @@ def findings(rule, *inputs):
     return [each for each in json.loads(linted.stdout)["findings"] if each["rule"] == rule]
 
 
+def hints(*inputs):
+    """Returns the rule of each finding. All must be hints, which fail only `--fail-on info`."""
+    swarmplan("lint", *inputs, "--fail-on", "info", codes=(1,))
+    found = json.loads(swarmplan("lint", *inputs, "--fail-on", "warning", "--format", "json").stdout)["findings"]
+    assert {each["severity"] for each in found} == {"info"}, found
+    return sorted(each["rule"] for each in found)
+
+
 def planned_stack():
     return yaml.safe_load(swarmplan("stack", "cluster.toml").stdout)
 
@@ -162,7 +170,7 @@ class Findings(InOwnFolder):
             with self.subTest(inputs):
                 (finding,) = findings("dot-env-unread", *inputs)
                 self.assertIn("LEVEL, TAG get no value", finding["message"])
-                swarmplan("lint", *inputs, "--fail-on", "warning")
+                self.assertEqual(hints(*inputs), ["dot-env-unread"])
         self.assertEqual(findings("dot-env-unread", "compose.yml", "--env-file", ".env"), [])
         write("cluster.toml", AS_WRITTEN + 'env_file = ".env"\n' + NODES)
         self.assertEqual(findings("dot-env-unread"), [])
@@ -176,14 +184,15 @@ class Findings(InOwnFolder):
         for table in *CONVERTED, AS_WRITTEN:
             project(table, nodes=nodes("198.51.100"), web=WEB)
             self.assertIn("is not encrypted", one_line(swarmplan("report", "--details").stdout))
-            swarmplan("lint", "cluster.toml", "--select", "overlay-unencrypted", "--fail-on", "info")
+            of_update = [] if table == AS_WRITTEN else ["update-restarts-all-replicas"]
+            self.assertEqual(hints("cluster.toml"), ["overlay-unencrypted", *of_update])
             project(table, nodes=nodes("10.99.0"), web=WEB)
             self.assertEqual(findings("overlay-unencrypted"), [])
             project(table, {"networks": {"default": {"driver_opts": {"encrypted": ""}}}}, nodes("198.51.100"), web=WEB)
             self.assertEqual(findings("overlay-unencrypted"), [])
         project("", nodes=nodes("198.51.100"), web=WEB)
         self.assertEqual(len(findings("overlay-unencrypted", "cluster.toml", "compose.yml")), 1)
-        swarmplan("lint", "cluster.toml", "compose.yml", "--select", "overlay-unencrypted", "--fail-on", "info")
+        self.assertEqual(hints("cluster.toml", "compose.yml"), ["overlay-unencrypted"])
 
     def test_an_env_file_as_a_mapping_is_told_to_become_a_path(self):
         project(web={**WEB, "env_file": [{"path": "local.env", "required": False}]})

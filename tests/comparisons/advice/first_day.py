@@ -42,7 +42,7 @@ class Data(WithStack):
                       "gitlab/gitlab-ce:17.5.0-ce.0", "nextcloud:30", "n8nio/n8n:1.70.0", "solr:9"):
             with self.subTest(image):
                 self.assertEqual(self.judge(app={"image": image}), "may_stop")
-                self.assertEqual(self.rules["data-folder-not-mounted"], "warning")
+                self.assertEqual(self.rules["data-folder-not-mounted"], "error")
                 disposable = {"labels": {"swarmplan.data": "disposable"}}
                 self.assertEqual(self.judge(app={"image": image, "deploy": disposable}), "recovers")
 

@@ -12,6 +12,7 @@ from fix_runs import files_in, fix, one_line, swarmplan
 from stack_cases import findings
 
 STRICT_CHECK = {"test": "pg_isready", "interval": "2s", "retries": 5}
+LEFT_BEHIND = "# swarmplan: allow volume-left-behind because the pin comes later"
 POSTGRES = {"image": "postgres:16", "environment": {"POSTGRES_PASSWORD": "${PASSWORD:-x}"}}
 
 
@@ -121,10 +122,18 @@ class Choices(InOwnFolder):
                                   ("compose.data.yml", "COMPOSE_FILE=compose.yml:compose.data.yml", 2)]:
             compose(["rows"], other, db={"volumes": ["rows:/var/lib/postgresql/data"]})
             write(".env", env)
-            spec = init()
+            said = one_line(swarmplan("init").stderr).partition("Decide this first")[2]
+            self.assertIn("services.twice runs PostgreSQL 2 times", said)
+            self.assertEqual("services.db runs PostgreSQL without a named volume" in said, count == 1)
+            swarmplan("fmt", "--check")
+            swarmplan("plan", codes=(1,))
+            spec = tomllib.loads(read("cluster.toml"))
             self.assertEqual(len(spec["stack"]["compose"]), count)
             self.assertEqual(f"# {other} mounts the data folder of db" in read("cluster.toml"), count == 1)
             self.assertFalse([table for table in spec["services"].values() if "volumes" in table])
+            write("cluster.toml", read("cluster.toml") + ('data = "disposable"\n' if count == 1 else "") +
+                  '[services.twice]\nreplicas = 1\ndata = "disposable"\n')
+            swarmplan("plan")
             os.remove(other)
             os.remove("cluster.toml")
 
@@ -307,7 +316,11 @@ class PinsInTheSpec(InOwnFolder):
     def test_the_report_the_steps_and_the_fix_agree(self):
         write("stack.yml", SHOP)
         write("cluster.toml", SPEC)
+        self.assertIn(b"[volume-left-behind]", swarmplan("plan", codes=(1,)).stderr)
+        mount = '    volumes: ["db:'
+        write("stack.yml", read("stack.yml").replace(mount, f"    {LEFT_BEHIND}\n{mount}"))
         swarmplan("plan")
+        write("stack.yml", SHOP)
         compose_file = read("stack.yml")
         fix("cluster.toml", "--allow", "pin:db", "--allow", "pin:web")
         self.assertEqual(read("stack.yml"), compose_file)
@@ -346,7 +359,8 @@ class Appwrite(InOwnFolder):
                 postgresql={**POSTGRES, "volumes": ["db:/var/lib/postgresql/data"]})
 
     def test_the_orchestrator_gets_the_bucket_and_an_attachable_network(self):
-        write("cluster.toml", SPEC + '[storage]\ndriver = "wasabi"\nbucket = "files"\nregions = ["eu-west-2"]\n')
+        write("cluster.toml", SPEC + '[storage]\ndriver = "wasabi"\nbucket = "files"\nregions = ["eu-west-2"]\n'
+              '[services.postgresql]\nwhere = "node.hostname == fra-a-worker-1"\n')
         planned = yaml.safe_load(swarmplan("stack").stdout)
         settings = str(planned["services"]["orchestrator"]["environment"])
         for words in ("https://s3.eu-west-2.wasabisys.com", "_APP_STORAGE_WASABI_ACCESS_KEY", "_WASABI_SECRET"):

@@ -20,6 +20,12 @@ WITH_DATABASE = """services:
     volumes: ["db:/var/lib/postgresql/data"]
 volumes: {db: {}}
 """
+OWN_DATABASE = """services:
+  db:
+    image: postgres:17
+    deploy: {labels: [swarmplan.data=disposable]}
+  web: {deploy: {replicas: 4}}
+"""
 
 
 class RecipeFiles(InOwnFolder):
@@ -75,7 +81,7 @@ class RecipeFiles(InOwnFolder):
         fix("stack.yml")
         self.assertIn(f"it is now in {RECIPE}", one_line(swarmplan("plan", codes=(2,)).stderr))
         self.assertIn("add that file to files", one_line(swarmplan("lint", codes=(1,)).stdout))
-        self.assertIn("could not be read", one_line(swarmplan("report", "--quiet").stdout))
+        self.assertIn("could not be read", one_line(swarmplan("report", "--quiet", codes=(2,)).stdout))
 
     def test_the_recipe_does_not_replace_a_service_of_the_named_files(self):
         write("stack.yml", WITH_DATABASE)
@@ -137,7 +143,7 @@ class RecipeFiles(InOwnFolder):
     def test_lint_prefers_the_service_of_a_second_file_to_the_recipe(self):
         write("stack.yml", WITH_DATABASE)
         fix("stack.yml")
-        write("stack.prod.yml", "services:\n  db: {image: 'postgres:17'}\n  web: {deploy: {replicas: 4}}\n")
+        write("stack.prod.yml", OWN_DATABASE)
         for files in (["."], ["-c", "stack.yml", "-c", "stack.prod.yml"]):
             self.assertIn("database-without-password", one_line(swarmplan("lint", *files).stdout))
         write(RECIPE, read(RECIPE) + "bogus: 1\n")
@@ -151,8 +157,7 @@ class RecipeFiles(InOwnFolder):
         write("stack.yml", WITH_DATABASE.replace("postgres:17", "postgres:17\n    ports: ['5432:5432']"))
         fix("stack.yml")
         self.assertIn("5432:5432", read(RECIPE))
-        write("stack.prod.yml",
-              "services:\n  db: {image: 'postgres:17', ports: ['5432:5432']}\n  web: {deploy: {replicas: 4}}\n")
+        write("stack.prod.yml", OWN_DATABASE.replace("postgres:17", "postgres:17\n    ports: ['5432:5432']"))
         self.assertNotIn("port-clash", one_line(swarmplan("lint", ".").stdout))
 
     def assert_recipe_is_checked_once(self, *files):

@@ -207,6 +207,9 @@ class Parts(InOwnFolder):
     def test_a_listed_stack_has_the_note_on_empty_restarts(self):
         stack_file("a/stack.yml", db=database())
         write("cluster.toml", NODES + listed("a", key="compose"))
+        self.assertIn("[volume-left-behind]", words("plan", codes=(1,)))
+        allowed = "    # swarmplan: allow volume-left-behind because a backup restores it\n    - data:"
+        write("a/stack.yml", read("a/stack.yml").replace("    - data:", allowed))
         swarmplan("plan")
         self.assertIn("Swarm may start db without the data", read("plan/stacks/a.yml"))
 
@@ -240,9 +243,10 @@ class RunningSwarm(InOwnFolder):
                                     ("172.20.0.1", "172.20.0.2"): False}.items():
             write("cluster.toml", spec.format(*addresses))
             self.assertEqual(hint in rules("cluster.toml"), is_mixed)
-            findings("cluster.toml", "--ignore", "manager-count-low", "--fail-on", "warning")
+            found = rules("cluster.toml", "--ignore", "manager-count-low", "--fail-on", "info", code=int(is_mixed))
+            self.assertEqual(found, {hint} if is_mixed else set())
         nodes = three_managers()
-        nodes[2]["ManagerStatus"]["Addr"] = "172.20.0.1:2377"
+        nodes[2]["ManagerStatus"]["Addr"] = "192.0.2.1:2377"
         write("swarm.json", json.dumps(nodes))
         self.assertIn(hint, rules("swarm.json"))
 
@@ -260,9 +264,9 @@ class Folders(InOwnFolder):
         for name in ("blog", "docs"):
             stack_file(f"{name}.yml", web=routed(name))
         stack_file("mail.yml", smtp={"image": "acme/smtp:1", "mem_limit": "1g"})
-        self.assertIn(("mail.yml", "stack-key-refused", "info"), findings(".", "--fail-on", "warning"))
+        self.assertEqual(findings(".", "--fail-on", "warning"), [("mail.yml", "stack-key-refused", "info")])
         write("swarmplan.toml", '[lint]\nseverity = { stack-key-refused = "error" }\n')
-        self.assertIn(("mail.yml", "stack-key-refused", "error"), findings(".", code=1))
+        self.assertEqual(findings(".", code=1), [("mail.yml", "stack-key-refused", "error")])
         self.assertEqual(swarmplan("lint", ".", "--diff", "--unsafe").stdout, b"")
 
     def test_one_image_on_one_port_in_two_stacks_is_a_hint(self):

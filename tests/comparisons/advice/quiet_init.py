@@ -22,6 +22,8 @@ from fix_runs import swarmplan
 
 CATALOGUE = pathlib.Path(__file__).resolve().parents[3] / "planner/base/catalogue/products"
 MOUNT = re.compile(r"[\w.-]+:(/[\w.-]+)+")
+# These products have no data folder, and do not start, until their command names one.
+COMMANDS = {"minio/minio": "server /data", "typesense/typesense": "--data-dir /data"}
 LOST = "application-lost-with-domain"
 
 
@@ -70,6 +72,8 @@ def services_of_catalogue():
                 variant = row.get("variant", "")
                 image = "/".join([*owners, name]) + f":{tag}" + (f"-{variant}" if variant[:1].isalpha() else "")
                 service = {"image": image, "command": [variant]} if variant.startswith("-") else {"image": image}
+                if command := COMMANDS.get(image.partition(":")[0]):
+                    service["command"] = command
                 yield service
                 if "also" in row:
                     yield service | {"volumes": [row["folder"], row["also"]]}
@@ -126,6 +130,13 @@ class Catalogue(unittest.TestCase):
         self.assertGreaterEqual(counts[1], 40)
         self.assertGreaterEqual(counts[2], 4)
 
+    def test_an_unknown_folder_is_left_to_the_user(self):
+        for image in COMMANDS:
+            with self.subTest(image), project({"app": {"image": image}}):
+                self.assertRegex(swarmplan("init").stderr, rb"Decide this first.*\n.*app runs .* without a named vol")
+                self.assertEqual(written_mounts(), {})
+                self.assertIn(b"[data-folder-not-mounted]", swarmplan("plan", codes=(1,)).stderr)
+
     def test_two_folders_get_two_volumes(self):
         with project({"proxy": {"image": "jc21/nginx-proxy-manager:2"}}):
             swarmplan("init")
@@ -178,7 +189,7 @@ class Pins(unittest.TestCase):
             write("cluster.toml", read("cluster.toml").replace("# survive =", "application ="))
             self.assertEqual(self.severities("stack-unplaceable"), {"db": "warning"})
 
-    def test_other_stops_stay_warnings(self):
+    def test_other_stops_are_no_hints(self):
         cases = {"deliberate": database("node.labels.db == true"),
                  "deliberate, without data": web("node.labels.db == true", replicas=1),
                  "replicated": web("node.labels.db == true"),
@@ -187,12 +198,13 @@ class Pins(unittest.TestCase):
                  "not pinned": database(),
                  "restarts empty": database("node.labels.db == true", volume="dumps:/backup"),
                  "without a node": web("node.hostname == ${HOST:-absent}", replicas=1)}
+        severities = {"deliberate": "info", "deliberate, without data": "info", "not pinned": "error"}
         for name, service in cases.items():
             with self.subTest(name), project({"app": service}, False):
                 write("cluster.toml", ONE_LABELLED_NODE)
                 stops = {LOST, "stack-unplaceable", "volume-left-behind"}
                 found = {each["severity"] for each in lint() if each["rule"] in stops}
-                self.assertEqual(found, {"info" if name.startswith("deliberate") else "warning"})
+                self.assertEqual(found, {severities.get(name, "warning")})
 
 
 def check_projects(folders):

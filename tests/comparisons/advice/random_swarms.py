@@ -105,7 +105,7 @@ def dumped_nodes(labelled):
     """`labelled` is what `swarmplan labels` prints as JSON."""
     objects = []
     for number, node in enumerate(labelled["nodes"], 1):
-        role, address = node["labels"]["role"], f"192.0.2.{number}"
+        role, address = node["labels"]["role"], f"10.99.0.{number}"
         objects.append({
             "ID": node["hostname"].ljust(25, "x"),
             "Spec": {"Labels": node["labels"], "Role": role, "Availability": "active"},

@@ -11,6 +11,9 @@ from fix_cases import InOwnFolder, read, write
 from fix_runs import files_in, one_line, swarmplan
 from stack_cases import NODES, database, listed, on, report, stack_file
 
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "compatibility"))
+from upgrade_steps import STEPS  # noqa: E402
+
 RELEASES = pathlib.Path(__file__).resolve().parents[2] / "data/releases"
 DB = """[services.db]
 image = "postgres:16"
@@ -142,6 +145,8 @@ class Changes(InOwnFolder):
             folder = shutil.copytree(archive.parent / "files", archive.parent.name)
             with tarfile.open(archive) as opened:
                 opened.extractall(folder)
+            for step in STEPS.get(archive.parent.name, []):
+                step.apply(folder)
             out = next(pathlib.Path(folder).rglob(".swarmplan-manifest")).parent
             words = ["plan", str(out.parent / ("witness.toml" if out.parent.name == "examples" else "cluster.toml")),
                      "-o", str(out)]
@@ -168,7 +173,7 @@ class Order(InOwnFolder):
 
     def test_a_stack_follows_those_that_it_uses(self):
         stack_file("app/stack.yml", web={"image": "a:1", "networks": ["n"], "environment": {"DB_HOST": "data_db"}})
-        stack_file("data/stack.yml", db=database(networks=["n"]))
+        stack_file("data/stack.yml", db=database("fra-a-worker-1", networks=["n"]))
         for after, order in [("", "data app"), ('after = ["app"]\n', "app data")]:
             plan(NODES + listed("app", "data") + after)
             self.assertEqual(self.order(), order)
@@ -176,7 +181,7 @@ class Order(InOwnFolder):
     def test_a_cycle_leaves_the_order_of_the_others(self):
         for name, host in [("app", "data_db"), ("orders", "users_web"), ("users", "orders_web")]:
             stack_file(f"{name}/stack.yml", web={"image": "a:1", "networks": ["n"], "environment": {"A_HOST": host}})
-        stack_file("data/stack.yml", db=database(networks=["n"]))
+        stack_file("data/stack.yml", db=database("fra-a-worker-1", networks=["n"]))
         plan(NODES + listed("app", "data", "orders", "users"))
         self.assertEqual(self.order(), "data app orders users")
 

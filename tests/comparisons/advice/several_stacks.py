@@ -158,9 +158,10 @@ class Verdicts(InOwnFolder):
 class Plans(InOwnFolder):
     def test_each_stack_gets_the_file_that_it_would_get_alone(self):
         split = '[PREFIXservices.api]\nimage = "a:1"\nper_zone = 1\nsecrets = ["key"]\n'
+        disposable = "deploy: {labels: [swarmplan.data=disposable]}"
         for name, image in (("shop", "postgres:17"), ("wiki", "mariadb:11")):
             write(f"{name}/motd", name)
-            write(f"{name}/stack.yml", f"services: {{db: {{image: '{image}', configs: [motd]}}}}\n"
+            write(f"{name}/stack.yml", f"services: {{db: {{image: '{image}', configs: [motd], {disposable}}}}}\n"
                                        "configs: {motd: {file: ./motd}}\n")
             write(f"{name}.toml", NODES + f'[stack]\ncompose = "{name}/stack.yml"\n' + split.replace("PREFIX", ""))
         write("cluster.toml", NODES + "".join(listed(name, key="compose") + split.replace("PREFIX", f"stacks.{name}.")

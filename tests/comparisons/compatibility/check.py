@@ -7,7 +7,8 @@ import sys
 from pathlib import Path
 
 sys.dont_write_bytecode = True
-from observe import copy_of, observe, read_promises  # noqa: E402
+from observe import copy_of, files_in, observe, read_promises  # noqa: E402
+from upgrade_steps import STEPS  # noqa: E402
 
 CORRECTED = [line for line in Path(__file__).with_name("corrected.txt").read_text(encoding="utf-8").splitlines()
              if line and not line.startswith("#")]
@@ -36,12 +37,26 @@ def broken_promises(binary, line, promised, folder):
             for subject, words in promised.items() if words - facts[subject]]
 
 
+def contents_of(folder):
+    return {path: path.read_bytes() for path in files_in(folder)}
+
+
+def missed_stop(binary, step, folder):
+    """Returns a sentence unless the line of this upgrade step stops for its rule, and leaves all files as they are."""
+    before = contents_of(folder)
+    facts, errors = observe(binary, step.line, folder)
+    if facts["exit"] != {"1"} or f"[{step.rule}]" not in errors or "Nothing was written" not in errors:
+        return [f"it does not stop for {step.rule} before the upgrade step\n{errors}".rstrip()]
+    return [] if contents_of(folder) == before else ["it stops, but has changed files"]
+
+
 def main():
     if len(sys.argv) != 2:
         sys.exit(__doc__)
     binary = os.path.abspath(sys.argv[1])
     passed = failed = 0
     for promises in sorted(Path(__file__).resolve().parents[2].glob("data/releases/*/promises.txt")):
+        steps = {step.line: step for step in STEPS.get(promises.parent.name, [])}
         with copy_of(promises.parent) as folder:
             for line, recorded in read_promises(promises):
                 promised = without_corrected(recorded)
@@ -49,11 +64,16 @@ def main():
                     promised = {**({} if code == "2" else promised), "exit": {code}}
                 if subject := EMPTY_LISTS.get(f"{promises.parent.name} $ {line}"):
                     del promised[subject]
-                broken = broken_promises(binary, line, promised, folder)
+                broken = []
+                if step := steps.pop(line, None):
+                    broken = missed_stop(binary, step, folder)
+                    step.apply(folder)
+                broken += broken_promises(binary, line, promised, folder)
                 for sentence in broken:
                     print(f"{promises.parent.name}: swarmplan {line}: {sentence}")
                 passed += not broken
                 failed += bool(broken)
+        assert not steps, f"{promises} lacks the lines of these upgrade steps: {list(steps)}"
     print(f"{passed} passed, {failed} failed")
     return 1 if failed or not passed else 0
 

@@ -134,11 +134,23 @@ def check_failure(layout, spec, lost, shown):
     assert states["entry"] == row["fate"] == expected, (lost, states, row)
     assert shown["headline"]["fate"].replace("-", "_") == told["application"]["state"], (lost, shown["headline"])
     assert done.returncode == (STATES.index(told["application"]["state"]) > 1), lost
-    if layout.check in ("connects", "path"):
-        answering, failing = sites_after(layout, lost)
-        answers = as_json(spec, "dns", "resolve", "--from", "IN", *(f"--down={ref}" for ref in lost))["answers"]
-        assert {each["place"] for each in answers} == answering | (failing if layout.check == "connects" else set())
+    if layout.check:
+        check_answers(layout, spec, lost)
     return expected
+
+
+def resolve(spec, country, lost, *options):
+    return run(spec, "dns", "resolve", "-", "--from", country, *(f"--down={ref}" for ref in lost), *options)
+
+
+def check_answers(layout, spec, lost):
+    """`dns resolve` lists the sites that DNS keeps, and fails unless the first of them answers."""
+    answering, failing = sites_after(layout, lost)
+    done = resolve(spec, "IN", lost, "--format", "json")
+    places = [each["place"] for each in json.loads(done.stdout)["answers"]]
+    kept = {"path": answering, "connects": answering | failing, "unanswered": set(SITES)}
+    assert set(places) == kept[layout.check], (lost, places)
+    assert done.returncode == (not places or places[0] not in answering), (lost, places)
 
 
 def check_random(rng, layout, seen):
@@ -154,18 +166,53 @@ def check_random(rng, layout, seen):
 
 def check_advice_for_edges():
     """The line that the report prints, and a second home, each make the goal hold."""
-    balancers = {f"lb-{site}-a": f"{site}.a" for site in SITES}
-    homes = {"lis": ["fra", "iad"], "bom": ["sin"]}
-    layout = Layout(balancers, homes, homes, None, "connects", [])
+    layout = one_home_for_bom("connects")
     words = screen(spec_of(layout))
     assert "DNS keeps sending clients to the edge bom, which reaches no home" in words, words
     fixed = spec_of(layout).replace("check = {  }", re.search(r"check = \{.*?\}", words)[0])
     assert "THE GOAL IS MET" in screen(fixed) and "DNS has to drop an edge" in screen(fixed), screen(fixed)
-    two = {**homes, "bom": ["sin", "fra"]}
+    two = {**layout.homes, "bom": ["sin", "fra"]}
     assert "THE GOAL IS MET" in screen(spec_of(layout._replace(homes=two, links=two)))
     both = spec_of(layout._replace(homes=two, links=two)).replace("{ region = 1 }", "{ region = 2 }")
     findings = as_json(both, "lint")["findings"]
     assert any("stops the ingress" in each["message"] for each in findings if each["severity"] == "error"), findings
+
+
+def one_home_for_bom(check):
+    homes = {"lis": ["fra", "iad"], "bom": ["sin"]}
+    return Layout({f"lb-{site}-a": f"{site}.a" for site in SITES}, homes, homes, None, check, [])
+
+
+def check_resolved(spec, country, lost, dead):
+    """`dead` is the site that DNS keeps although it does not answer, or None."""
+    done = resolve(spec, country, lost)
+    words = " ".join(done.stdout.split())
+    assert (done.returncode, "NO ANSWER" in words) == ((1, True) if dead else (0, False)), words
+    assert not dead or f"DNS keeps sending these clients to {dead}," in words, words
+    assert resolve(spec, country, lost, "--format", "json").returncode == done.returncode, words
+
+
+def check_dead_answers():
+    """Only the clients of a site that DNS keeps, and that cannot serve them, get no answer."""
+    for check, country, lost, dead in (("connects", "IN", ["sin"], "bom"), ("connects", "IN", [], None),
+                                       ("connects", "DE", ["sin"], None), ("path", "IN", ["sin"], None),
+                                       ("unanswered", "US", ["iad"], "iad"), ("unanswered", "US", [], None),
+                                       ("unanswered", "DE", ["iad"], None), ("connects", "US", ["iad"], None)):
+        check_resolved(spec_of(one_home_for_bom(check)), country, lost, dead)
+
+
+def check_allowed_check():
+    """Only a comment with a reason says that another program answers the health check."""
+    spec = spec_of(one_home_for_bom("unanswered"))
+    bare = spec.replace("[dns]", "# swarmplan: allow dns-check-unanswered\n[dns]")
+    assert bare != spec
+    assert as_json(bare, "report")["application"]["verdict"] == as_json(spec, "report")["application"]["verdict"]
+    for each in (spec, bare):
+        check_missed(each, "iad", "stops")
+        check_resolved(each, "US", ["iad"], "iad")
+    allowed = bare.replace("dns-check-unanswered", "dns-check-unanswered because an agent of the host answers")
+    assert "THE GOAL IS MET" in screen(allowed), screen(allowed)
+    check_resolved(allowed, "US", ["iad"], None)
 
 
 def three_zones(more, **nodes):
@@ -226,7 +273,8 @@ def main():
     if not shutil.which("node"):
         print("SKIPPED: Node.js is not installed, the commands were NOT compared with the page")
         sys.exit(77)
-    for check in (check_advice_for_edges, check_manual_failover, check_silent_balancers, check_assumptions):
+    for check in (check_advice_for_edges, check_manual_failover, check_silent_balancers, check_assumptions,
+                  check_dead_answers, check_allowed_check):
         check()
     rng, seen = random.Random(int(sys.argv[2]) if len(sys.argv) > 2 else 1), collections.Counter()
     for layout in (random_layout(rng) for _ in range(CASES)):
