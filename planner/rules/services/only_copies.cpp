@@ -49,7 +49,7 @@ bool is_seen_to_spread(const model::Service& service, const capacity::StackRoom*
 }
 
 std::string split_service_of(const stackfile::StackFile& stack, const model::Service& service) {
-  if (!stack.planned) return "";
+  if (stack.services_table.empty()) return "";
   for (const model::Attachment& network : service.networks)
     for (const model::Text& alias : network.aliases) {
       const auto is_other_part = [&](const model::Service& other) {

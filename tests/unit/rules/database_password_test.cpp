@@ -147,7 +147,8 @@ TEST_CASE("the fix says that a secret needs a variable") {
 TEST_CASE("a missing password is a condition that a later file removes, and lint passes") {
   const cli::test::TemporaryFolder folder;
   const cli::test::WorkingFolder working(folder.path);
-  folder.write("a.yml", stack_with("image: 'postgres:17', environment: [POSTGRES_PASSWORD=]"));
+  folder.write("a.yml", stack_with("image: 'postgres:17', environment: [POSTGRES_PASSWORD=], "
+                                   "volumes: ['/mnt/nfs/db:/var/lib/postgresql/data']"));
   folder.write("b.yml", "services: {db: {env_file: db.env}}\n");
   folder.write("db.env", "POSTGRES_PASSWORD=x\n");
   const cli::test::Outcome alone = run({"lint", "a.yml"});

@@ -305,9 +305,8 @@ TEST_CASE("the printed stack of every example on its own layout: all findings ap
       {"capacity.toml", {"warning start-first-deadlock proxy"}},
       // a goal without a reservation; all workers have one image version, a declared domain
       {"aws.toml", {"info registry-login-missing api", "error capacity-goal-missed ", "warning stack-unplaceable api"}},
-      // the database is pinned to a zone, but its volume to neither of the two nodes there; restart: on-failure:5
-      {"compose/shop.toml",
-       {"warning replica-not-replaced api", "warning stack-unplaceable db", "warning volume-left-behind db"}},
+      // the database is pinned to one node; restart: on-failure:5
+      {"compose/shop.toml", {"warning replica-not-replaced api", "info application-lost-with-domain db"}},
       // two levels of spread, and no engine version
       {"onprem.toml", {"warning application-lost-with-domain render", "warning spread-nested-on-old-engine api"}},
       // another stack of the spec creates the network, with the right MTU

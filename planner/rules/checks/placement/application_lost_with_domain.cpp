@@ -16,7 +16,9 @@ using application::PartKind;
 std::span<const std::string_view> same_rules(const application::PartOutcome& hit) {
   using Names = std::vector<std::string_view>;
   static const Names kEntry{"all-loadbalancers-in-one-domain"};
-  static const Names kEdges{"dark-edge-in-dns"};
+  static const Names kEdges{"dark-edge-in-dns", "edge-goal-missed", "edge-home-without-loadbalancer",
+                            "edge-single-way"};
+  static const Names kRegions{"all-loadbalancers-in-one-domain", "no-answer-in-residency", "region-without-location"};
   static const Names kCheck{"dns-check-unanswered"};
   static const Names kServers{"dns-servers-in-one-place"};
   static const Names kDatabase{"database-not-region-free", "database-on-one-host"};
@@ -26,6 +28,7 @@ std::span<const std::string_view> same_rules(const application::PartOutcome& hit
   static const Names kRestart{"replica-not-replaced"};
   static const Names kCapacity{"replicas-do-not-fit-after-loss", "replicas-do-not-fit", "capacity-goal-missed"};
   if (hit.outcome.cause == Cause::no_home) return kEdges;
+  if (hit.outcome.cause == Cause::no_answer) return kRegions;
   if (hit.outcome.cause == Cause::no_failover) return kCheck;
   if (hit.outcome.cause == Cause::name_servers) return kServers;
   if (hit.part->kind == PartKind::entry) return kEntry;

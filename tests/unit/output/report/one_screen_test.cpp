@@ -98,7 +98,7 @@ TEST_CASE("steps that do the same are one, and those that do not fit are counted
   CHECK(has(report, "3. If cache0, cache1 and cache2 are only caches"));
   const std::string with_spec = GivenStack::words({"report", "cluster.toml"});
   CHECK(has(with_spec, "1. Only managers may run cron0, and they are drained"));
-  CHECK(has(with_spec, "1 more step swarmplan report cluster.toml --details"));
+  CHECK(has(with_spec, "3 more steps swarmplan report cluster.toml --details"));
 }
 
 TEST_CASE("the report has every condition of a promise, and those of one kind in one sentence") {
@@ -240,7 +240,8 @@ TEST_CASE("plan ends with the result and one line for the files, and report.txt 
 }
 
 TEST_CASE("-q prints only the result, and leaves the exit code alone") {
-  const GivenStack given(kWeb + kDatabase, "[goals]\napplication = { zone = 1 }\n");
+  const GivenStack given(kWeb + "  # swarmplan: allow volume-left-behind because it is new\n" + kDatabase,
+                         "[goals]\napplication = { zone = 1 }\n");
   const std::string last = lines_in(run({"report", "cluster.toml"}).out).back() + "\n";
   CHECK(last.starts_with("Result: may stop if one node fails; 1 goal missed; 1 error"));
   for (const Names& call : {Names{"report", "-q"}, Names{"plan", "--quiet"}, Names{"report", "--details", "-q"}}) {
