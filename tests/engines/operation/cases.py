@@ -1,6 +1,7 @@
 """cases.py SWARMPLAN [UNITTEST-OPTION...]: shows each refusal and each wait of a deploy that months.py does not draw,
 and that its advice works. Run it with in_lab."""
 import os
+import pathlib
 import re
 
 import lab
@@ -23,12 +24,21 @@ class Refusals(StackCase):
 
     def test_data_that_no_mount_covers(self):
         """Like the official image, this one declares a volume at its data folder, which hides a mount further up."""
+        def write(mounts, **keys):
+            self.write(db=service(image, on("a"), volumes=mounts, **keys))
+            stack = pathlib.Path("stack.yml")
+            comment = "  # swarmplan: allow data-folder-not-mounted because the mount comes later\n"
+            stack.write_text(stack.read_text().replace("  db:\n", comment + "  db:\n"))
+
         image = REGISTRY.push("postgres:17", volume=ROWS)
+        self.write(db=service(image, on("a")))
+        self.deploy(1, says="data-folder-not-mounted")
+        self.assertEqual(self.services(), [])
         for mounts in [], ["data:/var/lib/postgresql"]:
-            self.write(db=service(image, on("a"), volumes=mounts))
+            write(mounts)
             self.deploy(0, "--allow", "data:db")
             lab.inside(self.tasks("db")[0], f"echo kept >{ROWS}/row")
-            self.write(db=service(image, on("a"), volumes=mounts, environment=["A=1"]))
+            write(mounts, environment=["A=1"])
             self.deploy(1, says="only in its container on a")
             self.assertEqual(lab.inside(self.tasks("db")[0], f"cat {ROWS}/row"), "kept")
             self.deploy(0, "--allow", "data:db")

@@ -72,6 +72,21 @@ class FirstDeploy(unittest.TestCase):
         self.assertFalse(set(after.values()) & set(before.values()))
         self.assertEqual(lab.inside(after["shop_web"], "cat /media/file /etc/site/site.conf"), "kept\nsecond")
 
+    def test_files_with_passwords_become_secrets(self):
+        write("app.ini", "[db]\npassword = Zq7alone41\n")
+        write("conf/db.ini", "[db]\npassword = Zq7folder52\n")
+        write("conf/site.conf", "plain")
+        self.init_for_compose("locked", services={"app": {
+            "image": IMAGE, "user": "1000", "volumes": ["./app.ini:/etc/app.ini:ro", "./conf:/etc/site:ro"], **QUICK}})
+        task = self.deploy()["locked_app"]
+        self.assertEqual(lab.inside(task, "busybox id -u"), "1000")
+        for path, source in ("/etc/app.ini", "app.ini"), ("/etc/site/db.ini", "conf/db.ini"):
+            self.assertEqual(lab.inside(task, f"cat {path}"), pathlib.Path(source).read_text().strip())
+        self.assertEqual(lab.inside(task, "cat /etc/site/site.conf"), "plain")
+        for kind, paths in ("Secrets", ["/etc/app.ini", "/etc/site/db.ini"]), ("Configs", ["/etc/site/site.conf"]):
+            template = "{{range .Spec.TaskTemplate.ContainerSpec." + kind + "}}{{.File.Name}} {{end}}"
+            self.assertCountEqual(lab.docker("service", "inspect", "--format", template, "locked_app").split(), paths)
+
     def test_a_store_gets_time_to_recover(self):
         image = REGISTRY.push("postgres:17", "sleep 8; echo >/ready; " + lab.SERVER)
         store = {"image": image, "volumes": [f"db:{DATA}"], "environment": {"POSTGRES_PASSWORD": "x"},

@@ -97,7 +97,7 @@ class Steps(UnfinishedRuns):
         self.deploy()
         self.project.labelled = self.other_node(db)
         self.plan()
-        assert "may start empty" in self.command("plan/labels.sh", codes=(1,))[1]
+        assert f"{home} has the label db=true" in self.command("plan/labels.sh", codes=(1,))[1]
         assert f"{db.name} has local data" in self.mend()
         self.project.labelled = home
         self.plan()

@@ -201,7 +201,7 @@ def compare(swarmplan, plain, files):
     remove()
     with open("cluster.toml", "w", encoding="utf-8") as file:
         file.write(SPEC % ", ".join(f'"{name}"' for name in files))
-    stack, explain = run(swarmplan, "stack", "cluster.toml"), run(swarmplan, "stack", "cluster.toml", "--explain")
+    stack, explain = (run(swarmplan, "stack", "cluster.toml", option) for option in ("--values", "--explain"))
     if stack.returncode != 0:
         sys.exit(f"FAILED: {' '.join(files)} cannot be converted: {stack.stderr}")
     deploy("-", text=stack.stdout)

@@ -261,3 +261,17 @@ case_data() {
   says 'no longer shows where'
   passed 'a service without replicas'
 }
+
+case_overlays() {
+  stack app.yml "$(service web 'sleep 9999' 'mode: global')" "$(service api 'sleep 9999')"
+  spec '[stacks.app]' 'files = "app.yml"'
+  deploy 1
+  says 'The network app_default is not encrypted' 'nothing was changed'
+  [[ -z $(docker service ls -q) ]] || fail 'a refused deploy has changed the Swarm'
+  printf 'networks:\n  default:\n%s\n' "$(grep '^ *driver_opts:' said)" >>app.yml
+  deploy 0
+  [[ $(docker network inspect --format '{{.Options}}' app_default) == *encrypted:* ]] || fail 'the network is not encrypted'
+  deploy 0
+  says '2 services are unchanged'
+  passed 'between public addresses, the printed line encrypts the network'
+}

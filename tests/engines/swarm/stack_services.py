@@ -129,7 +129,7 @@ SHOP = {
     **zone_parts("cache", {"fra.a": 1, "fra.b": 1, "fra.c": 1}, "redis:7.4", networks=["back"], log=LOG,
                  command=["redis-server", "--save", ""], sysctls={"net.core.somaxconn": "1024"}),
     "db": service(
-        "postgres:17.2", 1, [WORKER, "node.labels.zone == fra.a"], log=LOG, networks={"back": []},
+        "postgres:17.2", 1, [WORKER, "node.hostname == fra-a-worker-1"], log=LOG, networks={"back": []},
         env=["POSTGRES_USER=shop", "POSTGRES_PASSWORD=pa$s"], stop_grace=60 * SECOND,
         mounts=[("volume", "shop_db", "/var/lib/postgresql/data", False), ("tmpfs", "", "/dev/shm", False)]),
 }

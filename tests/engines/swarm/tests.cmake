@@ -89,6 +89,6 @@ foreach(trouble autolock promoted expired restored aged)
     COMMAND engines/swarm/locked_on_engines ${TOP}/tests/data/golden/three-zones/RUNBOOK.md ${trouble} ${NEWER_ENGINE})
 endforeach()
 
-foreach(case stacks failures jobs interruptions data)
+foreach(case stacks failures jobs interruptions data overlays)
   add_test_on_both_engines(deploy_${case} PART engines MINUTES 4 COMMAND engines/swarm/deploy_on_engines ${case} ${SWARMPLAN})
 endforeach()
