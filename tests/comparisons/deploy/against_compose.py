@@ -14,12 +14,13 @@ import sys
 import tempfile
 
 import yaml
-from deploy_runs import SWARMPLAN, deploy, run, write
+from deploy_runs import SWARMPLAN, deploy, read, run, write
 from random_projects import Project
 from typed_env_files import VALUES
 from with_values import plain_deploy
 
 COMPOSE, DOCKER = sys.argv[2], shutil.which("docker")
+BOUND_PORT = "    - ${BIND:"
 
 
 def compose_config(*options, shell=None):
@@ -74,14 +75,27 @@ def assert_same(services, wanted):
                                 for key, value in wanted[name].items() if deployed[name][key] != value]
 
 
-def check_as_written(project):
-    done = run([DOCKER, "stack", "config", *(word for name in project.files for word in ("-c", name))],
-               values_of(project))
-    assert done.returncode == 0, done.stderr
+def deploy_with_bound_port(project):
+    """Swarm would open a port on 127.0.0.1 to everybody, so only a comment lets it through."""
+    refused = deploy(*project.options(), shell=project.shell)
+    assert (refused.code, refused.writes) == (1, []) and "allow port-misread" in refused.output, refused.output
+    text = read(project.files[0])
+    comment = "    # swarmplan: allow port-misread because a firewall protects it\n"
+    write(project.files[0], text.replace(BOUND_PORT, comment + BOUND_PORT))
     deployed = deploy(*project.options(), shell=project.shell)
+    write(project.files[0], text)
+    return deployed
+
+
+def check_as_written(project):
+    values = values_of(project)
+    done = run([DOCKER, "stack", "config", *(word for name in project.files for word in ("-c", name))], values)
+    assert done.returncode == 0, done.stderr
+    is_bound = values.get("BIND") == "127.0.0.1" and BOUND_PORT in read(project.files[0])
+    deployed = deploy_with_bound_port(project) if is_bound else deploy(*project.options(), shell=project.shell)
     assert deployed.code == 0, deployed.output
     assert_same(deployed.services, essentials(yaml.safe_load(done.stdout)))
-    return ["as written: equal"]
+    return ["as written, with an allowed port: equal" if is_bound else "as written: equal"]
 
 
 def check_converted(project):
