@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "planner/rules/joined_findings.hpp"
 #include "planner/rules/run_rules.hpp"
 
 namespace planner::rules {
@@ -31,8 +32,7 @@ model::Hazard hazard_of(const Rule& rule, const text::Finding& finding, const st
     hazard.condition = condition_of(rule, finding, service);
   else
     hazard.why = finding.bearing.clause.empty() ? finding.message.without_subject() : finding.bearing.clause;
-  if (finding.severity != text::Severity::info) hazard.fix = finding.help;
-  std::ranges::replace(hazard.fix, '\n', ' ');  // A report wraps it.
+  if (finding.severity != text::Severity::info) hazard.fix = in_one_line(finding.help);
   return hazard;
 }
 

@@ -64,11 +64,11 @@ using JoinKind = std::tuple<std::string_view, text::Severity, AroundName, Findin
 /// The findings of this rule are about the keys of one restart policy, and a user fixes them in one edit.
 bool is_one_for_file(const text::Finding& finding) { return finding.rule == "replica-not-replaced"; }
 
-/// A fix with a command stays as it is, so that it can be copied. A fix that is `shared` by several findings does not
-/// name a place.
+/// A fix with a command or with lines stays as it is, so that it can be copied. A fix that is `shared` by several
+/// findings does not name a place.
 JoinKind join_kind(const text::Finding& finding, bool shared) {
   const Rule* rule = shared ? nullptr : find_rule(finding.rule);
-  const bool as_it_is = shared || (rule != nullptr && rule->fix_has_command);
+  const bool as_it_is = shared || finding.has_lines || (rule != nullptr && rule->fix_has_command);
   return {finding.rule, finding.severity, around_name(finding.help, as_it_is ? std::string_view() : name_in(finding)),
           finding.help.empty() ? position_of(finding) : FindingPosition(finding.file, 0, 0)};
 }
@@ -151,6 +151,11 @@ std::vector<JoinedFinding> join_findings(std::span<const text::Finding> findings
     if (joined[index].all.size() == 1) by_consequence.try_emplace({kind, consequence_shape(finding)}, index);
   }
   return joined;
+}
+
+std::string in_one_line(std::string fix) {
+  std::ranges::replace(fix, '\n', ' ');
+  return fix;
 }
 
 std::string message_of(const JoinedFinding& joined) {

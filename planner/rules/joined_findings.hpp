@@ -49,4 +49,7 @@ bool is_minor_hint(const text::Finding& finding);
 /// Counts the groups that have the given severity.
 int count_with(std::span<const JoinedFinding> findings, text::Severity severity);
 
+/// Joins the lines of a fix, for an output that cannot show them.
+std::string in_one_line(std::string fix);
+
 }  // namespace planner::rules

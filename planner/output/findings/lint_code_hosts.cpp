@@ -46,7 +46,8 @@ Markdown finding_row(const rules::JoinedFinding& joined) {
     where += Markdown(", {}:{}", finding->file, finding->where.line);
     if (!detail.empty()) what += Markdown("; also {}", detail);
   }
-  return Markdown("| {} | {} | {} | {} |\n", text::name_of(first.severity), where, what, rules::fix_of(joined));
+  return Markdown("| {} | {} | {} | {} |\n", text::name_of(first.severity), where, what,
+                  rules::in_one_line(rules::fix_of(joined)));
 }
 
 }  // namespace

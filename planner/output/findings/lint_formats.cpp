@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "planner/rules/joined_findings.hpp"
+
 namespace planner::findings {
 namespace {
 
@@ -28,7 +30,7 @@ const LintFormat* find_lint_format(std::string_view name) {
 std::string message_and_help(const text::Finding& finding) {
   if (finding.help.empty()) return finding.message;
   const bool ends = finding.message.ends_with('.') || finding.message.ends_with('?');
-  return finding.message + (ends ? " " : ". ") + "Fix: " + finding.help;
+  return finding.message + (ends ? " " : ". ") + "Fix: " + rules::in_one_line(finding.help);
 }
 
 }  // namespace planner::findings

@@ -4,6 +4,7 @@
 
 #include "planner/output/page/page_parts.hpp"
 #include "planner/output/report/story/input_words.hpp"
+#include "planner/rules/joined_findings.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::page {
@@ -29,7 +30,7 @@ std::vector<FindingGroup> grouped(const std::vector<text::Finding>& findings) {
 }
 
 Xml fix_html(const std::string& help) {
-  return help.empty() ? Xml() : Xml("<p><b>Fix:</b> {}</p>", sentence_html(help));
+  return help.empty() ? Xml() : Xml("<p><b>Fix:</b> {}</p>", sentence_html(rules::in_one_line(help)));
 }
 
 Xml group_html(const FindingGroup& group) {

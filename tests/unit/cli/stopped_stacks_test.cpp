@@ -154,6 +154,17 @@ TEST_CASE_FIXTURE(Project, "the printed lines for the spec let a database plan")
   }
 }
 
+TEST_CASE_FIXTURE(Project, "each database gets its own lines, which no format shows as control characters") {
+  write("db: {" + kPostgres + "}\n  other: {" + kPostgres + "}");
+  const std::string said = run({"plan"}).err;
+  for (const char* name : {"db", "other"})
+    CHECK(has(said, std::string("\n    volumes = [\"") + name + "-data:/var/lib/postgresql/data\"]\n"));
+  for (const char* format : {"markdown", "junit", "checkstyle", "github"})
+    CHECK_FALSE(has(words({"lint", "--format", format}), "U+000A"));
+  for (const char* format : {"text", "markdown", "html"})
+    CHECK_FALSE(has(words({"report", "--format", format}), "U+000A"));
+}
+
 TEST_CASE_FIXTURE(Project, "report --fix pins a database, also an optional one") {
   for (const std::string labels : {"", "swarmplan.optional=true"}) {
     write("web: {image: 'web:1'}\n  db: {image: 'mongo:8', volumes: ['data:/data/db'], deploy: {labels: [" + labels +

@@ -98,7 +98,7 @@ TEST_CASE("steps that do the same are one, and those that do not fit are counted
   CHECK(has(report, "3. If cache0, cache1 and cache2 are only caches"));
   const std::string with_spec = GivenStack::words({"report", "cluster.toml"});
   CHECK(has(with_spec, "1. Only managers may run cron0, and they are drained"));
-  CHECK(has(with_spec, "3 more steps swarmplan report cluster.toml --details"));
+  CHECK_MESSAGE(has(with_spec, "2 more steps swarmplan report cluster.toml --details"), with_spec);
 }
 
 TEST_CASE("the report has every condition of a promise, and those of one kind in one sentence") {
