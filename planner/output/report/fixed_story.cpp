@@ -7,6 +7,7 @@
 #include <map>
 #include <set>
 
+#include "planner/analysis/distribution/advice_words.hpp"
 #include "planner/analysis/distribution/manager_advice.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"

@@ -1323,7 +1323,10 @@ choose_pool() {
   wrong+=("${refusals[@]}")
 }
 
-is_public() { [[ $1 && ! $1 =~ ^(100\.(6[4-9]|[7-9].|1[01].|12[0-7])\.|127\.|169\.254\.|fe[89ab].:) ]] && ! is_private "$1"; }
+# A rehearsal uses 198.18.0.0/15, which is for tests and is not routed on the Internet.
+is_public() {
+  [[ $1 && ! $1 =~ ^(100\.(6[4-9]|[7-9].|1[01].|12[0-7])\.|127\.|169\.254\.|198\.1[89]\.|fe[89ab].:) ]] && ! is_private "$1"
+}
 
 # A machine without an address uses the one from which it reaches the first manager.
 refuse_plain_text() {
