@@ -7,6 +7,7 @@
 #include <set>
 #include <utility>
 
+#include "planner/base/docker/passwords.hpp"
 #include "planner/base/text/path.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/output/report/story/finding_keys.hpp"
@@ -35,6 +36,16 @@ std::map<std::string, int> read_lines(std::string_view text) {
 std::string_view file_of(std::string_view line) {
   line.remove_prefix(std::min(line.find('\t') + 1, line.size()));
   return line.substr(0, line.find('\t'));
+}
+
+/// A key has masks in place of passwords, but the stored line may have the passwords themselves.
+std::map<std::string, int>::iterator find_line(std::map<std::string, int>& lines, const std::string& key) {
+  const std::size_t mask = key.find(docker::kMask);
+  if (mask == std::string::npos) return lines.find(key);
+  const std::string start = key.substr(0, mask);
+  for (auto line = lines.lower_bound(start); line != lines.end() && line->first.starts_with(start); ++line)
+    if (line->second > 0 && docker::matches_masked(key, line->first)) return line;
+  return lines.end();
 }
 
 /// A finding on several services stands at one of them, and a line for any of the others covers it too.
@@ -88,7 +99,7 @@ Compared compare_with_baseline(std::span<const text::Finding> findings, const te
   const std::vector<std::string> keys = report::finding_keys(findings, sources);
   Compared compared;
   for (std::size_t i = 0; i < findings.size(); ++i) {
-    const auto line = left.find(tidied(keys[i]));
+    const auto line = find_line(left, tidied(keys[i]));
     if (line != left.end() && line->second > 0 && may_be_known(findings[i])) {
       --line->second;
       ++compared.known;
@@ -112,7 +123,7 @@ Compared compare_with_baseline(std::span<const text::Finding> findings, const te
   const std::set<std::string_view> superseded = superseded_rules(findings);
   for (const auto& [line, count] : left)
     if (is_judged(file_of(line)) && !superseded.contains(line.substr(0, line.find('\t'))))
-      compared.mended.insert(compared.mended.end(), static_cast<std::size_t>(count), line);
+      compared.mended.insert(compared.mended.end(), static_cast<std::size_t>(count), docker::masked_value("", line));
   return compared;
 }
 
