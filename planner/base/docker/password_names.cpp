@@ -131,6 +131,12 @@ Evidence evidence_of_name(std::string_view name) {
 
 bool is_password_name(std::string_view name) { return evidence_of_name(name) == Evidence::strong; }
 
+bool may_name_password(std::string_view name) {
+  const std::vector<std::string> words = words_of_name(name);
+  const Evidence evidence = evidence_of_name(name);
+  return evidence == Evidence::weak ? text::is_listed(words.back(), " auth key psk ") : evidence != Evidence::none;
+}
+
 bool looks_generated(std::string_view value) {
   constexpr std::size_t kShortest = 8;
   const auto is_letter = [](char c) { return text::is_ascii_alnum(c) && !text::is_digit(c); };

@@ -35,6 +35,9 @@ std::vector<Password> passwords_of_urls(std::string_view text, std::string_view 
 /// Returns whether the name alone says that its value is a password.
 bool is_password_name(std::string_view name);
 
+/// Also returns true for a name that announces a password only often, such as KEY or AUTH.
+bool may_name_password(std::string_view name);
+
 /// Returns whether a key on the path, such as "services.web.command", is one in which people write secrets.
 bool may_hold_secret(std::string_view path);
 

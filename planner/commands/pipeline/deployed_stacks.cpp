@@ -75,12 +75,28 @@ std::string_view setting_with(std::string_view stack, const docker::Password& pa
              : password.name;
 }
 
+/// Adds the variables whose name only often means a password, such as KEY. A private file costs little, so any value
+/// counts that could be one.
+void add_possible_passwords(model::Artifact& file) {
+  const std::string_view stack = file.content;
+  for (std::size_t at = 0; at < stack.size(); at = text::next_line(stack, at)) {
+    std::string_view line = stack.substr(at, text::end_of_line(stack, at) - at);
+    line.remove_prefix(std::min(line.find_first_not_of(" -\""), line.size()));
+    if (line.ends_with('"')) line.remove_suffix(1);
+    const std::string_view name = line.substr(0, line.find('='));
+    if (name.size() < line.size() && docker::is_variable_name(name) && docker::may_name_password(name) &&
+        docker::holds_password("password", line.substr(name.size() + 1)))
+      file.passwords.emplace(name);
+  }
+}
+
 }  // namespace
 
 model::Artifact file_of_services(std::string path, std::string content) {
   model::Artifact file{std::move(path), std::move(content)};
   for (const docker::Password& password : docker::passwords_in_file(file.content))
     if (!password.name.empty()) file.passwords.emplace(setting_with(file.content, password));
+  add_possible_passwords(file);
   file.secret = !file.passwords.empty();
   return file;
 }

@@ -264,6 +264,17 @@ TEST_CASE_FIXTURE(Project, "services stop if they talk in plain text between pub
   CHECK(stops() == kNone);  // Each stack has its own default network.
 }
 
+TEST_CASE_FIXTURE(Project, "a stack that plans is private if the name of a variable may mean a password") {
+  for (const std::string variable :
+       {"KEY=word", "AUTH=word", "BASIC_AUTH=admin:1234", "MINIO_KEY=12345", "MODE=word"}) {
+    INFO(variable);
+    write("web: {image: 'web:1', environment: ['" + variable + "']}");
+    REQUIRE(stops() == kNone);
+    const std::filesystem::perms mode = std::filesystem::status("plan/stack.yml").permissions();
+    CHECK(((mode & std::filesystem::perms::others_read) == std::filesystem::perms::none) == (variable != "MODE=word"));
+  }
+}
+
 TEST_CASE_FIXTURE(Project, "what init writes plans, or init says what to decide") {
   for (const std::string port : {"", "10.0.0.5:"}) {
     std::filesystem::remove("cluster.toml");
