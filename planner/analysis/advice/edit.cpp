@@ -27,7 +27,7 @@ void follow_compose_file(const model::Cluster& cluster, model::Service& service)
   if (std::ranges::any_of(service.constraints, names))
     service.on = {model::Role::manager, model::Role::loadbalancer, model::Role::worker};
   else
-    service.on = {model::count_roles(cluster.topology).worker > 0 ? model::Role::worker : model::Role::manager};
+    service.on = model::default_roles(cluster, model::find_stack(cluster, service.stack));
 }
 
 void change_service(model::Cluster& cluster, std::size_t index, const ServiceEdit& edit) {

@@ -104,11 +104,17 @@ struct UpdatePolicy {
   text::SourceRange where{};
 };
 
-/// The keys of Compose in a table [services.NAME] of the spec.
+/// A table [services.NAME] of the spec in the language of Compose.
 struct ComposeKeys {
   yaml::YamlValue tree{};  // It has the form of a service in a compose file, and positions in the spec.
-  /// Maps a key of the spec's own, such as "replicas", to the keys that stand for it, such as "deploy" and "replicas".
-  std::map<std::string, std::vector<std::string>> written{};
+  /// Maps a setting, such as "deploy.replicas", to the keys by which the spec writes it, such as "per_zone".
+  std::map<std::string, std::vector<std::string>, std::less<>> written{};
+
+  /// Returns true if the spec writes the setting with this key, directly in the table of the service.
+  bool is_written_as(std::string_view setting, std::string_view key) const {
+    const auto found = written.find(setting);
+    return found != written.end() && found->second.size() == 1 && found->second.front() == key;
+  }
 };
 
 struct Service {
@@ -158,7 +164,7 @@ struct Service {
   bool as_written = false;                  // its files are deployed as they are
   bool placeholder = false;                 // ours, because the spec has no services; never linted
   std::optional<std::vector<Text>> uses{};  // as written, with positions; it wins over the label swarmplan.uses
-  std::shared_ptr<const ComposeKeys> compose_keys{};  // The other members have them only after compose::read_compose.
+  std::shared_ptr<const ComposeKeys> compose_keys{};  // of its table in the spec; compose::read_compose reads them
 
   // Of a running Swarm that is known only in part.
   bool listed = false;             // only a table of its tasks has it: all but name, image and replicas is unknown

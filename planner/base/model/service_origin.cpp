@@ -26,6 +26,13 @@ const StackSource* find_stack(const Cluster& cluster, std::string_view name) {
   return found == cluster.stacks.end() ? nullptr : &*found;
 }
 
+std::vector<Role> default_roles(const Cluster& cluster, const StackSource* stack) {
+  if (stack != nullptr && !stack->on.empty()) return stack->on;
+  if (cluster.control == Control::decentralized) return {Role::service};
+  const auto is_worker = [](const Pool& pool) { return pool.role == Role::worker && pool.count > 0; };
+  return {std::ranges::any_of(cluster.topology.pools, is_worker) ? Role::worker : Role::manager};
+}
+
 std::vector<std::string> files_of(const Cluster& cluster, const StackSource& stack) {
   std::vector<std::string> names;
   for (const std::size_t file : stack.files)

@@ -28,6 +28,9 @@ std::string name_in_swarm(const Cluster& cluster, const std::string& name);
 /// Returns the stack with this prefix or name, or null if the input has no files or tables for it.
 const StackSource* find_stack(const Cluster& cluster, std::string_view name);
 
+/// Returns the roles of the nodes that run a service if neither its table nor its compose file chooses any.
+std::vector<Role> default_roles(const Cluster& cluster, const StackSource* stack);
+
 /// Returns the paths by which the files of the stack were read.
 std::vector<std::string> files_of(const Cluster& cluster, const StackSource& stack);
 

@@ -44,7 +44,7 @@ struct StackInput {
 
 /// The settings of a service in the spec that have one meaning if a dollar sign is text, and another if it is not.
 struct UndecidedDollars {
-  std::string service;
+  std::string service;             // It is empty for the networks, volumes, secrets and configs.
   text::SourceRange where;         // of its table
   std::vector<std::string> paths;  // as in a stack file: "command", "environment.DB_HOST"
 };
@@ -65,6 +65,7 @@ struct StackSource {
   bool guessed = false;     // Its files were found in a folder, so it may not run beside the other stacks.
   bool optional = false;
   bool variables_at_deploy = false;  // With `variables = "deploy"`, a $ in the spec starts a variable.
+  std::vector<Role> on = {};         // The roles of `on` under [stack], or none. See default_roles.
   std::vector<std::string> after = {};
   std::vector<std::size_t> files = {};  // The indices refer to Cluster::compose.
   std::vector<ComposeFile> env_files = {};
@@ -76,6 +77,8 @@ struct StackSource {
   std::vector<UndecidedDollars> undecided_dollars = {};
   /// These are the tables of [stacks.NAME.services]. Reading the stack takes them away.
   std::vector<Service> declared = {};
+  /// The spec's tables `networks`, `volumes`, `secrets` and `configs` for this stack, as in a compose file.
+  yaml::YamlValue objects = {};
 
   // Reading the stack sets the remaining members. Copies of a cluster share the large ones.
   std::shared_ptr<const StackInput> input = {};

@@ -9,6 +9,7 @@
 #include <tuple>
 #include <utility>
 
+#include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/nearest.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/base/yaml/yaml_value.hpp"
@@ -161,12 +162,7 @@ model::Service unplaced(const model::Cluster& cluster, const model::StackSource&
   service.on = {model::Role::manager, model::Role::loadbalancer, model::Role::worker};
   if (stack.as_written) return service;
   service.preferences = {model::spread_over("zone", service.where)};
-  const bool workers = std::ranges::any_of(cluster.topology.pools, [](const model::Pool& pool) {
-    return pool.role == model::Role::worker && pool.in_swarm;
-  });
-  service.on = {cluster.control == model::Control::decentralized ? model::Role::service
-                : workers                                        ? model::Role::worker
-                                                                 : model::Role::manager};
+  service.on = model::default_roles(cluster, &stack);
   return service;
 }
 

@@ -195,6 +195,10 @@ const Field kStackFields[] = {
                                 "Values for the variables of every stack. A stack's own env_file wins. [] says "
                                 "that a .env beside the Compose files is not meant.",
                                 {.grammar = &kNotEmpty}),
+    field<&StackSpec::on>(
+        "on", Shape::text_or_texts,
+        "The default of `on` for all services. If it has manager, the managers stay active beside workers.",
+        {.fallback = "worker where the spec has workers, else manager", .choices = kRoles}),
     field<&StackSpec::after>("after", Shape::text_or_texts,
                              "Stacks to deploy before the one that has the name of the cluster.",
                              {.grammar = &kClusterName}),

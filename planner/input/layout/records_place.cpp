@@ -37,7 +37,8 @@ constexpr Field kLabels = field<&PoolSpec::labels>("labels", Shape::text_map, "N
 constexpr Field kAvailability = field<&PoolSpec::availability>(
     "availability", Shape::text,
     "active: runs tasks; pause: keeps its tasks and gets no new ones; drain: runs no tasks.",
-    {.fallback = "active; drain for managers if the layout has workers", .choices = kAvailabilities});
+    {.fallback = "active; drain for managers if the layout has workers, unless `on` under [stack] has manager",
+     .choices = kAvailabilities});
 constexpr Field kEngine =
     field<&PoolSpec::engine>("engine", Shape::text, "Docker Engine version.",
                              {.fallback = "engine of the location, else of [cluster]", .grammar = &kVersion});

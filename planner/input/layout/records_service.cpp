@@ -263,7 +263,7 @@ const Field kServiceFields[] = {
         "image", Shape::text, "Image reference, such as \"nginx:1.27\".",
         {.fallback = "image in the Compose file; required without one", .grammar = &kNotEmpty}),
     field<&ServiceSpec::on>("on", Shape::text_or_texts, "Role, or roles, of the nodes that may run it.",
-                            {.fallback = "worker where the spec has workers, else manager", .choices = kRoles}),
+                            {.fallback = "`on` under [stack]", .choices = kRoles}),
     field<kOwn, &model::Service::constraints>("where", Shape::text_or_texts,
                                               "Placement constraints; a node must match all of them."),
     field<kOwn, &model::Service::replicas>("replicas", Shape::integer, "Total number of tasks.",

@@ -80,6 +80,7 @@ void resolve_latency(Resolver& resolver);
 void resolve_network(Resolver& resolver);
 void resolve_login(Resolver& resolver);
 void resolve_stacks(Resolver& resolver);
+std::vector<model::Role> resolve_roles(Resolver& resolver, const Texts& on, std::string_view table);
 std::vector<model::Service> resolve_services(Resolver& resolver, const std::deque<ServiceSpec>& tables,
                                              const model::StackSource& stack);
 void resolve_quorums(Resolver& resolver);

@@ -100,8 +100,10 @@ model::Availability availability_of(const Resolver& resolver, const PoolSpec& sp
   for (const model::Availability each : {model::Availability::active, model::Availability::pause})
     if (written && written->value == model::name_of(each)) return each;
   if (written) return model::Availability::drain;
-  return role == model::Role::manager && resolver.roles.worker ? model::Availability::drain
-                                                               : model::Availability::active;
+  const std::optional<StackSpec>& stack = resolver.spec.stack;
+  const bool managers_work =
+      !resolver.roles.worker || (stack && std::ranges::count(stack->on, "manager", &Located<std::string>::value) > 0);
+  return role == model::Role::manager && !managers_work ? model::Availability::drain : model::Availability::active;
 }
 
 void copy_sizes(model::Pool& pool, const PoolSpec& spec, const PoolSpec* defaults) {

@@ -4,10 +4,12 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "planner/base/docker/constraint.hpp"
 #include "planner/base/docker/names.hpp"
 #include "planner/base/docker/template.hpp"
+#include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/input/layout/place_names.hpp"
@@ -40,24 +42,6 @@ void resolve_scale(Resolver& resolver, const ServiceSpec& spec, bool from_compos
   if (spec.per_zone) service.replicas = {spec.per_zone->value, spec.per_zone->where};
   service.strict_zone = spec.strict_zone && spec.strict_zone->value;
   service.edge = spec.edge && spec.edge->value;
-}
-
-void resolve_roles(Resolver& resolver, const ServiceSpec& spec, model::Service& service) {
-  for (const Located<std::string>& role : spec.on) {
-    service.on.push_back(role_named(role.value).value_or(model::Role::service));
-    if ((service.on.back() == model::Role::service) != (resolver.cluster.control == model::Control::decentralized))
-      resolver.decoder.error("conflicting-keys", role.where,
-                             fmt::format("services.{}: it cannot run on nodes of role {}: the plan is {}", spec.key,
-                                         role.value, model::name_of(resolver.cluster.control)));
-  }
-  std::sort(service.on.begin(), service.on.end());
-  service.on.erase(std::unique(service.on.begin(), service.on.end()), service.on.end());
-  service.on_written = !service.on.empty();
-  if (service.on_written) return;
-  const bool decentralized = resolver.cluster.control == model::Control::decentralized;
-  service.on.push_back(decentralized           ? model::Role::service
-                       : resolver.roles.worker ? model::Role::worker
-                                               : model::Role::manager);
 }
 
 constexpr const char* kHowToUseVariables = "to use variables here, write variables = \"deploy\" under [stack]";
@@ -187,7 +171,9 @@ model::Service make_service(Resolver& resolver, const ServiceSpec& spec, const m
   const bool has_scale =
       spec.compose && (spec.compose->written.contains("replicas") || spec.compose->written.contains("global"));
   resolve_scale(resolver, spec, !stack.files.empty() || has_scale, service);
-  resolve_roles(resolver, spec, service);
+  service.on_written = !spec.on.empty();
+  service.on = service.on_written ? resolve_roles(resolver, spec.on, "services." + spec.key)
+                                  : model::default_roles(resolver.cluster, &stack);
   check_constraints(resolver, spec);
   resolve_spread(resolver, spec, service);
   check_ports(resolver, spec);
@@ -218,6 +204,19 @@ void check_case(Resolver& resolver, const std::deque<ServiceSpec>& tables) {
 }
 
 }  // namespace
+
+std::vector<model::Role> resolve_roles(Resolver& resolver, const Texts& on, std::string_view table) {
+  std::set<model::Role> roles;
+  for (const Located<std::string>& name : on) {
+    const model::Role role = role_named(name.value).value_or(model::Role::service);
+    if ((role == model::Role::service) != (resolver.cluster.control == model::Control::decentralized))
+      resolver.decoder.error("conflicting-keys", name.where,
+                             fmt::format("{}: it cannot run on nodes of role {}: the plan is {}", table, name.value,
+                                         model::name_of(resolver.cluster.control)));
+    roles.insert(role);
+  }
+  return {roles.begin(), roles.end()};
+}
 
 std::vector<model::Service> resolve_services(Resolver& resolver, const std::deque<ServiceSpec>& tables,
                                              const model::StackSource& stack) {

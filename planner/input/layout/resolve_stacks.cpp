@@ -41,6 +41,7 @@ model::StackSource& add_stack(Resolver& resolver, model::StackSource stack, cons
   if (common && common->env_file) add_env_files(resolver, *common->env_file, stack);
   if (own_env_files) add_env_files(resolver, *own_env_files, stack);
   if (!common || !common->variables) stack.undecided_dollars = find_undecided_dollars(services);
+  if (common) stack.on = cluster.stacks.empty() ? resolve_roles(resolver, common->on, "stack") : cluster.stacks[0].on;
   stack.bases = resolver.spec.bases;
   stack.variables_at_deploy = resolver.spec.stack && resolver.spec.stack->has_variables_at_deploy();
   return cluster.stacks.emplace_back(std::move(stack));

@@ -109,7 +109,7 @@ struct ServiceSpec {
 
 struct StackSpec {
   text::SourceRange where;
-  Texts compose, after, shared, as_configs;
+  Texts compose, after, shared, as_configs, on;
   std::optional<TextList> env_file;
   std::optional<Located<std::string>> variables;
 
